@@ -3,7 +3,8 @@
  *
  *   api/*.api.md   the declarations of each package, as API Extractor reports them
  *   api.json       what declarations do not show
- *   stored.json    what it stores
+ *   stored.json    what it stores on servers and in a dump
+ *   cache.db       what it stores in an SQLite file
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -35,11 +36,19 @@ export interface StoredKey {
   ttl?: number
 }
 
+/** An SQLite file: the names of the cases that it holds, and its checksum. */
+export interface RecordedFile {
+  cases: string[]
+  sha256: string
+}
+
 export interface RecordedData {
   /** The name of a case → the keys that it left on its servers. */
   cases: Record<string, StoredKey[]>
   /** A dump of a `TTLCache`, as JSON. */
   dump: string
+  /** The release 655075d had no cache in a file. */
+  file?: RecordedFile
 }
 
 export interface Release {

@@ -1,6 +1,6 @@
 /**
- * Format 2 stays as it was recorded. A failure here means that stored data would change: that needs a new format and a migration.
- * Only while no release has written it may the sample be recorded again, by `npm run record-format`.
+ * Format 2 is written as the release 5a49678 wrote it, so that its clients can share a cache with today's. A failure here means that
+ * stored bytes would change. The sample is never recorded again.
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'

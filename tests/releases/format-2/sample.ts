@@ -10,7 +10,7 @@ export interface Recording {
   slotted: string[]
 }
 
-export const RECORDING = new URL('stored.json', import.meta.url)
+export const RECORDING = new URL('../5a49678/format-2.json', import.meta.url)
 
 class Money {
   constructor(readonly cents: number) {}

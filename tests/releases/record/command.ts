@@ -8,12 +8,11 @@ import type { RecordedApi } from '../recorded.js'
 export async function recordCommand(
   release: OldBuild,
 ): Promise<Pick<RecordedApi, 'commands' | 'environmentVariables' | 'dashboardRoutes'>> {
-  const help = execFileSync(process.execPath, [release.command, '--help'], { encoding: 'utf8' })
+  const helpOf = (...command: string[]): string =>
+    execFileSync(process.execPath, [release.command, ...command, '--help'], { encoding: 'utf8' })
+  const help = helpOf()
   const commands: RecordedApi['commands'] = {}
-  for (const paragraph of help.split('\n\n')) {
-    const name = /^mtaio ([a-z]+)/.exec(paragraph)?.[1]
-    if (name !== undefined) commands[name] = [...new Set(paragraph.match(/--[a-z-]+( [A-Z]+\b)?/g))]
-  }
+  for (const [, name] of help.matchAll(/^mtaio ([a-z]+)/gm)) commands[name] = flagsIn(helpOf(name))
   if (Object.keys(commands).length === 0) throw new Error(`found no command in the help:\n${help}`)
 
   // Every string in the command that looks like a path is tried.
@@ -29,4 +28,16 @@ export async function recordCommand(
   } finally {
     await node.stop()
   }
+}
+
+/** A flag with its short form, its value and its alias, as in `-p, --port PORT  the port (also: --listen)`. */
+const FLAG = /(?:(-[a-z]), )?(--[a-z-]+)( [A-Z]+\b| \w+\|\w+)?(?:.*\(also: (--[a-z-]+)\))?/g
+
+function flagsIn(help: string): string[] {
+  const values = new Map<string, string>()
+  for (const [, short, long, value = '', alias] of help.matchAll(FLAG)) {
+    // The prose of the help names flags without their values.
+    for (const flag of [short, long, alias]) if (flag !== undefined && !values.get(flag)) values.set(flag, value)
+  }
+  return [...values].map(([flag, value]) => flag + value)
 }

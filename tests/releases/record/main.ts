@@ -22,7 +22,7 @@ async function record(revision: string | undefined): Promise<void> {
     writeFileSync(join(folder, name), `${JSON.stringify(content, null, 2)}\n`)
   mkdirSync(folder)
   try {
-    const stored = await recordStoredData(release)
+    const stored = await recordStoredData(release, folder)
     write('stored.json', { sha256: checksumOf(stored), ...stored })
     const api: RecordedApi = {
       ...(await recordErrors(release)),

@@ -1,13 +1,17 @@
-/** Has a release write every case to its embedded nodes, and copies their keys. */
+/** Has a release write every case to its embedded nodes, whose keys are copied, and to an SQLite file. */
 import { deepStrictEqual } from 'node:assert'
+import { copyFileSync, readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import type { OldBuild } from '../old-build.js'
-import type { RecordedData, StoredKey } from '../recorded.js'
+import type { RecordedData, RecordedFile, StoredKey } from '../recorded.js'
 import { MAX_SERVERS, RECORDED_AT, rawClient, withCacheOf } from '../stored/case.js'
 import { CASES } from '../stored/cases.js'
+import { sha256Of } from '../stored/checksum.js'
 import { EXPECTED_DUMP, readDump, writeDump } from '../stored/dump-case.js'
+import { FILE_CASES, FILE_NAME, readFromFile, writeToFile } from '../stored/file-cases.js'
 import { replay } from '../stored/replay.js'
 
-export async function recordStoredData(release: OldBuild): Promise<RecordedData> {
+export async function recordStoredData(release: OldBuild, folder: string): Promise<RecordedData> {
   const cases: RecordedData['cases'] = {}
   const dump = await inThePast(async () => {
     for (const [name, each] of Object.entries(CASES)) {
@@ -25,7 +29,20 @@ export async function recordStoredData(release: OldBuild): Promise<RecordedData>
     deepStrictEqual({ [name]: read }, { [name]: each.expected })
   }
   deepStrictEqual(readDump(release.core, dump), EXPECTED_DUMP)
-  return { cases, dump }
+  return { cases, dump, file: await recordFile(release, join(folder, FILE_NAME)) }
+}
+
+async function recordFile({ load }: OldBuild, path: string): Promise<RecordedFile> {
+  await inThePast(async () => {
+    for (const name of FILE_CASES) await writeToFile(name, path, load)
+  })
+  const copy = `${path}.copy`
+  copyFileSync(path, copy)
+  for (const name of FILE_CASES) {
+    deepStrictEqual({ [name]: await readFromFile(name, copy, load) }, { [name]: CASES[name].expected })
+  }
+  rmSync(copy)
+  return { cases: FILE_CASES, sha256: sha256Of(readFileSync(path)) }
 }
 
 /** Runs `work` while the wall clocks of this process count from `RECORDED_AT`. */

@@ -2,6 +2,10 @@
 import { createHash } from 'node:crypto'
 import type { RecordedData } from '../recorded.js'
 
-export function checksumOf({ cases, dump }: RecordedData): string {
-  return createHash('sha256').update(JSON.stringify({ cases, dump })).digest('hex')
+export function checksumOf({ cases, dump, file }: RecordedData): string {
+  return sha256Of(JSON.stringify({ cases, dump, file }))
+}
+
+export function sha256Of(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex')
 }

@@ -1,0 +1,24 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** Stored data opens whole: today's public API reads the SQLite file of every recorded release. */
+import { copyFileSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { tempPath } from '../../packages/distributed/test-support/cache-files.js'
+import { readReleases } from './recorded.js'
+import { CASES } from './stored/cases.js'
+import { sha256Of } from './stored/checksum.js'
+import { FILE_NAME, readFromFile } from './stored/file-cases.js'
+
+const files = readReleases().flatMap(({ commit, folder, stored: { file } }) =>
+  file === undefined ? [] : { commit, path: join(folder, FILE_NAME), ...file },
+)
+
+describe.each(files)('the file of $commit', ({ path, cases, sha256 }) => {
+  it('is as it was recorded', () => expect(sha256Of(readFileSync(path))).toBe(sha256))
+
+  it.each(cases)('%s', async (name) => {
+    const copy = tempPath()
+    copyFileSync(path, copy)
+    expect(await readFromFile(name, copy, (specifier) => import(specifier))).toStrictEqual(CASES[name].expected)
+  })
+})
