@@ -5,13 +5,13 @@ export default defineConfig([
   {
     entry: {
       index: 'src/index.ts',
-      node: 'src/node/index.ts',
+      node: 'src/embedded/index.ts',
       sqlite: 'src/sqlite/index.ts',
       testing: 'src/testing/index.ts',
       edge: 'src/edge.ts',
       cli: 'src/cli/index.ts',
-      otel: 'src/telemetry/deprecated-otel.ts',
-      prometheus: 'src/telemetry/deprecated-prometheus.ts',
+      otel: 'src/deprecated/deprecated-otel.ts',
+      prometheus: 'src/deprecated/deprecated-prometheus.ts',
     },
     // As CommonJS each entry has its own copy of what it imports, unless it imports the package by its name.
     external: ['@mtaio/distributed'],

@@ -1,8 +1,8 @@
 /** Bugs that simulated histories have found, each as the few calls that show it. */
 import type { GetOrSetOptions } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
-import { APPLY } from '../../packages/distributed/src/record/scripts.js'
-import type { Command } from '../../packages/distributed/src/transport/reply.js'
+import { APPLY } from '../../packages/distributed/src/redis/format/scripts.js'
+import type { Command } from '../../packages/distributed/src/redis/transport/reply.js'
 import { EPOCH, type Settings, SimulatedClient } from './client.js'
 import { SimulatedNetwork } from './network.js'
 import { SimulatedNode } from './node.js'

@@ -1,12 +1,16 @@
 /** A simulated client process: the real cache, with a date that may be wrong, that can stop and die. */
-import { assemble } from '../../packages/distributed/src/cache/assemble.js'
-import type { ClusterCache } from '../../packages/distributed/src/cache/distributed-cache.js'
-import { checkDistributedOptions, type DistributedCacheOptions } from '../../packages/distributed/src/cache/options.js'
+
 import { Front } from '../../packages/distributed/src/front/front.js'
-import type { NearCache } from '../../packages/distributed/src/near/near-cache.js'
-import { slotOf } from '../../packages/distributed/src/placement/slot.js'
-import { ClusterClock } from '../../packages/distributed/src/replication/cluster-clock.js'
-import type { ReplicaSet } from '../../packages/distributed/src/replication/replica-set.js'
+import type { NearCache } from '../../packages/distributed/src/front/near/near-cache.js'
+import { assemble } from '../../packages/distributed/src/redis/cache/assemble.js'
+import type { ClusterCache } from '../../packages/distributed/src/redis/cache/distributed-cache.js'
+import {
+  checkDistributedOptions,
+  type DistributedCacheOptions,
+} from '../../packages/distributed/src/redis/cache/options.js'
+import { slotOf } from '../../packages/distributed/src/redis/format/slot.js'
+import type { ReplicaSet } from '../../packages/distributed/src/redis/replicas/replica-set.js'
+import { ClusterClock } from '../../packages/distributed/src/redis/server/cluster-clock.js'
 import type { SimulatedNetwork } from './network.js'
 import { Process } from './process.js'
 import type { SeededRandom } from './seeded-random.js'

@@ -1,5 +1,5 @@
 /** The faults of one history and their times, drawn from its seed within the limits of its scenario. */
-import type { Quorums } from '../../packages/distributed/src/replication/quorums.js'
+import type { Quorums } from '../../packages/distributed/src/redis/server/quorums.js'
 import type { SimulatedClient } from './client.js'
 import type { Cut, NetworkConditions, SimulatedNetwork } from './network.js'
 import type { SimulatedNode } from './node.js'

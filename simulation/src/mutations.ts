@@ -1,9 +1,9 @@
 /** Deliberate bugs in the protocol. The checkers must find each of them. */
 import { CacheTimeoutError } from '@mtaio/exceptions'
-import { isTombstone } from '../../packages/distributed/src/record/envelope.js'
-import { Action } from '../../packages/distributed/src/record/plan.js'
-import { makeVersion, timeOf, writerOf } from '../../packages/distributed/src/record/version.js'
-import type { Write } from '../../packages/distributed/src/replication/format.js'
+import { isTombstone } from '../../packages/distributed/src/redis/format/envelope.js'
+import { Action } from '../../packages/distributed/src/redis/format/plan.js'
+import { makeVersion, timeOf, writerOf } from '../../packages/distributed/src/redis/format/version.js'
+import type { Write } from '../../packages/distributed/src/redis/server/format.js'
 import type { Settings, SimulatedClient } from './client.js'
 import type { SimulatedNode } from './node.js'
 

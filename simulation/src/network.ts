@@ -4,9 +4,9 @@
  */
 import type { CancelTimer } from '@mtaio/core'
 import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
-import { errorOfReply } from '../../packages/distributed/src/transport/errors.js'
-import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/transport/reply.js'
-import type { ReplyHandler, SendOptions, Transport } from '../../packages/distributed/src/transport/transport.js'
+import { errorOfReply } from '../../packages/distributed/src/redis/transport/errors.js'
+import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
+import type { ReplyHandler, SendOptions, Transport } from '../../packages/distributed/src/redis/transport/transport.js'
 import type { SimulatedNode } from './node.js'
 import type { Process } from './process.js'
 import { SimulatedPushConnection } from './push-connection.js'

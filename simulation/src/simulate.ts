@@ -4,9 +4,9 @@
  * Time is virtual. Several histories run side by side, one event each a turn of the event loop, so that promises settle between
  * two events. They share nothing: a seed is the whole of a history.
  */
-import { INVALIDATION_TTL } from '../../packages/distributed/src/record/marker.js'
-import { resolveQuorums } from '../../packages/distributed/src/replication/quorums.js'
-import { repair } from '../../packages/distributed/src/replication/repair.js'
+import { INVALIDATION_TTL } from '../../packages/distributed/src/redis/format/marker.js'
+import { repair } from '../../packages/distributed/src/redis/replicas/repair.js'
+import { resolveQuorums } from '../../packages/distributed/src/redis/server/quorums.js'
 import { MAX_STALENESS } from '../../packages/distributed/src/store/cache-store.js'
 import { EPOCH, SimulatedClient } from './client.js'
 import { overdue, unexpectedErrors } from './deadlines.js'

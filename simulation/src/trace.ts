@@ -1,10 +1,11 @@
 /** A history as readable lines: calls of clients, commands to nodes, and faults. */
-import { SET_IF_NEWEST } from '../../packages/distributed/src/formats/format-1-scripts.js'
-import { hasVersion } from '../../packages/distributed/src/record/envelope.js'
-import { decodeMarker } from '../../packages/distributed/src/record/marker.js'
-import { APPLY, INCREMENT } from '../../packages/distributed/src/record/scripts.js'
-import { versionAt } from '../../packages/distributed/src/record/version.js'
-import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/transport/reply.js'
+
+import { hasVersion } from '../../packages/distributed/src/redis/format/envelope.js'
+import { decodeMarker } from '../../packages/distributed/src/redis/format/marker.js'
+import { APPLY, INCREMENT } from '../../packages/distributed/src/redis/format/scripts.js'
+import { versionAt } from '../../packages/distributed/src/redis/format/version.js'
+import { SET_IF_NEWEST } from '../../packages/distributed/src/redis/legacy/format-1-scripts.js'
+import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
 import { type Call, describeCall } from './call.js'
 
 const MOST_SHOWN = 60

@@ -11,7 +11,7 @@ import {
   rowOf,
   totalOf,
   totalsOf,
-} from '../src/dashboard/state.js'
+} from '../src/cli/dashboard/state.js'
 import { element } from './element.js'
 import { lineChart } from './line-chart.js'
 

@@ -12,19 +12,19 @@ export {
   CacheTransactionError,
   CacheValueError,
 } from '@mtaio/exceptions'
-export { CacheClient, type CacheClientOptions } from './cache/cache-client.js'
-export { type ClusterCache, DistributedCache } from './cache/distributed-cache.js'
-export type { DistributedCacheOptions } from './cache/options.js'
-export type {
-  DistributedCacheEvents,
-  DistributedCacheStats,
-  NodeStats,
-  /** @deprecated Use `NodeStats`. */
-  NodeStats as NodeView,
-} from './cache/statistics.js'
 export type { EncryptionKey } from './codec/encryption.js'
 export type { ClassCodec, Classes, ClassOf, Codec, CodecChoice, CustomCodec, TextCodec } from './codec/value-codec.js'
-export type { Member, MembersView } from './compat/membership.js'
+export { type CacheUrl, createCache } from './create/create-cache.js'
+export type { CreateCacheOptions } from './create/options.js'
+export { CacheNode, type CacheNodeOptions, type CacheNodeStats } from './embedded/index.js'
+export { explain } from './front/explain/explain.js'
+export type { Explanation } from './front/explain/explanation.js'
+export type { NearCacheOptions } from './front/near/options.js'
+export type { SharedCacheOptions } from './front/options.js'
+export { StoreCache, type StoreCacheOptions } from './front/store-cache.js'
+export type { CallOptions, NearStats, SharedCache, SharedCacheStats } from './front/types.js'
+export { CacheClient, type CacheClientOptions } from './redis/cache/cache-client.js'
+export type { Member, MembersView } from './redis/cache/compat/membership.js'
 export type {
   CacheEntry,
   CallConsistency,
@@ -33,20 +33,31 @@ export type {
   EncryptionOptions,
   RepairOptions,
   WeightedNode,
-} from './compat/types.js'
-export { type CacheUrl, createCache } from './create/create-cache.js'
-export type { CreateCacheOptions } from './create/options.js'
-export { explain } from './explain/explain.js'
-export type { Explanation } from './explain/explanation.js'
-export { type MigrateOptions, migrate } from './formats/migrate/migrate.js'
-export type { MigrationProgress, MigrationReport } from './formats/migrate/run.js'
-export type { SharedCacheOptions } from './front/options.js'
-export { StoreCache, type StoreCacheOptions } from './front/store-cache.js'
-export type { CallOptions, NearStats, SharedCache, SharedCacheStats } from './front/types.js'
-export type { NearCacheOptions } from './near/options.js'
-export { CacheNode, type CacheNodeOptions, type CacheNodeStats } from './node/index.js'
-export type { Consistency, QuorumMode } from './replication/quorums.js'
-export type { RepairReport } from './replication/repair.js'
+} from './redis/cache/compat/types.js'
+export { type ClusterCache, DistributedCache } from './redis/cache/distributed-cache.js'
+export type { DistributedCacheOptions } from './redis/cache/options.js'
+export type {
+  DistributedCacheEvents,
+  DistributedCacheStats,
+  NodeStats,
+  /** @deprecated Use `NodeStats`. */
+  NodeStats as NodeView,
+} from './redis/cache/statistics.js'
+export { type MigrateOptions, migrate } from './redis/legacy/migrate/migrate.js'
+export type { MigrationProgress, MigrationReport } from './redis/legacy/migrate/run.js'
+export type { RepairReport } from './redis/replicas/repair.js'
+export type { Consistency, QuorumMode } from './redis/server/quorums.js'
+export type {
+  Credentials,
+  NamedClient,
+  NodeInput,
+  NodeOptions,
+  NodeSettings,
+  Password,
+  SentinelOptions,
+} from './redis/transport/node-address.js'
+export type { HostAndPort } from './redis/transport/node-url.js'
+export type { CallingClient, RedisClient, SendingClient } from './redis/transport/redis-client.js'
 export {
   type CacheStore,
   type ChangeFeed,
@@ -65,14 +76,3 @@ export {
   type StoreNamespace,
 } from './store/cache-store.js'
 export type { EntryState, InvalidatedBy, KeyReport, ReplicaReport, ReportOptions } from './store/key-report.js'
-export type {
-  Credentials,
-  NamedClient,
-  NodeInput,
-  NodeOptions,
-  NodeSettings,
-  Password,
-  SentinelOptions,
-} from './transport/node-address.js'
-export type { HostAndPort } from './transport/node-url.js'
-export type { CallingClient, RedisClient, SendingClient } from './transport/redis-client.js'

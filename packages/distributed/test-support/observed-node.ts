@@ -1,6 +1,6 @@
-import { Observer } from '../src/dashboard/observer.js'
-import { CacheNode } from '../src/node/index.js'
-import { parseNodes } from '../src/transport/node-address.js'
+import { Observer } from '../src/cli/dashboard/observer.js'
+import { CacheNode } from '../src/embedded/index.js'
+import { parseNodes } from '../src/redis/transport/node-address.js'
 import { RespClient } from './resp-client.js'
 
 /** A node with traffic, and an observer that polls by hand. Each poll is a second after the last one. */

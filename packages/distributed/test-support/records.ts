@@ -1,6 +1,6 @@
 /** Entries, versions, markers and plans of record format 2, for tests below the cache. */
-import { checksumSeed, DELETION, encodeRecord, NUMBER_CODEC } from '../src/record/envelope.js'
-import type { Marker } from '../src/record/marker.js'
+import { checksumSeed, DELETION, encodeRecord, NUMBER_CODEC } from '../src/redis/format/envelope.js'
+import type { Marker } from '../src/redis/format/marker.js'
 import {
   Action,
   type MarkerGroup,
@@ -9,11 +9,11 @@ import {
   planOf,
   type Step,
   type StepExtras,
-} from '../src/record/plan.js'
-import { APPLY, INCREMENT } from '../src/record/scripts.js'
-import { makeVersion, type Version } from '../src/record/version.js'
+} from '../src/redis/format/plan.js'
+import { APPLY, INCREMENT } from '../src/redis/format/scripts.js'
+import { makeVersion, type Version } from '../src/redis/format/version.js'
+import type { Command } from '../src/redis/transport/reply.js'
 import type { StoredEntry } from '../src/store/cache-store.js'
-import type { Command } from '../src/transport/reply.js'
 
 /** ms since the epoch. */
 export const NOW = 1_700_000_000_000

@@ -1,11 +1,11 @@
 /** A `ReplicaSet` whose nodes are the test: it sees each command, and answers it when and how it likes. */
 import { ManualClock } from '@mtaio/core/testing'
-import { ClusterClock } from '../src/replication/cluster-clock.js'
-import { Format2 } from '../src/replication/format-2.js'
-import { type QuorumOptions, resolveQuorums } from '../src/replication/quorums.js'
-import { ReplicaSet } from '../src/replication/replica-set.js'
-import type { Command } from '../src/transport/reply.js'
-import type { ReplyHandler, SendOptions, Transport } from '../src/transport/transport.js'
+import { ReplicaSet } from '../src/redis/replicas/replica-set.js'
+import { ClusterClock } from '../src/redis/server/cluster-clock.js'
+import { Format2 } from '../src/redis/server/format-2.js'
+import { type QuorumOptions, resolveQuorums } from '../src/redis/server/quorums.js'
+import type { Command } from '../src/redis/transport/reply.js'
+import type { ReplyHandler, SendOptions, Transport } from '../src/redis/transport/transport.js'
 import { NOW } from './records.js'
 
 export interface Sent extends ReplyHandler {

@@ -1,5 +1,5 @@
 /** Looks at a real server from outside the cache. */
-import { textOf } from '../src/transport/reply.js'
+import { textOf } from '../src/redis/transport/reply.js'
 import { command } from './redis-topologies.js'
 
 interface Server {

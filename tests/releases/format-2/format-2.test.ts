@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { decodeMarker, encodeMarker } from '../../../packages/distributed/src/record/marker.js'
+import { decodeMarker, encodeMarker } from '../../../packages/distributed/src/redis/format/marker.js'
 import type { StoredKey } from '../recorded.js'
 import { EXPECTED, RECORDING, type Recording, record, replay } from './sample.js'
 

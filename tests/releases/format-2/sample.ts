@@ -1,6 +1,6 @@
 /** One of each kind of key that format 2 keeps on a server, written and read by the working tree. */
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
-import { KeySpace } from '../../../packages/distributed/src/record/keys.js'
+import { KeySpace } from '../../../packages/distributed/src/redis/format/keys.js'
 import type { StoredKey } from '../recorded.js'
 import { CENTURY, rawClient } from '../stored/case.js'
 

@@ -1,7 +1,7 @@
 /** `mtaio migrate`: converts what earlier releases have stored. */
 import { CacheConfigError, CacheError } from '@mtaio/exceptions'
-import { type MigrateOptions, migrateNodes } from '../formats/migrate/migrate.js'
-import type { MigrationProgress, MigrationReport } from '../formats/migrate/run.js'
+import { type MigrateOptions, migrateNodes } from '../redis/legacy/migrate/migrate.js'
+import type { MigrationProgress, MigrationReport } from '../redis/legacy/migrate/run.js'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, type Connection, connectionOf } from './connection.js'
 import { Progress } from './simulate/progress.js'
 import { OpenRedis } from './store/redis.js'

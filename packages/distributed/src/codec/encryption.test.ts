@@ -3,7 +3,7 @@ import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { at, entryWith, FOREVER, flipped, NOW } from '../../test-support/records.js'
-import { decodeRecord, encodeRecord, NO_BYTES } from '../record/envelope.js'
+import { decodeRecord, encodeRecord, NO_BYTES } from '../redis/format/envelope.js'
 import type { StoredEntry } from '../store/cache-store.js'
 import { Encryption } from './encryption.js'
 

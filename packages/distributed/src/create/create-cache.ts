@@ -1,10 +1,10 @@
 /** Chooses memory, a file or Redis by one setting. */
 import type { Cache } from '@mtaio/core'
 import { checkKnownOptions, checkLimit, parseBytes } from '@mtaio/core/engine'
-import { DistributedCache } from '../cache/distributed-cache.js'
 import { checkSharedOptions } from '../front/options.js'
+import { DistributedCache } from '../redis/cache/distributed-cache.js'
+import type { NodeInput } from '../redis/transport/node-address.js'
 import { SqliteCache } from '../sqlite/sqlite-cache.js'
-import type { NodeInput } from '../transport/node-address.js'
 import { kindOf } from './cache-kind.js'
 import { memoryCache } from './memory-cache.js'
 import { ALL_OPTIONS, type CreateCacheOptions, FILE_OPTIONS, pick, REDIS_OPTIONS } from './options.js'

@@ -1,8 +1,8 @@
 /** The options of `createCache`: those of all shared caches, and those of one kind, which the other kinds ignore. */
 import type { TTLCacheOptions } from '@mtaio/core'
-import type { DistributedCacheOptions } from '../cache/options.js'
-import type { SharedAndDeprecatedOptions } from '../compat/options.js'
 import { SHARED_OPTIONS, type SharedCacheOptions } from '../front/options.js'
+import type { SharedAndDeprecatedOptions } from '../redis/cache/compat/options.js'
+import type { DistributedCacheOptions } from '../redis/cache/options.js'
 
 /** Options of `createCache`, all optional. It also takes those of `DistributedCache` except `nodes`. */
 export interface CreateCacheOptions<T = any>

@@ -2,9 +2,9 @@
 import type { Clock } from '@mtaio/core'
 import { FOREVER, HandleCollector, systemClock, withTimeout } from '@mtaio/core/engine'
 import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
-import { NearCache } from '../near/near-cache.js'
 import type { CacheStore, StoreCall } from '../store/cache-store.js'
 import { EMPTY_STORE } from './empty-store.js'
+import { NearCache } from './near/near-cache.js'
 import type { CheckedSharedOptions } from './options.js'
 import { Turns } from './turns.js'
 

@@ -5,7 +5,6 @@
 import { checkKey, type MaybePromise } from '@mtaio/core/engine'
 import { CacheKeyError } from '@mtaio/exceptions'
 import { isWellFormed } from '../codec/utf8.js'
-import type { NearNamespace } from '../near/near-namespace.js'
 import type {
   EncodedValue,
   Invalidation,
@@ -17,6 +16,7 @@ import type {
 } from '../store/cache-store.js'
 import type { Client } from './client.js'
 import { type EntryOptions, entryOf } from './lifetime.js'
+import type { NearNamespace } from './near/near-namespace.js'
 
 export const WHOLE: ReadOptions = { withValue: true, purpose: 'look' }
 export const HEAD: ReadOptions = { withValue: false, purpose: 'look' }

@@ -26,11 +26,11 @@ import {
   withinThisLoad,
 } from '@mtaio/core/engine'
 import { CacheConnectionError, CacheLoadError } from '@mtaio/exceptions'
-import type { EntryFacts, Keep, NearEntry } from '../near/near-namespace.js'
 import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import { type CallSettings, OPTIONAL_SHARE } from './client.js'
 import { type Entries, WHOLE } from './entries.js'
 import { type EntryOptions, entryOf, renewalTime } from './lifetime.js'
+import type { EntryFacts, Keep, NearEntry } from './near/near-namespace.js'
 import type { Reads } from './reads.js'
 import { RecentKeys } from './recent-keys.js'
 import type { Reporter } from './reporter.js'

@@ -4,7 +4,7 @@ import { checkBoolean, checkClock, checkText, DefaultLoading, parseDuration, val
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Encryption, type EncryptionKey } from '../codec/encryption.js'
 import { type Classes, type CodecChoice, ValueCodec } from '../codec/value-codec.js'
-import { type CheckedNearOptions, checkNearOptions, type NearCacheOptions } from '../near/options.js'
+import { type CheckedNearOptions, checkNearOptions, type NearCacheOptions } from './near/options.js'
 
 export interface SharedCacheOptions<T = any> {
   /** The name of the cache, which every key in the store starts with. Not empty, without `/`. @defaultValue 'mtaio' */

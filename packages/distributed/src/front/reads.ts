@@ -1,10 +1,10 @@
 /** Reads of values: through the near cache, and with the renewal of sliding entries. No statistics. */
 import { andThen, type MaybePromise } from '@mtaio/core/engine'
-import type { Keep, NearNamespace } from '../near/near-namespace.js'
 import type { Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import type { CallSettings } from './client.js'
 import { type Entries, WHOLE } from './entries.js'
 import { renewalTime, renewed } from './lifetime.js'
+import type { Keep, NearNamespace } from './near/near-namespace.js'
 import type { Reporter } from './reporter.js'
 
 export class Reads<T> {

@@ -2,7 +2,7 @@
 import { ManualClock } from '@mtaio/core/testing'
 import { expect, it } from 'vitest'
 import { openFile, openRaw, tempPath } from '../../test-support/cache-files.js'
-import { explain } from '../explain/explain.js'
+import { explain } from '../front/explain/explain.js'
 
 function open() {
   const [path, clock] = [tempPath(), new ManualClock()]

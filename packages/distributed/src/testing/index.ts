@@ -1,4 +1,4 @@
 /** `@mtaio/distributed/testing`: the guarantees of every `CacheStore` as test cases. */
 export type { ContractCase } from '@mtaio/core/testing'
-export * from '../compat/testing.js'
+export * from './deprecated.js'
 export { type StoreContractSubject, type StoreFixture, storeContract } from './store-contract.js'

@@ -1,12 +1,11 @@
 /** Asks the servers for the facts that the checks judge. It stores nothing on them. */
 import type { CacheError } from '@mtaio/exceptions'
-import { channelOf } from '../../record/keys.js'
-import { APPLY } from '../../record/scripts.js'
-import { Info } from '../../survey/info.js'
-import { connect } from '../../transport/connect.js'
-import { isForbidden } from '../../transport/errors.js'
-import type { NodeAddress } from '../../transport/node-address.js'
-import { type Command, fieldsOf, type Reply, textOf } from '../../transport/reply.js'
+import { channelOf } from '../../redis/format/keys.js'
+import { APPLY } from '../../redis/format/scripts.js'
+import { connect } from '../../redis/transport/connect.js'
+import { isForbidden } from '../../redis/transport/errors.js'
+import type { NodeAddress } from '../../redis/transport/node-address.js'
+import { type Command, fieldsOf, type Reply, textOf } from '../../redis/transport/reply.js'
 import {
   type NetworkTransport,
   type NodeDescription,
@@ -14,7 +13,8 @@ import {
   request,
   type SendOptions,
   type TopologyKind,
-} from '../../transport/transport.js'
+} from '../../redis/transport/transport.js'
+import { Info } from '../survey/info.js'
 import { type Attempt, findRights, type Rights } from './rights.js'
 
 /** What could not be found out is `undefined`. */

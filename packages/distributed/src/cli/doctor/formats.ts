@@ -1,11 +1,12 @@
 /** What a sample of the cache's records holds, and whether an older format is in use. */
-import { FORMAT_1 } from '../../formats/format-1-envelope.js'
-import { presenceKeyOf } from '../../formats/format-1-timestamps.js'
-import type { FormatState } from '../../formats/stored-state.js'
-import { FORMAT } from '../../record/envelope.js'
-import { KeySpace, parseKey } from '../../record/keys.js'
-import { ask, readHead, sampleKeys } from '../../survey/sample.js'
+
+import { FORMAT } from '../../redis/format/envelope.js'
+import { KeySpace, parseKey } from '../../redis/format/keys.js'
+import { FORMAT_1 } from '../../redis/legacy/format-1-envelope.js'
+import { presenceKeyOf } from '../../redis/legacy/format-1-timestamps.js'
+import type { FormatState } from '../../redis/legacy/stored-state.js'
 import type { OpenRedis } from '../store/redis.js'
+import { ask, readHead, sampleKeys } from '../survey/sample.js'
 import { formatCount } from '../units.js'
 import { note, ok, type Verdict, warning } from './finding.js'
 

@@ -1,6 +1,6 @@
 /** All checks of a cache on Redis, Valkey or embedded nodes. */
-import { KeySpace } from '../../record/keys.js'
-import { parseNodes } from '../../transport/node-address.js'
+import { KeySpace } from '../../redis/format/keys.js'
+import { parseNodes } from '../../redis/transport/node-address.js'
 import type { Connection } from '../connection.js'
 import { namespaceHint } from '../entries/namespace-hint.js'
 import { OpenRedis } from '../store/redis.js'

@@ -1,9 +1,9 @@
 /** Which commands a server allows this user. Each is tried in a form that changes nothing. */
 import { randomUUID } from 'node:crypto'
 import type { CacheError } from '@mtaio/exceptions'
-import { KeySpace, unusedKeyBeside } from '../../record/keys.js'
-import { isForbidden } from '../../transport/errors.js'
-import type { Command } from '../../transport/reply.js'
+import { KeySpace, unusedKeyBeside } from '../../redis/format/keys.js'
+import { isForbidden } from '../../redis/transport/errors.js'
+import type { Command } from '../../redis/transport/reply.js'
 import { note, ok, problem, type Verdict, warning } from './finding.js'
 
 /** Returns the error of a command, if it has one. */

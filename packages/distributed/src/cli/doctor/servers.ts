@@ -3,7 +3,7 @@
  *
  * The cache is right under every eviction policy and with clocks that differ, so only what has a consequence is a warning.
  */
-import { isTransient } from '../../transport/errors.js'
+import { isTransient } from '../../redis/transport/errors.js'
 import { formatByteSize, formatCount, formatDuration } from '../units.js'
 import { isEmbedded, type NodeFacts, type ServerFacts } from './examine.js'
 import { note, ok, problem, type Verdict, warning } from './finding.js'

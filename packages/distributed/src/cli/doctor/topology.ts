@@ -1,6 +1,6 @@
 /** What the nodes are, and whether all their servers answer and fit together. Pure. */
 import type { CacheError } from '@mtaio/exceptions'
-import { SLOT_COUNT } from '../../placement/slot.js'
+import { SLOT_COUNT } from '../../redis/format/slot.js'
 import { describeError } from '../terminal.js'
 import { formatCount } from '../units.js'
 import { isEmbedded, type NodeFacts, type ServerFacts } from './examine.js'

@@ -17,7 +17,7 @@ import { ended, useCommand } from '../../../test-support/run-command.js'
 import { PASSWORD, startSecureServer } from '../../../test-support/secure-server.js'
 import { startNodes } from '../../../test-support/started-nodes.js'
 import { DistributedCache, type DistributedCacheOptions } from '../../index.js'
-import { textOf } from '../../transport/reply.js'
+import { textOf } from '../../redis/transport/reply.js'
 
 const mtaio = useCommand()
 const linesOf = ({ output }: { output: string }) => output.split('\n').filter(Boolean).sort()

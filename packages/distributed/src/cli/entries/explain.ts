@@ -1,5 +1,5 @@
 /** `mtaio explain`: why a key has an entry or none. */
-import type { Explanation } from '../../explain/explanation.js'
+import type { Explanation } from '../../front/explain/explanation.js'
 import type { ReplicaReport } from '../../store/key-report.js'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, connectionOf } from '../connection.js'
 import { reportGaps, withStore } from '../store/with-store.js'

@@ -1,7 +1,7 @@
 /** `mtaio keys`: the keys of a namespace. */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Explanation } from '../../explain/explanation.js'
-import { matchesGlob } from '../../node/glob.js'
+import { matchesGlob } from '../../embedded/glob.js'
+import type { Explanation } from '../../front/explain/explanation.js'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, type Connection, connectionOf } from '../connection.js'
 import type { OpenStore } from '../store/open-store.js'
 import { reportGaps, withStore } from '../store/with-store.js'

@@ -1,8 +1,8 @@
 /** One key with its value, for `get` and `explain`. */
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
-import { checkValue, EVERYTHING, pathOf, reportOn } from '../../explain/explain.js'
-import { type Explanation, explanationOf } from '../../explain/explanation.js'
 import { Entries } from '../../front/entries.js'
+import { checkValue, EVERYTHING, pathOf, reportOn } from '../../front/explain/explain.js'
+import { type Explanation, explanationOf } from '../../front/explain/explanation.js'
 import type { StoredEntry } from '../../store/cache-store.js'
 import type { OpenStore } from '../store/open-store.js'
 import { decodeStored } from './stored-value.js'

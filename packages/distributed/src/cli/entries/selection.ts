@@ -1,7 +1,8 @@
 /** Walks over the entries that `keys` lists and `del` counts. */
-import { pathOf, reportOn } from '../../explain/explain.js'
-import { type Explanation, explanationOf } from '../../explain/explanation.js'
+
 import { Entries } from '../../front/entries.js'
+import { pathOf, reportOn } from '../../front/explain/explain.js'
+import { type Explanation, explanationOf } from '../../front/explain/explanation.js'
 import type { OpenStore, StoredKey } from '../store/open-store.js'
 
 export interface Selection {

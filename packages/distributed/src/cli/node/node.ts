@@ -1,6 +1,6 @@
 /** `mtaio node`: a cache node in a process of its own. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { CacheNode } from '../../node/index.js'
+import { CacheNode } from '../../embedded/index.js'
 import { POLICY_NAMES } from '../policy-names.js'
 import { type Command, onStop, parseOptions, print, printJson } from '../terminal.js'
 import { NODE_FLAGS, NODE_OPTIONS, settingsOf } from './settings.js'

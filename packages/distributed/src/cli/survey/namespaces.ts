@@ -1,0 +1,55 @@
+/**
+ * Finds the caches and namespaces that have entries on servers, without knowing any name.
+ *
+ * A key does not show where the name of its cache ends, because that name may hold a colon: `shop:prod:user:1`. A record of format 2
+ * has the length of the name. So keys are grouped by what they begin with, and a few records of each group are looked at.
+ */
+import { FORMAT } from '../../redis/format/envelope.js'
+import { parseKey } from '../../redis/format/keys.js'
+import { type KeySample, readHead, type Servers, sampleKeys } from './sample.js'
+
+export interface Survey extends KeySample {
+  /** Sorted. Each is the name of a cache and those of the namespaces within it, as in `mtaio/users`. */
+  readonly namespaces: readonly string[]
+}
+
+/** Records that are looked at in each group, and in all. */
+const HEADS_PER_GROUP = 16
+const MAX_HEADS = 2000
+
+/** Never rejects. */
+export async function findNamespaces(servers: Servers): Promise<Survey> {
+  const { keys, isComplete } = await sampleKeys(servers, '*')
+  const candidates = candidatesAmong([...keys.keys()])
+  const paths = await Promise.all(candidates.slice(0, MAX_HEADS).map((key) => pathOf(servers, keys.get(key)!, key)))
+  const namespaces = [...new Set(paths.filter((path) => path !== undefined))].sort()
+  return { keys, namespaces, isComplete: isComplete && candidates.length <= MAX_HEADS }
+}
+
+/** Some keys of each group: the first of every group, then the second, and so on. */
+function candidatesAmong(keys: readonly string[]): string[] {
+  const markers = keys.filter((key) => key.includes('#//'))
+  const roots = [...new Set(markers.map((key) => key.slice(0, key.indexOf('#//'))))]
+  const withColon = roots.filter((root) => root.includes(':')).sort((a, b) => b.length - a.length)
+  const sizes = new Map<string, number>()
+  const rounds: string[][] = Array.from({ length: HEADS_PER_GROUP }, () => [])
+  for (const key of keys) {
+    const root = withColon.find((each) => key.startsWith(each)) ?? ''
+    const end = key.indexOf(':', root.length)
+    const group = key.slice(0, end)
+    if (end <= 0 || group.includes('//')) continue
+    const size = sizes.get(group) ?? 0
+    sizes.set(group, size + 1)
+    rounds[size]?.push(key)
+  }
+  return rounds.flat()
+}
+
+async function pathOf(servers: Servers, node: string, key: string): Promise<string | undefined> {
+  const head = await readHead(servers, node, key)
+  if (head === undefined) return undefined
+  const root = key.slice(0, head.format === FORMAT ? head.owner : key.search(/[:/]/))
+  const parsed = parseKey(root, key)
+  if (root === '' || parsed?.kind !== 'entry') return undefined
+  return parsed.path === '' ? root : `${root}/${parsed.path}`
+}

@@ -1,0 +1,64 @@
+/** A bounded look at the keys on servers, for questions that need no exact answer. It only reads. */
+import type { Clock } from '@mtaio/core'
+import { expiryIn, hasVersion, isTombstone, OWNER_AT, STAMPS_AT } from '../../redis/format/envelope.js'
+import { type Command, type Reply, stringsOf, textOf } from '../../redis/transport/reply.js'
+import { request, type Transport } from '../../redis/transport/transport.js'
+
+/** Nodes, and how they are asked. */
+export interface Servers {
+  readonly transport: Transport
+  readonly clock: Pick<Clock, 'now'>
+  readonly nodes: readonly string[]
+  /** For each command, ms. */
+  readonly timeout: number
+}
+
+export interface KeySample {
+  /** Each key, and a node that has it. */
+  readonly keys: ReadonlyMap<string, string>
+  /** Whether these are all keys that match. */
+  readonly isComplete: boolean
+}
+
+/** What the first bytes of a record with a value tell. */
+export interface RecordHead {
+  readonly format: number
+  /** In format 2: the length of the cache's name, modulo 256. */
+  readonly owner: number
+  readonly hasTtl: boolean
+}
+
+/** The limits of a sample, for each node. */
+const MAX_PAGES = 100
+const MAX_TIME = 1000
+const PAGE = 1000
+
+export function ask({ transport, clock, timeout }: Servers, node: string, command: Command): Promise<Reply> {
+  return request(transport, node, command, { deadline: clock.now() + timeout })
+}
+
+/** Never rejects: a node that fails makes the sample incomplete. */
+export async function sampleKeys(servers: Servers, pattern: string): Promise<KeySample> {
+  const keys = new Map<string, string>()
+  const end = servers.clock.now() + MAX_TIME
+  const walk = async (node: string): Promise<boolean> => {
+    let cursor = '0'
+    for (let pages = 0; pages < MAX_PAGES && servers.clock.now() < end; pages++) {
+      const [next, page] = (await ask(servers, node, ['SCAN', cursor, 'MATCH', pattern, 'COUNT', `${PAGE}`])) as Reply[]
+      for (const key of stringsOf(page)) keys.set(textOf(key), node)
+      cursor = textOf(next)
+      if (cursor === '0') return true
+    }
+    return false
+  }
+  const ended = await Promise.all(servers.nodes.map((node) => walk(node).catch(() => false)))
+  return { keys, isComplete: ended.every(Boolean) }
+}
+
+/** Returns `undefined` for a tombstone, for what is no record, and where the key cannot be read. */
+export async function readHead(servers: Servers, node: string, key: string): Promise<RecordHead | undefined> {
+  const head = await ask(servers, node, ['GETRANGE', key, '0', `${STAMPS_AT - 1}`]).catch(() => null)
+  if (!(head instanceof Uint8Array) || head.length < OWNER_AT || !hasVersion(head) || isTombstone(head))
+    return undefined
+  return { format: head[0]!, owner: head[OWNER_AT] ?? 0, hasTtl: Number.isFinite(expiryIn(head)) }
+}

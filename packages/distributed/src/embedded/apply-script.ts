@@ -1,0 +1,138 @@
+/** The native twin of `APPLY` in `../redis/format/scripts.ts`, which has the reasons. */
+import { FORMAT, hasVersion, isTombstone, STAMPS_AT, stampsEnd, VERSION_AT } from '../redis/format/envelope.js'
+import { INVALIDATION_TTL, MAX_EXPIRATIONS } from '../redis/format/marker.js'
+import { Action, Answer, Flag } from '../redis/format/plan.js'
+import { MAX_PREFIX_ITEMS, PREFIX_ITEM_BYTES } from '../redis/format/prefix-log.js'
+import { compareVersions, copyVersion, instantOf, versionAt, writerOf } from '../redis/format/version.js'
+import type { NativeScript } from './native-script.js'
+import {
+  isOlder,
+  type OpenMarker,
+  type ParsedStep,
+  type PlanRun,
+  planScript,
+  type StepAnswer,
+  stamped,
+} from './plan-run.js'
+
+const FOREVER = Number.POSITIVE_INFINITY
+const PREFIX_LOG_TTL = INVALIDATION_TTL + 60_000
+
+export const apply: NativeScript = planScript((plan) => {
+  const { steps, node, isAtomic } = plan
+  // Large arguments cost nothing here, and clients then send the records whole.
+  if (steps.some(({ flags }) => (flags & Flag.MOVED) !== 0))
+    return node.out.error('NOSCRIPT this node moves no records')
+  const answers = steps.map((step) => runStep(plan, step, !isAtomic))
+  const isAllDone = answers.every((answer, i) => answer === Answer.done && steps[i]!.action !== Action.claim)
+  if (isAtomic && isAllDone) for (const step of steps) runStep(plan, step, true)
+  plan.saveMarkers()
+  if (isAllDone) node.out.integer(Answer.done)
+  else plan.replyWithMarkers(answers)
+})
+
+function runStep(plan: PlanRun, step: ParsedStep, mayWrite: boolean): StepAnswer {
+  if (step.action <= Action.claim) return change(plan, step, mayWrite)
+  if (step.action <= Action.expire) return invalidate(plan, step)
+  return step.action === Action.logPrefix ? logPrefix(plan, step) : maintain(plan, step)
+}
+
+function change(plan: PlanRun, step: ParsedStep, mayWrite: boolean): StepAnswer {
+  const { action, flags, ttl, group, expected, fence, key, envelope } = step
+  const readsKey = action !== Action.claim && (action !== Action.check || expected !== undefined)
+  const stored = readsKey ? plan.get(key) : undefined
+  const held = stored !== undefined && hasVersion(stored) ? copyVersion(stored, VERSION_AT) : undefined
+  const version = copyVersion(envelope, VERSION_AT)
+  const isThere = held !== undefined && action !== Action.check && compareVersions(held, version) === 0
+  if (held !== undefined && !isThere && compareVersions(held, expected ?? version) > 0) return held
+  const isExpected = held !== undefined && expected !== undefined && compareVersions(held, expected) === 0
+  if (action === Action.patch && !isThere && !(isExpected && stored![0] === FORMAT)) return Answer.missing
+  if (fence !== undefined) {
+    const isFenced = ({ changed, stamp }: OpenMarker, i: number): boolean =>
+      changed > fence.sequence || (fence.stamps[i] !== 0 && fence.stamps[i] !== stamp)
+    if (group.markers.some(isFenced)) return Answer.fenced
+  }
+  const instant = instantOf(version)
+  const answer = isOlder(group, instant) ? Answer.older : Answer.done
+  const isRefused = answer === Answer.older && (flags & Flag.REPLACES_ANYWAY) === 0
+  if (isRefused || action === Action.check || !mayWrite) return answer
+  if (action === Action.remove) {
+    plan.delete(key)
+    return Answer.done
+  }
+  if (isThere && (flags & Flag.RESTAMPS) === 0) return answer
+  if (action === Action.patch) plan.set(key, patched(stored!, envelope), ttl)
+  if (action === Action.store)
+    plan.set(key, isTombstone(envelope) ? envelope : stamped(envelope, STAMPS_AT, group), ttl)
+  plan.claim(group, instant, ttl)
+  return answer
+}
+
+/** The record with another head, but its own stamps. */
+function patched(record: Uint8Array, head: Uint8Array): Uint8Array {
+  const copy = new Uint8Array(record)
+  copy.set(head)
+  copy.set(record.subarray(STAMPS_AT, stampsEnd(head)), STAMPS_AT)
+  return copy
+}
+
+function invalidate(plan: PlanRun, { action, group, key, envelope }: ParsedStep): StepAnswer {
+  plan.node.signal(plan.request, key)
+  const marker = group.markers.at(-1)
+  if (marker === undefined) return Answer.done
+  const version = copyVersion(envelope, VERSION_AT)
+  const [instant, writer] = [instantOf(version), writerOf(version)]
+  if (instant === marker.invalidated && writer === marker.writer) return Answer.done
+  let answer: StepAnswer = marker.newest >= instant ? versionAt(marker.newest) : Answer.done
+  const isDeletion = action === Action.delete
+  if (isDeletion && instant > marker.deleted) {
+    marker.deleted = instant
+    marker.isChanged = true
+  }
+  if (instant <= marker.invalidated) return answer
+  marker.expirations = isDeletion ? [] : [...marker.expirations.slice(1 - MAX_EXPIRATIONS), { instant, at: plan.now }]
+  marker.invalidated = instant
+  marker.writer = writer
+  marker.newest = Math.max(marker.newest, instant)
+  if (isDeletion && answer === Answer.done && marker.keptUntil === FOREVER) {
+    marker.keptUntil = 0
+    answer = Answer.immortal
+  }
+  countChange(plan, group.markers[0]!, marker)
+  return answer
+}
+
+function countChange(plan: PlanRun, root: OpenMarker, marker: OpenMarker): void {
+  root.sequence = Math.max(root.sequence + 1, plan.now * 1000)
+  marker.changed = root.sequence
+  root.isChanged = marker.isChanged = true
+  plan.keep(root, INVALIDATION_TTL)
+  plan.keep(marker, INVALIDATION_TTL)
+}
+
+function logPrefix(plan: PlanRun, { key, envelope, ttl }: ParsedStep): StepAnswer {
+  const stored = plan.get(key)
+  const log = Buffer.from(stored !== undefined && stored.length % PREFIX_ITEM_BYTES === 0 ? stored : [])
+  const last = log.length > 0 ? log.readDoubleBE(log.length - PREFIX_ITEM_BYTES) + 1 : 0
+  const number = Buffer.alloc(8)
+  number.writeDoubleBE(Math.max(ttl, last))
+  const kept = log.subarray((1 - MAX_PREFIX_ITEMS) * PREFIX_ITEM_BYTES)
+  plan.set(key, Buffer.concat([kept, number, envelope]), PREFIX_LOG_TTL)
+  return number
+}
+
+function maintain(plan: PlanRun, { action, ttl, group, envelope }: ParsedStep): StepAnswer {
+  const marker = group.markers.at(-1)
+  if (marker === undefined) throw new RangeError('no marker')
+  const id = writerOf(copyVersion(envelope, VERSION_AT))
+  if (marker.bytes === undefined && (action !== Action.markPrefix || !plan.hasSpares)) return Answer.done
+  const update = (fields: Partial<OpenMarker>): void => void Object.assign(marker, fields, { isChanged: true })
+  if (action === Action.markPrefix) {
+    marker.prefixed = Math.max(marker.prefixed, ttl)
+    countChange(plan, group.markers[0]!, marker)
+  } else if (action === Action.checkRun && marker.run === 0) update({ run: plan.run })
+  else if (action === Action.checkRun && marker.run !== plan.run) plan.deleteRoot()
+  else if (action === Action.beginSweep && marker.keptUntil === FOREVER) update({ sweep: id })
+  else if (action === Action.endSweep && marker.sweep === id) update({ sweep: 0, keptUntil: plan.now + ttl })
+  return Answer.done
+}

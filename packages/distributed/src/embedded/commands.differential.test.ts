@@ -1,0 +1,209 @@
+/** The same commands to a node and to a real server: every reply must be the same, byte by byte. */
+import fc from 'fast-check'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { RawClient } from '../../test-support/raw-client.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../test-support/redis-server.js'
+import { makeVersion } from '../redis/format/version.js'
+import { argumentsOf, INCREMENT_FORMAT_1, SET_IF_NEWER } from '../redis/legacy/format-1-scripts.js'
+import type { Command } from '../redis/transport/reply.js'
+import { CacheNode } from './cache-node.js'
+
+const KEYS = ['a', 'b', 'key:1', '']
+/** Far enough that no test sees it pass. */
+const FAR = Math.ceil(Date.now() / 1000) * 1000 + 10_000_000
+
+/** Valkey words two errors in its own way. */
+function inWordsOfRedis(reply: string): string {
+  return reply
+    .replace("Command 'multi' not allowed inside a transaction", 'MULTI calls can not be nested')
+    .replace('No matching script.\r', 'No matching script. Please use EVAL.\r')
+}
+
+describe.runIf(requireRedis())('a node replies as Redis does', () => {
+  const node = new CacheNode({ port: 0 })
+  let ours: RawClient
+  let theirs: RawClient
+  let server: RedisServer
+
+  beforeAll(async () => {
+    await node.start()
+    ours = await RawClient.open(node.port)
+    server = await startRedisServer()
+    theirs = await RawClient.open(server.port)
+  })
+  afterAll(async () => {
+    await ours.close()
+    await theirs.close()
+    await node.stop()
+    await server.stop()
+  })
+
+  async function compare(commands: readonly Command[]): Promise<void> {
+    const state = KEYS.flatMap((key): Command[] => [
+      ['GET', key],
+      ['PTTL', key],
+    ])
+    // By itself: Redis 8.8 leaves a failed AUTH unanswered where it follows another command of the same pipeline.
+    await Promise.all([ours, theirs].map((client) => client.pipeline([['FLUSHALL']])))
+    const all: Command[] = [...commands, ...state, ['DBSIZE']]
+    const [mine, other] = await Promise.all([ours.pipeline(all), theirs.pipeline(all)])
+    for (const [i, command] of all.entries()) {
+      const shown = command.map((part) => Buffer.from(part).toString('latin1'))
+      // The clock runs on between the two.
+      if (/^P?TTL$/i.test(shown[0]!) && isNear(mine[i]!, other[i]!)) continue
+      expect({ shown, reply: mine[i]! }).toEqual({ shown, reply: inWordsOfRedis(other[i]!) })
+    }
+  }
+
+  const key = fc.constantFrom(...KEYS)
+  const value = fc.oneof(fc.string({ maxLength: 12 }), fc.uint8Array({ maxLength: 60 }), fc.constantFrom('12', '-7'))
+  const number = fc.oneof(
+    fc.integer({ min: -9, max: 9 }).map(String),
+    fc.constantFrom('x', '', '1.5', ' 1', '01', '+1'),
+  )
+  const far = fc.constantFrom('90000', '5000000')
+  const option = fc.oneof(
+    fc.constantFrom(['NX'], ['xx'], ['KEEPTTL'], ['FOO'], ['EX']),
+    fc.tuple(fc.constantFrom('EX', 'ex', 'PX'), fc.oneof(far, fc.constantFrom('0', '-1', 'x'))),
+    fc.tuple(fc.constant('PXAT'), fc.constantFrom(`${FAR}`, `${FAR + 77_000}`, '1000')),
+    fc.tuple(fc.constant('EXAT'), fc.constant(`${FAR / 1000}`)),
+  )
+  const options = fc.array(option, { maxLength: 3 }).map((all) => all.flat())
+  const command: fc.Arbitrary<Command> = fc.oneof(
+    fc.tuple(fc.constantFrom('SET', 'Set', 'SETNX'), key, value),
+    fc.tuple(key, value, options).map(([k, v, words]) => ['SET', k, v, ...words]),
+    fc.tuple(fc.constantFrom('GET', 'EXISTS', 'DEL', 'UNLINK', 'TYPE', 'GETDEL', 'INCR', 'DECR'), key),
+    fc.tuple(fc.constantFrom('MGET', 'EXISTS', 'DEL'), key, key, key),
+    fc.tuple(fc.constantFrom('INCRBY', 'DECRBY'), key, number),
+    fc.tuple(fc.constantFrom('EXPIRE', 'PEXPIRE'), key, fc.oneof(far, fc.constantFrom('0', '-1', 'x'))),
+    fc.tuple(fc.constantFrom('SETEX', 'PSETEX'), key, fc.oneof(far, fc.constantFrom('0', 'x')), value),
+    fc.tuple(fc.constant('MSET'), key, value, key, value),
+    fc.tuple(fc.constant('TTL'), key),
+    fc.constantFrom<Command[]>(['MULTI'], ['EXEC'], ['DISCARD'], ['GET'], ['MSET', 'a'], ['SET', 'a']),
+  )
+
+  it('to any commands on a few keys, in RESP2 and RESP3', async () => {
+    for (const protocol of ['2', '3']) {
+      await Promise.all([ours, theirs].map((client) => client.pipeline([['HELLO', protocol]])))
+      await fc.assert(
+        fc.asyncProperty(fc.array(command, { minLength: 1, maxLength: 40 }), (commands) =>
+          // A transaction left open would queue what follows.
+          compare([...commands, ['MULTI'], ['DISCARD']]),
+        ),
+        { numRuns: 150 },
+      )
+    }
+  }, 60_000)
+
+  it.each<string[]>([
+    ['PING'],
+    ['PING', 'hi'],
+    ['PING', 'a', 'b'],
+    ['ECHO', 'x'],
+    ['SELECT', '0'],
+    ['SELECT', 'x'],
+    ['SELECT', '99'],
+    ['HELLO', '4'],
+    ['HELLO', 'x'],
+    ['HELLO', '2', 'FOO'],
+    ['HELLO', '2', 'AUTH', 'nobody', 'x'],
+    ['AUTH', 'x'],
+    ['AUTH', 'default', 'x'],
+    ['AUTH', 'a', 'b', 'c'],
+    ['EVALSHA', 'ffffffffffffffffffffffffffffffffffffffff', '0'],
+    ['EVALSHA', 'ffffffffffffffffffffffffffffffffffffffff', 'x'],
+    ['EVALSHA', 'ffffffffffffffffffffffffffffffffffffffff', '3', 'a'],
+    ['EVALSHA', 'ffffffffffffffffffffffffffffffffffffffff', '-1'],
+    ['SCAN', 'x'],
+    ['SCAN', '0'],
+    ['SCAN', '0', 'COUNT', '0'],
+    ['SCAN', '0', 'COUNT', 'x'],
+    ['SCAN', '0', 'FOO', 'x'],
+    ['FLUSHALL', 'LATER'],
+    ['FLUSHDB', 'ASYNC'],
+  ])('to %j %j %j', async (...command) => {
+    await compare([command])
+  })
+
+  it('to KEYS with any pattern', async () => {
+    const letter = fc.constantFrom('a', 'b', 'c', '-', '[', ']', '^', '*', '?', '\\')
+    const text = (minLength: number) => fc.string({ unit: letter, minLength, maxLength: 7 })
+    await fc.assert(
+      fc.asyncProperty(fc.array(text(1), { minLength: 1, maxLength: 30 }), text(0), async (keys, pattern) => {
+        const commands: Command[] = [['FLUSHALL'], ...keys.map((key): Command => ['SET', key, 'v']), ['KEYS', pattern]]
+        const [mine, other] = await Promise.all([ours.pipeline(commands), theirs.pipeline(commands)])
+        const sorted = (frame: string) => frame.split('\r\n').sort()
+        expect(sorted(mine.at(-1)!)).toEqual(sorted(other.at(-1)!))
+      }),
+      { numRuns: 200, examples: [[['a', ']'], '[a\\]]']] },
+    )
+  })
+
+  describe('to the scripts of format 1', () => {
+    // Few versions, so that equal ones meet.
+    const version = fc
+      .tuple(fc.constantFrom(1, 2, 0x7f), fc.constantFrom(0, 1, 0xffff))
+      .map(([time, edition]) => Buffer.from(makeVersion(time * 2 ** 40, 0, 7, edition)))
+    const envelope = fc
+      .tuple(fc.constantFrom(1, 1, 1, 2), fc.constantFrom(0, 1, 8, 64), version, fc.integer({ min: 0, max: 12 }))
+      .map(([format, flags, stamp, rest]) =>
+        Buffer.concat([Buffer.of(format, flags), stamp, Buffer.alloc(8 + rest, 1)]),
+      )
+    const keysOf = (maxLength: number) => fc.uniqueArray(fc.constantFrom(...KEYS), { minLength: 1, maxLength })
+    const setIfNewer = fc
+      .tuple(
+        fc.array(fc.constantFrom('t1', 't2'), { maxLength: 2 }),
+        keysOf(3),
+        fc.constantFrom('each' as const, 'all' as const),
+        fc.array(
+          fc.oneof(
+            fc.record({
+              envelope,
+              ttl: fc.constantFrom(0, 0, 0, -1, 5_000_000),
+              expected: fc.option(version, { nil: undefined, freq: 1 }),
+            }),
+            fc.record({ envelope: fc.constant('' as const), ttl: fc.constant(0), expected: version }),
+          ),
+          { minLength: 3 },
+        ),
+      )
+      .map(([timestamps, keys, mode, records]): Command => {
+        const all = [...timestamps, ...keys]
+        const args = argumentsOf(timestamps.length, mode, records.slice(0, keys.length))
+        return ['EVAL', SET_IF_NEWER.text, `${all.length}`, ...all, ...args]
+      })
+    const increment = fc
+      .tuple(
+        key,
+        fc.array(fc.constant('t1'), { maxLength: 1 }),
+        version,
+        fc.constantFrom('1', '-2.5'),
+        fc.oneof(fc.constant(''), version),
+        fc.constantFrom('', 'existing'),
+      )
+      .map(([k, timestamps, own, by, ...more]): Command => {
+        const keys = [k, ...timestamps]
+        const args = [own, by, '1000', `${FAR}`, '5000000', '12345', ...more]
+        return ['EVAL', INCREMENT_FORMAT_1.text, `${keys.length}`, ...keys, ...args]
+      })
+    const write = fc.oneof(
+      setIfNewer,
+      increment,
+      fc.tuple(fc.constant('SET'), fc.constantFrom(...KEYS, 't1', 't2'), fc.oneof(envelope, value)),
+      fc.tuple(fc.constant('DEL'), key),
+    )
+
+    it('SET_IF_NEWER and INCREMENT, in any order', async () => {
+      await fc.assert(
+        fc.asyncProperty(fc.array(write, { minLength: 1, maxLength: 25 }), (commands) => compare(commands)),
+        { numRuns: 300 },
+      )
+    }, 60_000)
+  })
+})
+
+/** Whether two replies to TTL or PTTL say about the same. */
+function isNear(a: string, b: string): boolean {
+  const [one, other] = [Number(a.slice(1)), Number(b.slice(1))]
+  return one > 0 && other > 0 && Math.abs(one - other) < 5000
+}

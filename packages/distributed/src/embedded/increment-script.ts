@@ -1,0 +1,76 @@
+/** The native twin of `INCREMENT` in `../redis/format/scripts.ts`, which has the reasons. */
+import { crc32 } from '../codec/crc32.js'
+import {
+  CHECKSUM_AT,
+  expiryIn,
+  FORMAT,
+  isGap,
+  isTombstone,
+  MIN_TTL,
+  OWNER_AT,
+  STAMPS_AT,
+  staleForIn,
+  stampIn,
+  VERSION_AT,
+} from '../redis/format/envelope.js'
+import { Answer } from '../redis/format/plan.js'
+import { compareVersions, copyVersion, instantOf, VERSION_BYTES } from '../redis/format/version.js'
+import type { NativeScript } from './native-script.js'
+import { isOlder, planScript, stamped } from './plan-run.js'
+
+const LIFETIME_AT = VERSION_AT + VERSION_BYTES
+const EDITION_AT = LIFETIME_AT - 2
+const NUMBER_BYTES = 8
+
+export const increment: NativeScript = planScript((plan) => {
+  const [step] = plan.steps
+  if (step === undefined) throw new RangeError('no step')
+  const { group, key, envelope } = step
+  if (isOlder(group, instantOf(envelope, VERSION_AT))) return plan.replyWithMarkers([Answer.older])
+  const counter = Buffer.from(stamped(envelope, STAMPS_AT, group).buffer)
+  const numberAt = counter.length - NUMBER_BYTES
+  const seed = Number(textOf(plan.argument(2)))
+  const stored = plan.get(key)
+  let { ttl } = step
+  let isKnown = false
+  if (stored !== undefined) {
+    const record = Buffer.from(stored)
+    if (record.length < STAMPS_AT || record[0] !== FORMAT) return plan.replyWithMarkers([Answer.notANumber])
+    const isDamaged = record.length === counter.length && record.readUInt32BE(CHECKSUM_AT) !== checksumOf(record, seed)
+    if (isDamaged) return plan.replyWithMarkers([Answer.notANumber])
+    const isValue = !isTombstone(record)
+    isKnown = isValue ? group.stamping.every(({ stamp }, i) => stampIn(record, i) === stamp) : !isGap(record)
+    const left = expiryIn(record) - plan.now
+    const isLive = isValue && isKnown && left > 0 && !isOlder(group, instantOf(record, VERSION_AT))
+    const isPlain = record[1] === counter[1] && record.length === counter.length
+    if (isLive && !isPlain) return plan.replyWithMarkers([Answer.notANumber])
+    if (compareVersions(counter, record, VERSION_AT, VERSION_AT) <= 0) {
+      const edition = record.readUInt16BE(EDITION_AT) + 1
+      if (edition > 0xffff) return plan.replyWithMarkers([copyVersion(record, VERSION_AT)])
+      record.copy(counter, VERSION_AT, VERSION_AT, EDITION_AT)
+      counter.writeUInt16BE(edition, EDITION_AT)
+    }
+    if (isLive) {
+      const sum = counter.readDoubleBE(numberAt) + record.readDoubleBE(numberAt)
+      if (!Number.isFinite(sum)) return plan.replyWithMarkers([Answer.notANumber])
+      counter.writeDoubleBE(sum, numberAt)
+      record.copy(counter, LIFETIME_AT, LIFETIME_AT, CHECKSUM_AT)
+      ttl = Number.isFinite(left) ? Math.max(MIN_TTL, Math.ceil(left) + staleForIn(record)) : 0
+    }
+  }
+  if (!isKnown && textOf(plan.argument(3)) === 'existing') return plan.replyWithMarkers([Answer.missing])
+  counter.writeUInt32BE(checksumOf(counter, seed), CHECKSUM_AT)
+  plan.set(key, counter, ttl)
+  plan.claim(group, instantOf(counter, VERSION_AT), ttl)
+  plan.saveMarkers()
+  plan.node.out.bulk(counter)
+})
+
+function checksumOf(counter: Uint8Array, seed: number): number {
+  const headSum = crc32(counter, crc32(counter, seed, CHECKSUM_AT), STAMPS_AT, OWNER_AT)
+  return (headSum ^ crc32(counter, 0, counter.length, counter.length - NUMBER_BYTES)) >>> 0
+}
+
+function textOf(bytes: Uint8Array): string {
+  return Buffer.from(bytes).toString('latin1')
+}

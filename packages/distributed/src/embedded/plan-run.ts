@@ -1,0 +1,258 @@
+/** One run of a script of record format 2: its plan, its keys and its markers. The native twin of `MARKERS` in `../redis/format/scripts.ts`. */
+
+import { decodeMarker, encodeMarker, INVALIDATION_TTL, type Marker } from '../redis/format/marker.js'
+import { Flag } from '../redis/format/plan.js'
+import type { Instant, Version } from '../redis/format/version.js'
+import { putWord, VERSION_BYTES } from '../redis/format/version.js'
+import type { NodeEngine } from './engine.js'
+import type { NativeScript } from './native-script.js'
+import type { RequestReader } from './protocol.js'
+
+const FOREVER = Number.POSITIVE_INFINITY
+const FIRST_KEY = 3
+
+/** A marker while the script runs. */
+export type OpenMarker = { -readonly [Field in keyof Marker]: Marker[Field] } & {
+  /** As it is stored; `undefined` if it does not exist. */
+  bytes: Uint8Array | undefined
+  isChanged: boolean
+  readonly isSpace: boolean
+  readonly lacksCopy: boolean
+}
+
+export interface OpenGroup {
+  readonly markers: readonly OpenMarker[]
+  /** The first ones, which stamp the record. */
+  readonly stamping: readonly OpenMarker[]
+}
+
+export interface ParsedStep {
+  readonly action: number
+  readonly flags: number
+  readonly ttl: number
+  readonly group: OpenGroup
+  readonly expected: Version | undefined
+  readonly fence: { readonly sequence: number; readonly stamps: readonly number[] } | undefined
+  /** The part of the request that is its key. */
+  readonly key: number
+  readonly envelope: Uint8Array
+}
+
+/** A number of `Answer`, or bytes. */
+export type StepAnswer = number | Uint8Array
+
+/** Ends a script whose error reply has been written. */
+class Refused extends Error {}
+
+/** Makes a script of a function that needs a well-formed plan. */
+export function planScript(run: (plan: PlanRun) => void): NativeScript {
+  return (request, keys, node) => {
+    try {
+      const plan = new PlanRun(request, keys, node)
+      if (plan.isWatchedKeyThere) node.out.integer(0)
+      else run(plan)
+    } catch (error) {
+      if (error instanceof RangeError) node.out.error('ERR malformed plan: see redis/format/plan.ts')
+      else if (!(error instanceof Refused)) throw error
+    }
+  }
+}
+
+export class PlanRun {
+  readonly isAtomic: boolean
+  readonly isWatchedKeyThere: boolean
+  readonly hasSpares: boolean
+  readonly now: number
+  readonly run: number
+  readonly steps: ParsedStep[] = []
+  readonly #reserved: Instant
+  readonly #markers: OpenMarker[] = []
+  readonly #firstMarker: number
+  readonly #spares: number
+  readonly #view: DataView
+  #at = 0
+
+  /** @throws RangeError for a plan that does not fit the request */
+  constructor(
+    readonly request: RequestReader,
+    private readonly keys: number,
+    readonly node: NodeEngine,
+  ) {
+    const plan = this.argument(0)
+    this.#view = new DataView(plan.buffer, plan.byteOffset, plan.length)
+    this.isAtomic = this.#integer(1) === 1
+    this.#integer(1)
+    const watched = this.#integer(1)
+    const [spaces, spares, count, groupCount] = [this.#integer(4), this.#integer(4), this.#integer(4), this.#integer(4)]
+    this.now = this.#float()
+    this.#reserved = this.#float()
+    const stamp = this.#integer(4)
+    this.run = this.#integer(4)
+    this.#firstMarker = FIRST_KEY + watched
+    this.#spares = spares
+    this.hasSpares = spares > 0
+    const before = watched + count + spares
+    if (before > keys) throw new RangeError('too few keys')
+    this.isWatchedKeyThere = watched === 1 && node.find(request, FIRST_KEY) >= 0
+    for (let i = 0; i < count; i++) {
+      const own = this.get(this.#firstMarker + i)
+      const spare = i < spares ? this.get(this.#firstMarker + count + i) : undefined
+      const hasCopy = own !== undefined && spare !== undefined && Buffer.compare(own, spare) === 0
+      const stored = hasCopy || spare === undefined || decodeMarker(own ?? null) !== null ? own : spare
+      this.#markers.push(this.#open(stored, stamp, i < spaces, i < spares && !hasCopy))
+    }
+    const groups: OpenGroup[] = []
+    while (groups.length < groupCount) groups.push(this.#group())
+    while (this.#at < plan.length) {
+      if (before + this.steps.length >= keys) throw new RangeError('too few keys')
+      this.steps.push(this.#step(groups, FIRST_KEY + before + this.steps.length, plan))
+    }
+  }
+
+  /** `ARGV[index + 1]` */
+  argument(index: number): Uint8Array {
+    const part = FIRST_KEY + this.keys + index
+    if (part >= this.request.count) throw new RangeError('too few arguments')
+    return this.request.part(part)
+  }
+
+  /** The value of a key, valid until the next write. Counts as a use of the entry, as a command in a script does. */
+  get(key: number): Uint8Array | undefined {
+    const slot = this.node.find(this.request, key)
+    if (slot < 0) return undefined
+    this.node.store.touch(slot)
+    return this.node.store.valueOf(slot)
+  }
+
+  /** Where the value cannot fit, the older one is deleted and the script ends. @param ttl - ms; 0 = forever */
+  set(key: number, value: Uint8Array, ttl: number): void {
+    if (this.node.write(this.request, key, value, ttl === 0 ? FOREVER : this.node.now + ttl)) return
+    this.delete(key)
+    throw new Refused()
+  }
+
+  delete(key: number): void {
+    const slot = this.node.find(this.request, key)
+    if (slot >= 0) this.node.store.delete(slot)
+  }
+
+  /** Deletes the first marker and its spare. */
+  deleteRoot(): void {
+    this.delete(this.#firstMarker)
+    if (this.hasSpares) this.delete(this.#firstMarker + this.#markers.length)
+  }
+
+  keep(marker: OpenMarker, ttl: number): void {
+    const needed = ttl === 0 ? FOREVER : this.now + ttl
+    if (needed > marker.keptUntil) {
+      marker.keptUntil = needed + ttl / 16 + (marker.isSpace ? INVALIDATION_TTL : 1000)
+      marker.isChanged = true
+    }
+    if (marker.lacksCopy || marker.sweep !== 0) {
+      marker.sweep = 0
+      marker.isChanged = true
+    }
+  }
+
+  claim({ stamping }: OpenGroup, instant: Instant, ttl: number): void {
+    for (const marker of stamping) {
+      if (instant > marker.newest) {
+        marker.newest = marker.isSpace ? Math.max(instant, this.#reserved) : instant
+        marker.isChanged = true
+      }
+      this.keep(marker, ttl)
+    }
+  }
+
+  saveMarkers(): void {
+    for (const [i, marker] of this.#markers.entries()) {
+      if (!marker.isChanged) continue
+      marker.bytes = encodeMarker(marker)
+      const ttl = marker.keptUntil === FOREVER ? 0 : Math.max(1000, Math.ceil(marker.keptUntil - this.now))
+      this.set(this.#firstMarker + i, marker.bytes, ttl)
+      if (i < this.#spares) this.set(this.#firstMarker + this.#markers.length + i, marker.bytes, ttl)
+    }
+  }
+
+  replyWithMarkers(answers: readonly StepAnswer[]): void {
+    const { out } = this.node
+    out.array(answers.length + this.#markers.length)
+    for (const item of [...answers, ...this.#markers.map(({ bytes }) => bytes)]) {
+      if (item === undefined) out.null()
+      else if (typeof item === 'number') out.integer(item)
+      else out.bulk(item)
+    }
+  }
+
+  #open(stored: Uint8Array | undefined, stamp: number, isSpace: boolean, lacksCopy: boolean): OpenMarker {
+    const marker = decodeMarker(stored ?? null)
+    return {
+      sweep: marker?.sweep ?? 0,
+      stamp: marker?.stamp ?? stamp,
+      writer: marker?.writer ?? 0,
+      run: marker?.run ?? this.run,
+      keptUntil: marker?.keptUntil ?? 0,
+      newest: marker?.newest ?? 0,
+      invalidated: marker?.invalidated ?? 0,
+      deleted: marker?.deleted ?? 0,
+      changed: marker?.changed ?? 0,
+      sequence: marker?.sequence ?? this.now * 1000,
+      prefixed: marker?.prefixed ?? 0,
+      expirations: marker?.expirations ?? [],
+      bytes: marker === null ? undefined : Uint8Array.from(stored!),
+      isChanged: false,
+      isSpace,
+      lacksCopy,
+    }
+  }
+
+  #group(): OpenGroup {
+    const [stamped, size] = [this.#integer(2), this.#integer(2)]
+    const markers: OpenMarker[] = []
+    while (markers.length < size) markers.push(itemAt(this.#markers, this.#integer(4)))
+    return { markers, stamping: markers.slice(0, stamped) }
+  }
+
+  #step(groups: readonly OpenGroup[], key: number, plan: Uint8Array): ParsedStep {
+    const [action, flags, ttl] = [this.#integer(1), this.#integer(1), this.#float()]
+    const group = itemAt(groups, this.#integer(4))
+    let expected: Version | undefined
+    if ((flags & Flag.EXPECTS) !== 0) {
+      expected = plan.subarray(this.#at, this.#at + VERSION_BYTES)
+      this.#at += VERSION_BYTES
+    }
+    const isFenced = (flags & Flag.FENCED) !== 0
+    const fence = isFenced ? { sequence: this.#float(), stamps: group.markers.map(() => this.#integer(4)) } : undefined
+    return { action, flags, ttl, group, expected, fence, key, envelope: this.argument(1 + this.steps.length) }
+  }
+
+  #integer(bytes: number): number {
+    let value = 0
+    for (let i = 0; i < bytes; i++) value = value * 0x100 + this.#view.getUint8(this.#at++)
+    return value
+  }
+
+  #float(): number {
+    this.#at += 8
+    return this.#view.getFloat64(this.#at - 8)
+  }
+}
+
+/** @param number - from 1, as in Lua */
+function itemAt<Item>(items: readonly Item[], number: number): Item {
+  const item = items[number - 1]
+  if (item === undefined) throw new RangeError('no such item')
+  return item
+}
+
+/** Whether one of the markers was invalidated after the instant. */
+export function isOlder({ markers }: OpenGroup, instant: Instant): boolean {
+  return markers.some(({ invalidated }) => invalidated > instant)
+}
+
+/** A copy of the record with the group's stamps, which begin at `at`. */
+export function stamped(record: Uint8Array, at: number, { stamping }: OpenGroup): Uint8Array {
+  const copy = new Uint8Array(record)
+  for (const [i, { stamp }] of stamping.entries()) putWord(copy, at + 4 * i, stamp)
+  return copy
+}

@@ -1,0 +1,192 @@
+/**
+ * Keys and values as bytes in large buffers: no string or object per entry, so the garbage collector has nothing to visit.
+ *
+ * A record is three 32-bit words (slot, key length, value length), then key and value. Records are appended to the newest
+ * segment. Deleting one leaves a hole; when holes are a fifth of the memory, the emptiest segments are cleaned: what is
+ * alive in them is appended again, and their buffers are used for new segments. Cleaning a segment takes about 0.1 ms.
+ * A record too long for that has a segment of its own.
+ *
+ * Reference: S. Rumble et al., "Log-structured Memory for DRAM-based Storage", FAST 2014.
+ */
+import { copyBytes } from '../redis/transport/resp-writer.js'
+
+/** In the place of a slot: the record is deleted. */
+const DELETED = -1
+const HEADER_WORDS = 3
+const MAX_SEGMENT_BYTES = 2 ** 18
+const MIN_SEGMENT_BYTES = 2 ** 13
+/** Buffers that are kept for new segments. Others would be free only after the next garbage collection. */
+const MAX_SPARES = 2
+
+export class Records {
+  /** By segment: the buffer as bytes and as words, the bytes of its living records, the words written. */
+  readonly bytes: Uint8Array[] = []
+  readonly words: Int32Array[] = []
+  private readonly live: number[] = []
+  private readonly written: number[] = []
+  /** Bytes of all buffers. */
+  allocated = 0
+  /** Bytes of all living records. */
+  liveBytes = 0
+  /** Where the record lies that was added last: its segment, and its first word in there. */
+  segment = -1
+  offset = 0
+  private readonly segmentBytes: number
+  private readonly unused: number[] = []
+  private readonly spares: ArrayBuffer[] = []
+  private head = -1
+  private isCleaning = false
+
+  /** @param onMoved - called when cleaning has moved the record of a slot to `this.segment` and `this.offset` */
+  constructor(
+    maxMemory: number,
+    private readonly onMoved: (slot: number) => void,
+  ) {
+    const wanted = 2 ** Math.floor(Math.log2(maxMemory / 64))
+    this.segmentBytes = Math.min(MAX_SEGMENT_BYTES, Math.max(MIN_SEGMENT_BYTES, wanted))
+  }
+
+  /** The most memory that the buffers take when they hold this many bytes of records. */
+  memoryFor(bytes: number): number {
+    return bytes * 1.25 + 5 * this.segmentBytes
+  }
+
+  static sizeOf(keyLength: number, valueLength: number): number {
+    return 4 * (HEADER_WORDS + ((keyLength + valueLength + 3) >>> 2))
+  }
+
+  isKey(segment: number, offset: number, bytes: Uint8Array, start: number, length: number): boolean {
+    if (this.words[segment]![offset + 1] !== length) return false
+    const keys = this.bytes[segment]!
+    for (let i = 0, at = 4 * (offset + HEADER_WORDS); i < length; i++)
+      if (keys[at + i] !== bytes[start + i]) return false
+    return true
+  }
+
+  keyOf(segment: number, offset: number): Uint8Array {
+    const start = 4 * (offset + HEADER_WORDS)
+    return this.bytes[segment]!.subarray(start, start + this.words[segment]![offset + 1]!)
+  }
+
+  /** The first byte of the value in `this.bytes[segment]`. */
+  valueStart(segment: number, offset: number): number {
+    return 4 * (offset + HEADER_WORDS) + this.words[segment]![offset + 1]!
+  }
+
+  valueLength(segment: number, offset: number): number {
+    return this.words[segment]![offset + 2]!
+  }
+
+  /** Appends a record without a value; {@link setValue} follows. */
+  add(slot: number, keys: Uint8Array, keyAt: number, keyLength: number, valueLength: number): void {
+    this.allocate(Records.sizeOf(keyLength, valueLength))
+    const { segment, offset } = this
+    const words = this.words[segment]!
+    words[offset] = slot
+    words[offset + 1] = keyLength
+    words[offset + 2] = valueLength
+    copyBytes(keys, keyAt, keyLength, this.bytes[segment]!, 4 * (offset + HEADER_WORDS))
+  }
+
+  /** Overwrites a value with one that makes the record no longer and no shorter in words. */
+  setValue(segment: number, offset: number, value: Uint8Array): void {
+    this.words[segment]![offset + 2] = value.length
+    copyBytes(value, 0, value.length, this.bytes[segment]!, this.valueStart(segment, offset))
+  }
+
+  sizeAt(segment: number, offset: number): number {
+    const words = this.words[segment]!
+    return Records.sizeOf(words[offset + 1]!, words[offset + 2]!)
+  }
+
+  delete(segment: number, offset: number): void {
+    const size = this.sizeAt(segment, offset)
+    this.words[segment]![offset] = DELETED
+    this.live[segment]! -= size
+    this.liveBytes -= size
+    if (this.live[segment] === 0 && segment !== this.head) this.release(segment)
+  }
+
+  private allocate(size: number): void {
+    if (size > this.segmentBytes / 8) {
+      this.segment = this.open(new ArrayBuffer(size))
+      this.offset = 0
+    } else {
+      if (!this.hasRoom(size) && !this.isCleaning) this.clean()
+      if (!this.hasRoom(size)) {
+        const full = this.head
+        this.head = this.open(this.spares.pop() ?? new ArrayBuffer(this.segmentBytes))
+        if (full >= 0 && this.live[full] === 0) this.release(full)
+      }
+      this.segment = this.head
+      this.offset = this.written[this.head]!
+    }
+    this.written[this.segment]! += size / 4
+    this.live[this.segment]! += size
+    this.liveBytes += size
+  }
+
+  private hasRoom(size: number): boolean {
+    return this.head >= 0 && 4 * this.written[this.head]! + size <= this.segmentBytes
+  }
+
+  private open(buffer: ArrayBuffer): number {
+    const segment = this.unused.pop() ?? this.words.length
+    this.bytes[segment] = new Uint8Array(buffer)
+    this.words[segment] = new Int32Array(buffer)
+    this.live[segment] = 0
+    this.written[segment] = 0
+    this.allocated += buffer.byteLength
+    return segment
+  }
+
+  private release(segment: number): void {
+    const { buffer, length } = this.bytes[segment]!
+    this.bytes[segment] = NO_BYTES
+    this.words[segment] = NO_WORDS
+    this.live[segment] = -1
+    this.allocated -= length
+    this.unused.push(segment)
+    if (length === this.segmentBytes && this.spares.length < MAX_SPARES) this.spares.push(buffer as ArrayBuffer)
+  }
+
+  /** Cleans the emptiest segments until holes take a fifth of the others at most, or it is not worth it. */
+  private clean(): void {
+    this.isCleaning = true
+    for (;;) {
+      let [used, live, emptiest] = [0, 0, -1]
+      let least = (this.segmentBytes * 7) / 8
+      for (let segment = 0; segment < this.live.length; segment++) {
+        const bytes = this.live[segment]!
+        if (bytes < 0 || this.bytes[segment]!.length !== this.segmentBytes) continue
+        used += this.segmentBytes
+        live += bytes
+        if (bytes >= least || segment === this.head) continue
+        emptiest = segment
+        least = bytes
+      }
+      if (emptiest < 0 || used <= 1.25 * live + 2 * this.segmentBytes) break
+      this.moveAll(emptiest)
+    }
+    this.isCleaning = false
+  }
+
+  private moveAll(from: number): void {
+    const words = this.words[from]!
+    const end = this.written[from]!
+    for (let offset = 0; offset < end; ) {
+      const size = Records.sizeOf(words[offset + 1]!, words[offset + 2]!)
+      if (words[offset] !== DELETED) {
+        this.allocate(size)
+        copyBytes(this.bytes[from]!, 4 * offset, size, this.bytes[this.segment]!, 4 * this.offset)
+        this.onMoved(words[offset]!)
+        this.liveBytes -= size
+      }
+      offset += size / 4
+    }
+    this.release(from)
+  }
+}
+
+const NO_BYTES = new Uint8Array(0)
+const NO_WORDS = new Int32Array(0)

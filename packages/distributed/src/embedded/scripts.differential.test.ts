@@ -1,0 +1,282 @@
+/** Random plans through the Lua scripts on a real server and through their native twins: the same replies, keys and TTLs. */
+import fc from 'fast-check'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import {
+  applyCommand,
+  entryWith,
+  FOREVER,
+  flipped,
+  incrementCommand,
+  LOAD_SCRIPTS,
+  markerWith,
+  NOW,
+  storeStep,
+} from '../../test-support/records.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../test-support/redis-server.js'
+import { plain, RespClient } from '../../test-support/resp-client.js'
+import { DELETION, decodeRecord, encodeRecord, GAP, NUMBER_CODEC } from '../redis/format/envelope.js'
+import { KeySpace, spareOf } from '../redis/format/keys.js'
+import { encodeMarker } from '../redis/format/marker.js'
+import { Action, Answer, Flag, type MarkerGroup, markerStep, NO_MARKERS, type Step } from '../redis/format/plan.js'
+import { encodePrefix } from '../redis/format/prefix-log.js'
+import { makeVersion, NO_VERSION, timeOf } from '../redis/format/version.js'
+import type { Command, Reply } from '../redis/transport/reply.js'
+import { CacheNode } from './cache-node.js'
+
+const HOUR = 3_600_000
+/** The clock runs on between the two servers. TTLs that differ by the scripts differ by more, ms. */
+const TTL_TOLERANCE = 15_000
+
+const [ROOT, USERS] = new KeySpace('c', ['users']).markers as [string, string]
+const MARKERS = [ROOT, USERS, spareOf(ROOT), spareOf(USERS), 'tag 1', 'tag 2']
+/** Each key has one layout of its head, which a patch needs. */
+const GROUPS: Record<string, MarkerGroup> = {
+  plain: { spaces: [ROOT], tags: [], watched: [] },
+  nested: { spaces: [ROOT, USERS], tags: [], watched: [] },
+  tagged: { spaces: [ROOT], tags: ['tag 1'], watched: ['tag 2'] },
+}
+/** Others, such as signals, must not be left behind. */
+const KEYS = [...Object.keys(GROUPS), ...MARKERS, 'log', 'watched']
+
+// Few of everything, so that equal ones meet.
+const key = fc.constantFrom(...Object.keys(GROUPS))
+const version = fc
+  .tuple(
+    fc.constantFrom(0, 1, 2, 1500),
+    fc.constantFrom(0, 0, 1),
+    fc.constantFrom(7, 2 ** 31),
+    fc.constantFrom(0, 0xffff),
+  )
+  .map(([ms, counter, writer, edition]) => makeVersion(NOW + ms, counter, writer, edition))
+const expected = fc.oneof(fc.constant(undefined), fc.constant(undefined), fc.constant(NO_VERSION), version)
+const ttl = fc.constantFrom(0, HOUR, 3 * HOUR)
+const expiresAt = fc.constantFrom(FOREVER, NOW + 1, NOW + HOUR / 2, NOW + 5 * HOUR)
+const flags = fc.constantFrom(0, 0, Flag.RESTAMPS, Flag.REPLACES_ANYWAY)
+const group = fc.constantFrom<MarkerGroup[]>(
+  ...Object.values(GROUPS),
+  { spaces: [ROOT], tags: ['tag 2'], watched: [] },
+  { spaces: [ROOT], tags: ['tag 1'], watched: [] },
+  { spaces: [], tags: ['tag 1'], watched: [] },
+)
+const contents = fc.record({
+  codec: fc.constantFrom(NUMBER_CODEC, 5),
+  // With a large one the script reads only heads.
+  payload: fc.constantFrom(new Uint8Array(8).fill(0x40), new Uint8Array(3), new Uint8Array(1100)),
+  expiresAt,
+  staleFor: fc.constantFrom(0, HOUR),
+})
+
+const store = fc
+  .record({ key, contents, version, ttl, expected, flags })
+  .map(({ key, contents, version, ttl, ...rest }): Step => {
+    const markers = GROUPS[key]!
+    return { ...storeStep(key, entryWith({ ...contents, tags: markers.tags }), version, markers, ttl), ...rest }
+  })
+const tombstone = fc.record({ key, entry: fc.constantFrom(DELETION, GAP), version, ttl, expected }).map(
+  ({ key, entry, version, ttl, expected }): Step => ({
+    ...storeStep(key, entry, version, NO_MARKERS, ttl),
+    expected,
+  }),
+)
+const checkOrRemove = fc
+  .record({ action: fc.constantFrom(Action.check, Action.remove), key, version, group, expected })
+  .map(({ action, key, version, group, expected }): Step => ({ ...markerStep(action, key, version, group), expected }))
+const invalidation = fc
+  .tuple(
+    fc.constantFrom(Action.delete, Action.expire, Action.expire),
+    version,
+    fc.oneof(group, group, fc.constant(NO_MARKERS)),
+  )
+  .map(([action, version, markers]) => markerStep(action, 'signal', version, markers))
+const maintenance = fc
+  .tuple(
+    fc.constantFrom(Action.claim, Action.markPrefix, Action.beginSweep, Action.endSweep),
+    version,
+    group,
+    fc.constantFrom(HOUR, 3 * HOUR),
+  )
+  .map(([action, version, markers, ttl]) => markerStep(action, 'unused', version, markers, ttl))
+const logPrefix = fc.tuple(fc.constantFrom('a', 'b'), fc.constantFrom(5, 9)).map(([prefix, ttl]): Step => {
+  return { action: Action.logPrefix, key: 'log', envelope: encodePrefix(prefix), ttl, markers: NO_MARKERS }
+})
+
+const settings = fc.record({
+  now: fc.constantFrom(NOW, NOW, NOW + 1.25, NOW + HOUR),
+  stamp: fc.constantFrom(1, 2, 0xffff_ffff),
+  run: fc.constantFrom(0, 1, 2),
+  watchedKey: fc.constantFrom(undefined, 'watched'),
+})
+const fence = fc.option(
+  fc
+    .tuple(fc.constantFrom(0, NOW * 1000 + 1, 2 * NOW * 1000), fc.constantFrom(0, 0, 1))
+    .map(([sequence, stamp]) => ({ sequence, stampOf: () => stamp })),
+  { nil: undefined, freq: 2 },
+)
+const some = <T>(item: fc.Arbitrary<T>, maxLength: number) => fc.array(item, { minLength: 1, maxLength })
+
+/** Commands for one server, or for one slot of a Redis Cluster. */
+type Commands = (isSlotted: boolean) => Command[]
+
+const planOf = (steps: fc.Arbitrary<Step[]>, isAtomic = false): fc.Arbitrary<Commands> =>
+  fc.tuple(steps, settings, some(fence, 3)).map(([own, rest, fences]) => (isSlotted) => [
+    applyCommand(own, { ...rest, isAtomic, isSlotted }, { fences }),
+  ])
+
+/** A new head for a record that is mostly written just before. */
+const patch = fc
+  .tuple(store, version, expiresAt, ttl, settings, fc.boolean())
+  .map(([stored, version, expiresAt, ttl, rest, isRepeated]): Commands => {
+    const { key, markers } = stored
+    const place = { key, owner: 0, depth: markers.spaces.length }
+    const drawn = decodeRecord(stored.envelope, key)
+    // A writer of its own: no tombstone or counter has the version of the record that is patched.
+    const record = { ...drawn, version: makeVersion(timeOf(drawn.version), 0, 9) }
+    const written = { ...stored, envelope: encodeRecord(record, record.version, place) }
+    const envelope = encodeRecord({ ...record, expiresAt }, version, place, record)
+    const step = { action: Action.patch, key, envelope, ttl, markers, expected: record.version }
+    const plans = isRepeated ? [[step], [step]] : [[written], [step]]
+    return (isSlotted) => plans.map((steps) => applyCommand(steps, { ...rest, isSlotted }))
+  })
+/** The deletion of a tag whose record never expires, which chance seldom draws. */
+const immortalDeletion = fc.tuple(version, settings).map(([written, rest]): Commands => {
+  const markers = { ...GROUPS.tagged!, watched: [] }
+  const steps = [
+    storeStep('tagged', entryWith({ tags: markers.tags }), written, markers),
+    markerStep(Action.delete, 'signal', makeVersion(timeOf(written) + 1, 0, 7), markers),
+  ]
+  return (isSlotted) => [applyCommand(steps, { ...rest, isSlotted })]
+})
+const increment = fc
+  .record({
+    key: fc.constantFrom('plain', 'nested'),
+    by: fc.constantFrom(1, -2.5, Number.MAX_VALUE),
+    version,
+    expiresAt,
+    ttl,
+    mayStart: fc.constantFrom(true, true, false),
+    rest: settings,
+  })
+  .map(({ rest, ...own }): Commands => {
+    return (isSlotted) => [incrementCommand({ ...own, markers: GROUPS[own.key]! }, { ...rest, isSlotted })]
+  })
+
+/** What others do to the keys: eviction, other applications, older formats and damage. */
+const interference = fc
+  .oneof(
+    fc.tuple(fc.constant('DEL'), fc.constantFrom(...KEYS)),
+    fc.tuple(fc.constant('SET'), fc.constantFrom(...KEYS), fc.constantFrom('12', 'x'.repeat(76), 'x'.repeat(80))),
+    fc
+      .tuple(key, version)
+      .map(([key, version]) => ['SET', key, Uint8Array.of(1, 0, ...version, ...new Uint8Array(20))]),
+    fc
+      .tuple(fc.constantFrom(...MARKERS), fc.nat(8 * 76 - 1))
+      .map(([key, bit]) => ['SET', key, flipped(encodeMarker(markerWith()), bit)]),
+    fc
+      .tuple(store, fc.integer({ min: 8 * 16, max: 8 * 29 - 1 }))
+      .map(([{ key, envelope }, bit]) => ['SET', key, flipped(envelope, bit)]),
+  )
+  .map(
+    (command): Commands =>
+      () => [command],
+  )
+
+const histories = fc.array(
+  fc.oneof(
+    { weight: 3, arbitrary: planOf(some(store, 2)) },
+    { weight: 4, arbitrary: planOf(some(fc.oneof(store, tombstone, checkOrRemove, invalidation), 4)) },
+    { weight: 2, arbitrary: planOf(some(fc.oneof(store, tombstone, checkOrRemove), 3), true) },
+    { weight: 2, arbitrary: planOf(some(fc.oneof(maintenance, maintenance, logPrefix), 3)) },
+    { weight: 1, arbitrary: planOf(fc.constant([markerStep(Action.checkRun, 'unused', NO_VERSION, GROUPS.plain!)])) },
+    { weight: 1, arbitrary: immortalDeletion },
+    { weight: 2, arbitrary: patch },
+    { weight: 4, arbitrary: increment },
+    { weight: 3, arbitrary: interference },
+  ),
+  { minLength: 1, maxLength: 30, size: 'max' },
+)
+
+/** A command for the report of a failure: bytes in hexadecimal, and long ones by their length. */
+function show(command: Command): string {
+  const shown = command.map((part) =>
+    typeof part === 'string' ? JSON.stringify(part) : Buffer.from(part).toString('hex'),
+  )
+  return shown.map((part) => (part.length > 400 ? `(${part.length} characters)` : part)).join(' ')
+}
+
+/** Values that are set or loaded under markers that exist: `APPLY` takes its shortcut for them, unless the step between prevents it. */
+const plainStores = fc.constantFrom('plain', 'nested').chain((name) => {
+  const markers = GROUPS[name]!
+  const step = fc.tuple(key, contents, version, ttl, expected).map(([key, contents, version, ttl, expected]): Step => {
+    const flags = expected === undefined ? Flag.REPLACES_ANYWAY : 0
+    return { ...storeStep(key, entryWith(contents), version, markers, ttl), expected, flags }
+  })
+  const stores = fc.tuple(some(step, 2), fence).map(([steps, seen]): Commands => {
+    const fences = steps.map(({ expected }) => expected && seen)
+    return (isSlotted) => [applyCommand(steps, { isSlotted, stamp: 1 }, { fences })]
+  })
+  const between = fc.tuple(fc.constantFrom(Action.delete, Action.markPrefix, Action.beginSweep, Action.check), version)
+  const other = planOf(between.map(([action, version]) => [markerStep(action, 'unused', version, markers, 5)]))
+  return fc.tuple(stores, stores, other, stores, stores)
+})
+
+const commandLists = fc
+  .tuple(fc.oneof(histories, plainStores), fc.constantFrom(false, false, true))
+  .map(([history, isSlotted]) => {
+    const commands = history.flatMap((commandsOf) => commandsOf(isSlotted))
+    return Object.assign(commands, { [fc.toStringMethod]: () => commands.map(show).join('\n') })
+  })
+
+describe.runIf(requireRedis())('the native scripts of a node', () => {
+  const node = new CacheNode({ port: 0 })
+  let server: RedisServer
+  let clients: RespClient[]
+  beforeAll(async () => {
+    await node.start()
+    server = await startRedisServer()
+    clients = await Promise.all([node, server].map(({ port }) => RespClient.open(port)))
+    await clients[1]!.pipeline(LOAD_SCRIPTS)
+  })
+  afterAll(async () => {
+    await Promise.all([...clients.map((client) => client.close()), node.stop(), server.stop()])
+  })
+
+  /** In one transaction, in which no key expires. */
+  async function run(client: RespClient, commands: readonly Command[]) {
+    const steps = commands.flatMap((command): Command[] => [command, ['MGET', ...KEYS]])
+    const ttls = KEYS.map((each): Command => ['PTTL', each])
+    const all = await client.pipeline([['FLUSHALL'], ['MULTI'], ...steps, ['DBSIZE'], ...ttls, ['EXEC']])
+    const results = all.at(-1) as Reply[]
+    return { replies: results.slice(0, -KEYS.length), ttls: results.slice(-KEYS.length) as number[] }
+  }
+
+  it('law: answer any plans as the Lua scripts do, and leave the same keys with the same TTLs', async () => {
+    const answers = new Set<unknown>()
+    const property = fc.asyncProperty(commandLists, async (commands) => {
+      const [ours, theirs] = await Promise.all([run(clients[0]!, commands), run(clients[1]!, commands)])
+      expect(ours.replies.map(plain)).toEqual(theirs.replies.map(plain))
+      const isAlike = (a: number, b: number) => a === b || (a >= 0 && b >= 0 && Math.abs(a - b) < TTL_TOLERANCE)
+      expect(ours.ttls.map((left, i) => (isAlike(left, theirs.ttls[i]!) ? theirs.ttls[i] : left))).toEqual(theirs.ttls)
+      for (const reply of theirs.replies) if (Array.isArray(reply)) for (const answer of reply) answers.add(answer)
+    })
+    await fc.assert(property, { numRuns: 1200 })
+    // The plans have reached every answer, but that of a full server: a node evicts.
+    const missing = Object.entries(Answer).filter(([, answer]) => !answers.has(answer))
+    expect(missing).toEqual([['full', Answer.full]])
+  })
+
+  it('law: refuse a plan that is cut off or lacks keys or records, and go on serving', async () => {
+    const property = fc.asyncProperty(store, fc.nat(), async (step, random) => {
+      const [, digest, count, ...rest] = applyCommand([step]) as [string, string, string, ...Command]
+      const [keys, plan] = [rest.slice(0, -2), rest.at(-2) as Uint8Array]
+      const malformed: Command[] = [
+        ['EVALSHA', digest, count, ...keys, plan.subarray(0, random % 43), step.envelope],
+        ['EVALSHA', digest, String(keys.length - 1), ...keys.slice(1), plan, step.envelope],
+        ['EVALSHA', digest, count, ...keys, plan],
+      ]
+      const replies = await clients[0]!.pipeline([['FLUSHALL'], ...malformed, ['DBSIZE']])
+      const refusal = { error: expect.stringMatching(/^ERR malformed plan/) }
+      expect(replies.map(plain)).toEqual(['OK', refusal, refusal, refusal, 0])
+    })
+    await fc.assert(property, { numRuns: 100 })
+  })
+})

@@ -1,0 +1,53 @@
+/**
+ * Scripts that run natively, by their digest: a node has no Lua. Tests compare each with a server that runs the script.
+ */
+
+import { APPLY, INCREMENT } from '../redis/format/scripts.js'
+import { INCREMENT_FORMAT_1, SET_IF_NEWER, SET_IF_NEWEST } from '../redis/legacy/format-1-scripts.js'
+import { apply } from './apply-script.js'
+import * as format1 from './format-1-scripts.js'
+import { increment } from './increment-script.js'
+import type { NativeScript } from './native-script.js'
+
+const NEVER = Number.POSITIVE_INFINITY
+
+/** rate-limit-redis: counts a hit in a window that argument `windowAt` says, in ms. */
+function hit(windowAt: number, mayRestart: boolean): NativeScript {
+  return (request, keys, node) => {
+    const { store, out, now } = node
+    const slot = node.find(request, 3)
+    const window = request.integer(3 + keys + windowAt)
+    const isOpen = slot >= 0 && store.expiryOf(slot) < NEVER
+    const hits = isOpen ? Number(Buffer.from(store.valueOf(slot)).toString('latin1')) + 1 : 1
+    if (Number.isNaN(window + hits)) return out.error('ERR value is not an integer or out of range')
+    const restarts = !isOpen || (mayRestart && request.text(3 + keys) === '1')
+    const expiresAt = restarts ? now + window : store.expiryOf(slot)
+    const value = Buffer.from(String(hits))
+    if (!node.write(request, 3, value, expiresAt)) return
+    out.array(2)
+    out.integer(hits)
+    out.integer(expiresAt - now)
+  }
+}
+
+/** rate-limit-redis: the hits and the rest of the window. */
+const hitsOf: NativeScript = (request, _keys, node) => {
+  const slot = node.find(request, 3)
+  node.out.array(2)
+  node.replyValue(slot)
+  const left = slot < 0 ? -2 : node.store.expiryOf(slot) - node.now
+  node.out.integer(left === NEVER ? -1 : left)
+}
+
+export const SCRIPTS: ReadonlyMap<string, NativeScript> = new Map<string, NativeScript>([
+  [APPLY.sha1, apply],
+  [INCREMENT.sha1, increment],
+  [SET_IF_NEWER.sha1, format1.setIfNewer],
+  [SET_IF_NEWEST.sha1, format1.setIfNewest],
+  [INCREMENT_FORMAT_1.sha1, format1.increment],
+  // rate-limit-redis 4.0 to 4.2.2, 4.2.3 to 5, 6; all of them read by the last one.
+  ['3f424a504987d231baa2e19159bb5def8ad32f87', hit(1, true)],
+  ['81dbecea94d2d10514719b20ed51faf711529d9d', hit(1, true)],
+  ['895b92e1712734e1b464999be23953485475357b', hit(0, false)],
+  ['6aeb97ed6086dcdeafdc6fda3999a0d0e38ec96a', hitsOf],
+])

@@ -1,0 +1,346 @@
+/**
+ * The entries of a node: bytes by key, with a deadline each, bounded by number and by memory. Does not read a clock: each
+ * call is given `now`, in epoch milliseconds.
+ *
+ * An entry has a slot, a small integer. What is known of it beside its bytes stands in pages of 4096 slots, which are added
+ * one at a time. Keys are found through buckets, each a chain of slots. Their number is fixed, so no call has to copy a large
+ * table.
+ */
+import { randomInt } from 'node:crypto'
+import { createPolicy, type Policy, type PolicyFactory } from '@mtaio/policies'
+import { timeOf } from '../redis/format/version.js'
+import { Records } from './records.js'
+
+const PAGE_BITS = 12
+const PAGE_SLOTS = 1 << PAGE_BITS
+const PAGE_MASK = PAGE_SLOTS - 1
+/** Six words a slot: hash, next slot of the chain + 1, segment (−1 in a free slot), offset, and the deadline in the last two. */
+const SLOT_WORDS = 6
+const NEXT = 1
+const SEGMENT = 2
+const OFFSET = 3
+const FREE = -1
+/** Four words more a slot: its bucket, and about what the eviction policy keeps. */
+const PAGE_BYTES = PAGE_SLOTS * (SLOT_WORDS + 4) * 4
+const NEVER = Number.POSITIVE_INFINITY
+/** Bytes of `maxMemory` for each bucket: chains of the smallest entries are a few slots long. */
+const BYTES_PER_BUCKET = 512
+/** A larger table costs more than longer chains: each search would read another page of memory. */
+const MAX_BUCKETS = 2 ** 20
+
+/**
+ * Whether a value is an invalidation timestamp of record format 1 (redis/legacy/format-1-timestamps.ts): a tombstone that never expires.
+ * If one were evicted, the entries that it invalidated would be valid again.
+ */
+function isInvalidation(bytes: Uint8Array, start: number, length: number): boolean {
+  return length >= 24 && bytes[start] === 1 && (bytes[start + 1]! & 1) === 1 && timeOf(bytes, start + 18) === 0
+}
+
+export interface ByteStoreOptions {
+  readonly maxSize?: number | undefined
+  /** Bytes, at least 1 MB. */
+  readonly maxMemory: number
+  readonly evictionPolicy: PolicyFactory
+}
+
+export class ByteStore {
+  size = 0
+  evictions = 0
+  expirations = 0
+  /** Called with the key before an entry is written, deleted, evicted, expires or gets another deadline. */
+  onChange: ((key: Uint8Array) => void) | undefined
+  private records!: Records
+  private policy!: Policy
+  private words: Int32Array[] = []
+  private deadlines: Float64Array[] = []
+  /** The first slot of each chain + 1. Their number is a power of two. */
+  private buckets!: Int32Array
+  /** Slots handed out so far; of those, the free one to use next. */
+  private end = 0
+  private free = -1
+  /** Entries that are never evicted, and the bytes of their records. */
+  private pinned = 0
+  private pinnedBytes = 0
+  private swept = 0
+  // Secret, so that keys cannot be chosen that all fall into one bucket.
+  private readonly k0 = randomInt(2 ** 32) | 0
+  private readonly k1 = randomInt(2 ** 32) | 0
+
+  constructor(private readonly options: ByteStoreOptions) {
+    this.clear()
+  }
+
+  /** Bytes allocated for entries. */
+  get memory(): number {
+    return this.records.allocated + this.words.length * PAGE_BYTES
+  }
+
+  /** Whether invalidation timestamps take more than an eighth of the memory. */
+  get isCrowded(): boolean {
+    return this.pinnedBytes > this.options.maxMemory / 8
+  }
+
+  /** Removes everything and releases the memory. O(1). */
+  clear(): void {
+    const { maxSize, maxMemory, evictionPolicy } = this.options
+    this.records = new Records(maxMemory, (slot) => this.locate(slot))
+    this.policy = createPolicy(evictionPolicy, maxSize ?? maxMemory)
+    this.words = []
+    this.deadlines = []
+    this.buckets = new Int32Array(Math.min(MAX_BUCKETS, 2 ** Math.ceil(Math.log2(maxMemory / BYTES_PER_BUCKET))))
+    this.size = this.end = this.pinned = this.pinnedBytes = this.swept = 0
+    this.free = -1
+  }
+
+  /** The slot of a key, valid until the next write; −1 where there is no entry. Removes the entry if it has expired. */
+  find(bytes: Uint8Array, start: number, length: number, now: number): number {
+    const slot = this.lookUp(this.hash(bytes, start, length), bytes, start, length)
+    if (slot < 0 || this.expiryOf(slot) > now) return slot
+    this.expirations++
+    this.delete(slot)
+    return -1
+  }
+
+  /** Reports a read of an entry to the eviction policy. */
+  touch(slot: number): void {
+    if (!this.isPinned(slot)) this.policy.onHit(slot)
+  }
+
+  /** The buffer with the value of a slot: {@link valueLength} bytes from {@link valueStart} on. */
+  bytesOf(slot: number): Uint8Array {
+    return this.records.bytes[this.at(slot, SEGMENT)]!
+  }
+
+  valueStart(slot: number): number {
+    return this.records.valueStart(this.at(slot, SEGMENT), this.at(slot, OFFSET))
+  }
+
+  valueLength(slot: number): number {
+    return this.records.valueLength(this.at(slot, SEGMENT), this.at(slot, OFFSET))
+  }
+
+  /** A view of the value, valid until the next write. */
+  valueOf(slot: number): Uint8Array {
+    const start = this.valueStart(slot)
+    return this.bytesOf(slot).subarray(start, start + this.valueLength(slot))
+  }
+
+  /** Epoch ms; `Infinity` for an entry that does not expire. */
+  expiryOf(slot: number): number {
+    return this.deadlines[slot >>> PAGE_BITS]![(slot & PAGE_MASK) * 3 + 2]!
+  }
+
+  /**
+   * Stores copies of a key and a value, evicting others where there is no room.
+   *
+   * @param expiresAt - epoch ms, `Infinity` for never
+   * @returns false, with nothing changed, for an entry that cannot fit
+   */
+  set(keys: Uint8Array, keyAt: number, keyLength: number, value: Uint8Array, expiresAt: number): boolean {
+    const { policy, records } = this
+    const bytes = Records.sizeOf(keyLength, value.length)
+    const pin = isInvalidation(value, 0, value.length)
+    // It would not fit, whatever is evicted.
+    if (this.memoryFor(this.pinnedBytes + bytes) > this.options.maxMemory) return false
+    const hash = this.hash(keys, keyAt, keyLength)
+    let slot = this.lookUp(hash, keys, keyAt, keyLength)
+    if (slot >= 0 && (pin || this.isPinned(slot))) {
+      this.delete(slot)
+      slot = -1
+    }
+    const isInPlace = slot >= 0 && records.sizeAt(this.at(slot, SEGMENT), this.at(slot, OFFSET)) === bytes
+    if (!isInPlace && (slot >= 0 || pin || !policy.admits)) this.makeRoom(slot < 0 && !pin ? 1 : 0, bytes)
+    // The entry itself may have been evicted.
+    const isNew = slot < 0 || this.at(slot, SEGMENT) === FREE
+    if (isNew) slot = this.take(hash)
+    if (this.onChange !== undefined) this.onChange(keys.subarray(keyAt, keyAt + keyLength))
+    if (!isInPlace) {
+      records.add(slot, keys, keyAt, keyLength, value.length)
+      // Adding may have moved the old record: its place is read only now.
+      if (!isNew) records.delete(this.at(slot, SEGMENT), this.at(slot, OFFSET))
+      this.locate(slot)
+    }
+    records.setValue(this.at(slot, SEGMENT), this.at(slot, OFFSET), value)
+    this.deadlines[slot >>> PAGE_BITS]![(slot & PAGE_MASK) * 3 + 2] = expiresAt
+    if (pin) {
+      this.pinned++
+      this.pinnedBytes += bytes
+    } else if (isNew) policy.onInsert(slot, hash, this.weightOf(bytes))
+    else policy.onUpdate(slot, this.weightOf(bytes))
+    if (policy.admits) this.makeRoom(0, 0)
+    return true
+  }
+
+  expire(slot: number, expiresAt: number): void {
+    this.changed(slot)
+    this.deadlines[slot >>> PAGE_BITS]![(slot & PAGE_MASK) * 3 + 2] = expiresAt
+  }
+
+  delete(slot: number, isEvicted = false): void {
+    this.changed(slot)
+    const { records } = this
+    const [segment, offset] = [this.at(slot, SEGMENT), this.at(slot, OFFSET)]
+    if (this.isPinned(slot)) {
+      this.pinned--
+      this.pinnedBytes -= records.sizeAt(segment, offset)
+    } else this.policy.onRemove(slot, isEvicted)
+    records.delete(segment, offset)
+    const next = this.at(slot, NEXT)
+    const bucket = this.bucketOf(this.at(slot, 0))
+    let before = this.buckets[bucket]! - 1
+    if (before === slot) this.buckets[bucket] = next
+    else {
+      while (this.at(before, NEXT) !== slot + 1) before = this.at(before, NEXT) - 1
+      this.put(before, NEXT, next)
+    }
+    this.put(slot, SEGMENT, FREE)
+    this.put(slot, NEXT, this.free + 1)
+    this.free = slot
+    this.size--
+  }
+
+  /**
+   * Passes about `count` keys to `visit`, which must not write. An entry that is there during the whole walk is visited.
+   *
+   * @param cursor - 0 at first, then what the last call returned
+   * @returns 0 at the end
+   */
+  scan(cursor: number, count: number, now: number, visit: (key: Uint8Array) => void): number {
+    // An entry keeps its slot, so the slots are the order of the walk.
+    let visited = 0
+    for (let slot = cursor; slot < this.end; slot++) {
+      if (visited >= count || slot - cursor >= 10 * count + PAGE_SLOTS) return slot
+      const segment = this.at(slot, SEGMENT)
+      if (segment === FREE || this.expiryOf(slot) <= now) continue
+      visit(this.records.keyOf(segment, this.at(slot, OFFSET)))
+      visited++
+    }
+    return 0
+  }
+
+  /** Removes expired entries among the next slots: a fortieth of all, or a thousand. */
+  sweep(now: number): void {
+    for (let i = Math.min(this.end, Math.max(1000, this.end / 40)); i > 0; i--) {
+      if (this.swept >= this.end) this.swept = 0
+      const slot = this.swept++
+      if (this.expiryOf(slot) > now || this.at(slot, SEGMENT) === FREE) continue
+      this.expirations++
+      this.delete(slot)
+    }
+  }
+
+  private at(slot: number, word: number): number {
+    return this.words[slot >>> PAGE_BITS]![(slot & PAGE_MASK) * SLOT_WORDS + word]!
+  }
+
+  private put(slot: number, word: number, value: number): void {
+    this.words[slot >>> PAGE_BITS]![(slot & PAGE_MASK) * SLOT_WORDS + word] = value
+  }
+
+  /** The record of a slot is now where `records` has put the last one. */
+  private locate(slot: number): void {
+    const words = this.words[slot >>> PAGE_BITS]!
+    const at = (slot & PAGE_MASK) * SLOT_WORDS
+    words[at + SEGMENT] = this.records.segment
+    words[at + OFFSET] = this.records.offset
+  }
+
+  private changed(slot: number): void {
+    this.onChange?.(this.records.keyOf(this.at(slot, SEGMENT), this.at(slot, OFFSET)))
+  }
+
+  /** Whether a slot is never evicted. */
+  private isPinned(slot: number): boolean {
+    return this.pinned > 0 && isInvalidation(this.bytesOf(slot), this.valueStart(slot), this.valueLength(slot))
+  }
+
+  private lookUp(hash: number, bytes: Uint8Array, start: number, length: number): number {
+    let slot = this.buckets[this.bucketOf(hash)]! - 1
+    while (slot >= 0) {
+      const isHash = this.at(slot, 0) === hash
+      if (isHash && this.records.isKey(this.at(slot, SEGMENT), this.at(slot, OFFSET), bytes, start, length)) break
+      slot = this.at(slot, NEXT) - 1
+    }
+    return slot
+  }
+
+  private bucketOf(hash: number): number {
+    return hash & (this.buckets.length - 1)
+  }
+
+  /** A free slot, in the chain of its bucket. */
+  private take(hash: number): number {
+    let slot = this.free
+    if (slot >= 0) this.free = this.at(slot, NEXT) - 1
+    else {
+      slot = this.end++
+      if ((slot & PAGE_MASK) === 0) {
+        const page = new ArrayBuffer(PAGE_SLOTS * SLOT_WORDS * 4)
+        this.words.push(new Int32Array(page))
+        this.deadlines.push(new Float64Array(page))
+      }
+    }
+    const bucket = this.bucketOf(hash)
+    this.put(slot, 0, hash)
+    this.put(slot, NEXT, this.buckets[bucket]!)
+    this.buckets[bucket] = slot + 1
+    this.size++
+    return slot
+  }
+
+  private makeRoom(entries: number, bytes: number): void {
+    const { maxSize = NEVER, maxMemory } = this.options
+    while (this.size - this.pinned + entries > maxSize || this.memoryFor(this.records.liveBytes + bytes) > maxMemory) {
+      const victim = this.policy.victim()
+      if (victim < 0) return
+      this.evictions++
+      this.delete(victim, true)
+    }
+  }
+
+  /** The most memory that is allocated for records of so many bytes. */
+  private memoryFor(bytes: number): number {
+    return this.records.memoryFor(bytes) + this.words.length * PAGE_BYTES
+  }
+
+  private weightOf(bytes: number): number {
+    return this.options.maxSize === undefined ? bytes + PAGE_BYTES / PAGE_SLOTS : 1
+  }
+
+  /**
+   * HalfSipHash-1-3, a keyed hash.
+   *
+   * @see J.-P. Aumasson, D. J. Bernstein, "SipHash: a fast short-input PRF", INDOCRYPT 2012
+   */
+  private hash(bytes: Uint8Array, start: number, length: number): number {
+    let v0 = this.k0
+    let v1 = this.k1
+    let v2 = 0x6c796765 ^ v0
+    let v3 = 0x74656462 ^ v1
+    const words = length >> 2
+    // A round for each word, one for the rest with the length, three to finish.
+    for (let word = 0; word < words + 4; word++) {
+      let mixed = 0
+      if (word < words) {
+        const at = start + 4 * word
+        mixed = bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
+      } else if (word === words) {
+        mixed = length << 24
+        for (let at = 4 * word; at < length; at++) mixed |= bytes[start + at]! << (8 * (at & 3))
+      } else if (word === words + 1) v2 ^= 0xff
+      v3 ^= mixed
+      v0 = (v0 + v1) | 0
+      v1 = ((v1 << 5) | (v1 >>> 27)) ^ v0
+      v0 = (v0 << 16) | (v0 >>> 16)
+      v2 = (v2 + v3) | 0
+      v3 = ((v3 << 8) | (v3 >>> 24)) ^ v2
+      v0 = (v0 + v3) | 0
+      v3 = ((v3 << 7) | (v3 >>> 25)) ^ v0
+      v2 = (v2 + v1) | 0
+      v1 = ((v1 << 13) | (v1 >>> 19)) ^ v2
+      v2 = (v2 << 16) | (v2 >>> 16)
+      v0 ^= mixed
+    }
+    return v1 ^ v3
+  }
+}

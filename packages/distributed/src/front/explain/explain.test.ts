@@ -1,0 +1,201 @@
+import { inspect, TTLCache } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
+import { describe, expect, it } from 'vitest'
+import { openCache } from '../../../test-support/open-cache.js'
+import { command } from '../../../test-support/redis-topologies.js'
+import { RespClient } from '../../../test-support/resp-client.js'
+import { startNodes } from '../../../test-support/started-nodes.js'
+import { explain } from './explain.js'
+
+const KEY = Buffer.alloc(32, 1)
+
+async function open(count = 1, options = {}) {
+  const nodes = await startNodes(count)
+  const clock = new ManualClock()
+  return { nodes, clock, cache: openCache(nodes, { clock, ...options }) }
+}
+
+/** Returns a function that puts the keys of a node back as they are now. */
+async function snapshot(node: { port: number }, keys: readonly string[]) {
+  const values = (await command(node, 'MGET', ...keys)) as Uint8Array[]
+  return async () => {
+    const client = await RespClient.open(node.port)
+    for (const [i, key] of keys.entries()) await client.send('SET', key, values[i]!)
+    await client.close()
+  }
+}
+
+describe('explain', () => {
+  it('follows an entry from live through stale to expired', async () => {
+    const { cache, clock, nodes } = await open()
+    await cache.getOrSet('a', () => 'value', { ttl: 10, staleIfError: '1m', jitter: 0, tags: ['x', 'y'] })
+    expect(await explain(cache, 'a')).toMatchObject({
+      ...{ key: 'a', namespace: 'mtaio', state: 'live', by: undefined, ttl: expect.closeTo(10, 1), staleFor: 60 },
+      ...{ tags: ['x', 'y'], size: 5, encoding: 'text', format: 2 },
+      replicas: [{ node: nodes[0]!.address, state: 'live', isBehind: false }],
+    })
+    clock.advance(15_000)
+    expect(await explain(cache, 'a')).toMatchObject({ state: 'stale', by: undefined, ttl: expect.closeTo(-5, 1) })
+    clock.advance(60_000)
+    expect(await explain(cache, 'a')).toMatchObject({ state: 'expired', endedAt: expect.any(Date), tags: ['x', 'y'] })
+    expect(await explain(cache, 'b')).toMatchObject({ state: 'absent', ttl: undefined, size: undefined, tags: [] })
+  })
+
+  type Setup = Awaited<ReturnType<typeof open>>
+  const inner = ({ cache }: Setup) => cache.namespace('a').namespace('b')
+  const evict = ({ nodes }: Setup, ...keys: string[]) => command(nodes[0]!, 'DEL', ...keys)
+
+  it.each<[string, (setup: Setup) => Promise<unknown>, string, object | undefined]>([
+    ['delete', (setup) => inner(setup).delete('user:1'), 'deleted', undefined],
+    ['take', (setup) => inner(setup).take('user:1'), 'deleted', undefined],
+    ['expire', (setup) => inner(setup).expire('user:1'), 'stale', undefined],
+    ['deleteByTag', (setup) => inner(setup).deleteByTag('y'), 'invalidated', { kind: 'tag', tag: 'y' }],
+    ['expireByTag', (setup) => inner(setup).expireByTag('y'), 'stale', { kind: 'tag', tag: 'y' }],
+    ['the tag of another namespace', ({ cache }) => cache.deleteByTag('y'), 'live', undefined],
+    ['deleteByPrefix', (setup) => inner(setup).deleteByPrefix('user'), 'deleted', { kind: 'prefix', prefix: 'user' }],
+    ['clear', (setup) => inner(setup).clear(), 'invalidated', { kind: 'clear', namespace: 'mtaio/a/b' }],
+    [
+      'clear above',
+      ({ cache }) => cache.namespace('a').clear(),
+      'invalidated',
+      { kind: 'clear', namespace: 'mtaio/a' },
+    ],
+    ['clear of the cache', ({ cache }) => cache.clear(), 'invalidated', { kind: 'clear', namespace: 'mtaio' }],
+    [
+      'the loss of a tag',
+      (setup) => evict(setup, 'mtaio#//tag/a/b:x'),
+      'invalidated',
+      { kind: 'lost-marker', tag: 'x' },
+    ],
+    [
+      'the loss of a namespace',
+      (setup) => evict(setup, 'mtaio#//space/a', 'mtaio#//spare/a'),
+      'invalidated',
+      { kind: 'lost-marker', namespace: 'mtaio/a' },
+    ],
+    ['an eviction', (setup) => evict(setup, 'mtaio/a/b:user:1'), 'absent', undefined],
+    ['a foreign value', ({ nodes }) => command(nodes[0]!, 'SET', 'mtaio/a/b:user:1', 'text'), 'unreadable', undefined],
+  ])('names the state and its cause after %s', async (_name, change, state, by) => {
+    const setup = await open()
+    await inner(setup).set('user:1', 1, { tags: ['x', 'y'] })
+    await change(setup)
+    const explanation = await explain(inner(setup), 'user:1')
+    expect([explanation.namespace, explanation.state, explanation.by]).toEqual(['mtaio/a/b', state, by])
+    if (state !== 'unreadable') expect(await inner(setup).has('user:1')).toBe(state === 'live')
+  })
+
+  it('tells of a clear also once the record is gone', async () => {
+    const setup = await open()
+    await inner(setup).set('k', 1)
+    await setup.cache.namespace('a').clear()
+    await evict(setup, 'mtaio/a/b:k')
+    const reason = expect.stringContaining("The namespace 'mtaio/a' was cleared at")
+    expect(await explain(inner(setup), 'k')).toMatchObject({ state: 'absent', reason })
+  })
+
+  it('blames no prefix that was deleted long before, or that the key lacks', async () => {
+    const { cache, clock } = await open()
+    await cache.deleteByPrefix('user')
+    await cache.delete('other')
+    expect((await explain(cache, 'other')).by).toBeUndefined()
+    clock.advance(100_000)
+    await cache.delete('user:1')
+    expect(await explain(cache, 'user:1')).toMatchObject({ state: 'deleted', by: undefined })
+  })
+
+  it('calls unreadable what this client cannot decode or decrypt', async () => {
+    class User {}
+    const { cache, nodes } = await open()
+    await openCache(nodes, { classes: { User } }).set('user', new User())
+    const secret = openCache(nodes, { encryption: KEY, compression: true })
+    await secret.set('secret', 'x'.repeat(5000), Number.POSITIVE_INFINITY)
+    expect(await explain(cache, 'user')).toMatchObject({ state: 'unreadable', reason: expect.stringContaining('User') })
+    expect(await explain(cache, 'secret')).toMatchObject({ state: 'unreadable', replicas: [{ state: 'unreadable' }] })
+    expect(await explain(secret, 'secret')).toMatchObject({
+      ...{ state: 'live', isEncrypted: true, isCompressed: true, ttl: Number.POSITIVE_INFINITY },
+    })
+  })
+
+  it('takes no entry of a cache with a longer name for its own', async () => {
+    const { cache, nodes } = await open(1, { namespace: 'shop' })
+    await openCache(nodes, { namespace: 'shop:prod' }).set('a', 1)
+    expect(await explain(cache, 'prod:a')).toMatchObject({
+      state: 'absent',
+      reason: expect.stringContaining("another cache, 'shop:prod'"),
+    })
+  })
+
+  it('counts no read, renews no sliding entry, and sees a write that was not awaited', async () => {
+    const { cache, clock } = await open()
+    void cache.set('a', 1, { ttl: '1h', sliding: 100 })
+    expect(await explain(cache, 'a')).toMatchObject({ state: 'live', sliding: 100 })
+    clock.advance(40_000)
+    await explain(cache, 'a')
+    expect((await explain(cache, 'a')).ttl).toBeCloseTo(60, 1)
+    expect(cache.getStats()).toMatchObject({ hits: 0, misses: 0 })
+  })
+
+  it('shows which nodes have a key', async () => {
+    const { cache, nodes } = await open(3)
+    await cache.set('a', 1)
+    const holders = await Promise.all(
+      nodes.map(async (node) => [node.address, await command(node, 'EXISTS', 'mtaio:a')]),
+    )
+    const { replicas } = await explain(cache, 'a')
+    expect(replicas.map(({ node, state }) => [node, state === 'live' ? 1 : 0]).sort()).toEqual(holders.sort())
+    expect(replicas.filter(({ state }) => state === 'live')).toHaveLength(2)
+  })
+
+  it.each([
+    ['a write', 'live', true, (cache: any) => cache.set('a', 2, { tags: ['x'] })],
+    ['a deletion', 'deleted', true, (cache: any) => cache.delete('a')],
+    ['an invalidation', 'invalidated', false, (cache: any) => cache.deleteByTag('x')],
+  ])('shows a replica that has missed %s, and leaves it so', async (_name, state, isBehind, change) => {
+    const { cache, nodes } = await open(2)
+    await cache.set('a', 1, { tags: ['x'] })
+    const restore = await snapshot(nodes[0]!, ['mtaio:a', 'mtaio#//tag:x'])
+    await change(cache)
+    await restore()
+    for (let i = 0; i < 3; i++) {
+      const explanation = await explain(cache, 'a')
+      expect(explanation).toMatchObject({ state, reason: expect.stringContaining(`asks only ${nodes[0]!.address}`) })
+      expect(explanation.replicas).toContainEqual({
+        node: nodes[0]!.address,
+        state: 'live',
+        isBehind,
+        error: undefined,
+      })
+    }
+  })
+
+  it('answers while one node is down, and rejects if all are', async () => {
+    const nodes = await startNodes(2)
+    const cache = openCache(nodes, { operationTimeout: 0.3 })
+    cache.on('error', () => {})
+    await cache.set('a', 1)
+    await nodes[0]!.stop()
+    const { state, replicas } = await explain(cache, 'a')
+    expect([state, replicas.map((each) => each.state).sort()]).toEqual(['live', ['live', 'unreachable']])
+    await nodes[1]!.stop()
+    await expect(explain(cache, 'a')).rejects.toMatchObject({ name: expect.stringMatching(/Connection|Timeout/) })
+  })
+
+  it('refuses an invalid key, a closed cache and what is no cache; a disabled cache has nothing', async () => {
+    const { cache, nodes } = await open()
+    await expect(explain(cache, '')).rejects.toMatchObject({ name: 'CacheKeyError' })
+    await expect(explain({} as never, 'a')).rejects.toThrow('explain needs a shared cache')
+    expect((await explain(openCache(nodes, { enabled: false }), 'a')).state).toBe('absent')
+    await cache.close()
+    await expect(explain(cache, 'a')).rejects.toMatchObject({ name: 'CacheClosedError' })
+  })
+
+  it('takes a local cache, too; inspect of a shared one points here', async () => {
+    const local = new TTLCache({ clock: new ManualClock() })
+    await local.set('a', 1, { ttl: 5, tags: ['x'] })
+    expect(await explain(local, 'a')).toMatchObject({ state: 'live', ttl: 5, tags: ['x'], replicas: [] })
+    const { cache } = await open()
+    for (const shared of [cache, cache.namespace('a')]) {
+      expect(() => inspect(shared as never, 'a')).toThrow('explain(cache, key)')
+    }
+  })
+})

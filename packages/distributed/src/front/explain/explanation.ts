@@ -1,0 +1,127 @@
+/** What `explain` returns, made of a store's report. Pure. */
+import * as format from '../../codec/encoded.js'
+import type { StoredEntry } from '../../store/cache-store.js'
+import type { EntryState, InvalidatedBy, KeyReport, ReplicaReport } from '../../store/key-report.js'
+
+/** Why a key has an entry or none. The fields from `ttl` to `format` describe what is stored, also if it is no longer valid. */
+export interface Explanation {
+  readonly key: string
+  /** The name of the cache and those of the namespaces within it, as in `mtaio/users`; `''` for a local cache. */
+  readonly namespace: string
+  readonly state: EntryState
+  /** The state in words, for people. */
+  readonly reason: string
+  /** What has invalidated, deleted or expired it, if that was not its TTL or a call for its own key. */
+  readonly by: InvalidatedBy | undefined
+  /** When it stopped being live, if that is known. */
+  readonly endedAt: Date | undefined
+  /** Seconds until its TTL ends: negative once it has, `Infinity` without one. */
+  readonly ttl: number | undefined
+  /** Seconds after its TTL for which it is kept as a stale value. */
+  readonly staleFor: number | undefined
+  /** Seconds that it lives after each read, if its expiry slides. */
+  readonly sliding: number | undefined
+  readonly tags: readonly string[]
+  /** Bytes of the value, after compression and encryption. */
+  readonly size: number | undefined
+  /** How the value is encoded: counters are `'number'`, and `'custom'` is a `codec` of your own. */
+  readonly encoding: 'text' | 'number' | 'bytes' | 'msgpack' | 'json' | 'custom' | undefined
+  readonly isCompressed: boolean
+  readonly isEncrypted: boolean
+  /** The number of its record format on Redis. */
+  readonly format: number | undefined
+  /** What each node has. Empty for a cache without nodes. */
+  readonly replicas: readonly ReplicaReport[]
+}
+
+const ENCODINGS: Readonly<Record<number, Explanation['encoding']>> = {
+  [format.BYTES]: 'bytes',
+  [format.BUFFER]: 'bytes',
+  [format.TEXT]: 'text',
+  [format.ASCII]: 'text',
+  [format.NUMBER]: 'number',
+  [format.MSGPACK]: 'msgpack',
+  [format.MSGPACK_SPECIAL]: 'msgpack',
+  [format.MSGPACK_CLASSES]: 'msgpack',
+  [format.JSON_TEXT]: 'json',
+  [format.CUSTOM_TEXT]: 'custom',
+  [format.CUSTOM_BYTES]: 'custom',
+}
+
+/** @param now - ms since the epoch */
+export function explanationOf(
+  key: string,
+  namespace: string,
+  report: KeyReport<StoredEntry>,
+  now: number,
+): Explanation {
+  const { state, entry, by, endedAt, replicas = [] } = report
+  return {
+    key,
+    namespace,
+    state,
+    reason: [causeOf(report), report.remark, disagreementOf(report)].filter(Boolean).join(' '),
+    by,
+    endedAt: endedAt === undefined ? undefined : new Date(endedAt),
+    ttl: entry && Math.round(entry.expiresAt - now) / 1000,
+    staleFor: entry && entry.staleFor / 1000,
+    sliding: entry?.sliding && entry.sliding.window / 1000,
+    tags: [...(entry?.tags ?? [])],
+    size: entry?.payload.length,
+    encoding: entry && ENCODINGS[entry.codec],
+    isCompressed: entry?.compressed ?? false,
+    isEncrypted: entry?.seal !== undefined,
+    format: report.format,
+    replicas,
+  }
+}
+
+function causeOf(report: KeyReport<StoredEntry>): string {
+  const { state, by } = report
+  const expiry = expiryOf(report)
+  switch (state) {
+    case 'live':
+      return 'Reads return this value.'
+    case 'stale':
+      return `${expiry} get misses; getOrSet may still return it under staleWhileRevalidate or staleIfError.`
+    case 'expired':
+      return expiry
+    case 'unreadable':
+      return 'What is stored cannot be read:'
+    case 'absent':
+      return 'There is no entry: it was never stored or was evicted, or no trace is left of its expiry or deletion.'
+    default:
+      return removalOf(by)
+  }
+}
+
+function expiryOf({ by, endedAt, entry }: KeyReport<StoredEntry>): string {
+  if (by?.kind === 'tag') return `Its tag '${by.tag}' was expired.`
+  const isEarly = endedAt !== undefined && entry !== undefined && endedAt < entry.expiresAt
+  return isEarly ? 'One of its tags was expired.' : 'Its TTL has ended.'
+}
+
+function removalOf(by: InvalidatedBy | undefined): string {
+  switch (by?.kind) {
+    case undefined:
+      return 'It was deleted by its key.'
+    case 'tag':
+      return `Its tag '${by.tag}' was deleted.`
+    case 'clear':
+      return `The namespace '${by.namespace}' was cleared.`
+    case 'prefix':
+      return `It was deleted by the prefix '${by.prefix}'.`
+    case 'lost-marker': {
+      const owner = by.tag === undefined ? `the namespace '${by.namespace}'` : `its tag '${by.tag}'`
+      return `The marker of ${owner} was evicted or lost, so nothing shows that the entry is still valid.`
+    }
+  }
+}
+
+/** With the default `readQuorum`, a read may ask just such a node. */
+function disagreementOf({ state, replicas = [] }: KeyReport<StoredEntry>): string | undefined {
+  const outdated = replicas.filter((each) => each.state === 'live' && (each.isBehind || state !== 'live'))
+  if (outdated.length === 0) return undefined
+  const nodes = outdated.map(({ node }) => node).join(', ')
+  return `The replicas differ: a read that asks only ${nodes} returns an outdated value.`
+}

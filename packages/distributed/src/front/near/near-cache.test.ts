@@ -1,0 +1,282 @@
+/** The near cache over real servers. */
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import { ManualClock } from '@mtaio/core/testing'
+import type { CacheError } from '@mtaio/exceptions'
+import { Redis } from 'ioredis'
+import { describe, expect, it, vi } from 'vitest'
+import { FaultProxy } from '../../../test-support/fault-proxy.js'
+import { openCache } from '../../../test-support/open-cache.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+import { CacheNode } from '../../embedded/index.js'
+import { type ClusterCache, DistributedCache } from '../../redis/cache/distributed-cache.js'
+import { MAX_STALENESS } from '../../store/cache-store.js'
+import { NearCache } from './near-cache.js'
+import { NearNamespace } from './near-namespace.js'
+import type { NearCacheOptions } from './options.js'
+
+async function openPair(options = {}) {
+  const server = await startRedisServer()
+  const proxy = await FaultProxy.open(server.port)
+  const near = openCache([proxy], { nearCache: options })
+  near.on('error', () => undefined)
+  await near.start()
+  const other = openCache([proxy])
+  /** Reads until the value is kept here. */
+  const keep = (cache: ClusterCache<unknown>, key: string) =>
+    vi.waitFor(async () => {
+      const { hits } = cache.getStats().near!
+      await cache.get(key)
+      expect(cache.getStats().near!.hits).toBe(hits + 1)
+      cache.resetStats()
+      expect(cache.getStats().near!.hits).toBe(0)
+    }, 10_000)
+  return { server, proxy, near, other, keep }
+}
+
+async function startNode() {
+  const node = new CacheNode({ port: 0 })
+  await node.start()
+  closeAfterTest(() => node.stop())
+  return node
+}
+
+it('leaves nothing of a namespace that was closed', async () => {
+  setFlagsFromString('--expose-gc')
+  const gc = runInNewContext('gc')
+  const cache = new DistributedCache({ nodes: ['localhost:1'], nearCache: true })
+  const heapAfter = async (count: number) => {
+    for (let i = 0; i < count; i++) await cache.namespace(`tenant${i}`).close()
+    gc()
+    return process.memoryUsage().heapUsed
+  }
+  const before = await heapAfter(1000)
+  expect((await heapAfter(6000)) - before).toBeLessThan(5_000_000)
+  await cache.close()
+})
+
+it('keeps nothing of a namespace that was changed while it was closed', async () => {
+  const node = await startNode()
+  const [near, other] = [openCache([node], { nearCache: true }), openCache([node])]
+  await near.start()
+  await other.namespace('n').set('k', 'old')
+  await near.start()
+  const first = near.namespace('n')
+  expect([await first.get('k'), await first.get('k'), first.getStats().near!.hits]).toEqual(['old', 'old', 1])
+  await first.close()
+  await other.namespace('n').set('k', 'new')
+  await near.start()
+  expect(await near.namespace('n').get('k')).toBe('new')
+})
+
+describe('limits', () => {
+  async function filled(nearCache: NearCacheOptions, count: number, value: unknown) {
+    const cache = openCache([await startNode()], { nearCache })
+    const keys = Array.from({ length: count }, (_, i) => `k${i}`)
+    await cache.setMany(keys.map((key) => [key, value] as const))
+    await cache.start()
+    return { cache, keys }
+  }
+
+  it('maxMemory counts the decoded values', async () => {
+    const { cache, keys } = await filled({ maxMemory: '1 MB' }, 100, 'x'.repeat(100_000))
+    for (const key of keys) await cache.get(key)
+    expect(cache.getStats().near!.items).toBe(10)
+  })
+
+  it('returns a value that is larger than maxMemory, and keeps the others', async () => {
+    const { cache } = await filled({ maxMemory: '10kb' }, 1, 'small')
+    await cache.set('large', 'x'.repeat(100_000))
+    await cache.start()
+    await cache.get('k0')
+    expect(await cache.get('large')).toHaveLength(100_000)
+    await cache.get('k0')
+    expect(cache.getStats().near).toMatchObject({ items: 1, hits: 1 })
+  })
+
+  it.each([
+    ['lru', 2],
+    ['FIFO', 1],
+  ])('evictionPolicy %s decides which entry leaves', async (evictionPolicy, hits) => {
+    const { cache } = await filled({ maxSize: '2', evictionPolicy }, 3, 1)
+    for (const key of ['k0', 'k1', 'k0', 'k2', 'k0']) await cache.get(key)
+    expect(cache.getStats().near!.hits).toBe(hits)
+  })
+
+  it.each([{ maxMemory: 'much' }, { evictionPolicy: 'best' }, { maxBytes: 1 }])('refuses %j', (nearCache) => {
+    expect(() => openCache([{ port: 1 }], { nearCache } as object)).toThrow(Object.keys(nearCache)[0])
+  })
+})
+
+it('sets no more timers a while after the last read', async () => {
+  const node = new CacheNode({ port: 0 })
+  await node.start()
+  const clock = new ManualClock()
+  const cache = new DistributedCache({ nodes: [node.address], nearCache: true, clock })
+  await cache.start()
+  clock.advance(0)
+  expect(clock.pendingTimers).toBeGreaterThan(0)
+  clock.advance(600_000)
+  expect(clock.pendingTimers).toBe(0)
+  await cache.close()
+  await node.stop()
+})
+
+it('does not return what a call before has replaced, though its value is still being compressed', async () => {
+  const node = new CacheNode({ port: 0 })
+  await node.start()
+  const cache = new DistributedCache({ nodes: [node.address], nearCache: true, compression: true })
+  await cache.start()
+  await cache.set('k', 'old')
+  for (let read = 0; read < 2; read++) await cache.get('k')
+  expect(cache.getStats().near!.hits).toBe(1)
+  const large = 'new'.repeat(10_000)
+  const setting = cache.set('k', large)
+  expect(await cache.get('k')).toBe(large)
+  await setting
+  await cache.close()
+  await node.stop()
+})
+
+describe.runIf(requireRedis())('the near cache', () => {
+  it('returns what it has read, until another client changes it in any way', async () => {
+    const { near, other, keep } = await openPair()
+    const changes: Record<string, [change: () => Promise<unknown>, expected: unknown]> = {
+      set: [() => other.set('k', 'new'), 'new'],
+      touch: [() => other.touch('k', 60), 'old'],
+      delete: [() => other.delete('k'), undefined],
+      deleteByTag: [() => other.deleteByTag('t'), undefined],
+      deleteByPrefix: [() => other.deleteByPrefix('k'), undefined],
+      transaction: [() => other.transaction((txn) => txn.set('k', 'txn')), 'txn'],
+      clear: [() => other.clear(), undefined],
+    }
+    for (const [name, [change, expected]] of Object.entries(changes)) {
+      await other.set('k', 'old', { tags: ['t'] })
+      await vi.waitFor(async () => expect(await near.get('k')).toBe('old'), 20_000)
+      await keep(near, 'k')
+      const { invalidations } = near.getStats().near!
+      await change()
+      await vi.waitFor(() => expect(near.getStats().near!.invalidations, name).toBeGreaterThan(invalidations), 20_000)
+      expect(await near.get('k'), name).toBe(expected)
+    }
+  })
+
+  it('looks at one namespace for a deleted tag, however many there are', async () => {
+    const { near, other } = await openPair()
+    for (let i = 0; i < 100; i++) near.namespace(`tenant${i}`)
+    const tenant = other.namespace('tenant7')
+    await tenant.deleteByTag('t')
+    await near.start()
+    const [walksAll, drops] = [vi.spyOn(NearCache.prototype, 'onClear'), vi.spyOn(NearNamespace.prototype, 'dropWhere')]
+    closeAfterTest(() => vi.restoreAllMocks())
+    await tenant.deleteByTag('t')
+    await near.start()
+    expect([walksAll.mock.calls.length, new Set(drops.mock.contexts).size]).toEqual([0, 1])
+  })
+
+  it('counts in a namespace what clear() of the whole cache removed', async () => {
+    const { near, other, keep } = await openPair()
+    const [mine, others] = [near.namespace('n'), other.namespace('n')]
+    await others.set('k', 1)
+    await keep(mine, 'k')
+    await other.clear()
+    await vi.waitFor(async () => expect(await mine.get('k')).toBeUndefined(), 20_000)
+  })
+
+  it('keeps nothing beyond its own time', async () => {
+    const { near, other, keep } = await openPair()
+    await other.set('k', 1, '400ms')
+    await keep(near, 'k')
+    await vi.waitFor(async () => expect(await near.get('k')).toBeUndefined(), 5000)
+  })
+
+  it.each([
+    ['a server', startRedisServer],
+    ['a node', startNode],
+  ])('keeps its entries while other clients of %s connect anew', async (_, start) => {
+    const server = await start()
+    const proxy = await FaultProxy.open(server.port)
+    const [near, other] = [openCache([server], { nearCache: true }), openCache([proxy])]
+    await near.start()
+    await other.clear()
+    await other.set('k', 1)
+    await vi.waitFor(async () => {
+      const { hits } = near.getStats().near!
+      await near.get('k')
+      expect(near.getStats().near!.hits).toBe(hits + 1)
+    }, 10_000)
+    proxy.reset()
+    // The answer to the last write comes after what the new connection begins with.
+    for (let i = 0; i < 3; i++) await other.set('another', i)
+    await vi.waitFor(async () => expect(await near.get('another')).toBe(2))
+    const { hits } = near.getStats().near!
+    await near.get('k')
+    expect(near.getStats().near!.hits).toBe(hits + 1)
+  })
+
+  it('reads from the server again once the connection that reports changes is lost', async () => {
+    const { proxy, near, other, keep } = await openPair()
+    await other.set('k', 'old')
+    await keep(near, 'k')
+    proxy.reset()
+    await other.set('k', 'new')
+    await vi.waitFor(async () => expect(await near.get('k')).toBe('new'), 20_000)
+    await keep(near, 'k')
+  })
+
+  it('returns nothing that changed while the process was frozen, also where its connection was forgotten', async () => {
+    const { server, proxy, near, keep } = await openPair()
+    const other = openCache([server])
+    await other.set('k', 'old')
+    await keep(near, 'k')
+    proxy.forget()
+    await other.set('k', 'new')
+    const end = performance.now() + MAX_STALENESS
+    while (performance.now() < end);
+    expect(await near.get('k')).toBe('new')
+  })
+
+  it('does not wait in start() for a server that hangs', async () => {
+    const servers = [await startRedisServer(), await startRedisServer()]
+    servers[0]!.process.kill('SIGSTOP')
+    // Its subscription alone would take 2 s.
+    await openCache(servers, { nearCache: true }).with({ timeout: 1.8 }).start()
+  })
+
+  it('works again with the next password, and blames nothing else', async () => {
+    const { port } = await startRedisServer({ args: ['--requirepass', 'old'] })
+    const admin = new Redis(port, { password: 'old' })
+    const password = vi.fn(() => 'old')
+    const cache = openCache([{ port }], { nearCache: true, password })
+    const codes: string[] = []
+    cache.on('error', (error) => codes.push((error as CacheError).code))
+    await cache.start()
+    await admin.config('SET', 'requirepass', 'new')
+    password.mockClear()
+    await admin.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes')
+    await vi.waitFor(() => expect(password).toHaveBeenCalledTimes(2), 5000)
+    password.mockReturnValue('new')
+    await vi.waitFor(async () => {
+      await cache.set('k', 1)
+      await cache.get('k')
+      await cache.get('k')
+      expect(cache.getStats().near!.hits).toBeGreaterThan(0)
+    }, 5000)
+    expect(codes).toEqual([])
+    admin.disconnect()
+  })
+
+  it('says so once where a server refuses to report changes, and works without', async () => {
+    const server = await startRedisServer()
+    const client = new Redis(server.port)
+    await client.call('ACL', 'SETUSER', 'limited', 'on', '>secret', '~*', '+@all', '-client', '-subscribe')
+    client.disconnect()
+    const cache = openCache([server], { nearCache: true, username: 'limited', password: 'secret' })
+    const codes: unknown[] = []
+    cache.on('error', (error) => codes.push((error as { code: unknown }).code))
+    await expect(cache.start()).rejects.toMatchObject({ name: 'CacheConfigError', code: 'NEAR_REFUSED' })
+    await cache.set('k', 1)
+    expect([await cache.get('k'), await cache.get('k')]).toEqual([1, 1])
+    expect([codes, cache.getStats().near!.hits]).toEqual([['NEAR_REFUSED'], 0])
+  })
+})

@@ -1,0 +1,153 @@
+/**
+ * Keeps entries that were read in this process, until the store reports that they have changed.
+ *
+ * Entries are valid as long as the store reports changes without a gap. After a gap everything is read again.
+ */
+import { type Clock, memoryLimit } from '@mtaio/core'
+import { FOREVER, systemClock } from '@mtaio/core/engine'
+import {
+  type CacheStore,
+  type ChangeFeed,
+  type ChangeListener,
+  type Invalidation,
+  MAX_STALENESS,
+} from '../../store/cache-store.js'
+import { type Local, type NearEntry, NearNamespace, type NearParts, openLocal, type Period } from './near-namespace.js'
+import type { CheckedNearOptions } from './options.js'
+
+/** Between two checks that the store still reports changes, ms. */
+const BEAT = MAX_STALENESS / 4
+/** After so many of them without a read they end: a minute, in which most entries have expired. */
+const MAX_IDLE = 120
+const NEVER = Number.NEGATIVE_INFINITY
+
+export class NearCache implements ChangeListener, NearParts {
+  period: Period = { completeUntil: NEVER }
+  idle = 0
+  recoveries = 0
+  readonly #cache: Local<unknown>
+  readonly #feed: ChangeFeed
+  readonly #spaces = new Map<string, NearNamespace<unknown>>()
+  /** Those that have kept values which were loaded during an outage, and until when, ms on the monotonic clock. */
+  readonly #withOutageEntries = new Set<NearNamespace<unknown>>()
+  #outageEntriesUntil = NEVER
+  #cancelBeat: (() => void) | undefined
+
+  /**
+   * @param clock - one that runs while the event loop is blocked or the process is frozen: changes are missed then, too
+   * @param onRefused - called if the store cannot report changes, once until a later attempt succeeds
+   */
+  constructor(
+    readonly store: CacheStore & Required<Pick<CacheStore, 'watch'>>,
+    readonly clock: Required<Clock>,
+    readonly options: CheckedNearOptions,
+    readonly onRefused: (error: Error) => void,
+  ) {
+    const { maxSize, maxMemory, evictionPolicy } = options
+    this.#cache = openLocal({
+      maxSize,
+      evictionPolicy,
+      ...(maxMemory < FOREVER ? byMemory(maxMemory) : undefined),
+      // A clock that is not given costs less: it is read rarely.
+      clock: clock === systemClock ? undefined : clock,
+    })
+    this.#feed = store.watch(this)
+  }
+
+  /** To be called once for each, until it is forgotten. */
+  namespace<T>(path: string): NearNamespace<T> {
+    // Names of local namespaces are free of `/`, and not empty.
+    const namespace = new NearNamespace<T>(this, this.#cache.namespace(`.${encodeURIComponent(path)}`))
+    this.#spaces.set(path, namespace as NearNamespace<unknown>)
+    return namespace
+  }
+
+  /** Leaves nothing of a namespace, whose changes are not heard any more. */
+  forget(path: string): void {
+    const space = this.#spaces.get(path)
+    if (space === undefined) return
+    space.leave()
+    this.#spaces.delete(path)
+    this.#withOutageEntries.delete(space)
+  }
+
+  /** Resolves when the store reports changes or has failed to. @throws CacheConfigError when it cannot */
+  async start(): Promise<void> {
+    this.keepVerified()
+    const refusal = await this.#feed.verify()
+    if (refusal !== undefined) throw refusal
+  }
+
+  keepVerified(): void {
+    this.idle = 0
+    if (this.#cancelBeat !== undefined) return
+    const beat = (): void => {
+      const isNeeded = this.idle++ < MAX_IDLE || this.clock.now() < this.#outageEntriesUntil
+      this.#cancelBeat = isNeeded ? this.clock.setTimer(beat, BEAT) : undefined
+      void this.#feed.verify()
+    }
+    beat()
+  }
+
+  onOutageEntry(space: NearNamespace<unknown>, until: number): void {
+    this.#withOutageEntries.add(space)
+    this.#outageEntriesUntil = Math.max(this.#outageEntriesUntil, until)
+  }
+
+  close(): void {
+    this.#cancelBeat?.()
+    this.#feed.close()
+    this.#cache.close()
+  }
+
+  onVerified(completeUntil: number, isGap: boolean): void {
+    if (isGap) this.period = { completeUntil: NEVER }
+    if (completeUntil > NEVER) {
+      if (this.period.completeUntil === NEVER) this.#recovered()
+      this.period.completeUntil = completeUntil
+    }
+  }
+
+  onKey(path: string, key: string): void {
+    this.#spaces.get(path)?.drop(key)
+  }
+
+  onTag(path: string, tag: string): void {
+    this.#spaces.get(path)?.dropWhere((local) => local.deleteByTag(tag))
+  }
+
+  onPrefix(path: string, prefix: string): void {
+    this.#spaces.get(path)?.dropWhere((local) => local.deleteByPrefix(prefix))
+  }
+
+  onClear(path: string): void {
+    for (const [own, space] of this.#spaces) {
+      if (path === '' || `${own}/`.startsWith(`${path}/`)) space.dropWhere((local) => local.clear())
+    }
+  }
+
+  /** For an invalidation by this client, which does not wait for the store's report. */
+  invalidate(path: string, invalidation: Invalidation): void {
+    if (invalidation.kind === 'clear') return this.onClear(path)
+    this.#spaces.get(path)?.dropWhere((local) => {
+      if (invalidation.kind === 'prefix') local.deleteByPrefix(invalidation.prefix)
+      else local.deleteByTag(invalidation.tags)
+    })
+  }
+
+  /** The store is back, and knows nothing of what was loaded without it. */
+  #recovered(): void {
+    this.recoveries++
+    for (const space of this.#withOutageEntries) space.dropOutageEntries()
+    this.#withOutageEntries.clear()
+    this.#outageEntriesUntil = NEVER
+  }
+}
+
+/** What an entry takes here beside its value. */
+const ENTRY_BYTES = 100
+
+function byMemory(bytes: number): { maxWeight: number; weigher: (entry: NearEntry<unknown>, key: string) => number } {
+  const { maxWeight, weigher } = memoryLimit(bytes)
+  return { maxWeight, weigher: ({ value }, key) => ENTRY_BYTES + weigher(value, key) }
+}

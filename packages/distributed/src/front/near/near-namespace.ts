@@ -1,0 +1,171 @@
+/** The entries of one namespace in the near cache. If a change arrives while its key is being read, the value is not kept. */
+import { type Clock, TTLCache, type TTLCacheOptions } from '@mtaio/core'
+import type { SyncTTLCache } from '@mtaio/core/engine'
+import { CacheConnectionError } from '@mtaio/exceptions'
+import { type CacheStore, MAX_STALENESS, type StoredEntry } from '../../store/cache-store.js'
+import type { CheckedNearOptions } from './options.js'
+
+/** A time without a gap in what the store reports. */
+export interface Period {
+  /** Until when no report can be missing, ms on the monotonic clock. */
+  completeUntil: number
+}
+
+/** What the near cache needs of an entry beside its value. */
+export type EntryFacts = Pick<StoredEntry, 'expiresAt' | 'staleFor' | 'sliding' | 'fingerprint' | 'loadedTtl' | 'tags'>
+
+/** A value as it was read. All readers share it, as in every local cache. */
+export interface NearEntry<T> extends Omit<EntryFacts, 'tags'> {
+  readonly value: T
+  /** When it was read. */
+  readonly period: Period
+}
+
+/** Keeps a value that was read. @param until - when it has to be read again at the latest, ms since the epoch */
+export type Keep<T> = (value: T, entry: StoredEntry, until: number) => void
+
+export type Local<T> = SyncTTLCache<NearEntry<T>>
+
+/** What all namespaces share. */
+export interface NearParts {
+  readonly options: CheckedNearOptions
+  readonly clock: Required<Clock>
+  readonly store: Pick<CacheStore, 'now'>
+  readonly period: Period
+  /** Checks since the last read. */
+  idle: number
+  /** How often the store has begun to report changes. */
+  readonly recoveries: number
+  /** Verifies the subscription again and again, for as long as the cache is read. */
+  keepVerified(): void
+  /** @param until - how long it may be returned, ms on the monotonic clock */
+  onOutageEntry(space: NearNamespace<unknown>, until: number): void
+}
+
+/** On the values that were loaded during an outage. */
+const OUTAGE_TAG = '\0outage'
+
+/** Stands in for the entries of all namespaces that were left. */
+let empty: Local<unknown> | undefined
+
+/** Without promises, and with the calls that keep an entry beyond its TTL. */
+export function openLocal<T>(options?: TTLCacheOptions): Local<T> {
+  return new TTLCache(options).sync as unknown as Local<T>
+}
+
+export class NearNamespace<T> {
+  counts = { hits: 0, misses: 0, invalidations: 0 }
+  #isLeft = false
+
+  constructor(
+    private readonly near: NearParts,
+    private local: Local<T>,
+  ) {}
+
+  /** Calls that are under way find an empty cache, and keep nothing. */
+  leave(): void {
+    this.#isLeft = true
+    this.local.clear()
+    this.local.close()
+    empty ??= openLocal()
+    this.local = empty as Local<T>
+  }
+
+  get items(): number {
+    return this.local.size
+  }
+
+  /** The entry, if it is certain to be up to date. */
+  get(key: string): NearEntry<T> | undefined {
+    const { near } = this
+    const entry = this.local.read(key, true)
+    if (entry === undefined || entry.period !== near.period) return undefined
+    // No timer can stand in for the clock: a process that was blocked or frozen may get a request before its timers run.
+    if (near.clock.now() >= entry.period.completeUntil) return undefined
+    near.idle = 0
+    this.counts.hits++
+    return entry
+  }
+
+  /**
+   * Reads from the store, and keeps what `run` passes to `keep`, unless it may have changed meanwhile. While the store cannot be
+   * reached, `take` gets the live entry that was up to date a short time ago, if `serveStaleOnOutage` allows it.
+   */
+  async read<R>(key: string, run: (keep: Keep<T>) => Promise<R>, take: (entry: NearEntry<T>) => R): Promise<R> {
+    const { near, local } = this
+    near.keepVerified()
+    this.counts.misses++
+    const { period } = near
+    // Broken by changes of other clients, too.
+    const fence = local.fences.open(key)
+    const before = near.options.serveStaleOnOutage > 0 ? this.#kept(key) : undefined
+    try {
+      const result = await run((value, entry, until) => {
+        if (period === near.period && fence.holds(entry.tags)) this.#put(key, value, entry, until, period)
+      })
+      // What the store has not confirmed must not come back in a later outage.
+      if (before !== undefined && this.#kept(key) === before) this.local.delete(key)
+      return result
+    } catch (error) {
+      const kept = error instanceof CacheConnectionError ? this.getInOutage(key) : undefined
+      if (kept === undefined || kept.expiresAt <= near.store.now()) throw error
+      return take(kept)
+    } finally {
+      local.fences.close(fence)
+    }
+  }
+
+  /** The entry, live or stale, if `serveStaleOnOutage` allows it in place of a store that cannot be reached. */
+  getInOutage(key: string): NearEntry<T> | undefined {
+    const { options, clock } = this.near
+    const entry = this.#kept(key)
+    if (entry === undefined) return undefined
+    const verifiedAt = entry.period.completeUntil - MAX_STALENESS
+    return clock.now() - verifiedAt < options.serveStaleOnOutage ? entry : undefined
+  }
+
+  /** To be called when the store has failed. Returns what keeps a value that is loaded instead, unless the store is back by then. */
+  outageKeeper(key: string): ((value: T, entry: EntryFacts) => void) | undefined {
+    const { near } = this
+    const { recoveries, options, clock } = near
+    if (options.serveStaleOnOutage === 0) return undefined
+    const since = clock.now()
+    return (value, entry) => {
+      if (near.recoveries !== recoveries) return
+      // A period of its own is never the valid one.
+      const period = { completeUntil: since + MAX_STALENESS }
+      this.#put(key, value, { ...entry, tags: [...entry.tags, OUTAGE_TAG] }, entry.expiresAt, period)
+      near.onOutageEntry(this as NearNamespace<unknown>, since + options.serveStaleOnOutage)
+    }
+  }
+
+  dropOutageEntries(): void {
+    this.local.deleteByTag(OUTAGE_TAG)
+  }
+
+  drop(key: string): void {
+    if (this.local.delete(key)) this.counts.invalidations++
+  }
+
+  dropWhere(remove: (local: Local<T>) => void): void {
+    const before = this.items
+    remove(this.local)
+    this.counts.invalidations += before - this.items
+  }
+
+  #kept(key: string): NearEntry<T> | undefined {
+    return this.local.stored(key) ?? this.local.stale(key)?.value
+  }
+
+  #put(key: string, value: T, facts: EntryFacts, until: number, period: Period): void {
+    const { local } = this
+    const { options, store } = this.near
+    const { expiresAt, staleFor, sliding, fingerprint, loadedTtl, tags } = facts
+    const now = store.now()
+    const ttl = Math.min(options.ttl, until - now)
+    if (ttl <= 0 || this.#isLeft) return
+    const entry = { value, expiresAt, staleFor, sliding, fingerprint, loadedTtl, period }
+    const forOutages = Math.min(options.serveStaleOnOutage, expiresAt + staleFor - now - ttl)
+    local.put(key, entry, ttl, local.weigh(key, entry), tags, forOutages)
+  }
+}

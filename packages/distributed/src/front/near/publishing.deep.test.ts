@@ -1,0 +1,146 @@
+/** The near cache on servers that refuse client tracking: writers publish what they change. */
+import { Redis } from 'ioredis'
+import { describe, expect, it, vi } from 'vitest'
+import { FaultProxy } from '../../../test-support/fault-proxy.js'
+import { openCache } from '../../../test-support/open-cache.js'
+import { closeAfterTest, IN_MEMORY, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+import { command, startOneShardCluster, startRedisCluster } from '../../../test-support/redis-topologies.js'
+import { DistributedCache } from '../../redis/cache/distributed-cache.js'
+import { textOf } from '../../redis/transport/reply.js'
+
+const WITHOUT_TRACKING = ['--rename-command', 'CLIENT', '']
+const startServer = () => startRedisServer({ args: [...IN_MEMORY, ...WITHOUT_TRACKING] })
+
+/** `start` returns when all that was published before it has arrived. */
+async function keep(near: DistributedCache<unknown>, key: string, value: unknown) {
+  await near.start()
+  near.resetStats()
+  // In a Redis Cluster, copies of a message come later by way of the other masters, and each drops the entry again.
+  for (let reads = 0; reads < 100 && near.getStats().near!.hits === 0; reads++)
+    expect(await near.get(key)).toEqual(value)
+  expect(near.getStats().near!.hits).toBeGreaterThan(0)
+}
+
+async function callsOf(server: { port: number }, name: string) {
+  const stats = textOf(await command(server, 'INFO', 'commandstats'))
+  return Number(new RegExp(`cmdstat_${name}:calls=(\\d+)`).exec(stats)?.[1] ?? 0)
+}
+
+describe.runIf(requireRedis())('without client tracking the near cache', () => {
+  it.each([
+    ['one server', async () => [await startServer()]],
+    ['three servers', () => Promise.all([startServer(), startServer(), startServer()])],
+    ['a Redis Cluster', async () => (await startRedisCluster({ replicas: false, args: WITHOUT_TRACKING })).masters],
+    ['one endpoint with slots', async () => (await startOneShardCluster({ args: WITHOUT_TRACKING })).masters],
+  ])('hears every change by a client that has none, on %s', async (_, start) => {
+    const servers = await start()
+    const options = { operationTimeout: 20 }
+    const [near, writer] = [openCache(servers, { ...options, nearCache: true }), openCache(servers, options)]
+    const changes: Record<string, [change: () => Promise<unknown>, expected: unknown]> = {
+      set: [() => writer.set('k', 2), 2],
+      increment: [() => writer.increment('k'), 2],
+      take: [() => writer.take('k'), undefined],
+      delete: [() => writer.delete('k'), undefined],
+      deleteByTag: [() => writer.deleteByTag('t'), undefined],
+      expireByTag: [() => writer.expireByTag('t'), undefined],
+      deleteByPrefix: [() => writer.deleteByPrefix('k'), undefined],
+      transaction: [() => writer.transaction((txn) => txn.set('k', 2)), 2],
+      load: [() => writer.getOrSet('k', () => 2, { force: true }), 2],
+      clear: [() => writer.clear(), undefined],
+    }
+    for (const [name, [change, expected]] of Object.entries(changes)) {
+      await writer.set('k', 1, { tags: name === 'increment' ? [] : ['t'] })
+      await keep(near, 'k', 1)
+      await change()
+      await near.start()
+      expect(await near.get('k'), name).toBe(expected)
+    }
+  })
+
+  it('costs writers no PUBLISH while there is none', async () => {
+    const server = await startServer()
+    const writer = openCache([server], { operationTimeout: 20 })
+    await writer.start()
+    for (let i = 0; i < 200; i++) await writer.set('k', i)
+    expect(await callsOf(server, 'publish')).toBe(0)
+  })
+
+  it('hears a writer that was busy when it started', async () => {
+    const server = await startServer()
+    const [near, writer] = [openCache([server], { nearCache: true }), openCache([server])]
+    let hasStarted = false
+    const starting = near.start().then(() => {
+      hasStarted = true
+    })
+    while (!hasStarted) await writer.set('other', 1)
+    await starting
+    for (let i = 0; i < 20; i++) {
+      await writer.set('k', i)
+      await keep(near, 'k', i)
+    }
+  })
+
+  it('hears of a write whose client never gets the answer', async () => {
+    const server = await startServer()
+    const proxy = await FaultProxy.open(server.port)
+    const [near, writer] = [openCache([server], { nearCache: true }), openCache([proxy], { operationTimeout: 0.5 })]
+    await near.start()
+    await writer.with({ timeout: 10 }).set('k', 'old')
+    await keep(near, 'k', 'old')
+    proxy.lost = 'all'
+    proxy.forget('replies')
+    await expect(writer.set('k', 'new')).rejects.toThrow()
+    await near.start()
+    expect(await near.get('k')).toBe('new')
+  })
+
+  it.each([
+    ['may not publish', ['-publish']],
+    ['may not use the channel', ['resetchannels']],
+  ])('starts empty after a write by a user that %s', async (_, rules) => {
+    const server = await startServer()
+    await command(server, 'ACL', 'SETUSER', 'writer', 'on', '>secret', '~*', 'allchannels', '+@all', ...rules)
+    const near = openCache([server], { nearCache: true })
+    const writer = openCache([server], { username: 'writer', password: 'secret' })
+    await writer.set('k', 'old')
+    await keep(near, 'k', 'old')
+    await writer.set('k', 'new')
+    await near.start()
+    expect(await near.get('k')).toBe('new')
+  })
+
+  it('starts empty after FLUSHALL', async () => {
+    const server = await startServer()
+    const near = openCache([server], { nearCache: true })
+    await near.set('k', 1)
+    await keep(near, 'k', 1)
+    await command(server, 'FLUSHALL')
+    await near.start()
+    expect(await near.get('k')).toBeUndefined()
+  })
+
+  it('stops returning its entries when its connection falls silent', async () => {
+    const server = await startServer()
+    const proxy = await FaultProxy.open(server.port)
+    const [near, writer] = [openCache([proxy], { nearCache: true }), openCache([server])]
+    await writer.set('k', 'old')
+    await keep(near, 'k', 'old')
+    proxy.forget()
+    await writer.set('k', 'new')
+    await vi.waitFor(async () => expect(await near.get('k')).toBe('new'), 20_000)
+  })
+
+  it('works with clients of ioredis that have a keyPrefix', async () => {
+    const { port } = await startServer()
+    const [near, writer] = [true, false].map((nearCache) => {
+      const client = new Redis({ port, keyPrefix: 'shop:' })
+      const cache = new DistributedCache<unknown>({ nodes: [client], nearCache })
+      closeAfterTest(() => cache.close().then(() => client.disconnect()))
+      return cache
+    })
+    for (const value of ['old', 'new']) {
+      await writer!.set('k', value)
+      await keep(near!, 'k', value)
+    }
+  })
+})

@@ -1,2 +1,0 @@
-export { NodeEngine, type NodeTlsOptions } from '../compat/node-options.js'
-export { CacheNode, type CacheNodeOptions, type CacheNodeStats } from './cache-node.js'

@@ -1,0 +1,47 @@
+/** Puts the front over a Redis store. The network, time and randomness are given, so the simulator runs the same client. */
+import { type FrontParts, rootOf } from '../../front/front.js'
+import type { CheckedSharedOptions } from '../../front/options.js'
+import type { Counts } from '../store/hit-rate/reporter.js'
+import { ReportingStore } from '../store/hit-rate/reporting-store.js'
+import { RedisStore, type RedisStoreParts } from '../store/redis-store.js'
+import type { CheckedDistributedOptions } from './options.js'
+import { statsOf } from './statistics.js'
+
+export type Surroundings = Pick<RedisStoreParts, 'transport' | 'clock' | 'time' | 'random' | 'slots'>
+
+export function assemble<T>(
+  options: CheckedDistributedOptions<T>,
+  surroundings: Surroundings,
+): { readonly root: FrontParts<T>; readonly store: RedisStore } {
+  const { nodes, namespace, quorums, operationTimeout, encryption } = options
+  const parts: RedisStoreParts = {
+    ...surroundings,
+    nodes: nodes.map(({ id }) => id),
+    root: namespace,
+    quorums,
+    operationTimeout,
+    encryption,
+    writesJson: options.codec.writesJson,
+    events: {
+      onDown: (node, cause) => root.reporter.events.emit('node-down', node, cause),
+      onUp: (node) => root.reporter.events.emit('node-up', node),
+      onError: (error) => root.reporter.report(error),
+    },
+  }
+  const countsOf = (): Counts[] => [...root.state.withDescendants()].map(({ reporter }) => reporter.counts)
+  // With a clock of its own it is under test: time jumps, and commands are counted.
+  const store: RedisStore = options.clock === undefined ? new ReportingStore(parts, countsOf) : new RedisStore(parts)
+  const storeStats = (): object => ({
+    nodes: Object.freeze(store.set.replicas.map(statsOf)),
+    repairs: store.set.repairs,
+  })
+  const { random } = surroundings
+  const root = rootOf<T>({
+    kind: 'DistributedCache',
+    store,
+    options: options as CheckedSharedOptions<unknown>,
+    storeStats,
+    random,
+  })
+  return { root, store }
+}

@@ -1,0 +1,143 @@
+/**
+ * Turns the options of commit 391b045 into those of today. A setting that only tuned what is gone is ignored with a warning.
+ * One that promised something about results is refused.
+ */
+import type { Duration } from '@mtaio/core'
+import { checkBoolean, isRecord, parseDuration } from '@mtaio/core/engine'
+import { CacheConfigError } from '@mtaio/exceptions'
+import type { CodecChoice } from '../../../codec/value-codec.js'
+import type { NearCacheOptions } from '../../../front/near/options.js'
+import {
+  type CheckedSharedOptions,
+  checkSharedOptions,
+  SHARED_OPTIONS,
+  type SharedCacheOptions,
+} from '../../../front/options.js'
+import { removedError, warnIgnored, withoutIgnored } from '../../../front/removed.js'
+import { MAX_STALENESS } from '../../../store/cache-store.js'
+import type { CompressionOptions, EncryptionOptions } from './types.js'
+import { acceptsPlain, CodecList, EncryptionAcceptingPlain, isEncryptionOptions, secretsOf } from './values.js'
+
+/** Earlier options of `nearCache`: see docs/upgrading.md. */
+export interface DeprecatedNearOptions {
+  /** @deprecated Has no effect. Store `null` for what does not exist. */
+  negativeTtl?: Duration | undefined
+  /** @deprecated It is always 2 seconds, and less is refused. */
+  maxStaleness?: Duration | undefined
+}
+
+/** The options that also have an earlier form. */
+interface OptionsWithEarlierForms {
+  /** `'msgpack'`, `'json'` or a codec of your own. An array is deprecated: its first writes, and all read. @defaultValue 'msgpack' */
+  codec?: SharedCacheOptions['codec'] | readonly CodecChoice[]
+  /** Compresses values from 1 KiB on. Readers need no setting. An object is deprecated, and means `true`. @defaultValue false */
+  compression?: SharedCacheOptions['compression'] | CompressionOptions
+  /** 32 bytes or their base64: AES-256-GCM. Of several keys the first encrypts, and all decrypt. `{ keys }` is deprecated. @defaultValue none */
+  encryption?: SharedCacheOptions['encryption'] | EncryptionOptions
+  /** Keeps entries that were read in this process, too, until a server reports a change. @defaultValue off */
+  nearCache?: (NearCacheOptions & DeprecatedNearOptions) | boolean | string | undefined
+}
+
+/** The options of every shared cache, and the earlier ones of `DistributedCache`: see docs/upgrading.md. */
+export interface SharedAndDeprecatedOptions<T>
+  extends Omit<SharedCacheOptions<T>, keyof OptionsWithEarlierForms>,
+    OptionsWithEarlierForms {
+  /** @deprecated Refuses larger values. Without it the limit is 64 MiB. */
+  maxValueBytes?: number | undefined
+  /** @deprecated Has no effect. */
+  tombstoneTtl?: Duration | undefined
+  /** @deprecated Has no effect. */
+  maxHints?: number | undefined
+  /** @deprecated Has no effect. */
+  maxHintBytes?: number | undefined
+  /** @deprecated Has no effect. */
+  hintTtl?: Duration | undefined
+  /** @deprecated Has no effect. */
+  backgroundRate?: number | undefined
+  /** @deprecated Has no effect. Call `addNode` and `removeNode` in every process. */
+  membershipLease?: Duration | undefined
+  /** @deprecated Has no effect. Call `repair()`. */
+  repairOnReturn?: boolean | undefined
+  /** @deprecated Has no effect. Name the cache in `traceCaches({ users })`. */
+  name?: string | undefined
+  /** @deprecated Has no effect. Use `showKey` of `traceCaches`. */
+  keyTemplate?: ((key: string) => string) | undefined
+  /** @deprecated Has no effect. Use `clock`. */
+  wallClock?: (() => number) | undefined
+}
+
+const FIXED = 'the limit is fixed; leave it out'
+const IGNORED = {
+  tombstoneTtl: FIXED,
+  maxHints: FIXED,
+  maxHintBytes: FIXED,
+  hintTtl: FIXED,
+  backgroundRate: FIXED,
+  membershipLease: 'clients do not learn of new nodes; call addNode and removeNode in every process',
+  repairOnReturn: 'reads repair single entries, and repair() all of them',
+  name: 'name the cache in traceCaches({ users })',
+  keyTemplate: 'use showKey of traceCaches',
+  wallClock: 'use `clock`',
+}
+const IGNORED_OF_NEAR_CACHE = {
+  negativeTtl: 'store null for what does not exist',
+}
+
+/** Returns what the check of names is to see: the options without the earlier ones. @throws CacheConfigError for `consistency` */
+export function withoutEarlierOptions(given: object): object {
+  if (!isRecord(given)) return given
+  const { consistency, maxValueBytes: _maxValueBytes, ...options } = given as Record<string, unknown>
+  if (consistency === undefined) return withoutIgnored(options, IGNORED)
+  throw removedError(
+    'the option `consistency`',
+    "no cache is linearizable; cache.with({ consistency: 'quorum' }) reads and writes by strict majorities",
+  )
+}
+
+/** `checkSharedOptions` that also takes the earlier forms. @throws CacheConfigError naming the option */
+export function checkSharedAndDeprecated<T>(given: SharedAndDeprecatedOptions<T>): CheckedSharedOptions<T> {
+  const { codec, classes, maxValueBytes, encryption } = given
+  const codecs = [codec].flat() as CodecChoice[]
+  const compression = currentCompression(given.compression)
+  const keys = isEncryptionOptions(encryption) ? secretsOf(encryption) : encryption
+  const nearCache = currentNearOptions(given.nearCache)
+  // By name, because a spread would leave out inherited options, such as the getters of a configuration object.
+  const shared = Object.fromEntries(SHARED_OPTIONS.map((name) => [name, given[name]]))
+  const checked = checkSharedOptions<T>({ ...shared, codec: codecs[0], compression, encryption: keys, nearCache })
+  const needsList = Array.isArray(codec) || maxValueBytes !== undefined
+  const readsPlain = isEncryptionOptions(encryption) && acceptsPlain(encryption)
+  return {
+    ...checked,
+    codec: needsList ? new CodecList(codecs, maxValueBytes, { classes, compression }) : checked.codec,
+    encryption: readsPlain ? new EncryptionAcceptingPlain(keys) : checked.encryption,
+  }
+}
+
+function currentCompression(given: OptionsWithEarlierForms['compression'] = false): boolean {
+  if (!isRecord(given)) return checkBoolean(given, 'compression')
+  const why = 'values from 1 KiB on are compressed by deflate; write compression: true'
+  const [unknown] = Object.keys(withoutIgnored(given, { algorithm: why, threshold: why, level: why }, 'compression.'))
+  if (unknown === undefined) return true
+  throw new CacheConfigError(`compression has no option '${unknown}': write compression: true`)
+}
+
+function currentNearOptions(given: OptionsWithEarlierForms['nearCache']): SharedCacheOptions['nearCache'] {
+  if (!isRecord(given)) return given
+  const { maxStaleness, ...options } = withoutIgnored(given, IGNORED_OF_NEAR_CACHE, 'nearCache.')
+  if (maxStaleness === undefined || parseDuration(maxStaleness, 'nearCache.maxStaleness') >= MAX_STALENESS)
+    return options
+  throw removedError(
+    `nearCache.maxStaleness below ${MAX_STALENESS / 1000} s`,
+    'give nearCache.ttl that time, which also limits how old a value can be',
+  )
+}
+
+/** Returns nodes without weights: `{ host, port, weight }`, `{ id, client, weight }` and `redis://…?weight=2`. */
+export function withoutWeights(nodes: unknown): unknown {
+  const why = 'all nodes hold the same share of the keys'
+  if (Array.isArray(nodes)) return nodes.map(withoutWeights)
+  if (isRecord(nodes)) return withoutIgnored(nodes, { weight: why }, "a node's ")
+  const url = typeof nodes === 'string' ? /^(rediss?:\/\/.*)\?weight=[\d.]+$/.exec(nodes)?.[1] : undefined
+  if (url !== undefined) warnIgnored("a node's weight", why)
+  return url ?? nodes
+}

@@ -1,0 +1,69 @@
+/** The earlier forms of `codec`, `maxValueBytes` and `encryption`. Only a cache that uses one of them runs this code. */
+import { checkBoolean, checkInteger, checkKnownOptions, isRecord } from '@mtaio/core/engine'
+import { CacheConfigError, CacheValueError } from '@mtaio/exceptions'
+import { CUSTOM_BYTES, CUSTOM_TEXT } from '../../../codec/encoded.js'
+import { Encryption, type EncryptionKey, type ValueKeys } from '../../../codec/encryption.js'
+import { type CodecChoice, type CodecOptions, type Encoded, ValueCodec } from '../../../codec/value-codec.js'
+import { removedError } from '../../../front/removed.js'
+import type { StoredEntry } from '../../../store/cache-store.js'
+import type { EncryptionOptions } from './types.js'
+
+/** Writes with the first of several codecs, reads with all, and refuses values over a limit. */
+export class CodecList extends ValueCodec {
+  readonly #custom: ValueCodec | undefined
+  readonly #maxBytes: number
+
+  /** @throws CacheConfigError for an invalid option, and for two custom codecs */
+  constructor(codecs: readonly CodecChoice[], maxBytes: number | undefined, options: CodecOptions) {
+    super({ ...options, codec: codecs[0] })
+    if (codecs.length === 0) throw new CacheConfigError('codec is an empty array: name one codec')
+    const [custom, ...others] = codecs.filter((codec) => codec !== 'msgpack' && codec !== 'json')
+    // Records no longer say which custom codec wrote them, so one would be given the bytes of the other.
+    if (others.length > 0) {
+      throw removedError('a second codec of your own', 'give one, and start a new codec in a new `namespace`')
+    }
+    this.#custom = custom === undefined ? undefined : new ValueCodec({ codec: custom })
+    this.#maxBytes = maxBytes === undefined ? Number.POSITIVE_INFINITY : checkInteger(maxBytes, 'maxValueBytes', 1)
+  }
+
+  override encode(key: string, value: unknown): Encoded {
+    const encoded = super.encode(key, value)
+    if (encoded.payload.length <= this.#maxBytes) return encoded
+    const size = `the value of '${key}' has ${encoded.payload.length} bytes when encoded`
+    throw new CacheValueError(`${size}; at most ${this.#maxBytes} are stored: raise maxValueBytes, or store less`, {
+      key,
+    })
+  }
+
+  override decode(key: string, encoded: Encoded): unknown {
+    const isCustom = encoded.codec === CUSTOM_BYTES || encoded.codec === CUSTOM_TEXT
+    return isCustom && this.#custom !== undefined ? this.#custom.decode(key, encoded) : super.decode(key, encoded)
+  }
+}
+
+/** Encrypts what it writes, and also reads what was written without encryption. */
+export class EncryptionAcceptingPlain extends Encryption {
+  override verify(key: string, entry: StoredEntry): ValueKeys | undefined {
+    return entry.seal === undefined ? undefined : super.verify(key, entry)
+  }
+}
+
+/** Whether the option `encryption` has its earlier form. Arrays and bytes have `keys`, too, but are no records. */
+export function isEncryptionOptions(encryption: unknown): encryption is EncryptionOptions {
+  return isRecord(encryption) && 'keys' in encryption
+}
+
+/** Returns the keys without their ids. @throws CacheConfigError for an invalid option; the message contains no key */
+export function secretsOf(options: EncryptionOptions): EncryptionKey[] {
+  checkKnownOptions(options, ['keys', 'acceptPlain'], 'encryption')
+  const { keys } = options
+  if (Array.isArray(keys) && keys.every(isRecord)) return options.keys.map(({ key }) => key)
+  throw new CacheConfigError(
+    'encryption.keys must be an array of { id, key }: write encryption: [newKey, oldKey] instead',
+  )
+}
+
+/** @throws CacheConfigError unless `acceptPlain` is a boolean or left out */
+export function acceptsPlain({ acceptPlain = false }: EncryptionOptions): boolean {
+  return checkBoolean(acceptPlain, 'encryption.acceptPlain')
+}

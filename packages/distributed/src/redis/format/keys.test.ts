@@ -1,0 +1,214 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { at } from '../../../test-support/records.js'
+import { matchesGlob } from '../../embedded/glob.js'
+import {
+  formatKeyOf,
+  isSpare,
+  KeySpace,
+  nodeListKeyOf,
+  parseKey,
+  spaceAt,
+  spareOf,
+  unusedKeyBeside,
+  waitingKeyOf,
+} from './keys.js'
+import { SLOT_COUNT, slotOf } from './slot.js'
+
+/** What the names on the servers are made of, and what patterns and hash tags are. */
+const PIECES = [
+  ...['/', '//', ':', '#', '#//', '+', '{', '}', '{0}', '*', '?', '[', ']', '[a]', '\\', '^', '-', '\n', 'a', 'é'],
+  ...['space', 'spare', 'tag', 'tag-deleted', 'clear', 'loading', 'commit', 'prefixes', 'format', 'nodes', 'unused'],
+]
+const textWithout = (forbidden: RegExp) =>
+  fc.string({ unit: fc.constantFrom(...PIECES.filter((piece) => !forbidden.test(piece))), minLength: 1, maxLength: 3 })
+/** Keys and tags are any text. */
+const text = textWithout(/^$/)
+const path = fc.array(textWithout(/[/:]/), { maxLength: 2 })
+const root = textWithout(/\//)
+const spaces = fc.tuple(root, path).map(([name, names]) => new KeySpace(name, names))
+
+const matches = (pattern: string, key: string) => matchesGlob(Buffer.from(pattern), Buffer.from(key))
+
+/** The keys that a namespace uses for itself, by their kind. */
+function ownKeysOf(space: KeySpace): Record<string, string> {
+  const [marker, slotted] = [space.markers.at(-1)!, space.markersIn(0).at(-1)!]
+  const unused = { unused: unusedKeyBeside(marker), unusedInSlot: unusedKeyBeside(slotted) }
+  return { marker, slotted, ...unused, spare: spareOf(marker), clear: space.clearSignal, prefixes: space.prefixLog }
+}
+
+/** Those that it has for a key or a tag. */
+function keysFor(space: KeySpace, name: string): Record<string, string> {
+  return {
+    entry: space.keyOf(name),
+    lease: space.leaseOf(name),
+    commit: space.commitOf(name),
+    waiting: waitingKeyOf(space.root, space.keyOf(name), at(0)),
+    tag: space.tagMarkerOf(name, false),
+    tagInSlot: space.tagMarkerOf(name, true),
+    deleted: space.tagSignalOf('tag-deleted', name, false),
+    expired: space.tagSignalOf('tag-expired', name, false),
+    deletedInSlot: space.tagSignalOf('tag-deleted', name, true),
+  }
+}
+
+describe('the keys of a cache', () => {
+  it('are those that servers hold and later releases must read', () => {
+    const space = new KeySpace('mtaio', ['sessions'])
+    expect({ ...ownKeysOf(space), ...keysFor(space, 'user:7') }).toMatchInlineSnapshot(`
+      {
+        "clear": "mtaio//clear/sessions",
+        "commit": "mtaio/sessions//commit/user:7",
+        "deleted": "mtaio//tag-deleted/sessions:user:7",
+        "deletedInSlot": "mtaio//{bvg0}tag-deleted/sessions:user:7",
+        "entry": "mtaio/sessions:user:7",
+        "expired": "mtaio//tag-expired/sessions:user:7",
+        "lease": "mtaio/sessions//loading:user:7",
+        "marker": "mtaio#//space/sessions",
+        "prefixes": "mtaio#//prefixes/sessions",
+        "slotted": "mtaio#//{1bz}space/sessions",
+        "spare": "mtaio#//spare/sessions",
+        "tag": "mtaio#//tag/sessions:user:7",
+        "tagInSlot": "mtaio#//{bvg0}tag/sessions:user:7",
+        "unused": "mtaio#//unusedspace/sessions",
+        "unusedInSlot": "mtaio#//unused{1bz}space/sessions",
+        "waiting": "mtaio+018bcfe568000000000000070000/sessions:user:7",
+      }
+    `)
+  })
+
+  it('law: no two things have one key, whatever their keys, tags and namespaces are named', () => {
+    const many = { minLength: 10, maxLength: 10 }
+    fc.assert(
+      fc.property(root, fc.array(path, many), fc.array(text, many), (cache, paths, names) => {
+        const things = new Map([
+          ['format', formatKeyOf(cache)],
+          ['nodes', nodeListKeyOf(cache)],
+        ])
+        for (const space of paths.map((each) => new KeySpace(cache, each))) {
+          const note = (keys: Record<string, string>, name?: string) => {
+            for (const [kind, key] of Object.entries(keys)) things.set(JSON.stringify([kind, space.names, name]), key)
+          }
+          note(ownKeysOf(space))
+          for (const name of names) note(keysFor(space, name), name)
+        }
+        const keys = [...things.values()].sort()
+        expect(keys.filter((key, i) => key === keys[i + 1])).toEqual([])
+        // For ACL rules such as `~mtaio*`.
+        expect(keys.filter((key) => !key.startsWith(cache))).toEqual([])
+      }),
+      { numRuns: 300 },
+    )
+  })
+
+  it('law: entries and signals are parsed to what they stand for, and no other key is', () => {
+    fc.assert(
+      fc.property(spaces, text, (space, name) => {
+        const path = space.names.join('/')
+        const parsed = Object.entries({ ...ownKeysOf(space), ...keysFor(space, name) }).map(([kind, key]) => [
+          kind,
+          parseKey(space.root, key),
+        ])
+        expect(Object.fromEntries(parsed)).toEqual({
+          entry: { kind: 'entry', path, name },
+          clear: { kind: 'clear', path, name: '' },
+          deleted: { kind: 'tag-deleted', path, name },
+          deletedInSlot: { kind: 'tag-deleted', path, name },
+          expired: { kind: 'tag-expired', path, name },
+        })
+        expect(spaceAt(space.root, path).names).toEqual(space.names)
+        expect(space.nameOf(space.keyOf(name))).toBe(name)
+      }),
+      { numRuns: 1000 },
+    )
+  })
+
+  it('are not taken for those of a cache whose name begins alike', () => {
+    const [shop, other] = [new KeySpace('shop'), new KeySpace('shop2')]
+    for (const key of Object.values({ ...ownKeysOf(other), ...keysFor(other, 'k') })) {
+      expect([parseKey('shop', key), shop.nameOf(key)]).toEqual([undefined, undefined])
+      expect([shop.contains(key), shop.ownsMarker(key), matches(shop.patternBelow, key)]).toEqual([false, false, false])
+    }
+  })
+
+  it('have another owner where those of two caches overlap', () => {
+    const [shop, prod] = [new KeySpace('shop'), new KeySpace('shop:prod')]
+    expect(shop.keyOf('prod:k')).toBe(prod.keyOf('k'))
+    expect(shop.owner).not.toBe(prod.owner)
+  })
+
+  it('differ for the large records of a transaction, which have one version', () => {
+    expect(waitingKeyOf('c', 'c:a', at(1))).not.toBe(waitingKeyOf('c', 'c:b', at(1)))
+  })
+})
+
+describe('a namespace', () => {
+  /** Two namespaces of one cache, of which the second is often within the first, or is named almost alike. */
+  const pairs = fc.tuple(spaces, path, fc.constantFrom('within', 'alike', 'any')).map(([space, more, how]) => {
+    const { root, names } = space
+    const alike = [...names.slice(0, -1), [...names.slice(-1), ...more, 'a'].join('')]
+    const other = new KeySpace(root, { within: [...names, ...more], alike, any: more }[how])
+    return { space, other, isWithin: names.every((name, i) => other.names[i] === name) }
+  })
+
+  it('law: contains its own entries and markers and those of the namespaces within it, and no others', () => {
+    fc.assert(
+      fc.property(pairs, text, ({ space, other, isWithin }, name) => {
+        const keys = { ...ownKeysOf(other), ...keysFor(other, name) }
+        const kindsWhere = (holds: (key: string) => boolean) => Object.keys(keys).filter((kind) => holds(keys[kind]!))
+        const markers = ['marker', 'slotted', 'tag', 'tagInSlot']
+        expect([space.contains(keys.entry!), matches(space.patternBelow, keys.entry!)]).toEqual([isWithin, isWithin])
+        expect(kindsWhere((key) => space.ownsMarker(key))).toEqual(isWithin ? markers : [])
+        expect(kindsWhere((key) => space.isTagMarker(key))).toEqual(['tag', 'tagInSlot'])
+        expect(kindsWhere((key) => isSpare(key, space.root))).toEqual(['spare'])
+        expect(kindsWhere((key) => matches(space.markerPattern, key))).toEqual(expect.arrayContaining(markers))
+      }),
+      { numRuns: 1000 },
+    )
+  })
+
+  it('law: its pattern for a prefix matches the entries that start with it, and takes glob characters as text', () => {
+    fc.assert(
+      fc.property(pairs, text, text, fc.boolean(), ({ space, other }, prefix, rest, isPrefixed) => {
+        const name = isPrefixed ? prefix + rest : rest
+        expect(matches(space.patternOf(prefix), space.keyOf(name))).toBe(name.startsWith(prefix))
+        const others = Object.values({ ...ownKeysOf(other), ...keysFor(other, name) })
+        const own = other.path === space.path ? [space.keyOf(name)] : []
+        expect(others.filter((key) => matches(space.patternOf(), key))).toEqual(own)
+      }),
+      { numRuns: 1000 },
+    )
+  })
+})
+
+describe('in a Redis Cluster', () => {
+  const plainSpaces = fc.tuple(textWithout(/[/{]/), path).map(([name, names]) => new KeySpace(name, names))
+
+  it('a namespace has a marker in each slot', () => {
+    const space = new KeySpace('c')
+    const slots = Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
+    expect(slots.filter((slot) => slotOf(space.markersIn(slot)[0]!) !== slot)).toEqual([])
+  })
+
+  it('law: the keys of one script share a slot, whatever braces the names have', () => {
+    const hashTagged = path.map((names) => new KeySpace('{shop}', names))
+    fc.assert(
+      fc.property(fc.oneof(plainSpaces, hashTagged), text, (space, name) => {
+        const slotsOf = (...keys: string[]) => new Set(keys.map((key) => slotOf(key))).size
+        const markers = space.markersIn(slotOf(space.keyOf(name)))
+        expect(slotsOf(space.keyOf(name), ...markers, unusedKeyBeside(markers[0]!))).toBe(1)
+        const tag = space.tagMarkerOf(name, true)
+        const signals = (['tag-deleted', 'tag-expired'] as const).map((kind) => space.tagSignalOf(kind, name, true))
+        expect(slotsOf(tag, unusedKeyBeside(tag), ...signals)).toBe(1)
+      }),
+      { numRuns: 1000 },
+    )
+  })
+
+  it('the markers of tags are spread over the shards, also where the tags share a hash tag', () => {
+    const shards = [0, 0, 0, 0]
+    const space = new KeySpace('c')
+    for (let i = 0; i < 1000; i++) shards[slotOf(space.tagMarkerOf(`{user}:${i}`, true)) >> 12]!++
+    expect(Math.min(...shards)).toBeGreaterThan(200)
+  })
+})

@@ -1,0 +1,58 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { at, entryWith, FOREVER, flipped, markerWith } from '../../../test-support/records.js'
+import { encodeRecord } from './envelope.js'
+import { decodeMarker, encodeMarker, MARKER_BYTES, MAX_EXPIRATIONS, type Marker } from './marker.js'
+
+const word = fc.integer({ min: 0, max: 0xffff_ffff })
+const number = fc.double({ min: 0, max: FOREVER, noNaN: true })
+const markers: fc.Arbitrary<Marker> = fc.record({
+  sweep: word,
+  stamp: word,
+  writer: word,
+  run: word,
+  keptUntil: number,
+  newest: number,
+  invalidated: number,
+  deleted: number,
+  changed: number,
+  sequence: number,
+  prefixed: number,
+  expirations: fc.array(fc.record({ instant: number, at: number }), { maxLength: MAX_EXPIRATIONS }),
+})
+
+describe('a marker', () => {
+  it('law: decodes to what it was made of, also within a larger buffer', () => {
+    fc.assert(
+      fc.property(markers, (marker) => {
+        const chunk = Uint8Array.of(0xff, ...encodeMarker(marker), 0xff)
+        expect(decodeMarker(chunk.subarray(1, -1))).toEqual(marker)
+      }),
+      { numRuns: 1000 },
+    )
+  })
+
+  it('law: counts as lost when any bit is flipped, or when it is cut off anywhere', () => {
+    fc.assert(
+      fc.property(markers, (marker) => {
+        const bytes = encodeMarker(marker)
+        const bits = Array.from({ length: 8 * bytes.length }, (_, bit) => bit)
+        expect(bits.filter((bit) => decodeMarker(flipped(bytes, bit)) !== null)).toEqual([])
+        expect([...bytes.keys()].filter((length) => decodeMarker(bytes.subarray(0, length)) !== null)).toEqual([])
+      }),
+      { numRuns: 100 },
+    )
+  })
+
+  it('counts as lost when zeros were added, which change no XOR', () => {
+    expect(decodeMarker(Uint8Array.of(...encodeMarker(markerWith()), ...new Uint8Array(16)))).toBeNull()
+  })
+
+  it('is not found in nothing, in zeros, in text or in a record of its length', () => {
+    const record = encodeRecord(entryWith({ payload: new Uint8Array(37) }), at(0), { key: 'k', owner: 0, depth: 1 })
+    expect(record).toHaveLength(MARKER_BYTES)
+    for (const bytes of [null, new Uint8Array(MARKER_BYTES), Buffer.alloc(MARKER_BYTES, 'text'), record]) {
+      expect(decodeMarker(bytes)).toBeNull()
+    }
+  })
+})

@@ -1,0 +1,408 @@
+/** What the Lua scripts do on a real server. `embedded/scripts.differential.test.ts` holds their native twins to the same. */
+import { createHash } from 'node:crypto'
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import {
+  applyCommand,
+  at,
+  entryWith,
+  FOREVER,
+  flipped,
+  type Increment,
+  incrementCommand,
+  LOAD_SCRIPTS,
+  NOW,
+  storeStep,
+} from '../../../test-support/records.js'
+import { refusalOfRedis60 } from '../../../test-support/redis-6.0.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+import { RespClient } from '../../../test-support/resp-client.js'
+import { type Command, type Reply, ReplyError } from '../transport/reply.js'
+import { DELETION, decodeRecord, encodeRecord, GAP, OWNER_AT } from './envelope.js'
+import { KeySpace, spareOf } from './keys.js'
+import { decodeMarker, INVALIDATION_TTL, MAX_EXPIRATIONS } from './marker.js'
+import { Action, Answer, Flag, keysOf, type MarkerGroup, markerStep, NO_MARKERS, type Step } from './plan.js'
+import { encodePrefix, MAX_PREFIX_ITEMS, PREFIX_ITEM_BYTES, PrefixLog } from './prefix-log.js'
+import * as scripts from './scripts.js'
+import { firstUnvouched, invalidationOf } from './verdict.js'
+import { compareVersions, instantOf, makeVersion, type Version, versionAt } from './version.js'
+
+it.each(Object.entries(scripts))('%s has the digest of its text, and needs no more than Redis 6.0', (_, script) => {
+  expect(script.sha1).toBe(createHash('sha1').update(script.text).digest('hex'))
+  expect(refusalOfRedis60(['EVAL', script.text])).toBeUndefined()
+})
+
+const ROOT = new KeySpace('c').markers[0]!
+const PLAIN: MarkerGroup = { spaces: [ROOT], tags: [], watched: [] }
+const TAGGED: MarkerGroup = { ...PLAIN, tags: ['tag'] }
+const HOUR = 3_600_000
+
+const value = (key: string, version: Version, markers = PLAIN, ttl = 0) =>
+  storeStep(key, entryWith({ tags: markers.tags }), version, markers, ttl)
+const deleteTag = (version: Version) => markerStep(Action.delete, 'signal', version, TAGGED)
+const expireTag = (version: Version) => markerStep(Action.expire, 'signal', version, TAGGED)
+/** Byte strings as arrays that `toEqual` compares with versions. */
+const normal = (reply: Reply): unknown => (reply instanceof Uint8Array ? Uint8Array.from(reply) : reply)
+
+describe.runIf(requireRedis())('on a real server', () => {
+  let server: RedisServer
+  let client: RespClient
+  let stamp = 0
+  beforeAll(async () => {
+    server = await startRedisServer()
+    client = await RespClient.open(server.port)
+    await client.pipeline(LOAD_SCRIPTS)
+  })
+  afterAll(async () => {
+    await client.close()
+    await server.stop()
+  })
+  beforeEach(async () => {
+    await client.pipeline([['CONFIG', 'SET', 'maxmemory', '0'], ['FLUSHALL']])
+  })
+
+  async function send(...command: Command): Promise<Reply> {
+    const reply = await client.send(...command)
+    if (reply instanceof ReplyError) throw new Error(reply.message)
+    return reply
+  }
+  const get = async (key: string) => (await send('GET', key)) as Uint8Array | null
+  const markerOf = async (key: string) => decodeMarker(await get(key))
+  const recordOf = async (key: string) => decodeRecord((await get(key))!, key)
+  const fillUp = () => send('CONFIG', 'SET', 'maxmemory', '1')
+  async function forbid(command: string): Promise<void> {
+    await send('ACL', 'SETUSER', 'default', `-${command}`)
+    onTestFinished(async () => void (await send('ACL', 'SETUSER', 'default', '+@all')))
+  }
+
+  /** The answer for each step. New markers get another stamp each time. */
+  async function apply(...[steps, settings, extras]: Parameters<typeof applyCommand>): Promise<unknown[]> {
+    const reply = await send(...applyCommand(steps, { stamp: ++stamp, ...settings }, extras))
+    return steps.map((_, i) => normal(Array.isArray(reply) ? reply[i]! : reply))
+  }
+  const run = async (step: Step) => (await apply([step]))[0]
+
+  /** What a reader makes of a record. */
+  async function verdictOf(key: string, group = TAGGED): Promise<string> {
+    const keys = keysOf(group)
+    const markers = await Promise.all(keys.map(markerOf))
+    const source = { marker: (marker: string) => markers[keys.indexOf(marker)] }
+    const { bytes, version } = await recordOf(key)
+    if (firstUnvouched(bytes, keys, source) !== undefined) return 'unvouched'
+    const invalidated = invalidationOf(version, keys, [source])
+    if (invalidated === undefined) return 'valid'
+    return invalidated.staleSince === undefined ? 'deleted' : 'stale'
+  }
+
+  describe('APPLY, for records,', () => {
+    it('stores what is newer, answers the same when it is repeated, and names the version that is newer', async () => {
+      const answers = await apply([value('k', at(2)), value('k', at(2)), value('k', at(1)), value('k', at(2, 6))])
+      expect(answers).toEqual([Answer.done, Answer.done, at(2), at(2)])
+      expect(await run(value('k', at(1)))).toEqual(at(2))
+      expect([(await recordOf('k')).version, await verdictOf('k', PLAIN)]).toEqual([at(2), 'valid'])
+    })
+
+    it('orders versions as the client does, at each of their bytes', async () => {
+      const base = makeVersion(0x0101_0101_0101, 0x0101, 0x0101_0101, 0x0101)
+      for (const byte of base.keys()) {
+        const newer = Uint8Array.from(base)
+        newer[byte] = byte === 0 ? 0x7e : 0x80
+        const key = `k${byte}`
+        expect(await apply([value(key, base), value(key, newer), value(key, base)])).toEqual([1, 1, newer])
+      }
+    })
+
+    it('with an expected version, replaces nothing newer than that', async () => {
+      await run(value('k', at(2)))
+      expect(await run({ ...value('k', at(9)), expected: at(1) })).toEqual(at(2))
+      expect(await run({ ...value('k', at(9)), expected: at(2) })).toBe(Answer.done)
+    })
+
+    it('stores all or none on request, and can check keys alone', async () => {
+      await run(value('read', at(3)))
+      const check = (expected: Version) => ({ ...markerStep(Action.check, 'read', expected, NO_MARKERS), expected })
+      const commit = (read: Version) => apply([value('k', at(9), TAGGED), check(read)], { isAtomic: true })
+      expect([await commit(at(2)), await send('EXISTS', 'k', 'tag')]).toEqual([[Answer.done, at(3)], 0])
+      expect([await commit(at(3)), await verdictOf('k')]).toEqual([[Answer.done, Answer.done], 'valid'])
+    })
+
+    it('does nothing while the watched key exists', async () => {
+      await send('SET', 'old clients', '')
+      expect(await apply([value('k', at(1))], { watchedKey: 'old clients' })).toEqual([0])
+      expect(await send('DBSIZE')).toBe(1)
+    })
+
+    it('replaces values of other applications, of any type', async () => {
+      for (const step of [value('k', at(1)), storeStep('k', DELETION, at(1))]) {
+        for (const write of ['LPUSH', 'SET']) {
+          await client.pipeline([
+            ['DEL', 'k'],
+            [write, 'k', 'text of another application'],
+          ])
+          expect([await run(step), (await recordOf('k')).version]).toEqual([Answer.done, at(1)])
+        }
+      }
+    })
+
+    it('stores nothing where its user may not read versions', async () => {
+      await run(value('k', at(2)))
+      await forbid('getrange')
+      await expect(run(storeStep('k', DELETION, at(1)))).rejects.toThrow(/can't run|permission|ACL/)
+      expect((await recordOf('k')).version).toEqual(at(2))
+    })
+
+    it('removes a record without a trace, unless there is a newer one', async () => {
+      await run(value('k', at(2)))
+      const remove = (version: Version) => run(markerStep(Action.remove, 'k', version, NO_MARKERS))
+      expect([await remove(at(1)), await remove(at(2)), await get('k')]).toEqual([at(2), Answer.done, null])
+    })
+
+    it.each(['none', 'setrange', 'pexpire'])('replaces the head that is expected; forbidden: %s', async (command) => {
+      await run(value('k', at(1), TAGGED))
+      const record = await recordOf('k')
+      const envelope = encodeRecord(
+        { ...record, expiresAt: NOW + HOUR },
+        at(2),
+        { key: 'k', owner: 0, depth: 1 },
+        record,
+      )
+      const patch = { action: Action.patch, key: 'k', envelope, ttl: HOUR, markers: TAGGED, expected: at(1) }
+      if (command !== 'none') await forbid(command)
+      expect(await apply([patch, patch, { ...patch, key: 'absent' }])).toEqual([1, 1, Answer.missing])
+      expect(await recordOf('k')).toMatchObject({ version: at(2), expiresAt: NOW + HOUR, payload: record.payload })
+      expect(await verdictOf('k')).toBe('valid')
+      expect(await send('PTTL', 'k')).toBeGreaterThan(HOUR / 2)
+    })
+
+    it('moves large records and stamps them, unless there are newer ones or they have not arrived', async () => {
+      await run(value('new', at(2)))
+      const steps = ['k', 'new'].map((key) => value(key, at(1), TAGGED, HOUR))
+      const heads = steps.map((step) => ({ ...step, envelope: step.envelope.subarray(0, OWNER_AT) }))
+      const move = () => apply(heads, {}, { waitingKeys: ['sent k', 'sent new'] })
+      await expect(move()).rejects.toThrow('no such key')
+      await send('MSET', 'sent k', steps[0]!.envelope, 'sent new', steps[1]!.envelope)
+      expect([await move(), await verdictOf('k'), await get('sent k')]).toEqual([[Answer.done, at(2)], 'valid', null])
+      expect(await send('PTTL', 'k')).toBeGreaterThan(HOUR / 2)
+    })
+
+    it('takes more keys than Lua passes to one command', async () => {
+      const steps = Array.from({ length: 9000 }, (_, i) => value(`k${i}`, at(1)))
+      await run(value('k8999', at(2)))
+      expect((await apply(steps)).slice(-2)).toEqual([Answer.done, at(2)])
+    })
+
+    it('deletes and invalidates on a server that is full and evicts nothing', async () => {
+      await apply([value('k', at(1)), value('tagged', at(1), TAGGED, HOUR)])
+      await fillUp()
+      await expect(run(value('other', at(2)))).rejects.toThrow('OOM')
+      const batch = [storeStep('k', DELETION, at(2)), value('other', at(2))]
+      expect([await apply(batch), (await recordOf('k')).isTombstone]).toEqual([[Answer.done, Answer.full], true])
+      expect([await run(deleteTag(at(3))), await verdictOf('tagged')]).toEqual([Answer.done, 'deleted'])
+    })
+  })
+
+  describe('APPLY, for markers,', () => {
+    it('keeps them as long as the longest-lived of their records', async () => {
+      for (const ttl of [HOUR, 3 * HOUR, 2 * HOUR]) await run(value(`k${ttl}`, at(1), TAGGED, ttl))
+      for (const key of ['tag', ROOT, spareOf(ROOT)]) {
+        const left = await send('PTTL', key)
+        expect(left).toBeGreaterThan(3 * HOUR)
+        expect(left).toBeLessThan(4 * HOUR)
+      }
+      await run(value('immortal', at(1), TAGGED))
+      expect(await send('PTTL', 'tag')).toBe(-1)
+    })
+
+    it('leaves that of a namespace alone for writes within a second, and for all in a Redis Cluster', async () => {
+      const changesIt = async (ms: number, isSlotted: boolean) => {
+        const before = await markerOf(ROOT)
+        await apply([value('k', at(ms))], { now: NOW + ms, isSlotted })
+        return (await markerOf(ROOT))!.newest !== before?.newest
+      }
+      expect([await changesIt(0, false), await changesIt(900, false), await changesIt(1100, false)]).toEqual([
+        true,
+        false,
+        true,
+      ])
+      expect([await changesIt(5000, true), await changesIt(HOUR, true)]).toEqual([true, false])
+    })
+
+    it('refuses a record that is older than an invalidation, or stores it invalid on request', async () => {
+      await run(deleteTag(at(5)))
+      const older = value('k', at(4), TAGGED)
+      expect([await run(older), await get('k')]).toEqual([Answer.older, null])
+      expect([await run({ ...older, flags: Flag.REPLACES_ANYWAY }), await verdictOf('k')]).toEqual([2, 'deleted'])
+      expect([await run(value('k', at(6), TAGGED)), await verdictOf('k')]).toEqual([Answer.done, 'valid'])
+    })
+
+    it('tells an invalidation which version it has to pass, and applies one that is repeated once', async () => {
+      await run(value('k', at(5), TAGGED, HOUR))
+      expect([await run(deleteTag(at(4))), await verdictOf('k')]).toEqual([versionAt(instantOf(at(5))), 'valid'])
+      expect([await run(deleteTag(at(6))), await verdictOf('k')]).toEqual([Answer.done, 'deleted'])
+      await run(value('k', at(7), TAGGED, HOUR))
+      const before = await markerOf('tag')
+      expect([await run(deleteTag(at(6))), await markerOf('tag'), await get('signal')]).toEqual([1, before, null])
+    })
+
+    it('remembers the last expirations, and a deletion that arrives after a later one', async () => {
+      await run(value('k', at(1), TAGGED, HOUR))
+      const versions = Array.from({ length: MAX_EXPIRATIONS + 2 }, (_, i) => at(10 + i))
+      await apply(versions.map(expireTag))
+      const instants = (await markerOf('tag'))!.expirations.map(({ instant }) => instant)
+      expect([instants, await verdictOf('k')]).toEqual([versions.slice(2).map((each) => instantOf(each)), 'stale'])
+      await run(deleteTag(at(5)))
+      expect(await verdictOf('k')).toBe('deleted')
+    })
+
+    it('says that an invalidation has hit records that never expire, and lets their marker expire', async () => {
+      await run(value('k', at(1), TAGGED))
+      expect(await run(deleteTag(at(2)))).toBe(Answer.immortal)
+      const left = await send('PTTL', 'tag')
+      expect(left).toBeGreaterThan(INVALIDATION_TTL / 2)
+      expect(left).toBeLessThan(2 * INVALIDATION_TTL)
+    })
+
+    const losses: [string, (key: string) => Promise<unknown>][] = [
+      ['lost', (key) => send('DEL', key)],
+      // The highest bit of `invalidated`, which then deletes nothing.
+      ['damaged', async (key) => send('SET', key, flipped((await get(key))!, 8 * 36 + 7))],
+    ]
+
+    it.each(losses)('gives one that was %s another stamp, so that nothing comes back', async (_, lose) => {
+      await apply([value('old', at(1), TAGGED), deleteTag(at(2))])
+      await lose('tag')
+      await run(value('new', at(3), TAGGED))
+      expect([await verdictOf('old'), await verdictOf('new')]).toEqual(['unvouched', 'valid'])
+    })
+
+    it.each(losses)('restores that of a namespace, or its spare, from the other when it was %s', async (_, lose) => {
+      await run(value('old', at(1)))
+      const marker = await markerOf(ROOT)
+      for (const key of [ROOT, spareOf(ROOT)]) {
+        await lose(key)
+        await run(value(`after ${key}`, at(2)))
+        expect([await markerOf(ROOT), await markerOf(spareOf(ROOT))]).toEqual([marker, marker])
+      }
+    })
+
+    it('refuses a fenced record if one has changed or was created anew since the read', async () => {
+      await run(value('other', at(1), TAGGED, HOUR))
+      const fill = async (key: string, sequence: number, tagStamp: number) => {
+        const fence = { sequence, stampOf: (marker: string) => (marker === 'tag' ? tagStamp : 0) }
+        return (await apply([value(key, at(9), TAGGED)], {}, { fences: [fence] }))[0]
+      }
+      const [{ sequence }, { stamp: seen }] = [(await markerOf(ROOT))!, (await markerOf('tag'))!]
+      await run(markerStep(Action.delete, 'signal', at(2), { ...PLAIN, tags: ['unrelated'] }))
+      expect([await fill('a', sequence, seen), await fill('b', sequence, seen + 1)]).toEqual([1, Answer.fenced])
+      await run(deleteTag(at(3)))
+      expect([await fill('c', sequence, 0), await send('EXISTS', 'b', 'c')]).toEqual([Answer.fenced, 0])
+    })
+
+    it('deletes that of the cache when the server has restarted since it was written', async () => {
+      await apply([value('k', at(1))], { run: 1 })
+      const markersAfter = async (run: number) => {
+        await apply([markerStep(Action.checkRun, 'unused', at(0), PLAIN)], { run })
+        return send('EXISTS', ROOT, spareOf(ROOT))
+      }
+      expect([await markersAfter(1), await markersAfter(2)]).toEqual([2, 0])
+    })
+
+    it('lets a sweep give one a TTL, unless a record was written meanwhile or another sweep has begun', async () => {
+      const sweep = (action: Action, id: number) => markerStep(action, 'unused', at(0, id), TAGGED, HOUR)
+      const keptUntilAfter = async (...steps: Step[]) => {
+        await apply([sweep(Action.beginSweep, 1), ...steps, sweep(Action.endSweep, 1)])
+        return (await markerOf('tag'))!.keptUntil
+      }
+      await run(value('k', at(1), TAGGED))
+      expect(await keptUntilAfter(value('k', at(2), TAGGED))).toBe(FOREVER)
+      expect(await keptUntilAfter(sweep(Action.beginSweep, 2))).toBe(FOREVER)
+      expect(await keptUntilAfter()).toBe(NOW + HOUR)
+    })
+
+    it('logs prefixes under numbers that go up, and keeps the latest ones', async () => {
+      const log = (prefix: string): Step => ({
+        ...markerStep(Action.logPrefix, 'log', at(0), NO_MARKERS, 100),
+        envelope: encodePrefix(prefix),
+      })
+      const answers = await apply(Array.from({ length: MAX_PREFIX_ITEMS + 2 }, (_, i) => log(`p${i}:`)))
+      const numbers = answers.map((answer) => Buffer.from(answer as Uint8Array).readDoubleBE())
+      expect(numbers).toEqual(answers.map((_, i) => 100 + i))
+      const bytes = (await get('log'))!
+      expect(bytes).toHaveLength(MAX_PREFIX_ITEMS * PREFIX_ITEM_BYTES)
+      expect(new PrefixLog(bytes, numbers.at(-1)!).lastDeletionOf('p50:key')).toBe(150)
+    })
+  })
+
+  describe('INCREMENT', () => {
+    /** The sum, or `{ answer }`. */
+    async function increment(by: number, version: Version, more: Partial<Increment> = {}, now = NOW) {
+      const counter = { key: 'n', by, version, markers: PLAIN, expiresAt: NOW + HOUR, ttl: HOUR, mayStart: true }
+      const reply = await send(...incrementCommand({ ...counter, ...more }, { stamp: ++stamp, now }))
+      if (Array.isArray(reply)) return { answer: normal(reply[0]!) }
+      expect(normal(reply)).toEqual(normal(await get('n')))
+      return Buffer.from(decodeRecord(reply as Uint8Array, 'n').payload).readDoubleBE()
+    }
+    const notANumber = { answer: Answer.notANumber }
+
+    it('starts at 0, and adds to a number that keeps its expiry', async () => {
+      expect([await increment(2, at(1)), await increment(-0.5, at(2), { expiresAt: FOREVER, ttl: 0 })]).toEqual([
+        2, 1.5,
+      ])
+      expect([(await recordOf('n')).expiresAt, await verdictOf('n', PLAIN)]).toEqual([NOW + HOUR, 'valid'])
+      expect(await send('PTTL', 'n')).toBeGreaterThan(HOUR / 2)
+    })
+
+    it('gives each sum a newer version, also with an older clock, until the editions run out', async () => {
+      const nearlyLast = makeVersion(NOW + 5, 0, 7, 0xfffe)
+      await increment(1, nearlyLast)
+      expect(await increment(1, at(1))).toBe(2)
+      const { version } = await recordOf('n')
+      expect(compareVersions(version, nearlyLast)).toBeGreaterThan(0)
+      expect(await increment(1, at(1))).toEqual({ answer: version })
+    })
+
+    it('starts anew after expiry, deletion, clear and the loss of a marker', async () => {
+      await increment(7, at(1))
+      expect(await increment(1, at(2), { expiresAt: NOW + 2 * HOUR }, NOW + HOUR)).toBe(1)
+      await run(storeStep('n', DELETION, at(3)))
+      expect(await increment(1, at(4))).toBe(1)
+      await run(markerStep(Action.delete, 'signal', at(6), PLAIN))
+      expect([await increment(1, at(5)), await increment(1, at(7))]).toEqual([{ answer: Answer.older }, 1])
+      await send('DEL', ROOT, spareOf(ROOT))
+      expect(await increment(1, at(8))).toBe(1)
+    })
+
+    it('on request starts no counter that other replicas may have', async () => {
+      const existing = (ms: number) => increment(1, at(ms), { mayStart: false })
+      expect(await existing(1)).toEqual({ answer: Answer.missing })
+      await run(storeStep('n', GAP, at(2)))
+      expect(await existing(3)).toEqual({ answer: Answer.missing })
+      await run(storeStep('n', DELETION, at(4)))
+      expect([await existing(5), await existing(6)]).toEqual([1, 2])
+    })
+
+    it('changes nothing that is not a plain number, nor makes a sum that is not finite', async () => {
+      await increment(Number.MAX_VALUE, at(1))
+      expect(await increment(Number.MAX_VALUE, at(2))).toEqual(notANumber)
+      await run(value('n', at(3)))
+      expect([await increment(1, at(4)), (await recordOf('n')).version]).toEqual([notANumber, at(3)])
+      await send('SET', 'n', '12')
+      expect(await increment(1, at(5))).toEqual(notANumber)
+    })
+
+    it('neither adds to nor replaces a counter with a damaged byte outside of its stamp', async () => {
+      await increment(41, at(1))
+      const counter = (await get('n'))!
+      const isStamp = (byte: number) => byte >= 31 && byte < 35
+      for (const byte of [...counter.keys()].filter((each) => !isStamp(each))) {
+        await send('SET', 'n', flipped(counter, 8 * byte + (byte % 8)))
+        expect(await increment(1, at(2)), `byte ${byte}`).toEqual(notANumber)
+      }
+    })
+
+    it('adds on a server that is full and evicts nothing', async () => {
+      await increment(1, at(1))
+      await fillUp()
+      expect(await increment(1, at(2))).toBe(2)
+    })
+  })
+})

@@ -1,0 +1,38 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import {
+  freePort,
+  IN_MEMORY,
+  requireRedis,
+  startRedisServer,
+  temporaryFolder,
+} from '../../../test-support/redis-server.js'
+import { RespClient } from '../../../test-support/resp-client.js'
+import { slotOf } from './slot.js'
+
+describe('the slot of a key', () => {
+  it('is the check value of CRC-16/XMODEM for 123456789', () => {
+    expect(slotOf('123456789')).toBe(0x31c3)
+  })
+
+  it.each([
+    ['{user1000}.following', 'user1000'],
+    ['foo{{bar}}zap', '{bar'],
+    ['foo{bar}{zap}', 'bar'],
+    ['}ä{ö}', 'ö'],
+  ])('%s is that of its hash tag %s', (key, tag) => {
+    expect(slotOf(key)).toBe(slotOf(tag))
+  })
+
+  it.runIf(requireRedis())('is the one that a server computes, for text and for bytes', async () => {
+    const bus = String(await freePort())
+    const args = [...IN_MEMORY, '--cluster-enabled', 'yes', '--cluster-port', bus, '--dir', temporaryFolder()]
+    const client = await RespClient.open((await startRedisServer({ args })).port)
+    const text = fc.string({ unit: fc.constantFrom('{', '}', 'a', ':', 'é', '€', '😀', '\ud800') })
+    const keys = ['', 'foo{}{bar}', ...fc.sample(fc.oneof(text, fc.uint8Array()), { numRuns: 2000, seed: 1 })]
+    expect(keys.map((key) => slotOf(key))).toEqual(
+      await client.pipeline(keys.map((key) => ['CLUSTER', 'KEYSLOT', key])),
+    )
+    await client.close()
+  })
+})

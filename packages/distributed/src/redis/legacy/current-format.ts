@@ -1,0 +1,73 @@
+/** Format 2 in a key space without an older one. Its reads and writes notice when a client of format 1 turns up. */
+import type { CacheError } from '@mtaio/exceptions'
+import type { KeySpace } from '../format/keys.js'
+import type { Marker } from '../format/marker.js'
+import type { Applied, ApplyOptions, Incremented, IncrementRequest, Write } from '../server/format.js'
+import { Format2 } from '../server/format-2.js'
+import type { Layout } from '../server/layout.js'
+import type { RemoteNode } from '../server/remote-node.js'
+import { latestKeyOf, parseTimestampKey, presenceKeyOf } from './format-1-timestamps.js'
+import { applyFormat1, type OldNodes } from './format-1-writes.js'
+import { guardIn } from './stored-state.js'
+
+export interface CurrentFormatParts {
+  readonly root: string
+  readonly layout: Layout
+  readonly oldNodes: OldNodes
+  /** A read or a write has found a sign of a client of format 1. */
+  onOldClient(): void
+  onMissingGuard(): void
+  /** Resolves when such a sign has been followed up, or with the error that prevents it. */
+  followUp(node: RemoteNode, deadline: number): Promise<CacheError | undefined>
+}
+
+export class CurrentFormat extends Format2 {
+  readonly #guardKey: string
+  readonly #withGuard = new WeakMap<readonly string[], readonly string[]>()
+
+  constructor(private readonly parts: CurrentFormatParts) {
+    super(parts.root, parts.layout, { key: presenceKeyOf(parts.root), onFound: parts.onOldClient })
+    this.#guardKey = latestKeyOf(parts.root)
+  }
+
+  /** In a Redis Cluster the guard has a slot of its own, and is read with the state. */
+  override keysToRead(space: KeySpace, key: string): readonly string[] {
+    const keys = super.keysToRead(space, key)
+    if (this.parts.layout.isSlotted) return keys
+    let all = this.#withGuard.get(keys)
+    if (all === undefined) {
+      all = [this.#guardKey, ...keys]
+      this.#withGuard.set(keys, all)
+    }
+    return all
+  }
+
+  override decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Map<string, Marker | null> {
+    const guard = keys[0] === this.#guardKey ? guardIn(this.parts.root, values[0]) : 'intact'
+    if (guard === 'missing') this.parts.onMissingGuard()
+    else if (guard === 'tripped') this.parts.onOldClient()
+    return super.decodeMarkers(keys, values)
+  }
+
+  override async apply(node: RemoteNode, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
+    const applied = await super.apply(node, writes, options)
+    if (applied.error !== undefined || applied.outcomes[0]!.kind !== 'format-changed') return applied
+    const { root, oldNodes } = this.parts
+    // Provisional timestamps are written and removed in this state, too.
+    if (writes.every(({ key }) => parseTimestampKey(root, key))) return applyFormat1(node, writes, options, oldNodes)
+    // The writes are sent again at once, so the other format has to be known by then.
+    const error = await this.parts.followUp(node, options.deadline)
+    return error === undefined ? applied : { error, mayHaveRun: false }
+  }
+
+  override async increment(
+    node: RemoteNode,
+    request: IncrementRequest,
+    deadline: number,
+    mayStart: boolean,
+  ): Promise<Incremented> {
+    const answer = await super.increment(node, request, deadline, mayStart)
+    const error = answer.kind === 'again' ? await this.parts.followUp(node, deadline) : undefined
+    return error === undefined ? answer : { kind: 'failed', error, mayHaveRun: false }
+  }
+}

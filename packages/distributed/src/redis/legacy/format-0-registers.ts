@@ -1,0 +1,173 @@
+/**
+ * How format 0 invalidated: a record that is not newer than a *register* of its namespaces or tags is deleted, or has expired.
+ * Registers are tombstones that never expire, on every node. Nothing writes them any more.
+ *
+ *   !cleared:mtaio/sessions    when the namespace was cleared. With an edition other than 0: when its list of prefixes changed
+ *   !prefixes:mtaio/sessions   that list, under the same version. Each item: 14 bytes of version, u16 length, UTF-8
+ *   !tag:mtaio:3f2a            when the tags of this bucket were deleted
+ *   !stale:mtaio:3f2a          when they were expired. The envelope is followed by that time (u64, ms) and a checksum
+ *   !newest:mtaio              the newest register
+ *   !whole:mtaio, !members:mtaio   notes on the nodes
+ *
+ * A Redis Cluster has 16 copies of each register, from `{0}!cleared:mtaio` to `{15}!cleared:mtaio`.
+ */
+
+import { endOfText, hasVersion, textAt, VERSION_AT } from '../format/envelope.js'
+import { murmur3 } from '../format/hash.js'
+import { escapeGlob, type KeySpace } from '../format/keys.js'
+import type { Marker } from '../format/marker.js'
+import { compareVersions, copyVersion, NO_VERSION, newest, VERSION_BYTES, type Version } from '../format/version.js'
+import type { Layout } from '../server/layout.js'
+import { RecentMap } from '../server/recent-map.js'
+import type { RemoteNode } from '../server/remote-node.js'
+import { isTransient } from '../transport/errors.js'
+import { decodeEnvelope, isEnvelope } from './format-1-envelope.js'
+import { bucketOf, markerOf, pathsOf } from './format-1-timestamps.js'
+import { sendInBackground } from './stored-state.js'
+
+interface PrefixRule {
+  readonly prefix: string
+  readonly version: Version
+}
+
+/** What was last read of a namespace. */
+interface Cleared {
+  readonly version: Version
+  /** A `clear` is the rule for the prefix `''`. `undefined`: the list is not read yet. */
+  readonly rules: readonly PrefixRule[] | undefined
+}
+
+const COPIES = 16
+const REGISTER_BYTES = 28
+const EXPIRED_AT_BYTES = 12
+/** Bytes of prefixes that are remembered. */
+const MAX_KNOWN = 8 * 1024 * 1024
+const ITEM_WEIGHT = 200
+const KEY = /^(?:\{\d+\})?(!(cleared|prefixes|tag|stale|newest|whole|members):(.*))$/s
+
+/** A pattern that matches the keys of format 0 that never expire, and some others. */
+export function format0PatternOf(root: string): string {
+  return `*!*:${escapeGlob(root)}*`
+}
+
+export function isFormat0Key(root: string, key: string): boolean {
+  const path = KEY.exec(key)?.[3]
+  return path?.startsWith(root) === true && /^(?:$|[/:])/.test(path.slice(root.length))
+}
+
+export class Format0Registers {
+  /** Whether format 0 has left a key of its own. Only then are registers read. */
+  isPresent = false
+  readonly #probed = new WeakSet<RemoteNode>()
+  /** By the path of the namespace. */
+  readonly #known = new RecentMap<Cleared>(MAX_KNOWN)
+
+  constructor(
+    private readonly root: string,
+    private readonly layout: Layout,
+  ) {}
+
+  /** Looks for format 0 on a node, once. */
+  async probe(node: RemoteNode): Promise<void> {
+    if (this.#probed.has(node)) return
+    const keys = [this.#keyOf('newest', this.root), this.#keyOf('cleared', this.root), `!whole:${this.root}`]
+    const answers = await Promise.all(keys.map((key) => sendInBackground(node, ['GET', key])))
+    for (const { reply } of answers) {
+      if (!(reply instanceof Uint8Array)) continue
+      this.isPresent = true
+      // Registers are a minute ahead, and what is written now has to be newer.
+      if (hasVersion(reply)) node.parts.time.observe(reply, VERSION_AT)
+    }
+    if (!answers.some(({ error }) => isTransient(error))) this.#probed.add(node)
+  }
+
+  /** Those that are read with every entry of a namespace. */
+  keysToRead(space: KeySpace): string[] {
+    return this.isPresent ? pathsOf(space).map((path) => this.#keyOf('cleared', path)) : []
+  }
+
+  tagKeysToRead({ path }: KeySpace, tags: readonly string[]): string[] {
+    if (!this.isPresent) return []
+    return tags.flatMap((tag) => ['tag', 'stale'].map((kind) => this.#keyOf(kind, `${path}:${bucketOf(tag)}`)))
+  }
+
+  /** The registers of namespaces that concern a record. While a list of prefixes is unknown, that is among them. */
+  rulingKeys(space: KeySpace, name: string, version: Version): string[] {
+    if (!this.isPresent) return []
+    return pathsOf(space).flatMap((path) => {
+      const known = this.#known.get(path)
+      const register = this.#keyOf('cleared', path)
+      if (known === undefined || compareVersions(known.version, version) < 0) return register
+      if (known.rules === undefined) return [register, this.#keyOf('prefixes', path)]
+      return compareVersions(this.#deletedUpTo(space, path, name), version) >= 0 ? register : []
+    })
+  }
+
+  /** The keys to read before `deletedUpTo` is exact. */
+  unreadLists(space: KeySpace): string[] {
+    const paths = pathsOf(space).filter((path) => this.#known.get(path) && !this.#known.get(path)!.rules)
+    return paths.map((path) => this.#keyOf('prefixes', path))
+  }
+
+  /** The newest version of an untagged entry that is deleted, by the registers that were read. */
+  deletedUpTo(space: KeySpace, name: string): Version {
+    return pathsOf(space).reduce((found, path) => newest(found, this.#deletedUpTo(space, path, name))!, NO_VERSION)
+  }
+
+  /** A register as a marker that stamps nothing; `undefined` if the key is none of a register. */
+  decode(key: string, bytes: Uint8Array | null): Marker | null | undefined {
+    const match = this.isPresent ? KEY.exec(key) : null
+    if (match === null) return undefined
+    const [, name, kind, path] = match as unknown as [string, string, string, string]
+    if (kind === 'prefixes') return this.#learnList(path, name, bytes)
+    if (bytes === null || !isEnvelope(bytes.subarray(0, REGISTER_BYTES), name)) return null
+    const version = copyVersion(bytes, VERSION_AT)
+    if (kind === 'cleared') this.#learnRegister(path, version)
+    if (kind !== 'stale') return markerOf({ version, deleted: version, expiredAt: undefined })
+    // A copy that was made by a repair has no time. The entries had expired long before they were read in any case.
+    const isWhole = bytes.length === REGISTER_BYTES + EXPIRED_AT_BYTES
+    const expiredAt = isWhole ? Number(Buffer.from(bytes).readBigUInt64BE(REGISTER_BYTES)) : 1
+    return markerOf({ version, deleted: NO_VERSION, expiredAt })
+  }
+
+  /** Prefixes concern the entries of the namespace itself, and only `''` those of the ones within it. */
+  #deletedUpTo(space: KeySpace, path: string, name: string): Version {
+    const known = this.#known.get(path)
+    if (known?.rules === undefined) return known?.version ?? NO_VERSION
+    const own = path === space.path ? name : ''
+    const rules = known.rules.filter(({ prefix }) => own.startsWith(prefix))
+    return rules.reduce((found, { version }) => newest(found, version)!, NO_VERSION)
+  }
+
+  #learnRegister(path: string, version: Version): void {
+    if (compareVersions(version, this.#known.get(path)?.version ?? NO_VERSION) <= 0) return
+    const isAboutPrefixes = version[12] !== 0 || version[13] !== 0
+    const rules = isAboutPrefixes ? undefined : [{ prefix: '', version }]
+    this.#known.set(path, { version, rules }, path.length + ITEM_WEIGHT)
+  }
+
+  /** Without its list a register deletes everything, as it did then. */
+  #learnList(path: string, name: string, bytes: Uint8Array | null): null {
+    const known = this.#known.get(path)
+    if (known === undefined || bytes === null || !isEnvelope(bytes, name)) return null
+    const { version, payload } = decodeEnvelope(bytes, name)
+    if (compareVersions(version, known.version) < 0) return null
+    this.#known.delete(path)
+    this.#known.set(path, { version, rules: rulesIn(payload) }, path.length + ITEM_WEIGHT + 4 * payload.length)
+    return null
+  }
+
+  /** A register and its list are read from the same copy. */
+  #keyOf(kind: string, rest: string): string {
+    const copy = this.layout.isSlotted ? `{${(murmur3(rest, 0) >>> 0) % COPIES}}` : ''
+    return `${copy}!${kind}:${rest}`
+  }
+}
+
+function rulesIn(list: Uint8Array): PrefixRule[] {
+  const rules: PrefixRule[] = []
+  for (let at = 0; at < list.length; at = endOfText(list, at + VERSION_BYTES)) {
+    rules.push({ version: copyVersion(list, at), prefix: textAt(list, at + VERSION_BYTES) })
+  }
+  return rules
+}

@@ -1,0 +1,89 @@
+import { CacheSerializationError } from '@mtaio/exceptions'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { COMPRESSIBLE, payloadsOfFormat, sampleValues } from '../../../test-support/sample-values.js'
+import { decodeFormat0Value } from './format-0-values.js'
+
+const written = payloadsOfFormat(0)
+const utf8 = (text: string) => new TextEncoder().encode(text)
+
+/** Overwrites the payload afterwards, as the network does. */
+function read(name: string): any {
+  const payload = Buffer.from(written[name].payload)
+  const found = decodeFormat0Value('key', { ...written[name], payload })
+  payload.fill(0)
+  return found.kind === 'value' ? found.value : found
+}
+
+describe('the values of format 0', () => {
+  it.each(Object.entries(sampleValues()))('are read: %s', (name, value) => {
+    expect(read(name)).toStrictEqual(value)
+  })
+
+  it('are read from JSON', () => {
+    expect(read('json')).toStrictEqual({ at: '1970-01-01T00:00:00.000Z', text: '\ufeffé' })
+  })
+
+  it.each(['deflate msgpack', 'deflate json', 'brotli msgpack', 'brotli json'])('are read from %s', (name) => {
+    expect(written[name].compressed).toBe(true)
+    expect(read(name)).toStrictEqual(COMPRESSIBLE)
+  })
+
+  it('are bytes where a codec of the user wrote them', () => {
+    expect(read('custom')).toStrictEqual({ kind: 'custom', codecId: 9, bytes: utf8('{"a":1}') })
+    for (const name of ['deflate custom', 'brotli custom']) {
+      expect(read(name)).toStrictEqual({ kind: 'custom', codecId: 15, bytes: utf8(JSON.stringify(COMPRESSIBLE)) })
+    }
+  })
+
+  it('have Buffers as Uint8Arrays, instances as plain objects, and other errors by their name', () => {
+    const notFound = Object.assign(new Error('gone'), { name: 'NotFound' })
+    expect(read('converted')).toStrictEqual([new Uint8Array([97]), { cents: 5 }, notFound, 2n ** 100n])
+  })
+
+  it('may contain themselves', () => {
+    const value = read('cycles')
+    expect(value.self).toBe(value)
+    expect(value.list[0]).toBe(value.list)
+    expect(value.map.get('self')).toBe(value.map)
+    expect(value.set.has(value.set)).toBe(true)
+  })
+})
+
+describe('bytes that format 0 never wrote', () => {
+  const id = [0xd6, 0x69, 0, 0, 0, 1]
+  const deflated = [...written['deflate json'].payload.subarray(5)]
+
+  it.each<[string, number, boolean, number[], RegExp]>([
+    ['an unknown codec', 6, false, [], /no codec 6/],
+    ['a short number', 4, false, [1], /8 bytes/],
+    ['an unknown compression', 1, true, [3, 0, 0, 0, 1, 0], /no compression 3/],
+    ['a length of gigabytes', 1, true, [1, 0xff, 0, 0, 0, ...deflated], /at most/],
+    ['a stream that is longer than it says', 1, true, [1, 0, 0, 0, 9, ...deflated], /larger/],
+    ['a stream that is shorter than it says', 1, true, [1, 0, 1, 0, 0, ...deflated], /not as long/],
+    ['a reference to nothing', 2, false, [0xd6, 0x70, 0, 0, 0, 1], /leads nowhere/],
+    ['ids without end', 2, false, new Array(10_000).fill(id).flat(), /deep/],
+    ['a map of four billions', 2, false, [0xdf, 0xff, 0xff, 0xff, 0xff], /cut short/],
+  ])('are refused: %s', (_name, codec, compressed, bytes, message) => {
+    const decoding = () => decodeFormat0Value('key', { codec, compressed, payload: Uint8Array.from(bytes) })
+    expect(decoding).toThrow(CacheSerializationError)
+    expect(decoding).toThrow(message)
+  })
+
+  it('law: any change of valid bytes is refused or decoded, and leaves nothing behind', () => {
+    const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { minLength: 1, maxLength: 4 })
+    fc.assert(
+      fc.property(fc.constantFrom(...Object.values(written)), changes, (encoded, changed) => {
+        const payload = Uint8Array.from(encoded.payload)
+        for (const [at, to] of changed) payload[at % payload.length] = to
+        try {
+          decodeFormat0Value('key', { ...encoded, payload })
+        } catch (error) {
+          expect(error).toBeInstanceOf(CacheSerializationError)
+        }
+        expect(Object.keys(Object.prototype)).toEqual([])
+      }),
+      { numRuns: 500 },
+    )
+  })
+})

@@ -1,0 +1,152 @@
+/**
+ * Today's entries as records of format 1, and records of formats 0 and 1 as entries.
+ *
+ * - Format 1 has no place for a sliding expiry, a fingerprint or a loaded TTL. They travel as one more tag, which its clients keep and
+ *   ignore. That tag also shows that a record is not of format 0.
+ * - It encrypts the payload together with the rest of the record: 8 bytes id of the secret, 16 salt, the ciphertext, 16 tag. So an
+ *   encrypted entry is decrypted and encrypted again, in either direction.
+ */
+import { BUFFER, CUSTOM_BYTES, CUSTOM_TEXT, type Encoded } from '../../codec/encoded.js'
+import { decryptBytes, type Encryption, encryptBytes, SOURCE_BYTES } from '../../codec/encryption.js'
+import { ValueCodec } from '../../codec/value-codec.js'
+import type { StoredEntry } from '../../store/cache-store.js'
+import { isRemoval, keptUntil, MAX_TAGS, NO_BYTES } from '../format/envelope.js'
+import { timeOf, type Version } from '../format/version.js'
+import { decryptFormat0, format0StaleFor, kindOf, type PayloadKind } from './format-0-records.js'
+import { decodeFormat0Value } from './format-0-values.js'
+import { decodeEnvelope, encodeEnvelope, type WireRecord } from './format-1-envelope.js'
+
+/** Why an old record cannot be read: its secret is missing, it may be JSON or a `Buffer`, its codec is unknown, or its value. */
+export type Obstacle = 'key' | 'ambiguous' | 'codec' | 'value'
+
+/** A record of format 0 or 1. */
+export interface OldRecord {
+  readonly wire: WireRecord
+  /** Not encrypted, and in today's encoding, unless there is an obstacle. */
+  readonly entry: StoredEntry
+  /** `undefined` if it can be either. */
+  readonly format: 0 | 1 | undefined
+  readonly obstacle: Obstacle | undefined
+}
+
+export interface OldRecordOptions {
+  readonly encryption: Encryption
+  /** What a payload is that format 0 reads as JSON and format 1 as a `Buffer`; `undefined` if that is not known. */
+  readonly ambiguous: 'json' | 'buffer' | undefined
+  /** The ids of format 0, besides 15, whose values the cache's `codec` decodes. */
+  readonly codecIds?: readonly number[] | undefined
+}
+
+const EXTENSION_TAG = '\u0000mtaio:'
+const FOREVER = Number.POSITIVE_INFINITY
+const MINUTE = 60_000
+
+type Extension = Pick<StoredEntry, 'sliding' | 'fingerprint' | 'loadedTtl'>
+
+/** @param hasFormat0 - whether the key space has registers of format 0, which must not rule over the record */
+export function encodeFormat1(
+  entry: StoredEntry,
+  version: Version,
+  key: string,
+  encryption: Encryption,
+  hasFormat0: boolean,
+): Uint8Array {
+  const { codec, compressed, expiresAt, tags, seal, sliding, fingerprint, loadedTtl } = entry
+  const looksLikeFormat0 =
+    (codec >= CUSTOM_TEXT && codec < CUSTOM_BYTES) ||
+    (hasFormat0 && tags.length < MAX_TAGS && (codec === BUFFER || tags.length > 0))
+  const isExtended = looksLikeFormat0 || (sliding ?? fingerprint ?? loadedTtl) !== undefined
+  const extension = (): string => JSON.stringify([sliding?.window, sliding?.limit, fingerprint, loadedTtl])
+  const record: WireRecord = {
+    version,
+    tombstone: isRemoval(entry),
+    compressed,
+    encrypted: seal !== undefined,
+    codec,
+    expiresAt: expiresAt === FOREVER ? 0 : expiresAt,
+    grace: keptUntil({ ...entry, expiresAt: 0 }) / MINUTE,
+    tags: isExtended ? [...tags, EXTENSION_TAG + extension()] : tags,
+    payload: entry.payload,
+  }
+  if (seal === undefined) return encodeEnvelope(record, key)
+  const keys = encryption.newKeys()
+  const text = encryptBytes(keys, encryption.decrypt(key, entry).payload, contextOf(record, key))
+  return encodeEnvelope({ ...record, payload: Buffer.concat([keys.source, text]) }, key)
+}
+
+/** @throws CacheSerializationError if the bytes are no record of this key */
+export function decodeOldRecord(bytes: Uint8Array, key: string, node: string, options: OldRecordOptions): OldRecord {
+  const wire = decodeEnvelope(bytes, key, node)
+  const { codec, compressed, expiresAt, grace, tags, payload } = wire
+  const isExtended = tags.at(-1)?.startsWith(EXTENSION_TAG) === true
+  let entry: StoredEntry = {
+    codec,
+    compressed,
+    payload,
+    expiresAt: expiresAt || FOREVER,
+    staleFor: grace * MINUTE,
+    seal: undefined,
+    tags: isExtended ? tags.slice(0, -1) : tags,
+    ...(isExtended ? extensionIn(tags.at(-1)!.slice(EXTENSION_TAG.length)) : NO_EXTENSION),
+  }
+  // Only format 1 gives a loaded value a version without a time.
+  let kind: PayloadKind | undefined = isExtended || timeOf(wire.version) === 0 ? 'format-1' : undefined
+  if (wire.encrypted) {
+    const plain = decryptFormat1(wire, key, options.encryption)
+    const either = plain ?? decryptFormat0(key, bytes, payload, options.encryption.secrets)
+    if (either === undefined) return { wire, entry, format: kind && 1, obstacle: 'key' }
+    entry = { ...entry, payload: either }
+    kind = plain === undefined ? 'format-0' : 'format-1'
+  }
+  kind ??= wire.tombstone ? 'alike' : kindOf(entry, options.ambiguous !== 'buffer')
+  if (kind === 'alike' || kind === 'format-1') {
+    return { wire, entry, format: kind === 'alike' ? undefined : 1, obstacle: undefined }
+  }
+  if (kind === 'json-or-buffer' && options.ambiguous === undefined) {
+    return { wire, entry, format: undefined, obstacle: 'ambiguous' }
+  }
+  const format = kind === 'format-0' ? 0 : undefined
+  const value = reencode(key, entry, options.codecIds ?? [])
+  entry = { ...entry, staleFor: format0StaleFor(bytes) }
+  return typeof value === 'string'
+    ? { wire, entry, format, obstacle: value }
+    : { wire, entry: { ...entry, ...value }, format, obstacle: undefined }
+}
+
+function decryptFormat1(record: WireRecord, key: string, encryption: Encryption): Uint8Array | undefined {
+  try {
+    const keys = encryption.keysFrom(record.payload.subarray(0, SOURCE_BYTES), key)
+    return decryptBytes(keys, record.payload.subarray(SOURCE_BYTES), contextOf(record, key), key)
+  } catch {
+    return undefined
+  }
+}
+
+/** A value of format 0 in today's encoding, not compressed. */
+function reencode(key: string, encoded: Encoded, codecIds: readonly number[]): Encoded | Obstacle {
+  try {
+    const decoded = decodeFormat0Value(key, encoded)
+    if (decoded.kind === 'value') return new ValueCodec().encode(key, decoded.value)
+    const isKnown = decoded.codecId === CUSTOM_BYTES || codecIds.includes(decoded.codecId)
+    return isKnown ? { codec: CUSTOM_BYTES, compressed: false, payload: decoded.bytes } : 'codec'
+  } catch {
+    return 'value'
+  }
+}
+
+const NO_EXTENSION: Extension = { sliding: undefined, fingerprint: undefined, loadedTtl: undefined }
+
+function extensionIn(text: string): Extension {
+  try {
+    const [window, limit, fingerprint, loadedTtl] = JSON.parse(text) as [number?, number?, string?, number?]
+    const sliding = window ? { window, limit: limit ?? FOREVER } : undefined
+    return { sliding, fingerprint: fingerprint ?? undefined, loadedTtl: loadedTtl ?? undefined }
+  } catch {
+    return NO_EXTENSION
+  }
+}
+
+/** What is authenticated beside the payload: the rest of the envelope, and the key. */
+function contextOf(record: WireRecord, key: string): Uint8Array {
+  return Buffer.concat([encodeEnvelope({ ...record, payload: NO_BYTES }, key), Buffer.from(key)])
+}

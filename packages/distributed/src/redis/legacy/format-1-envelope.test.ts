@@ -1,0 +1,224 @@
+import { CacheSerializationError } from '@mtaio/exceptions'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { crc32 } from '../../codec/crc32.js'
+import { checksumSeed, hasVersion, VERSION_AT } from '../format/envelope.js'
+import { compareVersions, copyVersion, makeVersion } from '../format/version.js'
+import { decodeEnvelope, encodeEnvelope, tombstoneOf, type WireRecord } from './format-1-envelope.js'
+
+const versionOf = (bytes: Uint8Array) => (hasVersion(bytes) ? copyVersion(bytes, VERSION_AT) : undefined)
+
+const version = fc.uint8Array({ minLength: 14, maxLength: 14 })
+const expiresAt = fc.oneof(fc.constantFrom(0, 1, 2 ** 32 - 1, 2 ** 32, 2 ** 48 - 1), fc.nat(2 ** 48 - 1))
+const tag = fc.oneof(
+  fc.string({ unit: 'grapheme', maxLength: 12 }),
+  fc.constantFrom('', '\ufeffmarked', 'x'.repeat(300)),
+)
+const valueRecord: fc.Arbitrary<WireRecord> = fc.record({
+  version,
+  tombstone: fc.constant(false),
+  compressed: fc.boolean(),
+  encrypted: fc.boolean(),
+  codec: fc.integer({ min: 0, max: 15 }),
+  expiresAt,
+  grace: fc.nat(65_535),
+  tags: fc.array(tag, { maxLength: 4 }),
+  payload: fc.uint8Array({ maxLength: 60 }),
+})
+const tombstone = fc.tuple(version, expiresAt).map(([version, expiresAt]) => tombstoneOf(version, expiresAt))
+const register = fc
+  .tuple(version, fc.uint8Array({ maxLength: 60 }))
+  .map(([version, payload]) => ({ ...tombstoneOf(version, 0), payload }))
+const record = fc.oneof(
+  { weight: 4, arbitrary: valueRecord },
+  { weight: 1, arbitrary: tombstone },
+  { weight: 1, arbitrary: register },
+)
+
+const plain: WireRecord = {
+  ...tombstoneOf(makeVersion(0x0102030405, 0x0607, 0x08090a0b, 0x0c0d), 0x1122334455),
+  tombstone: false,
+  payload: Uint8Array.of(0xaa, 0xbb),
+}
+
+/** What decoding throws; fails the test when it throws nothing. */
+function refusal(bytes: Uint8Array): CacheSerializationError {
+  try {
+    decodeEnvelope(bytes, 'k', 'host:1')
+  } catch (error) {
+    expect(error).toBeInstanceOf(CacheSerializationError)
+    return error as CacheSerializationError
+  }
+  throw new Error(`decoded ${bytes.length} bytes that are no envelope`)
+}
+
+/** Gives hand-made bytes a right checksum, so that what is refused is refused for its own sake. */
+function sealed(...body: number[]): Uint8Array {
+  const bytes = Uint8Array.from([...body, 0, 0, 0, 0])
+  new DataView(bytes.buffer).setUint32(body.length, crc32(bytes, checksumSeed('k'), body.length))
+  return bytes
+}
+
+const head = (flags: number) => [1, flags, ...Array<number>(22).fill(0)]
+
+describe('an envelope', () => {
+  it('lies on the wire as the layout says', () => {
+    const bytes = encodeEnvelope({ ...plain, compressed: true, codec: 9, grace: 0x1303, tags: ['ab', 'é'] }, 'k')
+    // biome-ignore format: one line a field
+    const body = [
+      0x01,
+      0x9a,
+      0x00, 0x01, 0x02, 0x03, 0x04, 0x05, 0x06, 0x07, 0x08, 0x09, 0x0a, 0x0b, 0x0c, 0x0d,
+      0x13, 0x03,
+      0x00, 0x11, 0x22, 0x33, 0x44, 0x55,
+      0x02, 0x00, 0x02, 0x61, 0x62, 0x00, 0x02, 0xc3, 0xa9,
+      0xaa, 0xbb,
+    ]
+    expect([...bytes]).toEqual([...sealed(...body)])
+  })
+
+  it('costs 28 bytes beside tags and payload', () => {
+    expect(encodeEnvelope(plain, 'k')).toHaveLength(30)
+    expect(encodeEnvelope(tombstoneOf(plain.version, 0), 'k')).toHaveLength(28)
+  })
+
+  it('decodes to the record that it was made of, wherever in a buffer it lies', () => {
+    fc.assert(
+      fc.property(record, fc.nat(5), (record, offset) => {
+        const bytes = encodeEnvelope(record, 'k')
+        expect(decodeEnvelope(bytes, 'k')).toEqual(record)
+        const buffer = new Uint8Array(bytes.length + offset + 3)
+        buffer.set(bytes, offset)
+        expect(decodeEnvelope(buffer.subarray(offset, offset + bytes.length), 'k')).toEqual(record)
+      }),
+    )
+  })
+
+  it('is the same for the same record, and the only one that decodes to it', () => {
+    fc.assert(
+      fc.property(record, (record) => {
+        const bytes = encodeEnvelope(record, 'k')
+        expect(encodeEnvelope(decodeEnvelope(bytes, 'k'), 'k')).toEqual(bytes)
+      }),
+    )
+  })
+
+  it('gives plain Uint8Arrays out of a Node Buffer, and a version that outlives it', () => {
+    const bytes = Buffer.from(encodeEnvelope(plain, 'k'))
+    const decoded = decodeEnvelope(bytes, 'k')
+    expect(decoded.payload.constructor).toBe(Uint8Array)
+    expect(decoded.version.constructor).toBe(Uint8Array)
+    const seen = versionOf(bytes)!
+    bytes.fill(0)
+    expect(decoded.version).toEqual(plain.version)
+    expect(seen).toEqual(plain.version)
+  })
+
+  it('is refused at every shorter length', () => {
+    fc.assert(
+      fc.property(record, (record) => {
+        const bytes = encodeEnvelope(record, 'k')
+        for (let length = 0; length < bytes.length; length++) refusal(bytes.subarray(0, length))
+      }),
+      { numRuns: 60 },
+    )
+  })
+
+  it('is refused with any one bit flipped', () => {
+    fc.assert(
+      fc.property(record, (record) => {
+        const bytes = encodeEnvelope(record, 'k')
+        for (let bit = 0; bit < bytes.length * 8; bit++) {
+          bytes[bit >> 3]! ^= 1 << (bit & 7)
+          refusal(bytes)
+          bytes[bit >> 3]! ^= 1 << (bit & 7)
+        }
+      }),
+      { numRuns: 30 },
+    )
+  })
+
+  it('is refused with bytes appended', () => {
+    fc.assert(
+      fc.property(record, fc.uint8Array({ minLength: 1, maxLength: 8 }), (record, rest) => {
+        refusal(Uint8Array.from([...encodeEnvelope(record, 'k'), ...rest]))
+      }),
+    )
+  })
+
+  it('is refused under any other key, above all one that differs in a bit', () => {
+    fc.assert(
+      fc.property(
+        record,
+        fc.string({ minLength: 1, maxLength: 40 }),
+        fc.nat(),
+        fc.string(),
+        (record, key, at, other) => {
+          const bytes = encodeEnvelope(record, key)
+          expect(decodeEnvelope(bytes, key)).toEqual(record)
+          const flipped = Buffer.from(key)
+          flipped[at % flipped.length]! ^= 1
+          for (const wrong of [flipped.toString(), other, `${key}x`]) {
+            if (wrong !== key) expect(() => decodeEnvelope(bytes, wrong)).toThrow(/written under another key/)
+          }
+        },
+      ),
+    )
+  })
+
+  it('is never found in random bytes', () => {
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 80 }), fc.boolean(), (bytes, marked) => {
+        if (marked && bytes.length > 0) bytes[0] = 1
+        refusal(bytes)
+      }),
+      { numRuns: 2000 },
+    )
+  })
+
+  it('names key and node, and says what to do, when it is refused', () => {
+    const foreign = refusal(new TextEncoder().encode('{"user":1}'))
+    expect(foreign).toMatchObject({ key: 'k', node: 'host:1', code: 'SERIALIZATION' })
+    expect(foreign.message).toMatch(/"k" on host:1 is no entry of this cache.*choose a `namespace`/)
+    expect(refusal(encodeEnvelope(plain, 'k').subarray(0, 29)).message).toMatch(/damaged.*delete it/)
+    const newer = encodeEnvelope(plain, 'k')
+    newer[0] = 3
+    expect(refusal(newer).message).toMatch(/format 3 of a newer version.*upgrade/)
+  })
+
+  it.each<[string, number[]]>([
+    ['a tag length over the end', [...head(8), 1, 0]],
+    ['a tag over the end', [...head(8), 1, 0, 2, 65]],
+    ['fewer tags than it says', [...head(8), 2, 0, 1, 65]],
+  ])('with %s is refused, right checksum or not', (_what, body) => {
+    refusal(sealed(...body))
+  })
+
+  it('is not made with more or longer tags than fit', () => {
+    expect(() => encodeEnvelope({ ...plain, tags: Array<string>(256).fill('a') }, 'k')).toThrow('256 tags')
+    expect(() => encodeEnvelope({ ...plain, tags: ['é'.repeat(32768)] }, 'k')).toThrow('65536 bytes')
+  })
+
+  it('holds 255 tags of 65535 bytes', () => {
+    const record = { ...plain, tags: Array<string>(255).fill('x'.repeat(65535)) }
+    expect(decodeEnvelope(encodeEnvelope(record, 'k'), 'k').tags).toEqual(record.tags)
+  })
+})
+
+describe('versionOf', () => {
+  it('reads the version that conditional writes compare, from a format byte and 16 bytes', () => {
+    fc.assert(
+      fc.property(record, fc.nat(60), (record, length) => {
+        const bytes = encodeEnvelope(record, 'k').subarray(0, length)
+        const seen = versionOf(bytes)
+        if (bytes.length < 16) expect(seen).toBeUndefined()
+        else expect(compareVersions(seen!, record.version)).toBe(0)
+      }),
+    )
+  })
+
+  it('finds no version in bytes of other applications', () => {
+    expect(versionOf(new TextEncoder().encode('{"other":"application"}'))).toBeUndefined()
+    expect(versionOf(new Uint8Array(40))).toBeUndefined()
+  })
+})

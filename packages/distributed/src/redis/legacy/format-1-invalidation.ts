@@ -1,0 +1,107 @@
+/** Writes the timestamps of format 1, so that its clients and its records see an invalidation. */
+
+import type { KeySpace } from '../format/keys.js'
+import { Action, NO_MARKERS } from '../format/plan.js'
+import { compareVersions, instantOf, makeVersion, NO_VERSION, timeOf, type Version } from '../format/version.js'
+import type { Call, FormatSource, ReplicaSet } from '../replicas/replica-set.js'
+import { readAll } from '../replicas/walk.js'
+import { writeRecord } from '../replicas/write.js'
+import type { Write } from '../server/format.js'
+import type { Replica } from '../server/replica.js'
+import {
+  AHEAD,
+  decodeTimestamp,
+  encodeTimestamp,
+  latestKeyOf,
+  Origin,
+  type Timestamp,
+  withOrigin,
+} from './format-1-timestamps.js'
+
+type Formats = FormatSource & {
+  readonly invalidations: { noteTimestamps(keys: readonly string[], version: Version): Origin }
+}
+
+/** How often it is repeated if another client invalidates at the same time. */
+const MAX_ATTEMPTS = 10
+
+/**
+ * Writes a new timestamp under these keys, on all nodes, and returns its version.
+ *
+ * What is written after it is ahead, too. A later invalidation by another client, whose time is a little behind, has to go past that:
+ * so each one also leaves its version under one key for all, where it must be the newest, by a millisecond at least.
+ */
+export async function writeTimestamps(
+  set: ReplicaSet<Formats>,
+  space: KeySpace,
+  keys: readonly string[],
+  isExpiry: boolean,
+  call: Call,
+): Promise<Version> {
+  const { time } = set
+  for (let attempt = 1; ; attempt++) {
+    // What was deleted stays deleted.
+    const standing = isExpiry ? await readTimestamps(set, keys, call) : undefined
+    const drawn = time.versionAhead(AHEAD)
+    const origin = set.formats.invalidations.noteTimestamps(keys, drawn)
+    const version = withOrigin(drawn, origin)
+    const send = async (write: Write): Promise<boolean> => {
+      const hint = (replica: Replica): void => hintTimestamp(replica, write, version)
+      const request = {
+        kind: 'change',
+        isForAllNodes: true,
+        space,
+        name: '',
+        version,
+        make: () => write,
+        hint,
+      } as const
+      return (await writeRecord(set, request, call)).kind === 'stored'
+    }
+    const latest = {
+      ...timestampWrite(latestKeyOf(space.root), version, origin),
+      ttl: Math.ceil(timeOf(version) - time.now() + AHEAD),
+      expected: makeVersion(timeOf(version), 0, 0),
+    }
+    const writes = keys.map((key) => {
+      if (standing === undefined) return timestampWrite(key, version, origin)
+      const { deleted = NO_VERSION, version: expected = NO_VERSION } = standing.get(key) ?? {}
+      const envelope = encodeTimestamp(key, version, { deleted, at: time.now() })
+      return { ...timestampWrite(key, version, origin), envelope, expected }
+    })
+    // Sent in one tick, they arrive together. The key of the newest one may still get the guard.
+    const stored = await Promise.all((origin === Origin.provisional ? writes : [latest, ...writes]).map(send))
+    if (attempt < MAX_ATTEMPTS && stored.includes(false)) continue
+    for (const key of keys) set.known.learn(key, instantOf(version))
+    return version
+  }
+}
+
+/** A timestamp that deletes all older entries. */
+export function timestampWrite(key: string, version: Version, origin: Origin = Origin.mixed): Write {
+  const envelope = encodeTimestamp(key, withOrigin(version, origin))
+  return { action: Action.store, key, envelope, ttl: 0, markers: NO_MARKERS }
+}
+
+function hintTimestamp(replica: Replica, write: Write, version: Version): void {
+  const send = () => replica.store(() => ({ ...write, expected: undefined }))
+  replica.hints.add({ id: write.key, marker: write.key, version, send })
+}
+
+/** The newest that any node has which can be reached. */
+async function readTimestamps(set: ReplicaSet, keys: readonly string[], call: Call): Promise<Map<string, Timestamp>> {
+  const living = set.replicas.filter(({ isUp }) => isUp)
+  const asked = living.length > 0 ? living : set.replicas
+  const impatient = asked.length > 1 ? { ...call, patience: 0 } : call
+  const answers = await Promise.allSettled(asked.map((replica) => readAll(set, replica, keys, impatient)))
+  if (answers.every(({ status }) => status === 'rejected')) throw (answers[0] as PromiseRejectedResult).reason
+  const newest = new Map<string, Timestamp>()
+  for (const answer of answers) {
+    for (const [key, bytes] of answer.status === 'fulfilled' ? answer.value : []) {
+      const timestamp = decodeTimestamp(key, bytes)
+      if (timestamp && compareVersions(timestamp.version, newest.get(key)?.version ?? NO_VERSION) > 0)
+        newest.set(key, timestamp)
+    }
+  }
+  return newest
+}

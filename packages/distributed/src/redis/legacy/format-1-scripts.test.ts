@@ -1,0 +1,221 @@
+import { createHash } from 'node:crypto'
+import { Redis } from 'ioredis'
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { type RedisServer, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+import { CacheNode } from '../../embedded/index.js'
+import { checksumSeed, DELETION, encodeRecord } from '../format/envelope.js'
+import { waitingKeyOf } from '../format/keys.js'
+import type { Script } from '../format/scripts.js'
+import { compareVersions, makeVersion, type Version } from '../format/version.js'
+import { decodeEnvelope, encodeEnvelope, tombstoneOf } from './format-1-envelope.js'
+import { argumentsOf, INCREMENT_FORMAT_1 as INCREMENT, SET_IF_NEWER, SET_IF_NEWEST } from './format-1-scripts.js'
+
+it('each script has its own digest', () => {
+  for (const { text, sha1 } of [SET_IF_NEWER, SET_IF_NEWEST, INCREMENT]) {
+    expect(createHash('sha1').update(text).digest('hex')).toBe(sha1)
+  }
+})
+
+const NOW = 1_700_000_000_000
+const at = (ms: number) => makeVersion(NOW + ms, 0, 7)
+
+it('the large records of a transaction, which have one version, wait under different keys', () => {
+  expect(waitingKeyOf('c', 'c:a', at(1))).not.toBe(waitingKeyOf('c', 'c:b', at(1)))
+})
+
+/** The envelope of a value that never expires. */
+function value(key: string, version: Version, text = 'v', tags: string[] = []): Buffer {
+  const record = { ...tombstoneOf(version, 0, Buffer.from(text)), tombstone: false, codec: 5, tags }
+  return Buffer.from(encodeEnvelope(record, key))
+}
+
+const tombstone = (key: string, version: Version) => Buffer.from(encodeEnvelope(tombstoneOf(version, 0), key))
+
+describe.runIf(requireRedis())('on a real server', () => {
+  let server: RedisServer
+  let client: Redis
+  beforeAll(async () => {
+    server = await startRedisServer()
+    client = new Redis(server.port)
+  })
+  afterAll(async () => {
+    client.disconnect()
+    await server.stop()
+  })
+  beforeEach(async () => {
+    await client.config('SET', 'maxmemory', '0')
+    await client.flushall()
+  })
+
+  const run = (script: Script, keys: string[], args: readonly (string | Uint8Array | number)[]) =>
+    client.callBuffer(
+      'EVAL',
+      script.text,
+      keys.length,
+      ...keys,
+      ...args.map((arg) => (arg instanceof Uint8Array ? Buffer.from(arg) : arg)),
+    ) as Promise<unknown>
+  const store = (key: string, envelope: Buffer, expected?: Version, timestamps: string[] = []) =>
+    run(SET_IF_NEWER, [...timestamps, key], argumentsOf(timestamps.length, 'each', [{ envelope, ttl: 0, expected }]))
+
+  describe('SET_IF_NEWER', () => {
+    it('stores nothing where its user may not read versions', async () => {
+      await store('k', value('k', at(2)))
+      await client.acl('SETUSER', 'default', '-getrange')
+      await expect(store('k', value('k', at(1)))).rejects.toThrow(/can't run|permission|ACL/)
+      await client.acl('SETUSER', 'default', '+getrange')
+      expect(await client.getBuffer('k')).toEqual(value('k', at(2)))
+    })
+
+    it('stores what is newer, answers 1 again for the same record, and the version in conflict for an older one', async () => {
+      expect(await store('k', value('k', at(2)))).toBe(1)
+      expect(await store('k', value('k', at(2)))).toBe(1)
+      expect(await store('k', value('k', at(1)))).toEqual([Buffer.from(at(2))])
+      expect(await client.getBuffer('k')).toEqual(value('k', at(2)))
+    })
+
+    it('refuses what is not newer than an invalidation timestamp, and says that it is one', async () => {
+      await store('t', tombstone('t', at(5)))
+      expect(await store('k', value('k', at(4)), undefined, ['t'])).toEqual([
+        Buffer.from([...at(5), 't'.charCodeAt(0)]),
+      ])
+      expect(await store('k', value('k', at(6)), undefined, ['t'])).toBe(1)
+    })
+
+    it('with an expected version, refuses to replace what is newer than that', async () => {
+      await store('k', value('k', at(2)))
+      expect(await store('k', value('k', at(9)), Buffer.from(at(1)))).toEqual([Buffer.from(at(2))])
+      expect(await store('k', value('k', at(9)), Buffer.from(at(2)))).toBe(1)
+    })
+
+    it('stores all or none on request, and can check keys alone', async () => {
+      await store('read', value('read', at(3)))
+      const args = (expected: Version) =>
+        argumentsOf(0, 'all', [
+          { envelope: value('k', at(9)), ttl: 0 },
+          { envelope: '', ttl: 0, expected },
+        ])
+      expect(await run(SET_IF_NEWER, ['k', 'read'], args(at(2)))).toEqual([1, Buffer.from(at(3))])
+      expect(await client.exists('k')).toBe(0)
+      expect(await run(SET_IF_NEWER, ['k', 'read'], args(at(3)))).toBe(1)
+      expect(await client.exists('k')).toBe(1)
+    })
+
+    it('replaces values of other applications, of any type', async () => {
+      await client.lpush('list', 'x')
+      await client.set('text', 'x')
+      expect(await store('list', value('list', at(1)))).toBe(1)
+      expect(await store('text', value('text', at(1)))).toBe(1)
+    })
+
+    it('gives records a TTL on the server', async () => {
+      await run(SET_IF_NEWER, ['k'], argumentsOf(0, 'each', [{ envelope: value('k', at(1)), ttl: 5000 }]))
+      expect(await client.pttl('k')).toBeGreaterThan(4000)
+    })
+
+    it('moves large records, unless there are newer ones or they have not arrived', async () => {
+      await store('new', value('new', at(2)))
+      const sent = ['k', 'new'].map((key) => value(key, at(1), 'v'.repeat(10_000)))
+      const move = () =>
+        run(
+          SET_IF_NEWER,
+          ['k', 'new', 'sent k', 'sent new'],
+          argumentsOf(
+            0,
+            'move',
+            sent.map((envelope) => ({ envelope: envelope.subarray(0, 16), ttl: 5000 })),
+          ),
+        )
+      await expect(move()).rejects.toThrow('no such key')
+      await client.mset('sent k', sent[0]!, 'sent new', sent[1]!)
+      expect(await move()).toEqual([1, Buffer.from(at(2))])
+      expect(await client.getBuffer('k')).toEqual(sent[0])
+      expect(await client.pttl('k')).toBeGreaterThan(4000)
+      expect(await client.exists('sent k')).toBe(0)
+    })
+
+    it('takes records of one key in their order', async () => {
+      const [older, newer] = [value('k', at(1), 'older'), value('k', at(2), 'newer')]
+      expect(await run(SET_IF_NEWER, ['k', 'k'], [0, 'each', newer, older, '0'])).toEqual([1, Buffer.from(at(2))])
+      expect(await client.getBuffer('k')).toEqual(newer)
+    })
+
+    it('removes a record without a trace, unless a newer one stands', async () => {
+      await store('k', value('k', at(2)))
+      const remove = (version: Version) => run(SET_IF_NEWER, ['k'], [0, 'each', value('k', version), '-1'])
+      expect(await remove(at(1))).toEqual([Buffer.from(at(2))])
+      expect(await remove(at(2))).toBe(1)
+      expect(await client.exists('k')).toBe(0)
+    })
+
+    it('deletes on a server that is full and evicts nothing', async () => {
+      await store('k', value('k', at(1)))
+      await client.config('SET', 'maxmemory-policy', 'noeviction')
+      await client.config('SET', 'maxmemory', '1')
+      await expect(store('other', value('other', at(2)))).rejects.toThrow('OOM')
+      expect(await store('k', tombstone('k', at(2)))).toBe(1)
+      expect(await client.getBuffer('k')).toEqual(tombstone('k', at(2)))
+    })
+  })
+
+  it('SET_IF_NEWEST, in Lua and on a node, does not overlook a newer record of format 2', async () => {
+    const node = new CacheNode({ port: 0 })
+    await node.start()
+    const embedded = new Redis(node.port, { enableReadyCheck: false })
+    const newer = Buffer.from(encodeRecord(DELETION, at(2), { key: 'k', owner: 0, depth: 0 }))
+    for (const each of [client, embedded]) {
+      const replace = (ms: number) =>
+        each.callBuffer('EVAL', SET_IF_NEWEST.text, 1, 'k', 0, 'each', value('k', at(ms)), 0)
+      await each.set('k', newer)
+      expect([await replace(1), await replace(3)]).toEqual([[Buffer.from(at(2))], 1])
+    }
+    embedded.disconnect()
+    await node.stop()
+  })
+
+  describe('INCREMENT', () => {
+    const increment = async (
+      by: number,
+      { version = at(1), now = NOW, dead = '' as Uint8Array | '', keys = ['n'] } = {},
+    ) => run(INCREMENT, keys, [Buffer.from(version), by, now, NOW + 60_000, '90000', checksumSeed('n'), dead])
+    const numberIn = (reply: unknown) => {
+      const { payload, expiresAt, codec } = decodeEnvelope(reply as Buffer, 'n')
+      expect(codec).toBe(4)
+      return [Buffer.from(payload).readDoubleBE(), expiresAt]
+    }
+
+    it('adds to a number that keeps its expiry, and starts at 0', async () => {
+      expect(numberIn(await increment(2))).toEqual([2, NOW + 60_000])
+      expect(numberIn(await increment(-0.5, { version: at(2) }))).toEqual([1.5, NOW + 60_000])
+      expect(await client.pttl('n')).toBeGreaterThan(80_000)
+      expect(numberIn(await client.getBuffer('n'))).toEqual([1.5, NOW + 60_000])
+    })
+
+    it('gives every result a newer version, also with an older clock', async () => {
+      let last = decodeEnvelope((await increment(1, { version: at(5) })) as Buffer, 'n').version
+      for (let i = 0; i < 300; i++) {
+        const { version } = decodeEnvelope((await increment(1, { version: at(1) })) as Buffer, 'n')
+        expect(compareVersions(version, last)).toBeGreaterThan(0)
+        last = version
+      }
+    })
+
+    it('starts anew after expiry, deletion and invalidation', async () => {
+      await increment(7)
+      expect(numberIn(await increment(1, { now: NOW + 60_000, version: at(2) }))[0]).toBe(1)
+      await store('n', tombstone('n', at(3)))
+      expect(numberIn(await increment(1, { version: at(4) }))[0]).toBe(1)
+      await store('t', tombstone('t', at(5)))
+      expect(await increment(1, { version: at(4), keys: ['n', 't'] })).toEqual(Buffer.from(at(5)))
+      expect(numberIn(await increment(1, { version: at(6), keys: ['n', 't'] }))[0]).toBe(1)
+      expect(numberIn(await increment(1, { version: at(8), dead: Buffer.from(at(7)) }))[0]).toBe(1)
+    })
+
+    it('changes nothing that is not a plain number', async () => {
+      await store('n', value('n', at(1), 'text'))
+      expect(await increment(1, { version: at(2) })).toBe(0)
+      await client.set('n', 'foreign')
+      expect(await increment(1, { version: at(2) })).toBe(0)
+    })
+  })
+})

@@ -1,0 +1,229 @@
+/** Sends writes of format 1 to one node, by the scripts that every embedded node knows. */
+import type { CacheError } from '@mtaio/exceptions'
+import { checksumSeed, hasVersion, MIN_TTL, type StoredRecord, VERSION_AT } from '../format/envelope.js'
+import { Action, keysOf, NO_MARKERS } from '../format/plan.js'
+import {
+  compareVersions,
+  copyVersion,
+  instantOf,
+  NO_VERSION,
+  newest,
+  timeOf,
+  VERSION_BYTES,
+  type Version,
+  writerOf,
+} from '../format/version.js'
+import { UNCERTAINTY } from '../server/fence.js'
+import {
+  type Applied,
+  type ApplyOptions,
+  DONE,
+  type Failure,
+  type Incremented,
+  type IncrementRequest,
+  type Outcome,
+  type Write,
+} from '../server/format.js'
+import type { Answer, RemoteNode } from '../server/remote-node.js'
+import { wrongReply } from '../transport/errors.js'
+import type { Reply } from '../transport/reply.js'
+import type { SendOptions } from '../transport/transport.js'
+import {
+  argumentsOf,
+  type ConditionalWrite,
+  INCREMENT_FORMAT_1,
+  SET_IF_NEWER,
+  SET_IF_NEWEST,
+} from './format-1-scripts.js'
+import { AHEAD, clearedKeysOf } from './format-1-timestamps.js'
+
+/** One key of the script, and the index of the write that it belongs to. */
+type Condition = ConditionalWrite & { readonly key: string; readonly index: number; readonly isTimestamp?: true }
+
+/** Embedded nodes that know only the scripts of format 1. */
+export type OldNodes = WeakSet<RemoteNode>
+
+/** Whether an embedded node has refused a script that it does not know. */
+export function isLuaRefusal(error: CacheError | undefined): boolean {
+  return error?.message.includes('runs no Lua') === true
+}
+
+export function applyFormat1(
+  node: RemoteNode,
+  writes: readonly Write[],
+  options: ApplyOptions,
+  oldNodes: OldNodes,
+): Promise<Applied> {
+  const run = (some: readonly Write[]): Promise<Applied> => runScript(node, some, options, oldNodes)
+  return node.parts.layout.isSlotted ? withTimestamps(node, writes, options, run, timestampsOf) : run(writes)
+}
+
+/**
+ * For a script that cannot read the timestamps of the writes. They are compared before a decision, and after any other write. A loaded
+ * value needs both: once it is stored, it can be read, and is in the way of its own next version.
+ */
+export async function withTimestamps(
+  node: RemoteNode,
+  writes: readonly Write[],
+  options: ApplyOptions,
+  run: (writes: readonly Write[]) => Promise<Applied>,
+  keysFor: (write: Write) => readonly string[],
+): Promise<Applied> {
+  const keysBefore = (write: Write): readonly string[] => (options.isAtomic || write.fence ? keysFor(write) : [])
+  // Without a needless pause: what is sent next must come after this.
+  const isCompared = writes.some((write) => keysBefore(write).length > 0)
+  const before = isCompared
+    ? await compareTimestamps(node, writes, options, keysBefore)
+    : { outcomes: writes.map(() => DONE) }
+  if (before.error !== undefined) return before
+  const passed = writes.filter((_, i) => before.outcomes[i] === DONE)
+  if (passed.length === 0 || (options.isAtomic && passed.length < writes.length)) return before
+  const applied = await run(passed)
+  if (applied.error !== undefined || options.isAtomic) return applied
+  const after = await compareTimestamps(node, passed, options, keysFor)
+  if (after.error !== undefined) return { error: after.error, mayHaveRun: true }
+  const isOverruled = (i: number): boolean => applied.outcomes[i]!.kind === 'done' && after.outcomes[i] !== DONE
+  const refused = passed.filter((write, i) => write.fence !== undefined && isOverruled(i))
+  // The timestamp of a prefix keeps no read from finding them.
+  if (refused.length > 0) await run(refused.map(withdrawalOf))
+  const outcomes = passed.map((_, i) => (isOverruled(i) ? withWriter(after.outcomes[i]!) : applied.outcomes[i]!))
+  return { outcomes: before.outcomes.map((outcome) => (outcome === DONE ? outcomes.shift()! : outcome)) }
+}
+
+/** A write that has replaced the older record is not repeated after a later invalidation by its own client. */
+function withWriter(outcome: Outcome): Outcome {
+  return outcome.kind === 'older' ? { ...outcome, writer: writerOf(outcome.version) } : outcome
+}
+
+/** Removes that record, and no other one. */
+function withdrawalOf({ key, envelope }: Write): Write {
+  return { action: Action.remove, key, envelope, ttl: 0, markers: NO_MARKERS, expected: NO_VERSION }
+}
+
+async function runScript(
+  node: RemoteNode,
+  writes: readonly Write[],
+  options: ApplyOptions,
+  oldNodes: OldNodes,
+): Promise<Applied> {
+  const readsTimestamps = !node.parts.layout.isSlotted
+  const stores = writes.filter(({ action }) => action !== Action.check)
+  const timestamps = readsTimestamps ? [...new Set(stores.flatMap(timestampsOf))] : []
+  const conditions = writes.flatMap((write, index) => conditionsOf(write, index, readsTimestamps))
+  if (conditions.length === 0) return { outcomes: writes.map(() => DONE) }
+  const keys = [...timestamps, ...conditions.map(({ key }) => key)]
+  const args = argumentsOf(timestamps.length, options.isAtomic ? 'all' : 'each', conditions)
+  const script = oldNodes.has(node) ? SET_IF_NEWER : SET_IF_NEWEST
+  const answer = await node.runScript(script, keys, args, options, options.onSlow)
+  if (script === SET_IF_NEWEST && isLuaRefusal(answer.error)) {
+    oldNodes.add(node)
+    return runScript(node, writes, options, oldNodes)
+  }
+  if (answer.error !== undefined) return answer
+  const { reply } = answer
+  const isOutcome = Array.isArray(reply) ? reply.length === conditions.length : Number(reply) === 1
+  if (!isOutcome) return { error: wrongReply(node.id), mayHaveRun: true }
+  const outcomes = writes.map(() => DONE)
+  for (const [i, { index, isTimestamp }] of conditions.entries()) {
+    const conflict: Reply = Array.isArray(reply) ? reply[i]! : reply
+    if (!(conflict instanceof Uint8Array)) continue
+    const [write, version] = [writes[index]!, copyVersion(conflict, 0)]
+    if (conflict.length === VERSION_BYTES && !isTimestamp) outcomes[index] = { kind: 'newer', version }
+    else if (options.isAtomic || timestampsOf(write).length >= timestamps.length)
+      outcomes[index] = olderThan(write, timestampsOf(write), version)
+    else {
+      // The timestamp may be that of another record in this command.
+      const alone = await runScript(node, [write], options, oldNodes)
+      if (alone.error !== undefined) return alone
+      outcomes[index] = alone.outcomes[0]!
+    }
+  }
+  return { outcomes }
+}
+
+function timestampsOf({ markers, isCopy }: Write): readonly string[] {
+  return isCopy ? [] : keysOf(markers)
+}
+
+function conditionsOf(write: Write, index: number, readsTimestamps: boolean): Condition[] {
+  const { action, key, envelope, ttl, expected } = write
+  if (action !== Action.check) return [{ key, index, envelope, ttl: action === Action.remove ? -1 : ttl, expected }]
+  const check = { index, envelope: '', ttl: 0 } as const
+  const version = copyVersion(envelope, VERSION_AT)
+  const timestamps = readsTimestamps ? timestampsOf(write) : []
+  return [
+    ...timestamps.map((timestamp): Condition => ({ ...check, key: timestamp, expected: version, isTimestamp: true })),
+    ...(expected === undefined ? [] : [{ ...check, key, expected }]),
+  ]
+}
+
+/** The outcome of a write that is older than a timestamp. A fenced one may go past it only if it was written before the read. */
+function olderThan({ fence }: Write, keys: readonly string[], version: Version): Outcome {
+  const isBefore =
+    fence === undefined || instantOf(version) <= fence.knownOf(keys) || timeOf(version) - AHEAD < fence.at - UNCERTAINTY
+  return isBefore ? { kind: 'older', version } : { kind: 'invalidated' }
+}
+
+async function compareTimestamps(
+  node: RemoteNode,
+  writes: readonly Write[],
+  options: SendOptions,
+  keysFor: (write: Write) => readonly string[],
+): Promise<Applied> {
+  const answers = new Map<string, Promise<Answer>>()
+  const found = await Promise.all(writes.map((write) => newestTimestamp(node, keysFor(write), options, answers)))
+  const outcomes: Outcome[] = []
+  for (const [i, timestamp] of found.entries()) {
+    if (timestamp !== undefined && 'error' in timestamp) return timestamp
+    const isOlder = timestamp !== undefined && compareVersions(timestamp, writes[i]!.envelope, 0, VERSION_AT) > 0
+    outcomes.push(isOlder ? olderThan(writes[i]!, keysFor(writes[i]!), timestamp) : DONE)
+  }
+  return { outcomes }
+}
+
+/** @param answers - those that other calls have asked for at the same moment */
+export async function newestTimestamp(
+  node: RemoteNode,
+  keys: readonly string[],
+  { deadline }: Pick<SendOptions, 'deadline'>,
+  answers = new Map<string, Promise<Answer>>(),
+): Promise<Version | undefined | Failure> {
+  for (const key of keys) if (!answers.has(key)) answers.set(key, node.request(['GET', key], { deadline }))
+  let found: Version | undefined
+  for (const { reply, error } of await Promise.all(keys.map((key) => answers.get(key)!))) {
+    if (error !== undefined) return { error, mayHaveRun: false }
+    if (reply instanceof Uint8Array && hasVersion(reply)) found = newest(found, copyVersion(reply, VERSION_AT))
+  }
+  return found
+}
+
+export async function incrementFormat1(
+  node: RemoteNode,
+  { space, key, by, expiresAt }: IncrementRequest,
+  options: {
+    readonly deadline: number
+    readonly mayStart: boolean
+    /** A counter that is not newer counts as absent. */
+    readonly deleted: Version | undefined
+    decode(bytes: Uint8Array): StoredRecord
+  },
+): Promise<Incremented> {
+  const { time, layout } = node.parts
+  const { deadline, mayStart } = options
+  const timestamps = clearedKeysOf(space)
+  const dead = layout.isSlotted ? await newestTimestamp(node, timestamps, { deadline }) : undefined
+  if (dead !== undefined && 'error' in dead) return { kind: 'failed', ...dead }
+  const now = Math.floor(time.now())
+  const [expiry, ttl] = Number.isFinite(expiresAt) ? [expiresAt, Math.max(MIN_TTL, expiresAt - now)] : [0, 0]
+  const numbers = [by, now, expiry, ttl, checksumSeed(key)].map(String)
+  const args = [time.nextVersion(), ...numbers, newest(dead, options.deleted) ?? '', mayStart ? '' : 'existing']
+  const keys = layout.isSlotted ? [key] : [key, ...timestamps]
+  const answer = await node.runScript(INCREMENT_FORMAT_1, keys, args, { deadline, once: true })
+  if (answer.error !== undefined) return { kind: 'failed', ...answer }
+  const { reply } = answer
+  if (!(reply instanceof Uint8Array)) return { kind: !mayStart && Number(reply) === 1 ? 'missing' : 'not-a-number' }
+  if (reply.length > VERSION_BYTES) return { kind: 'sum', record: options.decode(reply.slice()) }
+  // A timestamp of another client: a version past it will do.
+  time.observe(reply)
+  return { kind: 'again' }
+}

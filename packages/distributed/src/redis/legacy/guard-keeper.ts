@@ -1,0 +1,106 @@
+/** Keeps a guard on each node of a current key space. A node that lacks it is surveyed first. */
+
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Replica } from '../server/replica.js'
+import { isTransient } from '../transport/errors.js'
+import { type Guard, writeGuard, writeLastInvalidation } from './stored-state.js'
+import { survey } from './survey.js'
+
+export interface GuardEvents {
+  /** `isSurveying` or `isClear` has changed. */
+  onChange(): void
+  onOldData(replica: Replica): Promise<unknown>
+  /** Whether the key space is known to have been current. */
+  isDecided(): boolean
+  /** Reads the node's state again, and resolves with whether the key space may still be current. */
+  isNeeded(replica: Replica): Promise<boolean>
+}
+
+/** Until a survey that has failed begins again, ms. */
+const RETRY = 5000
+
+export class GuardKeeper {
+  /** For each node that is being surveyed: resolves when the quick part is over. */
+  readonly #surveys = new Map<Replica, Promise<void>>()
+  readonly #clear = new WeakSet<Replica>()
+  /** Nodes that are full, or forbid writes. They count as guarded. */
+  readonly #refusing = new Set<Replica>()
+  /** ms on the monotonic clock. */
+  readonly #retryAt = new WeakMap<Replica, number>()
+
+  constructor(
+    private readonly set: ReplicaSet,
+    private readonly events: GuardEvents,
+  ) {}
+
+  get isSurveying(): boolean {
+    return this.#surveys.size > 0
+  }
+
+  /** Whether a missing guard is news. */
+  get canPlant(): boolean {
+    return this.#refusing.size === 0
+  }
+
+  /** Whether nothing of an old format is on the node, as far as is known. */
+  isClear(replica: Replica): boolean {
+    return this.#clear.has(replica)
+  }
+
+  quickPartOf(replica: Replica): Promise<void> | undefined {
+    return this.#surveys.get(replica)
+  }
+
+  /** For a node that does not let this client read the guard. */
+  waive(replica: Replica): void {
+    this.#clear.add(replica)
+  }
+
+  /** Takes note of what the node has under the guard's key. */
+  found(replica: Replica, guard: Guard): void {
+    // An invalidation at the very end of a migration has covered it.
+    const isCovered = guard === 'covered' && this.events.isDecided()
+    if (guard === 'intact') {
+      this.#clear.add(replica)
+      this.#refusing.delete(replica)
+    } else if (isCovered || this.#refusing.has(replica)) void this.#plant(replica, isCovered)
+    else if (!this.#surveys.has(replica) && this.set.parts.clock.now() >= (this.#retryAt.get(replica) ?? 0)) {
+      this.#clear.delete(replica)
+      this.#surveys.set(replica, new Promise((resolve) => void this.#survey(replica, resolve)))
+    }
+  }
+
+  async #survey(replica: Replica, endQuickPart: () => void): Promise<void> {
+    const { set, events } = this
+    const isNeeded = async (): Promise<boolean> => (await events.isNeeded(replica)) && !this.isClear(replica)
+    try {
+      const hasOldData = await survey(set, replica, { onLong: endQuickPart, isNeeded }).catch((error: unknown) => {
+        if (isTransient(error)) throw error
+        // SCAN is forbidden. Old records are found when they are read.
+        return false
+      })
+      if (hasOldData) await events.onOldData(replica)
+      else if (hasOldData === false) {
+        // The first call does not wait a round trip for the guard. If it gets there first, it only looks at the state again.
+        this.#clear.add(replica)
+        void this.#plant(replica, false)
+      }
+    } catch {
+      if (set.layout.isSlotted) this.#retryAt.set(replica, set.parts.clock.now() + RETRY)
+    }
+    this.#surveys.delete(replica)
+    events.onChange()
+    endQuickPart()
+  }
+
+  async #plant(replica: Replica, replaces: boolean): Promise<void> {
+    const lastInvalidation = this.events.isDecided() ? this.set.time.now() : 0
+    const [, error] = await Promise.all([
+      writeLastInvalidation(replica, lastInvalidation, false),
+      writeGuard(replica, replaces),
+    ])
+    this.#clear.add(replica)
+    if (error === undefined) this.#refusing.delete(replica)
+    else if (replica.isUp) this.#refusing.add(replica)
+  }
+}

@@ -1,0 +1,77 @@
+/** What a client notes of its invalidations while a key space is not mixed, in case it turns out to be. */
+import { Action } from '../format/plan.js'
+import type { Version } from '../format/version.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Replica } from '../server/replica.js'
+import { timestampWrite } from './format-1-invalidation.js'
+import { Origin } from './format-1-timestamps.js'
+import { readLastInvalidation, writeLastInvalidation } from './stored-state.js'
+
+/**
+ * The time of an invalidation is stored at most so often, ms. That is exact enough: the key of an old client outlasts its last call
+ * by 90 s, so what it has written unnoticed is older by so much than any invalidation without a timestamp.
+ */
+const NOTE_EVERY = 60_000
+/** Timestamps that are remembered for their removal. Further ones stay, and `migrate` removes them. */
+const MAX_PROVISIONAL = 100_000
+/** Until those that were under way have arrived, ms. */
+const REMOVE_AFTER = 1000
+
+export class InvalidationLog {
+  /** Of the last one without a timestamp, ms since the epoch. */
+  #lastAt: number | undefined
+  #notedAt = Number.NEGATIVE_INFINITY
+  /** `undefined` once the state is known. */
+  #provisional: Map<string, Version> | undefined = new Map()
+
+  constructor(private readonly set: ReplicaSet) {}
+
+  /** For an invalidation that has written no timestamp. */
+  noteWithoutTimestamp(): void {
+    const now = this.set.time.now()
+    this.#lastAt = now
+    if (now < this.#notedAt + NOTE_EVERY) return
+    this.#notedAt = now
+    for (const replica of this.set.replicas) if (replica.isUp) void writeLastInvalidation(replica, now, true)
+  }
+
+  /** Returns the origin for timestamps that are about to be written. */
+  noteTimestamps(keys: readonly string[], version: Version): Origin {
+    const provisional = this.#provisional
+    if (provisional === undefined) return Origin.mixed
+    if (provisional.size < MAX_PROVISIONAL) for (const key of keys) provisional.set(key, version)
+    return Origin.provisional
+  }
+
+  /** The state is known. In a current key space the provisional timestamps are removed. */
+  decided(isCurrent: boolean): void {
+    const provisional = this.#provisional
+    this.#provisional = undefined
+    if (!isCurrent || !provisional?.size) return
+    this.noteWithoutTimestamp()
+    this.set.parts.clock.setTimer(() => {
+      for (const [key, version] of provisional) {
+        // One that another client has written since stays.
+        const removal = () => ({ ...timestampWrite(key, version, Origin.provisional), action: Action.remove })
+        for (const replica of this.set.replicas) if (replica.isUp) void replica.store(removal)
+      }
+    }, REMOVE_AFTER)
+  }
+
+  /**
+   * Returns when the last invalidation without a timestamp was, ms since the epoch; `undefined` if no node knows.
+   *
+   * @param patience - how long other nodes than `first` are waited for, ms
+   */
+  async readLast(first: Replica, patience: number): Promise<number | undefined> {
+    const { set } = this
+    const others = set.replicas.filter((replica) => replica !== first && replica.isUp)
+    const deadline = set.parts.clock.now() + patience
+    const times = await Promise.all([
+      readLastInvalidation(first),
+      ...others.map((replica) => set.until(deadline, readLastInvalidation(replica), undefined)),
+    ])
+    const known = [...times, this.#lastAt].filter((time) => time !== undefined)
+    return known.length === 0 ? undefined : Math.max(...known)
+  }
+}

@@ -1,0 +1,65 @@
+/** Deletes the keys in which the old formats kept their invalidations, once no record depends on them. */
+import { escapeGlob } from '../../format/keys.js'
+import { Action } from '../../format/plan.js'
+import { compareVersions, type Version } from '../../format/version.js'
+import { readAll, scanNode } from '../../replicas/walk.js'
+import type { Replica } from '../../server/replica.js'
+import { format0PatternOf, isFormat0Key } from '../format-0-registers.js'
+import { timestampWrite } from '../format-1-invalidation.js'
+import { decodeTimestamp, Origin, originOf, parseTimestampKey } from '../format-1-timestamps.js'
+import { oldClientHasReturned, PAGE, type Run } from './run.js'
+
+/** The keys of format 0 on a node, page by page. */
+export async function* format0KeysOn({ set, call }: Run, replica: Replica): AsyncGenerator<string[]> {
+  const { root } = set.parts
+  for await (const keys of scanNode(set, replica, format0PatternOf(root), call, PAGE)) {
+    yield keys.filter((key) => isFormat0Key(root, key))
+  }
+}
+
+/** @param newestOld - the newest timestamp of an old client that the records were checked against; `undefined` for any */
+export async function cleanUp(run: Run, newestOld: Version | undefined): Promise<void> {
+  const { set, counts } = run
+  const { root } = set.parts
+  run.report('cleaning')
+  for (const replica of set.replicas) {
+    for await (const keys of scanNode(set, replica, `${escapeGlob(root)}/*/*`, run.call, PAGE)) {
+      const timestamps = keys.filter((key) => parseTimestampKey(root, key) !== undefined)
+      if (timestamps.length > 0) await removeTimestamps(run, replica, timestamps, newestOld)
+    }
+    for await (const keys of format0KeysOn(run, replica)) {
+      if (keys.length === 0) continue
+      await Promise.all(keys.map((key) => run.request(replica, ['DEL', key])))
+      counts.cleaned += keys.length
+      run.report('cleaning', counts.cleaned)
+    }
+  }
+}
+
+async function removeTimestamps(
+  run: Run,
+  replica: Replica,
+  keys: readonly string[],
+  newestOld: Version | undefined,
+): Promise<void> {
+  const { set, counts } = run
+  const values = await readAll(set, replica, keys, run.call())
+  // After they were read: then none of them is from a key space that has become mixed again. Newer ones are not removed.
+  if ((await run.checkState()) !== 'current') throw oldClientHasReturned()
+  const timestamps = [...values].flatMap(([key, bytes]) => {
+    const version = decodeTimestamp(key, bytes)?.version
+    return version === undefined ? [] : { key, version }
+  })
+  const isUnchecked = (version: Version): boolean =>
+    originOf(version) === Origin.oldClient && newestOld !== undefined && compareVersions(version, newestOld) > 0
+  if (timestamps.some(({ version }) => isUnchecked(version))) {
+    await set.formats.becomeMixed(replica, true)
+    throw oldClientHasReturned()
+  }
+  const remove = async ({ key, version }: (typeof timestamps)[number]): Promise<void> => {
+    const removal = { ...timestampWrite(key, version, originOf(version) as Origin), action: Action.remove }
+    if (await run.write(replica, removal)) counts.cleaned++
+  }
+  await Promise.all(timestamps.map(remove))
+  run.report('cleaning', counts.cleaned)
+}

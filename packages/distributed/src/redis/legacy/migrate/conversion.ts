@@ -1,0 +1,244 @@
+/**
+ * Walks over the records of all nodes, so that none depends on a timestamp or a register afterwards: dead ones are removed, stale ones
+ * get their staleness as an expiry, and old ones are written again in format 2.
+ *
+ * A record keeps its version, and is written only if the node has no newer one. So a concurrent change wins, a conditional write that
+ * has read the old record still succeeds, and each node is converted on its own.
+ *
+ * An invalidation during a walk writes its timestamp first and its marker then. A record that is converted in between may escape the
+ * marker, but not the timestamp. So the last walk is one that has converted nothing.
+ */
+import { ValueCodec } from '../../../codec/value-codec.js'
+import type { StoredEntry } from '../../../store/cache-store.js'
+import { DELETION, encodeRecord, GAP, isGap, keptUntil, MIN_TTL, type StoredRecord } from '../../format/envelope.js'
+import { KeySpace, parseKey, spaceAt } from '../../format/keys.js'
+import { INVALIDATION_TTL } from '../../format/marker.js'
+import { Action, Flag, keysOf, type MarkerGroup, NO_MARKERS } from '../../format/plan.js'
+import { invalidationOf } from '../../format/verdict.js'
+import { compareVersions, NO_VERSION, newest, versionAt } from '../../format/version.js'
+import { readRecord } from '../../replicas/read.js'
+import { readAll, scanNode } from '../../replicas/walk.js'
+import { Fence } from '../../server/fence.js'
+import type { Write } from '../../server/format.js'
+import type { Replica } from '../../server/replica.js'
+import { format0StaleFor } from '../format-0-records.js'
+import { decodeOldRecord, type Obstacle, type OldRecord, type OldRecordOptions } from '../format-1-entries.js'
+import { decodeTimestamp, Origin, originOf, parseTimestampKey } from '../format-1-timestamps.js'
+import { Evidence, type RawRecord, recordsUnder } from './pages.js'
+import { PAGE, type Run } from './run.js'
+
+/** What a walk has found. */
+export interface Walk {
+  /** Whether it has met anything that a further one has to check. */
+  hasNews: boolean
+  /** Live entries that could not be converted: how many, and the first few keys. */
+  readonly obstacles: Map<Obstacle, { count: number; readonly keys: string[] }>
+}
+
+export interface WalkOptions extends Omit<OldRecordOptions, 'encryption'> {
+  readonly phase: 'converting' | 'verifying'
+  /** Removes what cannot be converted. */
+  readonly discard: boolean
+}
+
+interface Item {
+  readonly replica: Replica
+  readonly space: KeySpace
+  readonly name: string
+  readonly key: string
+  /** As reads judge it. */
+  readonly record: StoredRecord
+  readonly old: OldRecord | undefined
+  /** Those of format 2. */
+  readonly markers: MarkerGroup
+}
+
+const MAX_EXAMPLES = 3
+/** Times that are closer are those of one event, ms. */
+const TOLERANCE = 5000
+const RESTORES = Flag.RESTAMPS | Flag.REPLACES_ANYWAY
+
+export class Conversion {
+  /** Which old formats have left a certain trace. */
+  readonly seen = new Set<0 | 1>()
+  /** The newest timestamp that a client of format 1 has written. */
+  newestOldTimestamp = NO_VERSION
+  readonly #compressor = new ValueCodec({ compression: true })
+  /** The unit of a marker's `changed`. */
+  readonly #beganAt: number
+  #walk!: Walk
+  #options!: WalkOptions
+
+  constructor(private readonly run: Run) {
+    this.#beganAt = run.set.time.now() * 1000
+  }
+
+  /** Returns `undefined` if another migration has finished meanwhile. */
+  async walk(options: WalkOptions): Promise<Walk | undefined> {
+    const { run } = this
+    const { set } = run
+    const { root } = set.parts
+    this.#options = options
+    this.#walk = { hasNews: false, obstacles: new Map() }
+    let scanned = 0
+    for (const replica of set.replicas) {
+      for await (const keys of scanNode(set, replica, new KeySpace(root).patternBelow, run.call, PAGE)) {
+        await set.ready(run.call())
+        if (set.formats.state !== 'migrating' && (await run.checkState()) === 'current') return undefined
+        await this.#noteTimestamps(replica, keys)
+        const entries = keys.filter((key) => parseKey(root, key)?.kind === 'entry')
+        for await (const records of recordsUnder(run, replica, entries)) await this.#convertAll(replica, records)
+        scanned += entries.length
+        run.report(options.phase, scanned)
+      }
+    }
+    return this.#walk
+  }
+
+  async #noteTimestamps(replica: Replica, keys: readonly string[]): Promise<void> {
+    const { set, call } = this.run
+    const timestamps = keys.filter((key) => parseTimestampKey(set.parts.root, key) !== undefined)
+    for (const [key, bytes] of await readAll(set, replica, timestamps, call())) {
+      const version = decodeTimestamp(key, bytes)?.version
+      if (version === undefined || originOf(version) !== Origin.oldClient) continue
+      this.seen.add(1)
+      // It has no marker, and the records that this walk has passed were not checked against it.
+      this.#walk.hasNews ||= compareVersions(version, this.newestOldTimestamp) > 0
+      this.newestOldTimestamp = newest(this.newestOldTimestamp, version)!
+    }
+  }
+
+  async #convertAll(replica: Replica, records: readonly RawRecord[]): Promise<void> {
+    const format = this.run.set.formats.migrating
+    const items = records.flatMap((raw) => this.#itemOf(replica, raw) ?? [])
+    const values = items.filter(({ record }) => !record.isTombstone)
+    const rulingKeys = (): string[] => values.flatMap(({ space, key, record }) => format.rulingKeys(space, key, record))
+    const evidence = new Evidence(this.run)
+    // Markers first: the timestamp of each invalidation that they show is then found, too. Lists of prefixes are known last.
+    await evidence.read(values.flatMap(({ markers }) => keysOf(markers)))
+    await evidence.read(rulingKeys())
+    await evidence.read(rulingKeys())
+    await Promise.all(items.map((item) => this.#convert(item, evidence)))
+  }
+
+  #itemOf(replica: Replica, { key, old: bytes, head }: RawRecord): Item | undefined {
+    const { formats, layout, parts } = this.run.set
+    const { path, name } = parseKey(parts.root, key)!
+    const space = spaceAt(parts.root, path)
+    if (head !== undefined && (head.isTombstone || head.owner !== space.owner)) return undefined
+    const old =
+      bytes && decodeOldRecord(bytes, key, replica.id, { ...this.#options, encryption: formats.parts.encryption })
+    if (old?.format !== undefined) this.seen.add(old.format)
+    const record = head ?? formats.migrating.recordOf(old!, bytes!, key)
+    const tags = layout.tagMarkersOf(space, record.tags)
+    const markers = { spaces: layout.spaceMarkersOf(space, key), tags, watched: [] }
+    return { replica, space, name, key, record, old, markers }
+  }
+
+  async #convert(item: Item, evidence: Evidence): Promise<void> {
+    const { run } = this
+    const format = run.set.formats.migrating
+    const { replica, space, key, record, old } = item
+    if (record.isTombstone) {
+      const deletion = tombstoneOf(item, isGap(record.bytes) ? GAP : DELETION, INVALIDATION_TTL)
+      return void (await run.write(replica, deletion))
+    }
+    const invalidated = invalidationOf(record.version, format.rulingKeys(space, key, record), evidence.sources)
+    const isDead = (invalidated && invalidated.staleSince === undefined) || (old && format.isBelowFloor(record.version))
+    if (isDead) return this.#remove(item, 'removed')
+    const staleSince = invalidated?.staleSince
+    if (old !== undefined) return this.#convertOld(item, old, staleSince, evidence)
+    if (staleSince === undefined || Math.floor(staleSince) >= record.expiresAt) return
+    // The marker of the same invalidation is written a moment later.
+    const byMarker = invalidationOf(record.version, keysOf(item.markers), evidence.sources)?.staleSince
+    if (byMarker === undefined || byMarker > staleSince + TOLERANCE) await this.#expireCurrent(item, staleSince)
+  }
+
+  async #convertOld(item: Item, old: OldRecord, staleSince: number | undefined, evidence: Evidence): Promise<void> {
+    const { run } = this
+    const { set } = run
+    const { replica, space, key, record, markers } = item
+    let entry = { ...old.entry, staleFor: await this.#staleForOf(item, old) }
+    if (keptUntil(entry) <= set.time.now()) {
+      // It has to outlast older writes that are on their way.
+      if (await run.write(replica, tombstoneOf(item, DELETION, MIN_TTL))) run.counts.removed++
+      return
+    }
+    if (old.obstacle !== undefined) return this.#blocked(item, old.obstacle)
+    if (old.wire.compressed && !entry.compressed) entry = { ...entry, ...(await this.#compressor.compress(entry)) }
+    entry = staleAt(entry, staleSince)
+    const sealed = old.wire.encrypted ? set.formats.parts.encryption.encrypt(key, entry) : entry
+    // Markers from before the migration have never concerned the record. The lowest version past them is the same on all nodes.
+    const earlier = evidence.markersUnder(keysOf(markers)).filter(({ changed }) => changed < this.#beganAt)
+    const version = earlier.reduce((last, { invalidated }) => newest(last, versionAt(invalidated))!, record.version)
+    const envelope = encodeRecord(sealed, version, space.placeOf(key))
+    const write = { action: Action.store, flags: RESTORES, key, envelope, ttl: set.ttlOf(entry), markers }
+    this.#walk.hasNews = true
+    if (await run.replace(replica, { ...write, expected: record.version })) run.counts.converted++
+  }
+
+  /** Bytes 16 and 17 mean something else in format 0. Where the rest of a record is alike in both, the TTL of its key tells. */
+  async #staleForOf({ replica, key, record }: Item, { entry, format }: OldRecord): Promise<number> {
+    if (format !== undefined || entry.staleFor === 0 || !Number.isFinite(entry.expiresAt)) return entry.staleFor
+    const { set, call } = this.run
+    const ttl = Number((await replica.request(['PTTL', key], call())).reply)
+    if (!(ttl >= 0 && set.time.now() + ttl + TOLERANCE < keptUntil(entry))) return entry.staleFor
+    const staleFor = format0StaleFor(record.bytes)
+    if (Math.abs(set.time.now() + ttl - entry.expiresAt - staleFor) < TOLERANCE) this.seen.add(0)
+    return Math.max(0, Math.min(entry.staleFor, set.time.now() + ttl - entry.expiresAt - 1000))
+  }
+
+  /** For a record of format 2 that only a timestamp has expired. */
+  async #expireCurrent(item: Item, staleSince: number): Promise<void> {
+    const { run } = this
+    const { set } = run
+    const { replica, space, name, key, record, markers } = item
+    const call = run.call()
+    const alone = { ...call, quorums: { ...call.quorums, read: 1 } }
+    const found = await readRecord(set, { space, name, key, from: replica, mustKnow: true }, alone)
+    const { entry } = found
+    if (entry === undefined || compareVersions(entry.version, record.version) !== 0) return
+    const stale = staleAt(entry, staleSince)
+    let seal: Uint8Array | undefined
+    try {
+      seal = set.formats.parts.encryption.reseal(key, entry, stale)
+    } catch {
+      return this.#blocked(item, 'key')
+    }
+    const envelope = encodeRecord({ ...stale, seal }, entry.version, space.placeOf(key))
+    const fence = new Fence(found, space, name, set.known, call.deadline)
+    const write = { action: Action.store, flags: RESTORES, key, envelope, ttl: set.ttlOf(stale), markers, fence }
+    if (await run.replace(replica, write)) run.counts.converted++
+    else this.#walk.hasNews = true
+  }
+
+  async #blocked(item: Item, obstacle: Obstacle): Promise<void> {
+    if (this.#options.discard) return this.#remove(item, 'discarded')
+    const { obstacles } = this.#walk
+    const found = obstacles.get(obstacle) ?? { count: 0, keys: [] }
+    obstacles.set(obstacle, found)
+    found.count++
+    if (found.keys.length < MAX_EXAMPLES && !found.keys.includes(item.key)) found.keys.push(item.key)
+  }
+
+  /** On all nodes: an older copy must not take its place. */
+  async #remove(item: Item, count: 'removed' | 'discarded'): Promise<void> {
+    const { run } = this
+    const removal = { ...tombstoneOf(item, DELETION, INVALIDATION_TTL), action: Action.remove }
+    // That node last, so that an interrupted run finds it again.
+    await Promise.all(run.set.replicas.map((each) => each !== item.replica && run.write(each, removal)))
+    if (await run.write(item.replica, removal)) run.counts[count]++
+  }
+}
+
+/** The entry with an expiry that says what an `expireByTag` has said. It is kept as long as before. */
+function staleAt<Entry extends StoredEntry>(entry: Entry, since: number | undefined): Entry {
+  if (since === undefined || since >= entry.expiresAt) return entry
+  const expiresAt = Math.max(1, Math.floor(since))
+  return { ...entry, expiresAt, staleFor: keptUntil(entry) - expiresAt, sliding: undefined }
+}
+
+function tombstoneOf({ key, record }: Item, kind: StoredEntry, ttl: number): Write {
+  const envelope = encodeRecord(kind, record.version, { key, owner: 0, depth: 0 })
+  return { action: Action.store, flags: Flag.RESTAMPS, key, envelope, ttl, markers: NO_MARKERS }
+}

@@ -1,0 +1,200 @@
+/**
+ * Converts a key space to format 2, beside running applications.
+ *
+ * 1. No old client may be running. The state becomes `'migrating'`, and all clients get time to stop writing format 1.
+ * 2. Walks convert the records until one finds nothing to do. Timestamps rule over all records so far.
+ * 3. The state becomes `'current'`, and all clients get time to stop writing timestamps.
+ * 4. The timestamps are deleted.
+ *
+ * Every state in between is one in which clients work, so a run can end anywhere.
+ */
+import { checkBoolean, checkKnownOptions, valid } from '@mtaio/core/engine'
+import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
+import { stateOf } from '../../../front/internals.js'
+import { KeySpace, parseKey } from '../../format/keys.js'
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+import { scanNode } from '../../replicas/walk.js'
+import type { Obstacle } from '../format-1-entries.js'
+import { type KeySpaceFormat, MAX_STATE_AGE, STATE_PATIENCE } from '../key-space-format.js'
+import { writeGuard, writeLastInvalidation } from '../stored-state.js'
+import { hasOldValue } from '../survey.js'
+import { cleanUp, format0KeysOn } from './cleanup.js'
+import { Conversion, type Walk } from './conversion.js'
+import { awaitOldClients, checkNodes, forgetOldClients } from './old-clients.js'
+import { type MigrationProgress, type MigrationReport, oldClientHasReturned, PAGE, Run, WAIT_STEP } from './run.js'
+
+/** Options of {@link migrate}. */
+export interface MigrateOptions {
+  /** Called after each page of keys, and a few times a second while it waits. */
+  onProgress?: ((progress: MigrationProgress) => void) | undefined
+  /** Stops it. What is converted stays so, and the next run goes on. */
+  signal?: AbortSignal | undefined
+  /**
+   * Does not wait for clients of the earlier release to show themselves, nor compare the list of nodes with that of other clients.
+   * Only for when you know that none is running. @defaultValue false
+   */
+  force?: boolean | undefined
+  /** Removes the entries that cannot be converted, such as those whose encryption key is lost. @defaultValue false */
+  discard?: boolean | undefined
+  /**
+   * What entries are that may be the JSON of commit 391b045 or a `Buffer` of 655075d with the same text.
+   * @defaultValue what the release wrote that has left traces, if only one has
+   */
+  ambiguous?: 'json' | 'buffer' | undefined
+  /** For data of commit 391b045: the `id` that the cache's `codec` had there, if that was not 15. @defaultValue none */
+  codecId?: number | undefined
+}
+
+const KNOWN = ['onProgress', 'signal', 'force', 'discard', 'ambiguous', 'codecId']
+/** Until every client that makes calls has read a new state, ms. */
+const NOTICE = MAX_STATE_AGE + 2 * STATE_PATIENCE
+/** Old records that turn up in so many walks are being written by someone. */
+const MAX_WALKS = 10
+
+const ADVICE: Readonly<Record<Obstacle, string>> = {
+  key: 'encrypted with a key that this client lacks: add it to `encryption`',
+  ambiguous: "JSON of commit 391b045 or a Buffer of 655075d: say which with `ambiguous`, 'json' or 'buffer'",
+  codec: 'written by a codec with an id of its own: pass that as `codecId` if the cache has the same codec today',
+  value: 'values that are not stored any more, such as those that contain themselves: set them again',
+}
+
+/**
+ * Converts all that earlier releases have stored in a cache and its namespaces, and ends the costs of a mixed key space.
+ *
+ * Entries keep their values, TTLs and tags, and what was invalidated stays gone. It is safe beside running applications of this
+ * release, and safe to interrupt and to repeat. It needs all nodes, and looks at each of their keys a few times.
+ *
+ * @example
+ * const { converted } = await migrate(cache, { onProgress: ({ phase, scanned }) => console.log(phase, scanned) })
+ *
+ * @throws CacheConfigError `'OLD_CLIENTS'` or `'OLD_NODES'` while the earlier release is in use, `'OTHER_NODES'` if nodes are missing
+ * from the list; CacheSerializationError `'UNCONVERTIBLE'` that says what some entries need; CacheConnectionError; the signal's reason.
+ * Nothing is lost in any of these cases
+ */
+export async function migrate(cache: object, options: MigrateOptions = {}): Promise<MigrationReport> {
+  const { store } = stateOf(cache, 'migrate').entries.client.parts
+  const { set } = store as { set?: ReplicaSet<KeySpaceFormat> }
+  if (set === undefined)
+    throw new CacheConfigError('migrate needs a DistributedCache: other stores have no old formats')
+  return migrateNodes(set, options)
+}
+
+/** {@link migrate} for the nodes of a cache. */
+export async function migrateNodes(set: ReplicaSet<KeySpaceFormat>, options: MigrateOptions): Promise<MigrationReport> {
+  checkMigrateOptions(options)
+  const run = new Run(set, options.signal, options.onProgress)
+  await set.keptAlive(() => runSteps(run, options))
+  return { ...run.counts }
+}
+
+function checkMigrateOptions(options: MigrateOptions): void {
+  checkKnownOptions(options, KNOWN, 'migrate')
+  const { onProgress, signal, force = false, discard = false, ambiguous, codecId } = options
+  valid(onProgress === undefined || typeof onProgress === 'function', 'onProgress', 'a function', onProgress)
+  valid(signal === undefined || typeof signal?.throwIfAborted === 'function', 'signal', 'an AbortSignal', signal)
+  checkBoolean(force, 'force')
+  checkBoolean(discard, 'discard')
+  valid([undefined, 'json', 'buffer'].includes(ambiguous), 'ambiguous', "'json' or 'buffer'", ambiguous)
+  const isId = codecId === undefined || (Number.isInteger(codecId) && codecId >= 8 && codecId <= 15)
+  valid(isId, 'codecId', 'an integer from 8 to 15', codecId)
+}
+
+async function runSteps(run: Run, options: MigrateOptions): Promise<void> {
+  const { set } = run
+  const { formats } = set
+  await set.ready({ ...run.call(), deadline: set.call().deadline })
+  await checkNodes(run, options.force === true)
+  if (await isConverted(run)) return cleanUp(run, undefined)
+  const conversion = new Conversion(run)
+  if (formats.hasSeenOldClient) conversion.seen.add(1)
+  if (await hasFormat0(run)) conversion.seen.add(0)
+  if (formats.state === 'mixed') {
+    if (!options.force) await awaitOldClients(run)
+    await forgetOldClients(run)
+    await changeState(run, 'migrating')
+  }
+  if (!(await convertAll(run, conversion, options))) return
+  // An old record that turns up later has lost its timestamps, and this time becomes its floor.
+  await run.everywhere((replica) => writeLastInvalidation(replica, set.time.now(), true))
+  await run.everywhere((replica) => writeGuard(replica, true))
+  await changeState(run, 'current')
+  await run.wait(NOTICE)
+  await cleanUp(run, conversion.newestOldTimestamp)
+}
+
+/** Whether the key space is current, by all of its entries. If an old one is found, it becomes mixed. */
+async function isConverted(run: Run): Promise<boolean> {
+  const { set } = run
+  const { formats, parts } = set
+  while (formats.isInDoubt) {
+    run.report('verifying')
+    await set.pause(WAIT_STEP)
+    await run.everywhere((replica) => formats.readState(replica))
+  }
+  let scanned = 0
+  for (const replica of formats.state === 'current' ? set.replicas : []) {
+    for await (const keys of scanNode(set, replica, new KeySpace(parts.root).patternBelow, run.call, PAGE)) {
+      const entries = keys.filter((key) => parseKey(parts.root, key)?.kind === 'entry')
+      if (await hasOldValue(replica, entries)) await formats.becomeMixed(replica, true)
+      if (formats.state !== 'current') return false
+      scanned += entries.length
+      run.report('verifying', scanned)
+    }
+  }
+  return formats.state === 'current'
+}
+
+/** Clients look for a few keys of format 0 only, and a server may have evicted these. */
+async function hasFormat0(run: Run): Promise<boolean> {
+  const { format0 } = run.set.formats.parts
+  for (const replica of format0.isPresent ? [] : run.set.replicas) {
+    for await (const keys of format0KeysOn(run, replica)) format0.isPresent ||= keys.length > 0
+  }
+  return format0.isPresent
+}
+
+async function changeState(run: Run, state: 'migrating' | 'current'): Promise<void> {
+  run.call()
+  const error = await run.set.formats.change(state)
+  if (error !== undefined) throw error
+}
+
+/** Returns `false` if another migration has finished first. */
+async function convertAll(run: Run, conversion: Conversion, options: MigrateOptions): Promise<boolean> {
+  const codecIds = options.codecId === undefined ? [] : [options.codecId]
+  let { ambiguous } = options
+  const { formats } = run.set
+  let generation: number | undefined
+  for (let number = 1; number <= MAX_WALKS; number++) {
+    if (generation !== formats.generation) {
+      generation = formats.generation
+      await run.wait(NOTICE)
+    }
+    const isFirst = number === 1
+    // Nothing is discarded before the traces are known that may tell what it is.
+    const discard = options.discard === true && !isFirst
+    const walk = await conversion.walk({ phase: isFirst ? 'converting' : 'verifying', ambiguous, codecIds, discard })
+    if (walk === undefined || (await run.checkState()) === 'current') return false
+    // With another generation, it was mixed in between, and another migration has begun.
+    if (!walk.hasNews && walk.obstacles.size === 0 && generation === formats.generation) return true
+    if (isFirst) ambiguous ??= ambiguousBy(conversion.seen, formats.parts.writesJson)
+    else if (walk.obstacles.size > 0) throw unconvertible(walk)
+  }
+  throw oldClientHasReturned()
+}
+
+function ambiguousBy(seen: ReadonlySet<0 | 1>, writesJson: boolean): MigrateOptions['ambiguous'] {
+  // 655075d had no such codec.
+  if (writesJson) return seen.has(0) || seen.size === 0 ? 'json' : undefined
+  if (seen.size !== 1) return undefined
+  return seen.has(0) ? 'json' : 'buffer'
+}
+
+function unconvertible({ obstacles }: Walk): CacheSerializationError {
+  const parts = [...obstacles].map(([obstacle, { count, keys }]) => {
+    const examples = keys.map((key) => JSON.stringify(key)).join(', ')
+    return `${count}, such as ${examples}: ${ADVICE[obstacle]}`
+  })
+  const text = `the migration is not finished, because some entries cannot be converted. They are kept, and \`discard\` removes them. ${parts.join('; ')}`
+  return new CacheSerializationError(text, { code: 'UNCONVERTIBLE', key: [...obstacles.values()][0]!.keys[0] })
+}

@@ -1,0 +1,129 @@
+/**
+ * Makes sure that nothing of format 1 is running.
+ *
+ * Its clients keep a key alive, which outlasts them by up to 150 s. Each one renews it with its first call after 60 s. So once that key
+ * is older, no such client has just made a call, and an idle one announces itself with its next.
+ */
+import { CacheConfigError } from '@mtaio/exceptions'
+import { nodeListKeyOf } from '../../format/keys.js'
+import type { Replica } from '../../server/replica.js'
+import { type Reply, textOf } from '../../transport/reply.js'
+import type { NetworkTransport } from '../../transport/transport.js'
+import { latestKeyOf, PRESENCE_TTL, presenceKeyOf } from '../format-1-timestamps.js'
+import { guardIn } from '../stored-state.js'
+import type { Run } from './run.js'
+
+/** The age from which on the key shows no running client, ms. It is above `MAX_CURRENT_AGE`, too. */
+const QUIET = 65_000
+/** Between two looks, ms. */
+const POLL = 500
+/** `CLIENT LIST` has whole seconds. */
+const AGE_TOLERANCE = 2000
+
+/** What a node shows of old clients. */
+interface Signs {
+  /** Of their key, ms; `Infinity` without one, and `undefined` if PTTL is forbidden. */
+  readonly age: number | undefined
+  /** Their last invalidation, if it was a moment ago. */
+  readonly invalidation: string | undefined
+}
+
+/** @throws CacheConfigError for an embedded node of format 1, and if the clients of the cache have more nodes than this one */
+export async function checkNodes(run: Run, isForced: boolean): Promise<void> {
+  const { replicas, formats, parts } = run.set
+  await run.everywhere((replica) => {
+    formats.check(replica)
+    return formats.whenChecked(replica)
+  })
+  const old = replicas.find((replica) => formats.oldNodes.has(replica))
+  if (old !== undefined) {
+    const text = `${old.id} is an embedded node of the earlier release, which cannot hold today's format: upgrade it first`
+    throw new CacheConfigError(text, { node: old.id, code: 'OLD_NODES' })
+  }
+  for (const key of isForced ? [] : [nodeListKeyOf(parts.root), presenceKeyOf(parts.root)]) {
+    const others = textOf(await run.request(replicas[0]!, ['GET', key])).split(' ')
+    if (others.length <= replicas.length) continue
+    const text = `the clients of this cache use the nodes ${others.join(', ')}, and a migration needs all of them: pass the same list, or use \`force\` if that list is out of date`
+    throw new CacheConfigError(text, { code: 'OTHER_NODES' })
+  }
+}
+
+/** Resolves when no old client can be running: at once, or within 65 s. @throws CacheConfigError if one is */
+export async function awaitOldClients(run: Run): Promise<void> {
+  const { clock } = run.set.time
+  const began = clock.now()
+  const before = new Map<Replica, Signs>()
+  for (;;) {
+    let left = 0
+    for (const replica of run.set.replicas) {
+      const signs = await signsOn(run, replica)
+      const earlier = before.get(replica) ?? signs
+      const waited = clock.now() - began
+      const isRenewed = signs.age === undefined ? waited > PRESENCE_TTL : signs.age < (earlier.age ?? 0)
+      if (isRenewed || (signs.invalidation ?? earlier.invalidation) !== earlier.invalidation)
+        throw stillRunning(replica)
+      before.set(replica, signs)
+      const age = signs.age ?? 0
+      if (age >= QUIET || !(await mayHaveOldConnection(run, replica, age))) continue
+      left = Math.max(left, signs.age === undefined ? PRESENCE_TTL - waited : QUIET - age, 1)
+    }
+    if (left === 0) return
+    run.report('waiting', 0, Math.ceil(left / 1000))
+    await run.set.pause(Math.min(POLL, left))
+  }
+}
+
+/** Deletes the keys by which old clients are noticed. */
+export async function forgetOldClients(run: Run): Promise<void> {
+  const { replicas, parts } = run.set
+  const keys = [presenceKeyOf(parts.root), latestKeyOf(parts.root)]
+  await Promise.all(replicas.flatMap((replica) => keys.map((key) => run.request(replica, ['DEL', key]))))
+}
+
+async function signsOn(run: Run, replica: Replica): Promise<Signs> {
+  const { root } = run.set.parts
+  const [presence, { reply: ttl }, latest] = await Promise.all([
+    run.request(replica, ['GET', presenceKeyOf(root)]),
+    replica.request(['PTTL', presenceKeyOf(root)], run.call()),
+    run.request(replica, ['GET', latestKeyOf(root)]),
+  ])
+  const invalidation =
+    guardIn(root, latest) === 'tripped' ? Buffer.from(latest as Uint8Array).toString('hex') : undefined
+  if (presence === null || Number(ttl) < 0) return { age: Number.POSITIVE_INFINITY, invalidation }
+  return { age: ttl === undefined ? undefined : PRESENCE_TTL - Number(ttl), invalidation }
+}
+
+/** An old client renews the key with each new connection, so its own is at least as old. `true` where a server does not tell. */
+async function mayHaveOldConnection(run: Run, replica: Replica, keyAge: number): Promise<boolean> {
+  const call = run.call()
+  const transport = run.set.parts.transport as Partial<NetworkTransport>
+  try {
+    const { kind, servers } = await transport.describe!(replica.id, call)
+    // Each command over such an endpoint may reach another server.
+    if (kind === 'slotted') return true
+    const masters = servers.filter(({ role }) => role === 'master')
+    const listOf = (server: (typeof masters)[number]): Promise<Reply> =>
+      kind === 'cluster' ? server.request(['CLIENT', 'LIST'], call) : run.request(replica, ['CLIENT', 'LIST'])
+    const lists = await Promise.all(masters.map(listOf))
+    return lists.some((list) =>
+      textOf(list)
+        .trim()
+        .split('\n')
+        .some((line) => mayBeOld(line, keyAge)),
+    )
+  } catch {
+    return true
+  }
+}
+
+/** @param line - of `CLIENT LIST` */
+function mayBeOld(line: string, keyAge: number): boolean {
+  // The connection that asks, replicas, and Sentinels.
+  if (/ cmd=client\|list | flags=\w*[SM]| name=sentinel-/.test(line)) return false
+  return Number(/ age=(\d+)/.exec(line)?.[1] ?? Number.POSITIVE_INFINITY) * 1000 >= keyAge - AGE_TOLERANCE
+}
+
+function stillRunning({ id }: Replica): CacheConfigError {
+  const text = `a client of the earlier release is using this cache on ${id}, and cannot read what a migration writes: upgrade or stop all of them first, or use \`force\``
+  return new CacheConfigError(text, { node: id, code: 'OLD_CLIENTS' })
+}

@@ -1,0 +1,85 @@
+/** Reads the records under a page of keys, and what all nodes say about them. */
+import { decodeHead, decodeRecord, FORMAT, type StoredRecord } from '../../format/envelope.js'
+import type { Marker } from '../../format/marker.js'
+import type { MarkerSource } from '../../format/verdict.js'
+import { readAll } from '../../replicas/walk.js'
+import type { Replica } from '../../server/replica.js'
+import { isTransient } from '../../transport/errors.js'
+import { FORMAT_1, isEnvelope } from '../format-1-envelope.js'
+import type { Run } from './run.js'
+
+/** An old record as a whole, or the head of one of format 2. */
+export type RawRecord =
+  | { readonly key: string; readonly old: Uint8Array; readonly head?: undefined }
+  | { readonly key: string; readonly old?: undefined; readonly head: StoredRecord }
+
+/** So much of each record is read at first. Longer ones are read afterwards, so many at a time, which bounds the memory. */
+const FIRST_BYTES = 4096
+const LONG_AT_ONCE = 8
+
+/** The records among these keys, in batches. Damaged ones and the values of other applications are left out. */
+export async function* recordsUnder(run: Run, replica: Replica, keys: readonly string[]): AsyncGenerator<RawRecord[]> {
+  const starts = await Promise.all(keys.map((key) => startOf(run, replica, key)))
+  const short: RawRecord[] = []
+  const long: string[] = []
+  for (const [i, key] of keys.entries()) {
+    const start = starts[i]!
+    const record = recordIn(key, start)
+    if (record !== undefined) short.push(record)
+    else if (start.length === FIRST_BYTES && (start[0] === FORMAT_1 || start[0] === FORMAT)) long.push(key)
+  }
+  yield short
+  for (let from = 0; from < long.length; from += LONG_AT_ONCE) {
+    const values = await readAll(run.set, replica, long.slice(from, from + LONG_AT_ONCE), run.call())
+    yield [...values].flatMap(([key, bytes]) => (bytes && recordIn(key, bytes)) ?? [])
+  }
+}
+
+async function startOf(run: Run, replica: Replica, key: string): Promise<Uint8Array> {
+  const command = ['GETRANGE', key, '0', String(FIRST_BYTES - 1)]
+  const { reply, error } = await replica.request(command, run.call())
+  if (error?.code === 'WRONGTYPE') return new Uint8Array(0)
+  if (error !== undefined && !isTransient(error)) throw error
+  return (reply ?? (await run.request(replica, command))) as Uint8Array
+}
+
+function recordIn(key: string, bytes: Uint8Array): RawRecord | undefined {
+  if (isEnvelope(bytes, key)) return { key, old: bytes }
+  if (bytes[0] !== FORMAT) return undefined
+  try {
+    // A counter has no head that can be checked alone.
+    return { key, head: decodeHead(bytes, key) ?? decodeRecord(bytes, key) }
+  } catch {
+    // It is damaged, or its head is longer than these bytes.
+    return undefined
+  }
+}
+
+/** The markers, timestamps and registers of all nodes: one of them may have missed an invalidation. */
+export class Evidence {
+  readonly sources: readonly MarkerSource[]
+  readonly #read = new Set<string>()
+  readonly #markers: Map<string, Marker | null>[]
+
+  constructor(private readonly run: Run) {
+    this.#markers = run.set.replicas.map(() => new Map())
+    this.sources = this.#markers.map((markers) => ({ marker: (key) => markers.get(key) }))
+  }
+
+  /** Reads those that were not read before. */
+  async read(wanted: readonly string[]): Promise<void> {
+    const { set, call } = this.run
+    const keys = [...new Set(wanted)].filter((key) => !this.#read.has(key))
+    for (const key of keys) this.#read.add(key)
+    const readFrom = async (replica: Replica, i: number): Promise<void> => {
+      const found = await readAll(set, replica, keys, call())
+      const values = keys.map((key) => found.get(key)!)
+      for (const [key, marker] of set.formats.migrating.decodeMarkers(keys, values)) this.#markers[i]!.set(key, marker)
+    }
+    await Promise.all(set.replicas.map(readFrom))
+  }
+
+  markersUnder(keys: readonly string[]): Marker[] {
+    return this.#markers.flatMap((markers) => keys.flatMap((key) => markers.get(key) ?? []))
+  }
+}

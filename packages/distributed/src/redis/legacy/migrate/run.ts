@@ -1,0 +1,119 @@
+/** What the steps of one migration share: its nodes, its counts, and how it waits and stops. */
+import { CacheClosedError, CacheConfigError, type CacheError } from '@mtaio/exceptions'
+import { Action, markerStep, NO_MARKERS } from '../../format/plan.js'
+import { NO_VERSION } from '../../format/version.js'
+import type { Call, ReplicaSet } from '../../replicas/replica-set.js'
+import { ask } from '../../replicas/walk.js'
+import { applyWrites } from '../../server/apply.js'
+import type { Write } from '../../server/format.js'
+import type { Replica } from '../../server/replica.js'
+import type { Command, Reply } from '../../transport/reply.js'
+import type { KeySpaceFormat } from '../key-space-format.js'
+import type { FormatState } from '../stored-state.js'
+
+/** What a migration has done. Each copy of an entry counts. */
+export interface MigrationReport {
+  /** Entries that were written again in today's format. */
+  readonly converted: number
+  /** Entries that had been invalidated or had expired, and were removed. */
+  readonly removed: number
+  /** Entries that could not be converted, and were removed because of `discard`. */
+  readonly discarded: number
+  /** Keys in which the old formats kept their invalidations, and which were deleted. */
+  readonly cleaned: number
+}
+
+/** How far a migration has come. */
+export interface MigrationProgress extends MigrationReport {
+  /**
+   * - `'waiting'`: for old clients to show themselves, or for running ones to learn of the next step.
+   * - `'converting'`: the first walk over all keys. `'verifying'`: a further one.
+   * - `'cleaning'`: the last one, for the keys of old invalidations.
+   */
+  readonly phase: 'waiting' | 'converting' | 'verifying' | 'cleaning'
+  /** Keys of the cache that this walk has looked at. */
+  readonly scanned: number
+  /** While it waits: for how many more seconds at most. */
+  readonly secondsLeft: number | undefined
+}
+
+/** The keys that a server looks at for one command. */
+export const PAGE = 1000
+/** Its commands carry many values, and nobody waits for a single one: each has at least so many ms. */
+const MIN_TIMEOUT = 30_000
+/** Between two looks at the signal and two reports while it waits, ms. */
+export const WAIT_STEP = 250
+
+export class Run {
+  readonly counts = { converted: 0, removed: 0, discarded: 0, cleaned: 0 }
+
+  constructor(
+    readonly set: ReplicaSet<KeySpaceFormat>,
+    private readonly signal: AbortSignal | undefined,
+    private readonly onProgress: ((progress: MigrationProgress) => void) | undefined,
+  ) {}
+
+  /** The limits of the next command. @throws the reason of the signal */
+  readonly call = (): Call => {
+    this.signal?.throwIfAborted()
+    if (this.set.isClosed) throw new CacheClosedError('the cache was closed during its migration: run it again')
+    return this.set.call(Math.max(MIN_TIMEOUT, this.set.parts.operationTimeout))
+  }
+
+  report(phase: MigrationProgress['phase'], scanned = 0, secondsLeft?: number): void {
+    this.onProgress?.({ ...this.counts, phase, scanned, secondsLeft })
+  }
+
+  async wait(ms: number): Promise<void> {
+    const { clock } = this.set.time
+    for (const end = clock.now() + ms; clock.now() < end; this.call()) {
+      this.report('waiting', 0, Math.ceil((end - clock.now()) / 1000))
+      await this.set.pause(Math.max(0, Math.min(WAIT_STEP, end - clock.now())))
+    }
+  }
+
+  /** @throws CacheError if the node does not answer, or refuses it */
+  request(replica: Replica, command: Command): Promise<Reply> {
+    return ask(this.set, replica, command, this.call(), (reply) => reply)
+  }
+
+  /** Returns whether the node has done it, and holds no newer record. @throws CacheError */
+  write(replica: Replica, write: Write): Promise<boolean> {
+    const call = this.call()
+    return this.set.firstAnswer([replica], call, async () => {
+      const outcome = await replica.apply(write, call.deadline)
+      return 'error' in outcome ? outcome.error : outcome.kind === 'done'
+    })
+  }
+
+  /** The same for a record of format 2 in the place of a live one, which stays if the server is full. */
+  replace(replica: Replica, write: Write): Promise<boolean> {
+    const call = this.call()
+    // A value that is refused as the only step of a command deletes the older one.
+    const steps = [write, markerStep(Action.check, write.key, NO_VERSION, NO_MARKERS)]
+    return this.set.firstAnswer([replica], call, async () => {
+      const applied = await applyWrites(replica, steps, { deadline: call.deadline })
+      return applied.error ?? ['done', 'older'].includes(applied.outcomes[0]!.kind)
+    })
+  }
+
+  /** Does something on all nodes. @throws the error of one */
+  async everywhere(act: (replica: Replica) => Promise<CacheError | undefined>): Promise<void> {
+    const { set } = this
+    await Promise.all(set.replicas.map((replica) => set.firstAnswer([replica], this.call(), act)))
+  }
+
+  /** Reads the state from all nodes, and returns it. @throws CacheConfigError if the key space has become mixed again */
+  async checkState(): Promise<Exclude<FormatState, 'mixed'>> {
+    const { formats } = this.set
+    await this.everywhere((replica) => formats.readState(replica))
+    if (formats.state === 'mixed') throw oldClientHasReturned()
+    return formats.state
+  }
+}
+
+export function oldClientHasReturned(): CacheConfigError {
+  const text =
+    'a client of the earlier release has used this cache during its migration, which has stopped and has lost nothing: upgrade or stop that client, and migrate again'
+  return new CacheConfigError(text, { code: 'OLD_CLIENTS' })
+}

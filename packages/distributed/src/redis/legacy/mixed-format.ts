@@ -1,0 +1,251 @@
+/**
+ * A key space that may hold records or timestamps of an old format. Each read also fetches the timestamps, which rule over the records
+ * of all formats.
+ */
+import { type Encryption, SOURCE_BYTES } from '../../codec/encryption.js'
+import type { StoredEntry } from '../../store/cache-store.js'
+import { hasVersion, NO_TAGS, type RecordPlace, SEAL_BYTES, type StoredRecord, VERSION_AT } from '../format/envelope.js'
+import { KeySpace } from '../format/keys.js'
+import type { Marker, Markers } from '../format/marker.js'
+import { Action, keysOf, type MarkerGroup, NO_MARKERS } from '../format/plan.js'
+import { compareVersions, NO_VERSION, newest, type Version } from '../format/version.js'
+import {
+  type Applied,
+  type ApplyOptions,
+  DONE,
+  type Failure,
+  type Incremented,
+  type IncrementRequest,
+  type RecordFormat,
+  type Write,
+} from '../server/format.js'
+import { Format2 } from '../server/format-2.js'
+import type { Layout } from '../server/layout.js'
+import type { RemoteNode } from '../server/remote-node.js'
+import type { Format0Registers } from './format-0-registers.js'
+import { decodeOldRecord, encodeFormat1, type OldRecord } from './format-1-entries.js'
+import { FORMAT_1 } from './format-1-envelope.js'
+import {
+  bucketKeyOf,
+  clearedKeysOf,
+  decodeTimestamp,
+  loadsKeyOf,
+  markerOf,
+  Origin,
+  originOf,
+} from './format-1-timestamps.js'
+import { applyFormat1, incrementFormat1, newestTimestamp, type OldNodes, withTimestamps } from './format-1-writes.js'
+
+export interface MixedFormatParts {
+  readonly root: string
+  readonly layout: Layout
+  readonly encryption: Encryption
+  /** Whether the cache has `codec: 'json'`. */
+  readonly writesJson: boolean
+  readonly oldNodes: OldNodes
+  readonly format0: Format0Registers
+  /** Old records below this version may have been invalidated without a timestamp. */
+  readonly history: { floor: Version }
+}
+
+/**
+ * - `'mixed'` writes format 1, as its clients cannot read another one.
+ * - `'migrating'` writes format 2.
+ * - `'doubted'` does so too, and takes old records for absent: the key space is not known to be mixed yet.
+ */
+export type Mode = 'mixed' | 'migrating' | 'doubted'
+
+/** The markers of a write of format 2, and the timestamps that it has to be newer than. */
+interface BothMarkers extends MarkerGroup {
+  readonly timestamps?: MarkerGroup
+}
+
+export class MixedFormat implements RecordFormat {
+  readonly hasHeads = false
+  readonly #format2: Format2
+  readonly #writer: Format2
+  readonly #owner: number
+  readonly #keysToRead = new WeakMap<KeySpace, readonly string[]>()
+  /** Records that the registers of format 0 do not concern. */
+  readonly #surelyFormat1 = new WeakSet<StoredRecord>()
+
+  /** @param writer - sends the writes of format 2 */
+  constructor(
+    private readonly parts: MixedFormatParts,
+    private readonly mode: Mode,
+    writer?: Format2,
+  ) {
+    this.#format2 = new Format2(parts.root, parts.layout)
+    this.#writer = writer ?? this.#format2
+    this.#owner = new KeySpace(parts.root).owner
+  }
+
+  keysToRead(space: KeySpace, key: string): readonly string[] {
+    const { layout, format0 } = this.parts
+    const keys = this.#keysToRead.get(space) ?? [
+      ...this.#format2.keysToRead(space, key),
+      ...clearedKeysOf(space),
+      loadsKeyOf(space),
+    ]
+    if (!layout.isSlotted) this.#keysToRead.set(space, keys)
+    return format0.isPresent ? [...keys, ...format0.keysToRead(space)] : keys
+  }
+
+  tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[] {
+    const registers = this.parts.format0.tagKeysToRead(space, tags)
+    return [...this.#format2.tagKeysToRead(space, tags), ...bucketsOf(space, tags), ...registers]
+  }
+
+  decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Markers {
+    const { root, format0 } = this.parts
+    const markers = this.#format2.decodeMarkers(keys, values)
+    for (const [i, key] of keys.entries()) {
+      const register = format0.decode(key, values[i]!)
+      if (register !== undefined) markers.set(key, register)
+      else if (key[root.length] === '/') markers.set(key, this.#decodeTimestamp(key, values[i]!))
+    }
+    return markers
+  }
+
+  #decodeTimestamp(key: string, bytes: Uint8Array | null): Marker | null {
+    const timestamp = decodeTimestamp(key, bytes)
+    if (timestamp === undefined) return null
+    if (originOf(timestamp.version) !== Origin.floor) return markerOf(timestamp)
+    // It does not concern format 2, whose markers have seen all invalidations.
+    const { history } = this.parts
+    history.floor = newest(history.floor, timestamp.version)!
+    return null
+  }
+
+  decode(bytes: Uint8Array, key: string, node: string): StoredRecord {
+    if (bytes[0] !== FORMAT_1 || this.mode === 'doubted') return this.#format2.decode(bytes, key, node)
+    const { encryption, format0, writesJson } = this.parts
+    const ambiguous = writesJson || format0.isPresent ? undefined : 'buffer'
+    return this.recordOf(decodeOldRecord(bytes, key, node, { encryption, ambiguous }), bytes, key)
+  }
+
+  /** An old record as reads judge it. One that cannot be trusted has expired: it is a miss, and only a write replaces it. */
+  recordOf(old: OldRecord, bytes: Uint8Array, key: string): StoredRecord {
+    const { wire, obstacle } = old
+    let { entry } = old
+    if (obstacle === 'key') entry = { ...entry, seal: brokenSealOf(wire.payload) }
+    else if (wire.encrypted) entry = this.parts.encryption.encrypt(key, entry)
+    const isUnreadable = obstacle !== undefined && obstacle !== 'key'
+    if (isUnreadable || this.isBelowFloor(wire.version)) entry = { ...entry, expiresAt: 1, staleFor: 0 }
+    const facts = { format: FORMAT_1, version: wire.version, isTombstone: wire.tombstone, owner: this.#owner }
+    const record = { ...entry, ...facts, bytes, hasPayload: true, payloadSum: 0 }
+    if (old.format === 1 && this.parts.format0.isPresent) this.#surelyFormat1.add(record)
+    return record
+  }
+
+  isBelowFloor(version: Version): boolean {
+    return compareVersions(version, this.parts.history.floor) < 0
+  }
+
+  stampingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[] {
+    return record.format === FORMAT_1 ? NO_TAGS : this.#format2.stampingKeys(space, key, record)
+  }
+
+  rulingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[] {
+    const { format0 } = this.parts
+    const keys = [...this.stampingKeys(space, key, record), ...clearedKeysOf(space), ...bucketsOf(space, record.tags)]
+    if (!format0.isPresent || record.format !== FORMAT_1 || this.#surelyFormat1.has(record)) return keys
+    const registers = format0.rulingKeys(space, space.nameOf(key)!, record.version)
+    return [...keys, ...registers, ...format0.tagKeysToRead(space, record.tags)]
+  }
+
+  encode(entry: StoredEntry, version: Version, place: RecordPlace): Uint8Array {
+    if (this.mode !== 'mixed') return this.#format2.encode(entry, version, place)
+    return encodeFormat1(entry, version, place.key, this.parts.encryption, this.parts.format0.isPresent)
+  }
+
+  markersForWrite(space: KeySpace, key: string, tags: readonly string[], watched?: readonly string[]): BothMarkers {
+    const timestamps = {
+      spaces: clearedKeysOf(space),
+      tags: bucketsOf(space, tags),
+      watched: watched === undefined ? NO_TAGS : [loadsKeyOf(space), ...bucketsOf(space, watched)],
+    }
+    if (this.mode === 'mixed') return timestamps
+    return { ...this.#format2.markersForWrite(space, key, tags, watched), timestamps }
+  }
+
+  markersForCopy(space: KeySpace, key: string, record: StoredRecord): MarkerGroup {
+    return record.format === FORMAT_1 ? NO_MARKERS : this.#format2.markersForCopy(space, key, record)
+  }
+
+  async apply(node: RemoteNode, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
+    const { oldNodes } = this.parts
+    if (writes[0]!.envelope[0] === FORMAT_1) return applyFormat1(node, writes, options, oldNodes)
+    if (this.mode === 'mixed' && oldNodes.has(node)) {
+      // Such a node has no markers, and no record of format 2 that they could rule over.
+      return { outcomes: writes.map(({ action }) => (action >= Action.claim ? DONE : { kind: 'format-changed' })) }
+    }
+    // The script of format 2 knows no timestamps.
+    const run = (some: readonly Write[]): Promise<Applied> => this.#writer.apply(node, some, options)
+    return withTimestamps(node, writes, options, run, timestampsOfFormat2)
+  }
+
+  async increment(
+    node: RemoteNode,
+    request: IncrementRequest,
+    deadline: number,
+    mayStart: boolean,
+  ): Promise<Incremented> {
+    if (this.mode !== 'mixed') {
+      return (
+        (await this.#refusalOf(node, request, deadline)) ?? this.#writer.increment(node, request, deadline, mayStart)
+      )
+    }
+    const deleted = this.parts.format0.isPresent ? await this.#deletedByFormat0(node, request, deadline) : undefined
+    if (deleted !== undefined && 'error' in deleted) return { kind: 'failed', ...deleted }
+    const decode = (bytes: Uint8Array): StoredRecord => this.decode(bytes, request.key, node.id)
+    return incrementFormat1(node, request, { deadline, mayStart, deleted, decode })
+  }
+
+  /** The script of format 2 would add to a counter that only a timestamp has cleared. The caller replaces that one instead. */
+  async #refusalOf(node: RemoteNode, request: IncrementRequest, deadline: number): Promise<Incremented | undefined> {
+    const [cleared, head] = await Promise.all([
+      newestTimestamp(node, clearedKeysOf(request.space), { deadline }),
+      node.request(['GETRANGE', request.key, '0', '15'], { deadline }),
+    ])
+    if (cleared === undefined) return undefined
+    if ('error' in cleared) return { kind: 'failed', ...cleared }
+    node.parts.time.observe(cleared)
+    const { reply, error } = head
+    const isOlder = reply instanceof Uint8Array && hasVersion(reply) && compareVersions(reply, cleared, VERSION_AT) < 0
+    return isOlder || error !== undefined ? { kind: 'not-a-number' } : undefined
+  }
+
+  async #deletedByFormat0(
+    node: RemoteNode,
+    { space, name }: IncrementRequest,
+    deadline: number,
+  ): Promise<Version | undefined | Failure> {
+    const { format0 } = this.parts
+    for (const unread of [() => format0.keysToRead(space), () => format0.unreadLists(space)]) {
+      for (const key of unread()) {
+        const { reply, error } = await node.request(['GET', key], { deadline })
+        if (error !== undefined) return { error, mayHaveRun: false }
+        format0.decode(key, reply instanceof Uint8Array ? reply : null)
+      }
+    }
+    const deleted = format0.deletedUpTo(space, name)
+    return deleted === NO_VERSION ? undefined : deleted
+  }
+}
+
+function timestampsOfFormat2({ markers, isCopy }: Write): readonly string[] {
+  const { timestamps = NO_MARKERS } = markers as BothMarkers
+  return isCopy ? NO_TAGS : keysOf(timestamps)
+}
+
+function bucketsOf(space: KeySpace, tags: readonly string[]): string[] {
+  return [...new Set(tags.map((tag) => bucketKeyOf(space, tag)))]
+}
+
+/** A seal that fails as the payload does, but only for a caller who gets the entry: one that is invalidated is a plain miss. */
+function brokenSealOf(payload: Uint8Array): Uint8Array {
+  const seal = new Uint8Array(SEAL_BYTES)
+  seal.set(payload.subarray(0, SOURCE_BYTES))
+  return seal
+}

@@ -1,0 +1,119 @@
+/**
+ * `increment`: one script adds on the first replica that can be reached; the sum is then copied to the others. An
+ * increment that may have run is never sent again.
+ */
+import { KeyMap } from '@mtaio/core/engine'
+import { CacheConnectionError } from '@mtaio/exceptions'
+import type { Counter } from '../../store/cache-store.js'
+import type { StoredRecord } from '../format/envelope.js'
+import type { IncrementRequest } from '../server/format.js'
+import type { Replica } from '../server/replica.js'
+import { compareCopies } from './read.js'
+import { copyOf } from './read-repair.js'
+import type { Call, ReplicaSet } from './replica-set.js'
+import { hintMissed } from './write.js'
+
+interface Caller {
+  readonly request: IncrementRequest
+  readonly call: Call
+  resolve(sum: Counter | undefined): void
+  reject(error: unknown): void
+}
+
+/** How long callers wait for a command under way, ms. A node may have stalled, and later callers have more time. */
+const MOST_WAIT = 100
+/** How often one replica is asked, each time with a version past the invalidation that it has named. */
+const MAX_ATTEMPTS = 10
+
+export class Counters {
+  /** The callers of a key that wait for the latest command under way, and until when they do. */
+  readonly #waiting = new KeyMap<{ readonly callers: Caller[]; readonly until: number }>()
+
+  constructor(private readonly set: ReplicaSet) {}
+
+  /**
+   * Callers of one key share a command: while one is under way, the next increments are added up, and each caller gets the
+   * sum that it would have got alone.
+   */
+  increment(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
+    const { key, by } = request
+    // Sums of fractions depend on the order in which they are added.
+    if (!Number.isSafeInteger(by)) return this.#send(request, call)
+    const { callers, until } = this.#waiting.get(key) ?? { callers: [], until: 0 }
+    const [first = { call }] = callers
+    // A shared command ends with the time of the caller that has least.
+    if (Math.abs(call.deadline - first.call.deadline) > MOST_WAIT) {
+      void this.#sendTogether(key, callers.splice(0))
+      return this.increment(request, call)
+    }
+    return new Promise((resolve, reject) => {
+      callers.push({ request, call, resolve, reject })
+      if (this.set.parts.clock.now() >= until) void this.#sendTogether(key, callers.splice(0))
+    })
+  }
+
+  async #sendTogether(key: string, callers: readonly Caller[]): Promise<void> {
+    const [first] = callers as [Caller]
+    const waiting = { callers: [] as Caller[], until: this.set.parts.clock.now() + MOST_WAIT }
+    this.#waiting.set(key, waiting)
+    const by = callers.reduce((sum, { request }) => sum + request.by, 0)
+    // None may wait for longer than its own time.
+    const deadline = Math.min(...callers.map(({ call }) => call.deadline))
+    try {
+      const sum = await this.#send({ ...first.request, by }, { ...first.call, deadline })
+      let value = sum === undefined ? 0 : sum.value - by
+      for (const { request, resolve } of callers) {
+        value += request.by
+        resolve(sum && { value, expiresAt: sum.expiresAt })
+      }
+    } catch (error) {
+      for (const { reject } of callers) reject(error)
+    }
+    if (waiting.callers.length > 0) void this.#sendTogether(key, waiting.callers)
+    else if (this.#waiting.get(key) === waiting) this.#waiting.delete(key)
+  }
+
+  /** @returns `undefined` where the value is not a plain number, and nothing was changed */
+  #send(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
+    const { set } = this
+    const { space, key, name } = request
+    const { quorums } = call
+    const replicas = set.readersOf(set.routeOf(name), name, key, quorums.isStrict)
+    return set.firstAnswer(replicas, call, async (replica) => {
+      let mayStart = quorums.copies === 1
+      for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+        const format = set.formats.current
+        const refusal = replica.refusalOf(key, format.keysToRead(space, key))
+        if (refusal !== undefined) return refusal
+        replica.flushWrites()
+        const answer = await format.increment(replica, request, call.deadline, mayStart)
+        if (answer.kind === 'sum') return this.#spread(answer.record, replica, request)
+        if (answer.kind === 'not-a-number') break
+        if (answer.kind === 'failed') {
+          if (!answer.mayHaveRun) return answer.error
+          const text = `it is not known whether '${name}' was incremented: ${answer.error.message}`
+          const facts = { key: name, node: replica.id, code: 'UNKNOWN_OUTCOME', cause: answer.error }
+          throw new CacheConnectionError(text, facts)
+        }
+        if (answer.kind !== 'missing') continue
+        // It may have lost a number that others have. Reading all copies restores that.
+        await compareCopies(set, space, name, call)
+        mayStart = true
+      }
+      return undefined
+    })
+  }
+
+  /** Copies the sum to the other replicas, in the background. */
+  #spread(record: StoredRecord, from: Replica, request: IncrementRequest): Counter {
+    const { set } = this
+    const { version, payload, expiresAt } = record
+    set.time.observe(version)
+    const copyTo = async (replica: Replica): Promise<void> => {
+      const isMissed = !replica.isUp || (await replica.store(() => copyOf(set, request, record))) !== undefined
+      if (isMissed) hintMissed(set, replica, request, version, [], false)
+    }
+    for (const replica of set.routeOf(request.name).owners) if (replica !== from) void copyTo(replica)
+    return { value: new DataView(payload.buffer, payload.byteOffset).getFloat64(0), expiresAt }
+  }
+}

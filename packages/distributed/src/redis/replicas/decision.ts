@@ -1,0 +1,139 @@
+/**
+ * Conditional writes: `add`, leases and transactions. The first replica that can be reached decides, in one script that
+ * checks all versions and writes all records or none. The others receive the records afterwards.
+ */
+import { type CacheError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
+import { NO_VERSION } from '../format/version.js'
+import type { Applied, Outcome, Write } from '../server/format.js'
+import { majorityOf } from '../server/quorums.js'
+import { preferUp, type Replica } from '../server/replica.js'
+import { deletionOf, removalOf } from './removal.js'
+import type { Call, ReplicaSet } from './replica-set.js'
+
+export interface DecisionRequest {
+  /** The part of the keys that decides on which nodes they are. */
+  readonly place: string
+  /** Checks first, then records. */
+  readonly writes: readonly Write[]
+  /** Those that may decide, best first. @defaultValue any that can be read */
+  readonly replicas?: readonly Replica[] | undefined
+}
+
+/** The outcome of each write, if one of them is in conflict; `undefined` where everything was written. */
+export type Conflicts = readonly Outcome[] | undefined
+
+/** @throws CacheTransactionError `'UNKNOWN_OUTCOME'` if the answer was lost and no replica shows the outcome */
+export async function decide(set: ReplicaSet, request: DecisionRequest, call: Call): Promise<Conflicts> {
+  const { place, writes } = request
+  const { isStrict } = call.quorums
+  const replicas = request.replicas ?? set.readersOf(set.routeOf(place), place, writes[0]!.key, isStrict)
+  let isUncertain = false
+  let cause: unknown
+  try {
+    const conflicts = await set.firstAnswer(replicas, call, async (replica) => {
+      const outcome = await ask(replica, writes, call)
+      isUncertain ||= outcome.mayHaveRun === true
+      return outcome.error ?? outcome.conflicts
+    })
+    // The records of an attempt whose answer was lost may have been replaced since.
+    if (conflicts === undefined || !isUncertain) return conflicts
+  } catch (error) {
+    if (!isUncertain) throw error
+    cause = error
+  }
+  const text =
+    'the connection was lost before the answer came: the change may or may not have been applied; read before you repeat it'
+  throw new CacheTransactionError(text, { code: 'UNKNOWN_OUTCOME', keys: writes.map(({ key }) => key), cause })
+}
+
+/** For how long a replica keeps the lock of a client that died, beyond the time of its call, ms. */
+const LOCK_MARGIN = 1000
+/** Until the lock of another client is tried again, ms at most. */
+const LOCK_PAUSE = 10
+
+/**
+ * Runs a commit while no other one of the same place runs. A majority of the replicas holds its lock, and two majorities have a
+ * replica in common: so two clients that reach different replicas do not both decide. Nothing that was read may have changed there.
+ *
+ * @param checks - what was read
+ * @param run - gets the replicas that hold the lock
+ * @returns what `run` does, or the conflicts with `checks`
+ * @throws CacheQuorumError when too few replicas can be reached
+ */
+export async function runExclusively<R>(
+  set: ReplicaSet,
+  { place, lock, checks }: { place: string; lock: string; checks: readonly Write[] },
+  call: Call,
+  run: (replicas: readonly Replica[]) => Promise<R>,
+): Promise<R | Conflicts> {
+  const { copies } = call.quorums
+  const { owners } = set.routeOf(place)
+  const majority = majorityOf(copies)
+  // Where all replicas are needed, or their scripts take keys of one slot only, the first one decides.
+  const isSimple = majority === copies || set.layout.isSlotted
+  if (isSimple && owners.every(({ isUp }) => isUp)) return run(owners.slice(0, 1))
+  for (let round = 0; ; round++) {
+    // A new one each time: a release of the last round's lock may arrive late.
+    const version = set.time.nextVersion()
+    const left = call.deadline - set.parts.clock.now()
+    // Another client's lock stays, whatever its version.
+    const writes = [...checks, { ...deletionOf(set, lock, version, NO_VERSION), ttl: Math.ceil(left) + LOCK_MARGIN }]
+    const asked: Replica[] = []
+    const locked: Replica[] = []
+    const errors = new Map<string, CacheError>()
+    let conflicts: Conflicts
+    try {
+      // All clients ask in the same order, so that one of them gets the majority. Nodes that seem to be down come last.
+      for (const replica of preferUp(owners)) {
+        asked.push(replica)
+        const { error, conflicts: found } = await ask(replica, writes, call)
+        if (error !== undefined) {
+          errors.set(replica.id, error)
+          continue
+        }
+        conflicts = found
+        if (conflicts !== undefined) break
+        locked.push(replica)
+        if (locked.length === majority) return await run(locked)
+      }
+    } finally {
+      // Also where the answer was lost, or is on its way. The lock of another client stays.
+      for (const replica of asked) void replica.storeOrHint(() => removalOf(set, lock, version, NO_VERSION))
+    }
+    if (conflicts === undefined) {
+      const pause = set.retry(errors, call, round, true)
+      if (pause !== undefined) {
+        await pause
+        continue
+      }
+      const text = `a transaction needs ${majority} of the ${copies} replicas of its keys, and ${locked.length} can be reached: nothing was applied`
+      throw new CacheQuorumError(text, { required: majority, acknowledged: locked.length, causes: errors })
+    }
+    const isChanged = conflicts.slice(0, -1).some(({ kind }) => kind !== 'done')
+    if (isChanged || call.deadline - set.parts.clock.now() <= 2 * LOCK_PAUSE) return conflicts
+    await set.pause(LOCK_PAUSE * set.parts.random())
+  }
+}
+
+/** The time of an attempt, ms: answers over slow lines take so long. */
+const LEAST_ATTEMPT = 500
+
+interface Decided {
+  readonly conflicts?: Conflicts
+  readonly error?: CacheError | undefined
+  readonly mayHaveRun?: boolean
+}
+
+/** Runs the script on one replica. */
+async function ask(replica: Replica, writes: readonly Write[], { deadline }: Call): Promise<Decided> {
+  const { clock, formats } = replica.parts
+  // Not sent again by the transport: the outcome would be that of the last attempt only.
+  const now = clock.now()
+  const options = { deadline: Math.min(deadline, now + Math.max(LEAST_ATTEMPT, (deadline - now) / 4)), once: true }
+  replica.flushWrites()
+  const applied: Applied = await replica.untilDown((onSlow) =>
+    formats.current.apply(replica, writes, { ...options, isAtomic: true, onSlow }),
+  )
+  if (applied.error !== undefined) return applied
+  return { conflicts: applied.outcomes.every(({ kind }) => kind === 'done') ? undefined : applied.outcomes }
+}

@@ -1,0 +1,109 @@
+/** Walks over the keys of the nodes with SCAN. */
+import type { CacheError } from '@mtaio/exceptions'
+import type { Replica } from '../server/replica.js'
+import { wrongReply } from '../transport/errors.js'
+import { type Command, type Reply, stringsOf, textOf } from '../transport/reply.js'
+import type { Call, ReplicaSet } from './replica-set.js'
+
+/** Keys of one SCAN. */
+const PAGE = 256
+/** Work in the background handles so many keys a second at most, for other clients are served meanwhile. */
+const BACKGROUND_RATE = 5000
+
+/** Keys on one node. */
+export interface Page {
+  readonly replica: Replica
+  readonly keys: readonly string[]
+}
+
+/**
+ * The keys that match, page by page, node by node. Copies on several nodes come several times.
+ *
+ * @throws CacheConnectionError when so many nodes fail that keys would be missing
+ */
+export async function* scan(set: ReplicaSet, pattern: string, callOf: () => Call): AsyncGenerator<Page> {
+  const errors = new Map<string, CacheError>()
+  const { copies, write, isStrict } = set.parts.quorums
+  // The others have copies of what is there.
+  const mostErrors = (isStrict ? write : copies) - 1
+  for (const replica of set.sources) {
+    const isNeeded = errors.size >= mostErrors
+    if (!replica.isUp && !isNeeded) {
+      errors.set(replica.id, replica.failure!)
+      continue
+    }
+    try {
+      const calls = isNeeded ? callOf : () => ({ ...callOf(), patience: 0 })
+      for await (const keys of scanNode(set, replica, pattern, calls)) yield { replica, keys }
+    } catch (error) {
+      // Throws the reason of a signal, which is no failure of the node.
+      callOf()
+      // A node that was removed has to have nothing.
+      if (set.replicas.includes(replica)) errors.set(replica.id, error as CacheError)
+      if (errors.size > mostErrors) throw set.unreachable(errors)
+    }
+  }
+}
+
+/** The keys of one node that match, page by page. @param count - how many keys the node looks at for each */
+export async function* scanNode(
+  set: ReplicaSet,
+  replica: Replica,
+  pattern: string,
+  callOf: () => Call,
+  count = PAGE,
+): AsyncGenerator<readonly string[]> {
+  let cursor = '0'
+  do {
+    const command = ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(count)]
+    const { next, keys } = await ask(set, replica, command, callOf(), pageIn)
+    cursor = next
+    yield keys
+  } while (cursor !== '0')
+}
+
+/** What SCAN returned. */
+function pageIn(reply: Reply) {
+  const [next, keys] = reply as Reply[]
+  return { next: textOf(next), keys: stringsOf(keys).map(textOf) }
+}
+
+/** The values of keys on one node, as they are. */
+export async function readAll(
+  set: ReplicaSet,
+  replica: Replica,
+  keys: readonly string[],
+  call = set.call(),
+): Promise<Map<string, Uint8Array | null>> {
+  const values = new Map<string, Uint8Array | null>()
+  const readGroup = async (group: readonly string[]): Promise<void> => {
+    const found = await ask(set, replica, ['MGET', ...group], call, (reply) => stringsOf(reply, group.length))
+    for (const [i, key] of group.entries()) values.set(key, found[i]!)
+  }
+  await Promise.all(set.layout.groupsOf(keys).map(readGroup))
+  return values
+}
+
+/** One command to one node, sent again after passing failures. @param read - throws where the reply is none to the command */
+export function ask<R>(
+  set: ReplicaSet,
+  replica: Replica,
+  command: Command,
+  call: Call,
+  read: (reply: Reply) => R,
+): Promise<R> {
+  return set.firstAnswer([replica], call, async () => {
+    const { reply, error } = await replica.untilDown((onSlow) => replica.request(command, call, onSlow))
+    if (error !== undefined) return error
+    try {
+      return read(reply)
+    } catch (cause) {
+      return wrongReply(replica.id, cause)
+    }
+  })
+}
+
+/** Slows work in the background down after it has handled so many keys. Keeps no process alive. */
+export function pauseAfter(set: ReplicaSet, keys: number): Promise<void> {
+  return new Promise((resolve) => set.parts.clock.setTimer(resolve, (keys / BACKGROUND_RATE) * 1000))
+}

@@ -1,0 +1,327 @@
+/**
+ * One write: a record goes to the replicas of its key, each of which stores it only if it has no newer one. So it can be sent again
+ * after any failure. An invalidation goes to all nodes in the same way.
+ *
+ * - There is a newer record, or a marker with a newer invalidation: clocks differ, or another client writes at the same time. The
+ *   record gets a version past that one and is sent again, unless the write is conditional.
+ * - A loaded value is refused by one replica: others that lack the reason, such as one that restarted empty, have stored it. It is
+ *   removed there.
+ * - A replica is down or slow: another node takes its place (`'sloppy'`), and this client keeps a hint for it.
+ */
+import type { CacheError } from '@mtaio/exceptions'
+import { isTombstone } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
+import {
+  areSiblings,
+  compareVersions,
+  NO_VERSION,
+  predecessorOf,
+  successorOf,
+  type Version,
+} from '../format/version.js'
+import type { Outcome, Write } from '../server/format.js'
+import type { PendingChange } from '../server/pending.js'
+import { preferUp, type Replica, type WriteHandler } from '../server/replica.js'
+import { compareCopies } from './read.js'
+import { deletionOf, gapOf, removalOf } from './removal.js'
+import type { Call, ReplicaSet } from './replica-set.js'
+
+export interface WriteRequest {
+  /**
+   * - `'set'` replaces whatever is older, and takes a newer version where it has to.
+   * - `'change'` has an expected version, and fails on any conflict.
+   * - `'fill'` is the same for a loaded value, which is taken back where it was stored if one replica refuses it.
+   * - `'copy'` spreads a record that one replica has stored. A newer record or invalidation counts as stored.
+   * - `'invalidation'` goes past the newest record that each node has stamped.
+   */
+  readonly kind: 'set' | 'change' | 'fill' | 'copy' | 'invalidation'
+  readonly space: KeySpace
+  /** Decides on which nodes it is, unless it is for all. */
+  readonly name: string
+  readonly isForAllNodes?: boolean | undefined
+  /** That of the first attempt. */
+  readonly version: Version
+  /** Called for each attempt, in the format of that moment. */
+  make(version: Version): Write
+  readonly change?: PendingChange | undefined
+  /** For a fill: there was no value before, so that others which follow the same version were loaded, too. */
+  readonly isNew?: boolean | undefined
+  /** For all nodes: keeps it for a node that has missed it. */
+  readonly hint?: ((replica: Replica, version: Version) => void) | undefined
+}
+
+export interface WriteResult {
+  /** `'changed'`: the key holds a newer record than expected. `'invalidated'`: one of its markers refuses it. */
+  readonly kind: 'stored' | 'changed' | 'invalidated'
+  /** That of the last attempt. */
+  readonly version: Version
+  /** A replica had no record to patch. */
+  readonly isPartial: boolean
+  /** An invalidation has hit records that never expire. */
+  readonly isImmortal: boolean
+}
+
+/** After so many attempts, the newer record counts as a later write. */
+const MAX_VERSIONS = 5
+const NO_ERRORS: ReadonlyMap<string, CacheError> = new Map()
+
+export function writeRecord(set: ReplicaSet, request: WriteRequest, call: Call): Promise<WriteResult> {
+  return new Promise((resolve, reject) => new QuorumWrite(set, request, call, resolve, reject, request.version).start())
+}
+
+/** A record of one version on its way to all its replicas. */
+class QuorumWrite implements WriteHandler {
+  readonly write: Write
+  readonly deadline: number
+  readonly #needed: number
+  readonly #owners: readonly Replica[]
+  /** The nodes to send it to, in this order. */
+  readonly #targets: readonly Replica[]
+  #next = 0
+  #pending: Replica[] = []
+  readonly #stored: Replica[] = []
+  #errors = NO_ERRORS
+  #rounds = 0
+  #attempt = 1
+  /** For an invalidation: the nodes whose newest record an earlier attempt has learned of. */
+  #passed: readonly Replica[] | undefined
+  #isPartial = false
+  #isImmortal = false
+  /** `'settled'`: the caller has its answer, and replicas that fail later get hints. `'replaced'`: it was refused or is sent anew. */
+  #state: 'open' | 'settled' | 'replaced' = 'open'
+  /** Whether a loaded value is sent again with another version. */
+  #hasSuccessor = false
+
+  constructor(
+    private readonly set: ReplicaSet,
+    private readonly request: WriteRequest,
+    private readonly call: Call,
+    private readonly resolve: (result: WriteResult) => void,
+    private readonly reject: (error: unknown) => void,
+    private readonly version: Version,
+  ) {
+    this.write = request.make(version)
+    this.deadline = call.deadline
+    if (request.change !== undefined) request.change.version = version
+    const { replicas } = set
+    const { read, write, isStrict } = call.quorums
+    const route = request.isForAllNodes ? undefined : set.routeOf(request.name)
+    this.#owners = route?.owners ?? replicas
+    this.#targets = preferUp(route === undefined || isStrict ? this.#owners : route.all)
+    // An invalidation must meet every read, and every write whose version it has to pass.
+    this.#needed = route === undefined ? replicas.length - Math.min(read, write) + 1 : write
+  }
+
+  start(): void {
+    this.#next = 0
+    const needed = this.call.quorums.isStrict ? this.#needed : 1
+    for (let i = this.#stored.length; i < this.#owners.length; i++) {
+      // One that is down gets a hint instead, unless it is needed.
+      if (i >= needed && this.#targets[this.#next]?.isUp === false) break
+      this.#sendNext()
+    }
+    // In a later round, all that are missing may be down.
+    if (this.#pending.length === 0) this.#checkExhausted()
+  }
+
+  onOutcome(replica: Replica, outcome: Outcome): void {
+    this.#pending.splice(this.#pending.indexOf(replica), 1)
+    if (outcome.kind === 'done') this.#isImmortal ||= outcome.isImmortal === true
+    else if (outcome.kind === 'missing') this.#missed()
+    else if (!this.#countsAsStored(replica, outcome)) return this.#refused(replica, outcome)
+    if (this.#state === 'replaced') return this.#takeBack(replica)
+    if (!this.#stored.includes(replica)) this.#stored.push(replica)
+    if (this.#state !== 'open') return
+    if (this.#stored.length >= this.#needed) this.#settle()
+    else this.#checkExhausted()
+  }
+
+  onWriteError(replica: Replica, error: CacheError): void {
+    this.#pending.splice(this.#pending.indexOf(replica), 1)
+    // It may have been stored all the same.
+    if (this.#state === 'replaced') return this.#takeBack(replica)
+    if (this.#state === 'settled') return this.#hint(replica)
+    this.#errors = new Map(this.#errors).set(replica.id, error)
+    this.#sendNext()
+    this.#checkExhausted()
+  }
+
+  onSlow(): void {
+    if (this.#state !== 'open') return
+    this.#sendNext()
+    this.#checkExhausted()
+  }
+
+  #missed(): void {
+    this.#isPartial = true
+    if (this.#state === 'settled') compareInBackground(this.set, this.request.space, this.request.name)
+  }
+
+  #countsAsStored(replica: Replica, outcome: Outcome): boolean {
+    const { kind, isNew } = this.request
+    if (outcome.kind === 'format-changed') return false
+    if (kind === 'copy') return true
+    if (outcome.kind === 'newer') {
+      // Another client has loaded the value at the same time, and the newer one stays.
+      if (kind === 'fill') return isNew === true && areSiblings(outcome.version, this.version)
+      // What the node has stamped since its first answer was written during this call.
+      return kind === 'invalidation' && this.#passed?.includes(replica) === true
+    }
+    // This client has invalidated it by a later call, and the record has replaced the older one all the same.
+    return kind === 'set' && outcome.kind === 'older' && outcome.writer === this.set.time.writer
+  }
+
+  #refused(replica: Replica, outcome: Outcome): void {
+    const { set, request } = this
+    if (outcome.kind === 'newer' || outcome.kind === 'older') set.time.observe(outcome.version)
+    if (this.#state === 'settled' && outcome.kind === 'format-changed') return this.#hint(replica)
+    if (this.#state !== 'open') return
+    this.#state = 'replaced'
+    const isLast = this.#attempt >= MAX_VERSIONS + (request.kind === 'invalidation' ? set.replicas.length : 0)
+    if (request.kind === 'set' || request.kind === 'invalidation') {
+      const isNeeded = !isLast && (request.change?.renew() ?? true)
+      const passed = outcome.kind === 'newer' ? [...(this.#passed ?? []), replica] : this.#passed
+      return isNeeded ? this.#again(set.time.nextVersion(), passed) : this.#end('stored')
+    }
+    if (outcome.kind === 'format-changed' && request.kind === 'copy') return this.#end('stored')
+    // Its fence has passed that invalidation, so it came before the read: the value goes past it.
+    this.#hasSuccessor = request.kind === 'fill' && outcome.kind === 'older' && !isLast
+    // Any of them may have stored it in an earlier round.
+    for (const each of this.#targets) {
+      if (each !== replica && !this.#pending.includes(each)) this.#takeBack(each)
+    }
+    if (outcome.kind === 'older' && this.#hasSuccessor) this.#again(successorOf(outcome.version, set.parts.random()))
+    else this.#end(outcome.kind === 'newer' ? 'changed' : 'invalidated')
+  }
+
+  #again(version: Version, passed = this.#passed): void {
+    try {
+      const next = new QuorumWrite(this.set, this.request, this.call, this.resolve, this.reject, version)
+      next.#attempt = this.#attempt + 1
+      next.#passed = passed
+      next.#isImmortal = this.#isImmortal
+      next.start()
+    } catch (error) {
+      // The other format cannot hold it.
+      this.reject(error)
+    }
+  }
+
+  #end(kind: WriteResult['kind']): void {
+    this.resolve({ kind, version: this.version, isPartial: this.#isPartial, isImmortal: this.#isImmortal })
+  }
+
+  /** Removes a loaded value that must not be there. */
+  #takeBack(replica: Replica): void {
+    const { set, request, version } = this
+    if (request.kind !== 'fill') return
+    const { key } = this.write
+    // Any other record stays.
+    void replica.storeOrHint(() => removalOf(set, key, version, NO_VERSION))
+    // A deletion that is newer than before would refuse the next version, too.
+    if (this.#hasSuccessor) return
+    // The deletion that it has replaced comes back: older values may still be on their way. It is newer than before, so that
+    // read repairs under way do not bring the loaded value again.
+    const expected = request.isNew ? this.write.expected! : NO_VERSION
+    void replica.store(() => deletionOf(set, key, successorOf(expected, 0), expected))
+  }
+
+  #sendNext(): void {
+    while (this.#next < this.#targets.length) {
+      const replica = this.#targets[this.#next++]!
+      if (this.#stored.includes(replica)) continue
+      this.#pending.push(replica)
+      replica.write(this)
+      return
+    }
+  }
+
+  #checkExhausted(): void {
+    const { set, call, reject } = this
+    const isEnough = this.#stored.length > 0 && !call.quorums.isStrict
+    if (this.#pending.length > 0) {
+      // Nodes that are down are not waited for.
+      if (isEnough && this.#pending.every(({ isUp }) => !isUp)) this.#settle()
+      return
+    }
+    const pause = set.retry(this.#errors, call, this.#rounds++, isEnough)
+    if (pause !== undefined) {
+      this.#errors = NO_ERRORS
+      return void pause.then(() => this.start())
+    }
+    if (isEnough) return this.#settle()
+    this.#state = 'settled'
+    const { length } = this.#stored
+    if (length > 0) for (const owner of this.#owners) this.#hint(owner)
+    const text = `${length} of ${this.#needed} nodes have stored a write; it may take effect on all of them later`
+    reject(set.tooFew(text, this.#needed, length, this.#errors))
+  }
+
+  #settle(): void {
+    const { change, kind } = this.request
+    if (kind === 'set' && change?.mustRenew) {
+      this.#state = 'replaced'
+      return change.renew() ? this.#again(this.set.time.nextVersion()) : this.#end('stored')
+    }
+    this.#state = 'settled'
+    if (this.#stored.length < this.#owners.length || this.#targets.length > this.#owners.length) {
+      // Where it is still under way, a failure is noticed later. But owners that others stand in for may be read before it arrives.
+      const isComplete = this.#stored.every((replica) => this.#owners.includes(replica))
+      for (const owner of this.#owners) {
+        if (!isComplete || !owner.isUp || !this.#pending.includes(owner)) this.#hint(owner)
+      }
+    }
+    this.#end('stored')
+  }
+
+  /** Tells an owner of the key that it has missed this write. */
+  #hint(replica: Replica): void {
+    if (!this.#owners.includes(replica) || this.#stored.includes(replica)) return
+    const { set, request, version } = this
+    if (request.isForAllNodes) return request.hint?.(replica, version)
+    const { key, envelope, expected } = this.write
+    const fallbacks = this.#targets.filter((each) => !this.#owners.includes(each))
+    hintMissed(
+      set,
+      replica,
+      { space: request.space, name: request.name, key },
+      version,
+      fallbacks,
+      isTombstone(envelope) && !expected,
+    )
+  }
+}
+
+/**
+ * Keeps the news of a write for a replica. When it has arrived the copies are compared, which brings the value. In a function of its
+ * own, a hint keeps no write in memory.
+ *
+ * @param fallbacks - the nodes that may have stood in for the replica
+ */
+export function hintMissed(
+  set: ReplicaSet,
+  replica: Replica,
+  { space, name, key }: { readonly space: KeySpace; readonly name: string; readonly key: string },
+  version: Version,
+  fallbacks: readonly Replica[],
+  isDeletion: boolean,
+): void {
+  const onArrived = (): void => {
+    if (!replica.hasCopies) return
+    void compareCopies(set, space, name).then(
+      ({ version: newest, copies }) => {
+        // A copy that stays on a fallback would be found there when the replicas have evicted newer ones.
+        const isOnOwner = ({ node, record }: (typeof copies)[number]): boolean =>
+          !fallbacks.includes(node as Replica) && record !== undefined && compareVersions(record, version, 2) >= 0
+        if (compareVersions(newest, version) < 0 || !copies.some(isOnOwner)) return
+        for (const each of fallbacks) void each.storeOrHint(() => removalOf(set, key, version))
+      },
+      () => undefined,
+    )
+  }
+  replica.hint(() => (isDeletion ? deletionOf(set, key, version) : gapOf(set, key, predecessorOf(version))), onArrived)
+}
+
+export function compareInBackground(set: ReplicaSet, space: KeySpace, name: string): void {
+  compareCopies(set, space, name).catch(() => undefined)
+}

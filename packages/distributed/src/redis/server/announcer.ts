@@ -1,0 +1,145 @@
+/**
+ * Publishes the keys that this client changes on a node, for near caches that the node refuses client tracking.
+ *
+ * Only while there is such a near cache: it keeps a key on the node, which writers look for twice a second. It trusts its
+ * subscription once that key has existed for `NOTICE`, and starts empty if the key has been away. So a writer that cannot
+ * publish deletes the key.
+ */
+import { createHash } from 'node:crypto'
+import type { Clock } from '@mtaio/core'
+import { channelOf, listenersKeyOf } from '../format/keys.js'
+import type { Script } from '../format/scripts.js'
+import { isTransient } from '../transport/errors.js'
+import { type Command, textOf } from '../transport/reply.js'
+import type { Answer, SendOptions } from '../transport/transport.js'
+import type { ClusterClock } from './cluster-clock.js'
+import type { Hints } from './hints.js'
+
+/** No change goes unpublished on knowledge that is older than this, ms. */
+export const NOTICE = 1000
+/** How long a write waits to learn whether anyone listens, ms. In a Redis Cluster that key may be on a shard that hangs. */
+const PATIENCE = 100
+const REFUSED_IN_SCRIPT = 'NOPUBLISH'
+const NEVER = Number.NEGATIVE_INFINITY
+
+/** Takes a channel and a message from the end of the arguments. As part of the script, no crash can come between the two. */
+const PUBLISH_FIRST = `do
+  local message = table.remove(ARGV)
+  local published = redis.pcall('PUBLISH', table.remove(ARGV), message)
+  if type(published) == 'table' then return redis.error_reply('${REFUSED_IN_SCRIPT} ' .. published.err) end
+end
+`
+const publishingScripts = new WeakMap<Script, Script>()
+
+type RunScript = (script: Script, args: Command) => Promise<Answer>
+
+/** The node whose changes are announced. */
+export interface AnnouncingNode {
+  readonly parts: { readonly root: string; readonly clock: Required<Clock>; readonly time: ClusterClock }
+  readonly hints: Hints
+  readonly probeDeadline: number
+  request(command: Command, options: SendOptions): Promise<Answer>
+}
+
+export class Announcer {
+  /** Until when nobody can be relying on announcements, ms on the machine's monotonic clock. */
+  #quietUntil = NEVER
+  /** Whether the last look has found a listener. */
+  #isHeard = false
+  #lookedAt = NEVER
+  #looking: Promise<void> = Promise.resolve()
+  #canPublishInScripts = true
+
+  constructor(private readonly node: AnnouncingNode) {}
+
+  /** Runs a script that may change its keys. Resolves when those who listen have been told, or have lost their key. */
+  async run(script: Script, keys: Command, args: Command, options: SendOptions, run: RunScript): Promise<Answer> {
+    this.#lookIfDue()
+    if (this.#isHeard && this.#canPublishInScripts) {
+      const message = this.#messageFor(keys)
+      if (message === undefined) return run(script, args)
+      const answer = await run(publishing(script), [...args, channelOf(this.node.parts.root), message])
+      if (answer.error?.code !== REFUSED_IN_SCRIPT) return answer
+      this.#canPublishInScripts = false
+    }
+    const answer = await run(script, args)
+    if (this.#now() < this.#quietUntil) return answer
+    const hasTime = this.node.parts.clock.now() + PATIENCE < options.deadline
+    if (answer.error === undefined && hasTime) await this.announce(keys, options)
+    else if (answer.error === undefined || (answer.mayHaveRun && this.#isHeard))
+      void this.announce(keys, this.#inBackground())
+    return answer
+  }
+
+  /** For keys that have just been changed. Never rejects. */
+  async announce(keys: Command, options: SendOptions): Promise<void> {
+    const { node } = this
+    const changedAt = this.#now()
+    const message = this.#messageFor(keys)
+    if (message === undefined) return
+    this.#lookIfDue()
+    if (!this.#isHeard) await this.#looking
+    if (changedAt < this.#quietUntil) return
+    const command = ['PUBLISH', channelOf(node.parts.root), message]
+    const publish = async (each: SendOptions): Promise<void> => {
+      const { error } = await node.request(command, each)
+      if (error !== undefined && this.#isHeard) await this.#dismissListeners(each)
+    }
+    // A node that has not said whether anyone listens is not waited for again.
+    if (this.#isHeard) await publish(options)
+    else void publish(this.#inBackground())
+  }
+
+  #lookIfDue(): void {
+    const { node } = this
+    const { clock, root } = node.parts
+    const sentAt = this.#now()
+    if (sentAt < this.#lookedAt + NOTICE / 2) return
+    this.#lookedAt = sentAt
+    this.#looking = new Promise((resolve) => {
+      const cancel = clock.setTimer(resolve, PATIENCE)
+      void node.request(['GET', listenersKeyOf(root)], this.#inBackground()).then(({ reply, error }) => {
+        if (error === undefined || !isTransient(error)) {
+          this.#isHeard = reply instanceof Uint8Array
+          this.#quietUntil = this.#isHeard ? NEVER : sentAt + NOTICE
+        }
+        cancel()
+        resolve()
+      })
+    })
+  }
+
+  /** Tries it now, and then whenever the node is back. */
+  async #dismissListeners(options: SendOptions): Promise<void> {
+    const { node } = this
+    const id = listenersKeyOf(node.parts.root)
+    const { error } = await node.request(['DEL', id], options)
+    if (error === undefined || !isTransient(error)) return
+    node.hints.add({ id, send: async () => (await node.request(['DEL', id], this.#inBackground())).error })
+  }
+
+  /** The keys that client tracking would report, as JSON; `undefined` without any. */
+  #messageFor(keys: Command): string | undefined {
+    const { root } = this.node.parts
+    const tracked = keys.map(textOf).filter((key) => key[root.length] === ':' || key[root.length] === '/')
+    return tracked.length === 0 ? undefined : JSON.stringify(tracked)
+  }
+
+  #now(): number {
+    return this.node.parts.time.clock.now()
+  }
+
+  #inBackground(): SendOptions {
+    return { deadline: this.node.probeDeadline, background: true }
+  }
+}
+
+function publishing(script: Script): Script {
+  let known = publishingScripts.get(script)
+  if (known === undefined) {
+    const text = PUBLISH_FIRST + script.text
+    known = { text, sha1: createHash('sha1').update(text).digest('hex') }
+    publishingScripts.set(script, known)
+  }
+  return known
+}

@@ -1,0 +1,125 @@
+/**
+ * Writes in a Redis Cluster, where one script can use only keys of one slot, and only while these are on one server.
+ *
+ * Markers that it cannot use are claimed first, and the record gets their stamps here. An invalidation in between goes past the
+ * version that was claimed, so the record is then stored invalid. That is always so for the markers of tags. For those of namespaces
+ * it is so while the slot is being moved, which an interrupted resharding can leave it in for good.
+ */
+import { isTombstone, NO_TAGS, OWNER_AT, STAMP_BYTES, STAMPS_AT } from '../format/envelope.js'
+import type { Marker } from '../format/marker.js'
+import { Action, Flag, keysOf, type MarkerGroup, NO_MARKERS } from '../format/plan.js'
+import { putWord } from '../format/version.js'
+import { type Applied, type ApplyOptions, DONE, type Outcome, type Write } from './format.js'
+
+/** Sends writes in one script. */
+export type SendPlan = (writes: readonly Write[], options: ApplyOptions) => Promise<Applied>
+
+export async function applyInCluster(
+  writes: readonly Write[],
+  options: ApplyOptions,
+  send: SendPlan,
+): Promise<Applied> {
+  const [write] = writes as [Write]
+  const isSplittable = writes.length === 1 && canGoApart(write)
+  const own = isSplittable ? { ...options, isSplittable } : options
+  const applied = await (writes.some(hasTags) ? applyAfterClaims(writes, own, send, false) : send(writes, own))
+  const isMoving = applied.error !== undefined && applied.error.code === 'TRYAGAIN' && !applied.mayHaveRun
+  return isSplittable && isMoving ? applyApart(write, options, send) : applied
+}
+
+function hasTags({ action, markers }: Write): boolean {
+  return action < Action.claim && action !== Action.remove && markers.tags.length + markers.watched.length > 0
+}
+
+function canGoApart({ action, markers }: Write): boolean {
+  return action <= Action.markPrefix && action !== Action.remove && keysOf(markers).length > 0
+}
+
+/** The same write by scripts of one key each. A step whose key is its marker leaves that key alone. */
+async function applyApart(write: Write, options: ApplyOptions, send: SendPlan): Promise<Applied> {
+  const { action, markers, fence, flags = 0 } = write
+  if (action === Action.claim) return claimAll(write, keysOf(markers), options, send)
+  if (action > Action.claim) {
+    const marker = keysOf(markers).at(-1)!
+    const applied = await send([{ ...write, key: marker, markers: groupOf(marker, markers) }], options)
+    if (action === Action.markPrefix || applied.error !== undefined) return applied
+    const signal = await send([{ ...write, markers: NO_MARKERS }], options)
+    return signal.error === undefined ? applied : signal
+  }
+  if (fence === undefined || fence.followsValue) return applyAfterClaims([write], options, send, true)
+  // A `deleteByPrefix` that begins after the claims has to find the key. Without stamps, the record is not valid yet.
+  const placed = await send([{ ...withStamps(write, DONE, true), fence: undefined }], options)
+  if (placed.error !== undefined || placed.outcomes[0]!.kind !== 'done') return placed
+  return applyAfterClaims([{ ...write, flags: flags | Flag.RESTAMPS }], options, send, true)
+}
+
+/** @param claimsSpaces - whether the markers of namespaces are claimed, too */
+async function applyAfterClaims(
+  writes: readonly Write[],
+  options: ApplyOptions,
+  send: SendPlan,
+  claimsSpaces: boolean,
+): Promise<Applied> {
+  const claimedOf = ({ markers }: Write): readonly string[] =>
+    keysOf(markers).slice(claimsSpaces ? 0 : markers.spaces.length)
+  const claims = await Promise.all(writes.map((write) => claimAll(write, claimedOf(write), options, send)))
+  const outcomes: Outcome[] = []
+  for (const claim of claims) {
+    if (claim.error !== undefined) return { error: claim.error, mayHaveRun: false }
+    outcomes.push(claim.outcomes[0]!)
+  }
+  const isRefused = ({ flags = 0 }: Write, i: number): boolean =>
+    outcomes[i]!.kind !== 'done' && (outcomes[i]!.kind !== 'older' || (flags & Flag.REPLACES_ANYWAY) === 0)
+  if (writes.some(isRefused)) return { outcomes }
+  const stamped = writes.map((write, i) => withStamps(write, outcomes[i]!, claimsSpaces))
+  const applied = await send(stamped, options)
+  if (applied.error !== undefined) return applied
+  const isOlder = (outcome: Outcome, i: number): boolean => outcome.kind === 'done' && outcomes[i]!.kind === 'older'
+  return { outcomes: applied.outcomes.map((outcome, i) => (isOlder(outcome, i) ? outcomes[i]! : outcome)) }
+}
+
+/** Claims some markers of a write, each by itself. The one outcome has them all, or is that of a claim that has not succeeded. */
+async function claimAll(
+  write: Write,
+  keys: readonly string[],
+  options: ApplyOptions,
+  send: SendPlan,
+): Promise<Applied> {
+  const { ttl, fence } = write
+  const envelope = write.envelope.subarray(0, OWNER_AT)
+  // A claim may run twice.
+  const own = { ...options, once: false, isAtomic: false, isSplittable: false }
+  const claim = (key: string): Promise<Applied> => {
+    const markers = write.action === Action.check ? { ...NO_MARKERS, watched: [key] } : groupOf(key, write.markers)
+    return send([{ action: Action.claim, key, envelope, ttl, markers, fence }], own)
+  }
+  const markers = new Map<string, Marker | null>()
+  let outcome = DONE
+  for (const applied of await Promise.all(keys.map(claim))) {
+    if (applied.error !== undefined) return applied
+    const [each = DONE] = applied.outcomes
+    if (each.kind === 'done') for (const [key, marker] of each.markers ?? []) markers.set(key, marker)
+    // An invalidation that is only newer than the version is the least reason.
+    else if (outcome.kind === 'done' || outcome.kind === 'older') outcome = each
+  }
+  return { outcomes: [outcome.kind === 'done' ? { kind: 'done', markers } : outcome] }
+}
+
+/** One marker, in the role that it has in its group. */
+function groupOf(marker: string, { spaces, tags }: MarkerGroup): MarkerGroup {
+  if (spaces.includes(marker)) return { ...NO_MARKERS, spaces: [marker] }
+  return tags.includes(marker) ? { ...NO_MARKERS, tags: [marker] } : { ...NO_MARKERS, watched: [marker] }
+}
+
+/** The write with the stamps of the markers that were claimed, and without these. */
+function withStamps(write: Write, claim: Outcome, claimsSpaces: boolean): Write {
+  const { spaces, tags } = write.markers
+  const markers = { spaces: claimsSpaces ? NO_TAGS : spaces, tags: NO_TAGS, watched: NO_TAGS }
+  if (write.action === Action.check || isTombstone(write.envelope)) return { ...write, markers }
+  const envelope = write.envelope.slice()
+  for (const [i, key] of [...spaces, ...tags].entries()) {
+    const stamp = claim.kind === 'done' ? claim.markers?.get(key)?.stamp : undefined
+    putWord(envelope, STAMPS_AT + STAMP_BYTES * i, stamp ?? 0)
+  }
+  return { ...write, envelope, markers }
+}

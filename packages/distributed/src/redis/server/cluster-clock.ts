@@ -1,0 +1,123 @@
+/**
+ * The time that all clients of a cluster share, and the versions drawn from it.
+ *
+ * The nodes' clocks count, not this machine's: `TIME` of each node says how far it is ahead of this client's monotonic clock, and
+ * all clients use the median of these. So a client whose date is wrong by an hour works like the others.
+ *
+ * Versions are a hybrid logical clock (Kulkarni et al., "Logical Physical Clocks", OPODIS 2014): the shared time, or one step
+ * past the newest version that was seen, whichever is later.
+ */
+import type { Clock } from '@mtaio/core'
+import { counterOf, makeVersion, timeOf, type Version } from '../format/version.js'
+
+/** After so long any new measurement replaces the last one, ms: clients measure once a minute. */
+const MEASUREMENT_LIFE = 50_000
+const MAX_COUNTER = 0xffff
+/** The latest time that a version can carry, for the sake of servers' scripts. */
+const MAX_TIME = 2 ** 47 - 1
+
+/** Differences below this change nothing, ms: a client's own time is to run evenly. */
+const TOLERANCE = 25
+
+interface Measurement {
+  readonly offset: number
+  readonly at: number
+  /** How long the answer took, ms: the offset may be wrong by half of it. */
+  readonly trip: number
+}
+
+export class ClusterClock {
+  /** How far the shared time is ahead of the monotonic clock, ms. */
+  #offset: number
+  readonly #measurements = new Map<string, Measurement>()
+  #time = 0
+  #counter = 0
+
+  /**
+   * @param clock - the monotonic one: entries expire also while the event loop is blocked
+   * @param wallNow - this machine's date, ms since the epoch, which is used until a node has answered
+   * @param writer - 32 random bits that tell this client's versions from others'
+   * @param life - how long a measurement counts, ms: for ever where tests move `clock` by hand
+   */
+  constructor(
+    readonly clock: Pick<Clock, 'now'>,
+    wallNow: () => number,
+    readonly writer: number,
+    private readonly life = MEASUREMENT_LIFE,
+  ) {
+    this.#offset = wallNow() - clock.now()
+  }
+
+  /** ms since the epoch. */
+  now(): number {
+    return this.clock.now() + this.#offset
+  }
+
+  /**
+   * @param nodeTime - the node's date, ms since the epoch
+   * @param sentAt - when the question was sent, ms on the monotonic clock
+   */
+  measured(node: string, nodeTime: number, sentAt: number): void {
+    const at = this.clock.now()
+    const trip = at - sentAt
+    const known = this.#measurements.get(node)
+    // A clock that tests move by hand is compared only once.
+    const isMoved = this.life === Number.POSITIVE_INFINITY
+    if (known !== undefined && at - known.at <= this.life && (isMoved || trip > known.trip)) return
+    const isFirst = this.#measurements.size === 0
+    this.#measurements.set(node, { offset: nodeTime - (sentAt + at) / 2, at, trip })
+    const offsets = [...this.#measurements.values()].map(({ offset }) => offset).sort((a, b) => a - b)
+    // The lower one of two in the middle: clients that know the same nodes agree.
+    const median = offsets[(offsets.length - 1) >> 1]!
+    if (isFirst || Math.abs(median - this.#offset) > TOLERANCE) this.#offset = median
+  }
+
+  /** Leaves out the clock of a node that was removed, from the next measurement on. */
+  forget(node: string): void {
+    this.#measurements.delete(node)
+  }
+
+  /** Whether the time of a node is known. */
+  get isKnown(): boolean {
+    return this.#measurements.size > 0
+  }
+
+  /** A version newer than all that this client has drawn or seen. */
+  nextVersion(): Version {
+    const time = Math.floor(this.now())
+    if (time > this.#time && time <= MAX_TIME) {
+      this.#time = time
+      this.#counter = 0
+    } else if (this.#counter < MAX_COUNTER) this.#counter++
+    else {
+      this.#time++
+      this.#counter = 0
+    }
+    return makeVersion(this.#time, this.#counter, this.writer)
+  }
+
+  /**
+   * A version `ahead` ms ahead of the shared time and past all that was seen: for an invalidation that has to be newer than entries
+   * of other clients which this one has not seen.
+   */
+  versionAhead(ahead: number): Version {
+    this.#time = Math.max(Math.floor(this.now()) + ahead, this.#time + 1)
+    this.#counter = 0
+    return makeVersion(this.#time, 0, this.writer)
+  }
+
+  /** The version of something that happened at `at` on the monotonic clock, before the shared time was known. */
+  versionAt(at: number): Version {
+    return makeVersion(Math.floor(at + this.#offset), MAX_COUNTER, this.writer)
+  }
+
+  /** Draws only newer versions from now on. @param at - where the version stands in `bytes` */
+  observe(bytes: Uint8Array, at = 0): void {
+    const time = timeOf(bytes, at)
+    if (time < this.#time || time >= MAX_TIME) return
+    const counter = counterOf(bytes, at)
+    if (time === this.#time && counter <= this.#counter) return
+    this.#time = time
+    this.#counter = counter
+  }
+}

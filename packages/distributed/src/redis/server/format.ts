@@ -1,0 +1,105 @@
+/**
+ * What replication needs to know of a record format: which keys are read with a record, and how a write is sent. `format-2.ts` is
+ * today's. While a key space still holds records of an older format, `../formats` puts another one in its place.
+ */
+import type { CacheError } from '@mtaio/exceptions'
+import type { StoredEntry } from '../../store/cache-store.js'
+import type { RecordPlace, StoredRecord } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
+import type { Markers } from '../format/marker.js'
+import type { MarkerGroup, Step, StepFence } from '../format/plan.js'
+import type { Instant, Version } from '../format/version.js'
+import type { SendOptions } from '../transport/transport.js'
+import type { RemoteNode } from './remote-node.js'
+
+/** Holds a write to what a read saw. */
+export interface WriteFence {
+  /** When the read ended, ms since the epoch. */
+  readonly at: number
+  /** Whether the read has found a live value. */
+  readonly followsValue: boolean
+  /** @param markers - those of one command; the first one counts the invalidations of the others */
+  on(node: RemoteNode, markers: MarkerGroup): StepFence
+  /** The newest invalidation of these markers that was known when the read ended. */
+  knownOf(keys: readonly string[]): Instant
+  /** Whether the write may go on although the node's markers are now these. If so, `on` lets it pass them. */
+  allows(node: RemoteNode, markers: Markers): Promise<boolean>
+}
+
+/** A step on its way to nodes. */
+export interface Write extends Step {
+  readonly fence?: WriteFence | undefined
+  /** Another node has stored it already, so no invalidation may keep it from replacing an older record. */
+  readonly isCopy?: boolean | undefined
+}
+
+/** What has become of a write on one node. */
+export type Outcome =
+  /** @param isImmortal - an invalidation has hit records that never expire */
+  | { readonly kind: 'done'; readonly isImmortal?: boolean; readonly number?: number; readonly markers?: Markers }
+  /** The key holds a newer record. For an invalidation, which is applied all the same: its marker has stamped one. */
+  | { readonly kind: 'newer'; readonly version: Version }
+  /** One of its markers was invalidated after its version, by the client `writer` where that is known. */
+  | { readonly kind: 'older'; readonly version: Version; readonly writer?: number }
+  /** Its fence has refused it. */
+  | { readonly kind: 'invalidated' }
+  /** There is no record to patch. */
+  | { readonly kind: 'missing' }
+  /** Nothing was done: the format is another one now. */
+  | { readonly kind: 'format-changed' }
+
+export const DONE: Outcome = { kind: 'done' }
+
+export interface Failure {
+  readonly error: CacheError
+  readonly mayHaveRun: boolean
+}
+
+/** An outcome for each write. */
+export type Applied = { readonly outcomes: readonly Outcome[]; readonly error?: undefined } | Failure
+
+export interface ApplyOptions extends SendOptions {
+  /** All writes take effect, or none. */
+  readonly isAtomic?: boolean | undefined
+  readonly onSlow?: (() => void) | undefined
+}
+
+export interface IncrementRequest {
+  readonly space: KeySpace
+  readonly name: string
+  readonly key: string
+  readonly by: number
+  /** When a new counter expires, ms since the epoch. */
+  readonly expiresAt: number
+}
+
+export type Incremented =
+  | { readonly kind: 'sum'; readonly record: StoredRecord }
+  /** The node may have lost a number that others have; it is not a plain number; it must be asked again. */
+  | { readonly kind: 'missing' | 'not-a-number' | 'again' }
+  | ({ readonly kind: 'failed' } & Failure)
+
+export interface RecordFormat {
+  /** Whether the head of a record can be read and replaced alone. */
+  readonly hasHeads: boolean
+  /** The keys that are read with every entry of a namespace. The same array each time, where that is possible. */
+  keysToRead(space: KeySpace, key: string): readonly string[]
+  tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[]
+  /** @param values - of `keys`, and perhaps more after them */
+  decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Markers
+  /** @throws CacheSerializationError if the bytes are no record of this key */
+  decode(bytes: Uint8Array, key: string, node: string): StoredRecord
+  /** The markers that must have stamped a record, in the order of its stamps. */
+  stampingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[]
+  /** The markers whose invalidations concern it. */
+  rulingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[]
+  encode(entry: StoredEntry, version: Version, place: RecordPlace): Uint8Array
+  /** @param watched - tags that only fence it; `undefined` unless it is a loaded value */
+  markersForWrite(space: KeySpace, key: string, tags: readonly string[], watched?: readonly string[]): MarkerGroup
+  /** For a record that is sent on as it was read. */
+  markersForCopy(space: KeySpace, key: string, record: StoredRecord): MarkerGroup
+  /** Sends writes that one command may have together. Never rejects. */
+  apply(node: RemoteNode, writes: readonly Write[], options: ApplyOptions): Promise<Applied>
+  /** Never rejects. @param mayStart - whether a counter that this node lacks is absent everywhere */
+  increment(node: RemoteNode, request: IncrementRequest, deadline: number, mayStart: boolean): Promise<Incremented>
+}

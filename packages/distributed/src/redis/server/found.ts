@@ -1,0 +1,87 @@
+/** What a read has found: the entry for the caller, and what each node returned, for the change that may follow. */
+import type { CacheSerializationError } from '@mtaio/exceptions'
+import type { Lookup } from '../../store/cache-store.js'
+import { NO_TAGS, type StoredRecord } from '../format/envelope.js'
+import type { Marker, Markers } from '../format/marker.js'
+import type { MarkerSource } from '../format/verdict.js'
+import type { Version } from '../format/version.js'
+import type { Fetched } from './fetch.js'
+import type { RemoteNode } from './remote-node.js'
+
+/** What one node has under a key, and its markers. */
+export class Copy<Node extends RemoteNode = RemoteNode> implements MarkerSource {
+  /** Those that were read in further steps, the last one first. Other reads of the same tick share each map. */
+  #later: Markers[] | undefined
+
+  /** @param record - `undefined` if the node has none, or a value of another application */
+  constructor(
+    readonly node: Node,
+    readonly fetched: Fetched,
+    readonly record: Uint8Array | undefined,
+  ) {}
+
+  get hasSecondStep(): boolean {
+    return this.#later !== undefined
+  }
+
+  marker(key: string): Marker | null | undefined {
+    if (this.#later !== undefined) for (const markers of this.#later) if (markers.has(key)) return markers.get(key)
+    return this.fetched.markers.get(key)
+  }
+
+  add(markers: Markers): void {
+    this.#later = [markers, ...(this.#later ?? [])]
+  }
+}
+
+/**
+ * Why a key has an entry or none.
+ *
+ * - `'stale'`: past its TTL or expired by a tag, and still kept. `'expired'`: no longer kept.
+ * - `'deleted'`: by its key. `'invalidated'`: by a tag or by `clear`.
+ * - `'unvouched'`: one of its markers was lost. `'unknown'`: one of them cannot be reached.
+ */
+export type KeyState =
+  | 'live'
+  | 'stale'
+  | 'expired'
+  | 'deleted'
+  | 'invalidated'
+  | 'unvouched'
+  | 'unknown'
+  | 'unreadable'
+  | 'absent'
+
+export class Found implements Lookup {
+  entry: StoredRecord | undefined = undefined
+  staleSince: number | undefined = undefined
+  error: CacheSerializationError | undefined = undefined
+  /** The key of the marker that has invalidated or expired the record, or that does not vouch for it. */
+  by: string | undefined = undefined
+  /** The tags that the caller has named. */
+  tags = NO_TAGS
+  /** For loads: how many invalidations this client had learned of, and the number of the last `deleteByPrefix` of the key. */
+  learned = 0
+  prefixDeleted: ReadonlyMap<RemoteNode, number> | undefined = undefined
+
+  /**
+   * @param version - the newest of the key: a loaded value is stored only if there is no newer one
+   * @param record - that of this version, valid or not
+   * @param at - ms since the epoch
+   */
+  constructor(
+    readonly state: KeyState,
+    readonly version: Version,
+    readonly record: StoredRecord | undefined,
+    readonly copies: readonly Copy[],
+    readonly at: number,
+  ) {}
+
+  get isLive(): boolean {
+    return this.state === 'live'
+  }
+
+  copyOn(node: RemoteNode): Copy | undefined {
+    return this.copies.find((copy) => copy.node === node)
+  }
+}

@@ -1,0 +1,262 @@
+/**
+ * One node as this client sees it: commands to it, whether it answers, and the writes that it missed.
+ *
+ * A node is down when it refuses a connection, or when nothing has come back for a while, and it is up again with its next
+ * answer. Commands go to nodes that are down only where the others do not suffice, so a wrong guess costs only time.
+ */
+import type { CancelTimer, Clock } from '@mtaio/core'
+import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import type { Script } from '../format/scripts.js'
+import { backoffDelay } from '../transport/backoff.js'
+import { isTransient, isWriteRefusal } from '../transport/errors.js'
+import type { Command } from '../transport/reply.js'
+import type { Answer, ReplyHandler, SendOptions, Transport } from '../transport/transport.js'
+import { Announcer } from './announcer.js'
+import type { ClusterClock } from './cluster-clock.js'
+import { Hints } from './hints.js'
+import { Latency } from './latency.js'
+import type { Layout } from './layout.js'
+
+export interface NodeParts {
+  readonly transport: Transport
+  readonly clock: Required<Clock>
+  /** Its `clock` is the machine's own, which goes on while the process is frozen. */
+  readonly time: ClusterClock
+  readonly layout: Layout
+  /** What all keys of the cache start with. */
+  readonly root: string
+  /** Returns a number in [0, 1). */
+  readonly random: () => number
+  readonly onDown: (node: string, cause: unknown) => void
+  readonly onUp: (node: string) => void
+  /** The node has missed more than its hints hold. It is repeated after each failed attempt to deliver them. */
+  readonly onOverflow: (node: string, isRepeated: boolean) => void
+}
+
+/** When to ask another node because this one has not answered, ms: a minimum, and a multiple of its usual time. */
+const SLOW = { least: 50, unknown: 300, times: 4 }
+/**
+ * Commands without an answer that make a node count as down, and how long the first of them has waited, ms. Servers stall for less
+ * when they fork or when their machine is busy.
+ */
+const MOST_UNANSWERED = 3
+const SILENCE = 400
+/** Pauses between questions to a node that is down, ms. */
+const PROBES = { base: 50, cap: 1000 }
+const PROBE_TIMEOUT = 2000
+/** Balancers may have forgotten a connection without traffic for so long, ms. */
+const IDLE = 30_000
+
+export type { Answer }
+
+export class RemoteNode {
+  isUp = true
+  /** A hash of the server's run id; 0 where it is not known or not needed. */
+  run = 0
+  /** Whether it takes large records under a key of their own, and moves them. */
+  canMove = true
+  /** Only while it is down: since when, ms on the monotonic clock, and why. */
+  downSince = 0
+  failure: CacheError | undefined
+  errors = 0
+  timeouts = 0
+  readonly latency = new Latency()
+  readonly hints: Hints
+  readonly announcer: Announcer = new Announcer(this)
+  /** Commands that wait for their answer. */
+  inFlight = 0
+  /** Those among them that take unusually long, the first one first: by their handlers, when they were sent. */
+  readonly #late = new Map<ReplyHandler, number>()
+  #failures = 0
+  #cancelProbe: CancelTimer | undefined
+  #probes = 0
+  #pingedAt = Number.NEGATIVE_INFINITY
+  #answeredAt = Number.POSITIVE_INFINITY
+  #upSince = 0
+  #isClosed = false
+
+  constructor(
+    readonly id: string,
+    readonly parts: NodeParts,
+  ) {
+    this.hints = new Hints(this)
+  }
+
+  onOverflow(isRepeated: boolean): void {
+    this.parts.onOverflow(this.id, isRepeated)
+  }
+
+  /** Runs a script that may change its keys. */
+  runScript(script: Script, keys: Command, args: Command, options: SendOptions, onSlow?: () => void): Promise<Answer> {
+    const run = (sent: Script, all: Command): Promise<Answer> => this.#evaluate(sent, keys, all, options, onSlow)
+    return this.announcer.run(script, keys, args, options, run)
+  }
+
+  /** Runs a script by its digest, and by its text where the node does not know it. */
+  async #evaluate(
+    script: Script,
+    keys: Command,
+    args: Command,
+    options: SendOptions,
+    onSlow?: () => void,
+  ): Promise<Answer> {
+    // What must not run twice is not sent again over another connection, so an idle one is tried first.
+    if (options.once && this.idleFor > IDLE) {
+      const { deadline } = options
+      const { error } = await this.untilDown((onSlow) => this.request(['PING'], { deadline }, onSlow))
+      if (error !== undefined) return { error, mayHaveRun: false }
+    }
+    const command = ['EVALSHA', script.sha1, String(keys.length), ...keys, ...args]
+    const answer = await this.request(command, options, onSlow)
+    if (answer.error?.code !== 'NOSCRIPT') return answer
+    return this.request(['EVAL', script.text, ...command.slice(2)], options, onSlow)
+  }
+
+  /** How long ago it has answered, ms. */
+  get idleFor(): number {
+    return this.parts.time.clock.now() - this.#answeredAt
+  }
+
+  /** Until when questions in the background wait for an answer. */
+  get probeDeadline(): number {
+    return this.parts.clock.now() + PROBE_TIMEOUT
+  }
+
+  /** The same as `send`, with a promise, which never rejects. */
+  request(command: Command, options: SendOptions, onSlow?: () => void): Promise<Answer> {
+    return new Promise((resolve) => {
+      const onError = (error: CacheError, mayHaveRun: boolean) => resolve({ error, mayHaveRun })
+      this.send(command, options, { onReply: (reply) => resolve({ reply }), onError, onSlow })
+    })
+  }
+
+  /** The answer to a request. A node that hangs is not waited for, once it is found to be down. */
+  untilDown<R>(request: (onSlow: () => void) => Promise<R>): Promise<R | (Answer & { readonly error: CacheError })> {
+    return new Promise((resolve) => {
+      const onSlow = () => {
+        if (!this.isUp) resolve({ error: this.failure!, mayHaveRun: true })
+      }
+      void request(onSlow).then(resolve)
+    })
+  }
+
+  /** Sends a command and observes its outcome. `onSlow` is called a second time if the node is found to be down. */
+  send(command: Command, options: SendOptions, handler: ReplyHandler): void {
+    const { clock, transport, layout } = this.parts
+    const sentAt = clock.now()
+    // Some shards of a Redis Cluster may be down. Commands without a key go to any that is not.
+    const isDecisive = !layout.isSlotted || command.length === 1
+    const ended = () => {
+      this.inFlight--
+      this.#late.delete(handler)
+    }
+    this.inFlight++
+    transport.send(this.id, command, options, {
+      slowAt: sentAt + this.#slowAfter(),
+      onReply: (reply) => {
+        const answeredAt = clock.now()
+        // Throws where the reply was damaged: `onError` follows.
+        handler.onReply(reply)
+        ended()
+        // A node that is loading its data, or a replica that has lost its primary, answers TIME and INFO and nothing else.
+        this.#answered(answeredAt, answeredAt - sentAt, command[0] !== 'TIME' && command[0] !== 'INFO')
+      },
+      onError: (error, mayHaveRun) => {
+        ended()
+        if (error.code !== 'NOSCRIPT') this.#failed(error, mayHaveRun, isDecisive)
+        handler.onError(error, mayHaveRun)
+      },
+      onShortValues: handler.onShortValues,
+      onSlow: (isCongested) => {
+        if (isCongested) return handler.onSlow?.()
+        if (!isDecisive) return this.#pingIfDue()
+        this.#late.set(handler, sentAt)
+        handler.onSlow?.()
+        this.#slowed()
+      },
+    })
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#cancelProbe?.()
+  }
+
+  #slowAfter(): number {
+    const usual = this.latency.quantile(0.95)
+    return usual === undefined ? SLOW.unknown : Math.max(SLOW.least, usual * SLOW.times)
+  }
+
+  /** A command has taken too long. */
+  #slowed(): void {
+    const now = this.parts.clock.now()
+    const [oldest = now] = this.#late.values()
+    if (++this.#failures >= MOST_UNANSWERED && now - oldest >= SILENCE) this.#down()
+    else this.#pingIfDue()
+  }
+
+  /** Finds out soon whether the node is down, also where calls are rare. */
+  #pingIfDue(): void {
+    if (this.parts.clock.now() - this.#pingedAt >= this.#slowAfter()) void this.#ping()
+  }
+
+  #answered(at: number, took: number, isDecisive: boolean): void {
+    this.#answeredAt = this.parts.time.clock.now()
+    this.latency.record(took)
+    if (!isDecisive) return
+    this.#failures = 0
+    if (this.isUp) return
+    this.isUp = true
+    this.#upSince = at
+    this.parts.onUp(this.id)
+    this.hints.deliver()
+  }
+
+  #failed(error: CacheError, mayHaveRun: boolean, isDecisive: boolean): void {
+    this.errors++
+    if (error instanceof CacheTimeoutError) this.timeouts++
+    if (!isTransient(error) || isWriteRefusal(error) || error.code === 'CONGESTED') return
+    if (!isDecisive) return this.#pingIfDue()
+    // Nothing was sent: no connection could be opened.
+    if (!mayHaveRun || ++this.#failures >= MOST_UNANSWERED) {
+      // A timeout says what became of its own command.
+      this.#down(error instanceof CacheTimeoutError ? undefined : error)
+    }
+  }
+
+  #down(cause: CacheError = new CacheTimeoutError(`${this.id} does not answer`, { node: this.id })): void {
+    if (this.#isClosed) return
+    this.failure = cause
+    if (this.isUp) {
+      this.isUp = false
+      this.hints.failure = undefined
+      this.downSince = this.parts.clock.now()
+      // One that answers pings and no other commands is pinged less and less often.
+      if (this.downSince - this.#upSince > PROBES.cap) this.#probes = 0
+      this.parts.onDown(this.id, cause)
+      for (const handler of this.#late.keys()) handler.onSlow?.()
+    }
+    this.probeSoon()
+  }
+
+  async #ping(): Promise<void> {
+    this.#pingedAt = this.parts.clock.now()
+    const { error } = await this.request(['PING'], { deadline: this.probeDeadline, background: true })
+    if (error === undefined) this.hints.deliver()
+    else if (!this.isUp || this.hints.size > 0) this.probeSoon()
+  }
+
+  /** Sends pings in the background until the node answers. */
+  probeSoon(): void {
+    const { clock, random } = this.parts
+    if (this.#isClosed) return
+    this.#cancelProbe ??= clock.setTimer(
+      () => {
+        this.#cancelProbe = undefined
+        if (this.isUp && this.hints.size === 0) return
+        void this.#ping()
+      },
+      backoffDelay(this.#probes++, PROBES, random),
+    )
+  }
+}

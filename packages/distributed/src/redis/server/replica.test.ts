@@ -1,0 +1,66 @@
+import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
+import { expect, it } from 'vitest'
+import { at, entryWith, storeStep } from '../../../test-support/records.js'
+import { ScriptedNodes } from '../../../test-support/scripted-nodes.js'
+import { DELETION } from '../format/envelope.js'
+import type { Fetch } from './fetch.js'
+
+function setUp(isSlotted = false) {
+  const nodes = new ScriptedNodes(['n1:1'], { isSlotted })
+  return { nodes, sent: nodes.sent, replica: nodes.set.replicas[0]! }
+}
+
+it('still counts the commands under way when a reply was damaged', () => {
+  const { replica, sent } = setUp()
+  const refuse = () => {
+    throw new TypeError('no reply to this command')
+  }
+  replica.send(['MGET', 'a'], { deadline: 1000 }, { onReply: refuse, onError: () => undefined })
+  void replica.request(['PING'], { deadline: 1000 })
+  // As the transport does: a reply that its handler does not accept is an error.
+  expect(() => sent[0]!.onReply('PONG')).toThrow(TypeError)
+  sent[0]!.onError(new CacheConnectionError('damaged'), true)
+  expect(replica.inFlight).toBe(1)
+})
+
+it('takes no longer for each command where tens of thousands wait', async () => {
+  const { replica, sent } = setUp()
+  const replies = Array.from({ length: 100_000 }, () => replica.request(['PING'], { deadline: 1000 }))
+  const before = process.cpuUsage()
+  for (const { onReply } of sent) onReply('PONG')
+  await Promise.all(replies)
+  expect(process.cpuUsage(before).user / 1000).toBeLessThan(2000)
+  expect(replica.inFlight).toBe(0)
+})
+
+it('sends sets and deletions of one tick in one command', async () => {
+  const { nodes, replica } = setUp()
+  const keys = Array.from({ length: 10 }, (_, i) => `k${i}`)
+  for (const [i, key] of keys.entries()) void replica.store(() => storeStep(key, i % 2 ? DELETION : entryWith(), at(i)))
+  const scripts = await nodes.take('EVALSHA')
+  expect(scripts.map(({ command }) => command.slice(3, 13))).toEqual([keys])
+})
+
+it('sends many reads to a node without work before the tick ends, and the others together', async () => {
+  const { nodes, replica } = setUp()
+  const keys = Array.from({ length: 100 }, (_, i) => `k${i}`)
+  const fetch = { headBytes: 0, markerKeys: ['marker'], moreKeys: [], deadline: 1000 } as unknown as Fetch
+  for (const key of keys) replica.read({ ...fetch, key })
+  expect(nodes.earlyWrites).toEqual([1])
+  expect((await nodes.take('MGET')).map(({ command }) => command)).toEqual([
+    ['MGET', 'marker', ...keys.slice(0, 32)],
+    ['MGET', 'marker', ...keys.slice(32)],
+  ])
+})
+
+it('counts a Redis Cluster as down when no master answers, and not without the master of some key', () => {
+  const { replica, sent } = setUp(true)
+  const isUpAfterTimeouts = (...command: string[]) => {
+    for (let i = 0; i < 10; i++) {
+      void replica.request(command, { deadline: 1000 })
+      sent.pop()!.onError(new CacheTimeoutError('no answer'), true)
+    }
+    return replica.isUp
+  }
+  expect([isUpAfterTimeouts('GET', 'key'), isUpAfterTimeouts('PING')]).toEqual([true, false])
+})

@@ -1,0 +1,92 @@
+/**
+ * Finds out whether a replica has restarted from a snapshot, with values that were deleted or replaced since.
+ *
+ * The marker of the cache has the run id of the server process that wrote it. With another one the marker is deleted, so nothing on
+ * that server is valid any more: reads ask the other replicas, and copy back what these vouch for. Any client finds this out with
+ * each new connection, also one that starts long after the restart.
+ *
+ * The only copy of the data is not checked. There is nothing to compare it with, and a restart would empty the cache.
+ */
+import { createHash } from 'node:crypto'
+import type { CacheError } from '@mtaio/exceptions'
+import { NO_TAGS } from '../format/envelope.js'
+import { murmur3 } from '../format/hash.js'
+import { KeySpace, spareOf, unusedKeyBeside } from '../format/keys.js'
+import { Action, markerStep } from '../format/plan.js'
+import { NO_VERSION } from '../format/version.js'
+import { isTransient } from '../transport/errors.js'
+import { textOf } from '../transport/reply.js'
+import type { SendOptions } from '../transport/transport.js'
+import { applyWrites } from './apply.js'
+import type { RemoteNode } from './remote-node.js'
+
+export class RestartCheck {
+  /** Counts the connections that had to be checked. */
+  connection = 0
+  /** Whether the latest one was. */
+  isDone: boolean
+  #running: Promise<CacheError | undefined> | undefined
+
+  constructor(private readonly node: RemoteNode & { readonly hasCopies: boolean }) {
+    this.isDone = !node.hasCopies
+  }
+
+  /** A connection was opened. */
+  begin(): void {
+    if (!this.node.hasCopies) return
+    this.connection++
+    this.isDone = false
+    void this.run()
+  }
+
+  /** Resolves when the latest connection is checked, or with the error that prevents it for now. */
+  async run(): Promise<CacheError | undefined> {
+    if (this.isDone) return undefined
+    this.#running ??= this.#checkLatest().finally(() => {
+      this.#running = undefined
+    })
+    return this.#running
+  }
+
+  async #checkLatest(): Promise<CacheError | undefined> {
+    for (;;) {
+      const { connection } = this
+      const error = await this.#check({ deadline: this.node.probeDeadline, background: true })
+      // A server that forbids writes cannot be checked, and gets no newer data either.
+      if (error !== undefined && isTransient(error) && error.code !== 'READONLY') return error
+      if (connection !== this.connection) continue
+      this.isDone = true
+      return undefined
+    }
+  }
+
+  async #check(options: SendOptions): Promise<CacheError | undefined> {
+    const { node } = this
+    const { markers } = new KeySpace(node.parts.root)
+    const { reply, error } = await node.request(['INFO', 'server'], options)
+    if (error !== undefined && isTransient(error)) return error
+    // The first answer may have shown that all addresses are those of one node.
+    if (!node.hasCopies) return undefined
+    const info = error === undefined ? textOf(reply) : ''
+    const runId = /^run_id:(\w+)/m.exec(info)?.[1]
+    if (runId === undefined) {
+      // An embedded node has no files.
+      return /^server_name:mtaio/m.test(info) ? undefined : this.#checkScriptCache(markers[0]!, options)
+    }
+    node.run = murmur3(runId, 0) || 1
+    const group = { spaces: markers, tags: NO_TAGS, watched: NO_TAGS }
+    const write = markerStep(Action.checkRun, unusedKeyBeside(markers[0]!), NO_VERSION, group)
+    return (await applyWrites(node, [write], options)).error
+  }
+
+  /** Where INFO is forbidden: a server forgets its scripts when it restarts. `SCRIPT FLUSH` then counts as a restart, too. */
+  async #checkScriptCache(marker: string, options: SendOptions): Promise<CacheError | undefined> {
+    const name = createHash('sha1').update(marker).digest('hex')
+    const text = `-- ${name}\nif ARGV[1] == 'restarted' then redis.call('DEL', KEYS[1], KEYS[2]) end return 1`
+    const digest = createHash('sha1').update(text).digest('hex')
+    const keys = ['2', marker, spareOf(marker)]
+    const { error } = await this.node.request(['EVALSHA', digest, ...keys, 'known'], options)
+    if (error?.code !== 'NOSCRIPT') return error
+    return (await this.node.request(['EVAL', text, ...keys, 'restarted'], options)).error
+  }
+}

@@ -1,0 +1,89 @@
+/** Leaves a client's hits and misses on a server (`reports.ts`). It has no timer: the cache's calls set it off, so it is silent while idle. */
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+import { isTransient } from '../../transport/errors.js'
+import { textOf } from '../../transport/reply.js'
+import { request } from '../../transport/transport.js'
+import { decodeReports, encodeReports, type HitReport, MAX_REPORTS, REPORT_LIFE, reportsKeyOf } from './reports.js'
+
+/** Counters that only go up. `resetStats` replaces the object. */
+export interface Counts {
+  readonly hits: number
+  readonly misses: number
+}
+
+/** The least time between two reports, ms. */
+export const REPORT_INTERVAL = 2000
+const JITTER = 500
+/** With fewer reads than this, a report waits for `SLOW_INTERVAL`: its two commands should be a small part of the traffic. */
+export const MIN_READS = 50
+/** ms. Also the pause after a report that was refused or found no room. */
+export const SLOW_INTERVAL = 60_000
+/** Counts that were gathered over a longer time say nothing about the present, and are dropped. */
+const MAX_DURATION = 2 * SLOW_INTERVAL
+
+export class HitReporter {
+  /** ms on the monotonic clock. */
+  #dueAt = Number.NEGATIVE_INFINITY
+  /** What has not been reported yet. */
+  #open = { since: Number.NEGATIVE_INFINITY, hits: 0, misses: 0 }
+  readonly #seen = new WeakMap<Counts, Counts>()
+
+  /** @param countsOf - returns the counters of all namespaces */
+  constructor(
+    private readonly set: ReplicaSet,
+    private readonly countsOf: () => Iterable<Counts>,
+  ) {}
+
+  /** Costs one comparison unless a report is due. @param now - ms on the monotonic clock */
+  onCall(now: number): void {
+    if (now >= this.#dueAt) this.#reportIfWorthIt(now)
+  }
+
+  #reportIfWorthIt(now: number): void {
+    // Of two clients that always report at the same moment, one would always be overwritten.
+    this.#dueAt = now + REPORT_INTERVAL + JITTER * this.set.parts.random()
+    this.#gather()
+    const { since, hits, misses } = this.#open
+    const duration = now - since
+    if (hits + misses > 0 && hits + misses < MIN_READS && duration < SLOW_INTERVAL) return
+    this.#open = { since: now, hits: 0, misses: 0 }
+    if (hits + misses === 0 || duration > MAX_DURATION) return
+    const { time } = this.set
+    void this.#send({ client: time.writer, at: time.now(), duration, hits, misses }).then((isWelcome) => {
+      if (!isWelcome) this.#dueAt = now + SLOW_INTERVAL
+    })
+  }
+
+  #gather(): void {
+    for (const counts of this.countsOf()) {
+      const { hits, misses } = counts
+      const before = this.#seen.get(counts) ?? { hits: 0, misses: 0 }
+      this.#open.hits += hits - before.hits
+      this.#open.misses += misses - before.misses
+      this.#seen.set(counts, { hits, misses })
+    }
+  }
+
+  /** Bypasses the replica, whose errors and latency are about entries. Resolves with `false` if the next one would be refused, too. */
+  async #send(report: HitReport): Promise<boolean> {
+    const { transport, root } = this.set.parts
+    const node = this.set.replicas.find(({ isUp }) => isUp)
+    if (node === undefined) return true
+    const key = reportsKeyOf(root)
+    const options = { deadline: node.probeDeadline, background: true }
+    try {
+      const stored = decodeReports(textOf(await request(transport, node.id, ['GET', key], options)), report.at)
+      const others = stored.filter(({ client }) => client !== report.client)
+      if (others.length >= MAX_REPORTS) return false
+      await request(
+        transport,
+        node.id,
+        ['SET', key, encodeReports([...others, report]), 'PX', `${REPORT_LIFE.max}`],
+        options,
+      )
+      return true
+    } catch (error) {
+      return isTransient(error)
+    }
+  }
+}

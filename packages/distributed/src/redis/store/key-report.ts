@@ -1,0 +1,167 @@
+/** Explains a key by the reads that every call makes, without their repair: of all its replicas together, and of each node alone. */
+
+import type { InvalidatedBy, KeyReport, ReplicaReport, ReportOptions } from '../../store/key-report.js'
+import { type StoredRecord, VERSION_AT } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
+import { RESERVED_MS } from '../format/plan.js'
+import { PREFIX_ITEM_BYTES, PrefixLog } from '../format/prefix-log.js'
+import { compareVersions, timeOf, versionAt } from '../format/version.js'
+import { FORMAT_1 } from '../legacy/format-1-envelope.js'
+import { bucketKeyOf, clearedKeysOf } from '../legacy/format-1-timestamps.js'
+import { type ReadRequest, readRecord } from '../replicas/read.js'
+import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { Copy, Found } from '../server/found.js'
+import type { Replica } from '../server/replica.js'
+
+type Report = KeyReport<StoredRecord>
+
+/** A deletion counts as that of a `deleteByPrefix` if it is at most so much later, ms: the walk takes time. */
+const PREFIX_WALK = 60_000
+/** By so much the times of two steps of one client may be out of order, ms: versions are rounded down, and clocks are corrected. */
+const CLOCK_JITTER = 1
+
+export async function reportOnKey(
+  set: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  { withValue, withReplicas }: ReportOptions,
+  call: Call,
+): Promise<Report> {
+  const key = space.keyOf(name)
+  const request = { space, name, key, isHeadOnly: !withValue, mustKnow: true, skipsRepair: true }
+  // Calls take effect in their order, also if they are not awaited.
+  const earlier = set.pending.all().map((change) => change.ended())
+  if (earlier.length > 0) await set.until((set.parts.clock.now() + call.deadline) / 2, Promise.all(earlier), undefined)
+  const { replicas } = set
+  const quorums = { ...call.quorums, read: call.quorums.copies, isStrict: false }
+  const alone =
+    withReplicas && replicas.length > 1 ? replicas.map((from) => readAlone(set, request, from, call)) : undefined
+  const found = await readRecord(set, request, { ...call, quorums })
+  const report = reportOf(set, request, found)
+  if (!withReplicas) return report
+
+  const answers = await Promise.all(alone ?? [found])
+  const prefix = report.state === 'deleted' ? await deletedPrefixOf(request, found, call) : undefined
+  return {
+    ...report,
+    ...(prefix !== undefined && { by: { kind: 'prefix', prefix }, remark: PREFIX_REMARK }),
+    replicas: answers.map((answer, i) => replicaReportOf(set, request, replicas[i]!.id, answer, found)),
+  }
+}
+
+const PREFIX_REMARK = 'A delete of this key shortly after that call would look the same.'
+
+async function readAlone(set: ReplicaSet, request: ReadRequest, from: Replica, call: Call): Promise<Found | Error> {
+  if (!from.isUp) return from.failure!
+  const alone = { ...call, patience: 0, quorums: { ...call.quorums, read: 1, isStrict: false } }
+  return readRecord(set, { ...request, from }, alone).catch((error: Error) => error)
+}
+
+function replicaReportOf(
+  set: ReplicaSet,
+  request: ReadRequest,
+  node: string,
+  own: Found | Error,
+  newest: Found,
+): ReplicaReport {
+  if (own instanceof Error) return { node, state: 'unreachable', isBehind: false, error: own.message }
+  const { state } = reportOf(set, request, own)
+  const isBehind = state !== 'absent' && compareVersions(own.version, newest.version) < 0
+  return { node, state, isBehind, error: own.error?.message }
+}
+
+function reportOf(set: ReplicaSet, { space, key }: ReadRequest, found: Found): Report {
+  const { state, record, at } = found
+  if (found.error !== undefined) return { state: 'unreadable', remark: found.error.message }
+  if (record === undefined) return { state: 'absent', remark: lastClearOf(space, found) }
+  if (state === 'deleted') return { state, endedAt: Math.min(at, timeOf(record.version)) }
+  if (state === 'absent') {
+    const isOld = holdersOf(found).some((copy) => copy.record![0] === FORMAT_1)
+    return { state, remark: isOld ? 'A record of an older format is stored, which no longer counts.' : undefined }
+  }
+  if (record.owner !== space.owner) {
+    return { state: 'absent', remark: `The key holds an entry of another cache, '${key.slice(0, record.owner)}'.` }
+  }
+  const stored = { entry: record, format: record.format }
+  if (record.format !== FORMAT_1 && holdersOf(found).every((copy) => hasRestarted(copy, space))) {
+    const remark = 'The server has restarted from a snapshot, and the next client that connects discards its entries.'
+    return { ...stored, state: 'invalidated', by: { kind: 'lost-marker', namespace: space.root }, remark }
+  }
+  const owner = found.by === undefined ? undefined : ownerOfMarker(set, space, key, record, found.by)
+  if (state === 'unvouched' || state === 'unknown') {
+    if (!set.layout.isSlotted || owner?.kind !== 'clear') {
+      return { ...stored, state: 'invalidated', by: { ...owner, kind: 'lost-marker' } }
+    }
+    const remark = 'In a Redis Cluster it looks the same if the server has evicted the marker of the namespace.'
+    return { ...stored, state: 'invalidated', by: owner, remark }
+  }
+  if (state === 'live') return { ...stored, state }
+  const endedAt = state === 'invalidated' ? invalidatedAt(found) : (found.staleSince ?? Math.min(at, record.expiresAt))
+  // The TTL may have ended before a tag was expired.
+  const by = state === 'invalidated' || endedAt < record.expiresAt ? owner : undefined
+  const isShared = by?.kind === 'tag' && found.by === bucketKeyOf(space, by.tag)
+  const remark = isShared ? 'In format 1 that may also have been another tag with the same hash.' : undefined
+  return { ...stored, state, by, endedAt, remark }
+}
+
+/** A sweep follows `clear` at once, and leaves no record that would tell of it. */
+function lastClearOf(space: KeySpace, { copies, at }: Found): string | undefined {
+  const instants = space.markers.map((marker) => Math.max(...copies.map((copy) => copy.marker(marker)?.deleted ?? 0)))
+  const latest = Math.max(...instants)
+  if (latest === 0) return undefined
+  // The version of a `clear` is a little ahead of its time.
+  const time = new Date(Math.min(at, timeOf(versionAt(latest)) - RESERVED_MS))
+  return `The namespace '${pathAt(space, instants.indexOf(latest))}' was cleared at ${time.toISOString()}.`
+}
+
+/** The name of the cache, and so many of the names within it. */
+function pathAt({ root, names }: KeySpace, depth: number): string {
+  return [root, ...names.slice(0, depth)].join('/')
+}
+
+/** The copies that have the record which was found. */
+function holdersOf({ copies, version }: Found): Copy[] {
+  return copies.filter(({ record }) => record !== undefined && compareVersions(record, version, VERSION_AT) === 0)
+}
+
+/** Whether the restart check is still to discard the node's entries: a client that may not write cannot do that. */
+function hasRestarted(copy: Copy, space: KeySpace): boolean {
+  const run = copy.marker(space.markers[0]!)?.run ?? 0
+  return run !== 0 && copy.node.run !== 0 && run !== copy.node.run
+}
+
+/** The tag or namespace that a marker, or a timestamp of format 1, stands for. */
+function ownerOfMarker(
+  { layout }: ReplicaSet,
+  space: KeySpace,
+  key: string,
+  { tags }: StoredRecord,
+  marker: string,
+): InvalidatedBy {
+  const tag = tags.find((each) =>
+    [space.tagMarkerOf(each, layout.isSlotted), bucketKeyOf(space, each)].includes(marker),
+  )
+  if (tag !== undefined) return { kind: 'tag', tag }
+  const depth = Math.max(layout.spaceMarkersOf(space, key).indexOf(marker), clearedKeysOf(space).indexOf(marker))
+  return { kind: 'clear', namespace: pathAt(space, depth) }
+}
+
+/** The last invalidation of the marker that has invalidated the record. */
+function invalidatedAt({ copies, by, at }: Found): number {
+  return Math.min(at, Math.max(...copies.map((copy) => copy.marker(by!)?.changed ?? 0)) / 1000)
+}
+
+/** The prefix of the `deleteByPrefix` that has written a tombstone, going by their times. */
+async function deletedPrefixOf({ space, name }: ReadRequest, found: Found, call: Call): Promise<string | undefined> {
+  const { reply } = await holdersOf(found)[0]!.node.request(['GET', space.prefixLog], call)
+  if (!(reply instanceof Uint8Array) || reply.length < PREFIX_ITEM_BYTES) return undefined
+  const latest = Buffer.from(reply.subarray(-PREFIX_ITEM_BYTES)).readDoubleBE()
+  const log = new PrefixLog(reply, latest)
+  const number = log.lastDeletionOf(name)
+  const delay = timeOf(found.version) - number / 1000
+  if (number === log.lastDeletionOf('') || delay < -CLOCK_JITTER || delay > PREFIX_WALK) return undefined
+  // The log has hashes. The prefix is the shortest start of the name that this call concerns.
+  let length = 1
+  while (log.lastDeletionOf(name.slice(0, length)) !== number) length++
+  return name.slice(0, length)
+}

@@ -1,0 +1,28 @@
+/**
+ * The tags that this client has last seen under each key, so that the next read fetches their markers with the record. A wrong or
+ * missing hint costs a second round trip and nothing else.
+ */
+import { RecentMap } from '../server/recent-map.js'
+
+/** About the bytes that all hints take: enough for 50,000 to 100,000 keys with a short tag each. */
+const MAX_BYTES = 24 * 1024 * 1024
+const ENTRY_BYTES = 160
+const TAG_BYTES = 32
+
+export class TagHints {
+  readonly #tags = new RecentMap<readonly string[]>(MAX_BYTES)
+
+  of(key: string): readonly string[] | undefined {
+    return this.#tags.isEmpty ? undefined : this.#tags.get(key)
+  }
+
+  note(key: string, tags: readonly string[]): void {
+    if (tags.length === 0) {
+      if (!this.#tags.isEmpty) this.#tags.delete(key)
+      return
+    }
+    let bytes = ENTRY_BYTES + key.length
+    for (const tag of tags) bytes += TAG_BYTES + tag.length
+    this.#tags.set(key, tags, bytes)
+  }
+}

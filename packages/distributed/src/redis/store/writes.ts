@@ -1,0 +1,49 @@
+/** Entries as writes, in the format that the key space has at the moment. */
+
+import type { StoredEntry } from '../../store/cache-store.js'
+import { DELETION, VERSION_AT } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
+import { INVALIDATION_TTL } from '../format/marker.js'
+import { Action, Flag, NO_MARKERS } from '../format/plan.js'
+import { copyVersion, type Version } from '../format/version.js'
+import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import { writeRecord } from '../replicas/write.js'
+import type { Write } from '../server/format.js'
+
+/** @param watched - for a loaded value: the tags that fence it besides its own */
+export function writeOf(
+  set: ReplicaSet,
+  space: KeySpace,
+  key: string,
+  entry: StoredEntry,
+  version: Version,
+  { expected, fence, flags }: Pick<Write, 'expected' | 'fence' | 'flags'>,
+  watched?: readonly string[],
+): Write {
+  const format = set.formats.current
+  const isDeletion = entry === DELETION
+  return {
+    action: Action.store,
+    key,
+    envelope: format.encode(entry, version, space.placeOf(key)),
+    ttl: isDeletion ? INVALIDATION_TTL : set.ttlOf(entry),
+    markers: isDeletion ? NO_MARKERS : format.markersForWrite(space, key, entry.tags, watched),
+    expected,
+    fence,
+    flags,
+  }
+}
+
+/** Sends a record that one replica has decided on to the others, as any write. */
+export async function spreadDecided(
+  set: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  write: Write,
+  call: Call,
+): Promise<void> {
+  if (set.replicas.length === 1) return
+  const version = copyVersion(write.envelope, VERSION_AT)
+  const copy = { ...write, expected: undefined, fence: undefined, flags: Flag.REPLACES_ANYWAY, isCopy: true }
+  await writeRecord(set, { kind: 'copy', space, name, version, make: () => copy }, call)
+}

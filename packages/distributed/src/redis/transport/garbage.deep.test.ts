@@ -1,0 +1,62 @@
+import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { fullCollections } from '../../../../core/test-support/full-collections.js'
+import { buildDistributed } from '../../../test-support/build-distributed.js'
+import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+
+describe.runIf(requireRedis())('calls that have ended', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'mtaio-garbage-'))
+  const bundle = join(folder, 'distributed.mjs')
+  beforeAll(() => buildDistributed(bundle))
+  afterAll(() => rmSync(folder, { recursive: true }))
+
+  /** The number that a program with a cache prints. */
+  async function run(servers: number, program: string): Promise<number> {
+    const ports = await Promise.all(Array.from({ length: servers }, async () => (await startRedisServer()).port))
+    const source = `
+      import { DistributedCache } from ${JSON.stringify(bundle)}
+      const cache = new DistributedCache({ nodes: ${JSON.stringify(ports.map((port) => `127.0.0.1:${port}`))} })
+      ${program}
+      await cache.close()`
+    const { stdout } = await promisify(execFile)(process.execPath, ['--expose-gc', '--input-type=module', '-e', source])
+    return Number(stdout)
+  }
+
+  it('leave nothing that only a full garbage collection removes, after 100,000 writes', async () => {
+    // Four or more where commands that wait are in a `Set`.
+    expect(await run(3, fullCollections(100_000, "cache.set('key ' + (i % 1000), 1)"))).toBeLessThan(2)
+  })
+
+  it('leave none of their values in memory, also while others follow and when none does', async () => {
+    const program = `
+      const megabytes = () => {
+        gc()
+        // Buffers are freed in the background after a collection. The next one waits for that.
+        gc()
+        return process.memoryUsage().arrayBuffers / 2 ** 20
+      }
+      let left = 300
+      let most = 0
+      const write = async (key) => {
+        while (left-- > 0) {
+          await cache.set(key, new Uint8Array(2 ** 19))
+          if (left === 10) most = megabytes()
+        }
+      }
+      await Promise.all(Array.from({ length: 8 }, (_, i) => write('key ' + i)))
+      const read = async () => {
+        await cache.set('large', new Uint8Array(60 * 2 ** 20))
+        await cache.get('large')
+      }
+      await read()
+      // Some buffers are freed only a moment later.
+      megabytes()
+      await new Promise((resolve) => setTimeout(resolve, 200))
+      console.log(Math.max(most, megabytes()))`
+    expect(await run(1, program)).toBeLessThan(50)
+  })
+})

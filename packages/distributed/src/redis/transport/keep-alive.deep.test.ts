@@ -1,0 +1,118 @@
+import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { buildDistributed } from '../../../test-support/build-distributed.js'
+import { FaultProxy } from '../../../test-support/fault-proxy.js'
+import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'mtaio-keep-alive-'))
+const bundle = join(folder, 'distributed.mjs')
+
+/** What a program with a cache prints in a process of its own, until that ends by itself. */
+async function run(port: number, program: string, options = '{}'): Promise<string> {
+  const source = `
+    import { DistributedCache } from ${JSON.stringify(bundle)}
+    const cache = new DistributedCache({ nodes: ['127.0.0.1:${port}'], ...${options} })
+    ${program}`
+  const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', source], {
+    timeout: 20_000,
+  })
+  return stdout.trim()
+}
+
+describe.runIf(requireRedis())('a process', () => {
+  beforeAll(() => buildDistributed(bundle))
+  afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+  async function slowServer(): Promise<FaultProxy> {
+    const proxy = await FaultProxy.open((await startRedisServer()).port)
+    proxy.delay = 60
+    return proxy
+  }
+
+  it('lives until each awaited call is answered, and ends then, though connections are open', async () => {
+    const { port } = await slowServer()
+    const printed = await run(
+      port,
+      `
+      await cache.set('a', 1, { tags: ['t'] })
+      await cache.transaction(async (txn) => txn.set('{x}', 2))
+      await cache.increment('n')
+      await cache.getOrSet('b', () => 3, { singleFlight: 'cluster' })
+      await cache.deleteByTag('t')
+      await cache.deleteByPrefix('n')
+      const keys = []
+      for await (const key of cache.keys()) keys.push(key)
+      await cache.repair()
+      await cache.clear()
+      console.log(keys.sort().join())`,
+      '{ nearCache: {} }',
+    )
+    expect(printed).toBe('b,{x}')
+  })
+
+  it('keeps nothing of the request that made a cache and the first call', async () => {
+    const { port } = await startRedisServer()
+    const printed = await run(
+      port,
+      `
+      import { AsyncLocalStorage } from 'node:async_hooks'
+      import { setFlagsFromString } from 'node:v8'
+      import { runInNewContext } from 'node:vm'
+      setFlagsFromString('--expose-gc')
+      const collect = runInNewContext('gc')
+      let request = { rows: new Array(1000).fill('row') }
+      const held = new WeakRef(request)
+      const made = await new AsyncLocalStorage().run(request, async () => {
+        const made = new DistributedCache({ nodes: ['127.0.0.1:${port}'], nearCache: true })
+        await made.getOrSet('a', () => 1)
+        return made
+      })
+      request = undefined
+      for (let i = 0; i < 10 && held.deref(); i++) {
+        await new Promise((resolve) => setTimeout(resolve, 50))
+        collect()
+      }
+      console.log(held.deref() === undefined, await made.get('a'))`,
+    )
+    expect(printed).toBe('true 1')
+  })
+
+  it('lives while a call waits for another client to load, or for a node to come back', async () => {
+    const { port } = await slowServer()
+    const program = `
+      const other = new DistributedCache({ nodes: ['127.0.0.1:${port}'], operationTimeout: 10 })
+      let started
+      const isLoading = new Promise((resolve) => { started = resolve })
+      const load = () => new Promise((resolve) => {
+        started()
+        setTimeout(resolve, 400, 'loaded')
+      })
+      const options = { singleFlight: 'cluster' }
+      const first = cache.getOrSet('a', load, options)
+      await isLoading
+      console.log(await other.getOrSet('a', () => 'loaded twice', options), await first)`
+    expect(await run(port, program, '{ operationTimeout: 10 }')).toBe('loaded loaded')
+    expect(await run(1, "await cache.set('a', 1).catch(({ code }) => console.log(code))")).toBe('ECONNREFUSED')
+  })
+
+  it('lives until a load that hangs is given up', async () => {
+    const program = `
+      const code = ({ code }) => code
+      const hang = () => new Promise(() => undefined)
+      console.log(await cache.getOrSet('a', hang, { timeout: 0.1 }).catch(code))
+      console.log(await cache.getOrSet('b', hang, { signal: AbortSignal.timeout(100) }).catch(code))`
+    expect(await run((await startRedisServer()).port, program)).toBe('TIMEOUT\n23')
+  })
+
+  it('does not live for anything that is not awaited', async () => {
+    const proxy = await slowServer()
+    const program = `
+      await cache.start()
+      process.on('exit', () => console.log('end'))`
+    expect(await run(proxy.port, program, '{ nearCache: {} }')).toBe('end')
+  })
+})

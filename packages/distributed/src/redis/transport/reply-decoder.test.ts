@@ -1,0 +1,117 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { encodeCommand } from '../../../test-support/encode-command.js'
+import { type Reply, ReplyError } from './reply.js'
+import { ReplyDecoder } from './reply-decoder.js'
+
+/** Encodes replies as a server does, in the plainest way. */
+function encode(reply: Reply): Buffer {
+  if (reply === null) return Buffer.from('_\r\n')
+  if (typeof reply === 'string') return Buffer.from(`+${reply}\r\n`)
+  if (typeof reply === 'number') return Buffer.from(`:${reply}\r\n`)
+  if (reply instanceof ReplyError) return Buffer.from(`-${reply.message}\r\n`)
+  if (reply instanceof Uint8Array)
+    return Buffer.concat([Buffer.from(`$${reply.length}\r\n`), reply, Buffer.from('\r\n')])
+  return Buffer.concat([Buffer.from(`*${reply.length}\r\n`), ...reply.map(encode)])
+}
+
+/** All that is read from the bytes, which arrive cut at these places. */
+function decode(bytes: Uint8Array, cuts: readonly number[] = []): { replies: Reply[]; pushes: unknown[] } {
+  const replies: Reply[] = []
+  const pushes: unknown[] = []
+  const decoder = new ReplyDecoder(
+    (reply) => replies.push(reply),
+    (push) => pushes.push(push),
+  )
+  const at = [0, ...cuts.map((cut) => cut % (bytes.length + 1)).sort((a, b) => a - b), bytes.length]
+  for (let i = 1; i < at.length; i++) decoder.write(bytes.slice(at[i - 1], at[i]))
+  return { replies, pushes }
+}
+
+const text = (reply: string) => decode(Buffer.from(reply))
+const line = fc.string().map((each) => each.replace(/[\r\n]/g, ' '))
+const bulk = fc.uint8Array({ maxLength: 50 })
+const scalar: fc.Arbitrary<Reply> = fc.oneof(
+  fc.constant(null),
+  fc.maxSafeInteger(),
+  line,
+  bulk,
+  line.map((each) => new ReplyError(each)),
+)
+const reply = fc.letrec<{ reply: Reply }>((tie) => ({
+  reply: fc.oneof({ depthSize: 'small' }, scalar, fc.array(tie('reply'), { maxLength: 4 })),
+})).reply
+
+describe('ReplyDecoder', () => {
+  it('reads every reply, wherever the stream is cut', () => {
+    fc.assert(
+      fc.property(fc.array(reply, { maxLength: 6 }), fc.array(fc.nat(5000), { maxLength: 12 }), (replies, cuts) => {
+        expect(decode(Buffer.concat(replies.map(encode)), cuts).replies).toEqual(replies)
+      }),
+    )
+  })
+
+  it('reads nulls of RESP2 and maps as arrays', () => {
+    expect(text('$-1\r\n*-1\r\n:-5\r\n%2\r\n+a\r\n:1\r\n+b\r\n_\r\n').replies).toEqual([
+      null,
+      null,
+      -5,
+      ['a', 1, 'b', null],
+    ])
+  })
+
+  it('hands over pushes apart from replies', () => {
+    expect(text('+a\r\n>2\r\n+invalidate\r\n*1\r\n+key\r\n+b\r\n')).toEqual({
+      replies: ['a', 'b'],
+      pushes: [['invalidate', ['key']]],
+    })
+  })
+
+  it.each([
+    'HTTP/1.1 400 Bad Request\r\n',
+    '\x15\x03\x03\x00\x02\x02\x28\n',
+    '$3\r\nabcde\r\n',
+    '$999999999999\r\n',
+    '*9999999999\r\n',
+    '*1\r\n'.repeat(20),
+    `+${'x'.repeat(70_000)}`,
+    '*1\r\n>1\r\n+a\r\n',
+    ':1x\r\n',
+    '$\r\n',
+    ',1.5\r\n',
+    '+a\n',
+  ])('refuses %j', (garbage) => {
+    expect(() => text(garbage)).toThrow()
+  })
+
+  it('law: any bytes are replies or an error', () => {
+    fc.assert(
+      fc.property(fc.uint8Array({ maxLength: 300 }), fc.array(fc.nat(300)), (bytes, cuts) => {
+        try {
+          decode(bytes, cuts)
+        } catch (error) {
+          expect(error).toBeInstanceOf(Error)
+        }
+      }),
+    )
+  })
+
+  it('law: a command is written as the array of strings that it is', () => {
+    fc.assert(
+      fc.property(
+        fc.array(
+          fc.oneof(bulk, fc.string({ unit: fc.constantFrom('a', 'é', '語', '😀') }), fc.constant(new Uint8Array(5000))),
+          {
+            minLength: 1,
+          },
+        ),
+        (command) => {
+          const [parts] = decode(encodeCommand(command)).replies as [Uint8Array[]]
+          const texts = (each: readonly (string | Uint8Array)[]) =>
+            each.map((part) => Buffer.from(part as string).toString('latin1'))
+          expect(texts(parts)).toEqual(texts(command))
+        },
+      ),
+    )
+  })
+})

@@ -1,0 +1,107 @@
+/** The network over sockets and over the user's own clients. Each node has a topology, which takes its commands to servers. */
+import type { Clock } from '@mtaio/core'
+import { slotOf } from '../format/slot.js'
+import { CommandTracker } from './command-tracker.js'
+import { closedError } from './errors.js'
+import type { NodeAddress } from './node-address.js'
+import { NodePushes } from './node-pushes.js'
+import type { Command } from './reply.js'
+import { NodeTopologies } from './topology/node-topologies.js'
+import type { Topology } from './topology/topology.js'
+import {
+  type NetworkTransport,
+  type NodeDescription,
+  type PushConnection,
+  type PushListener,
+  type ReplyHandler,
+  request,
+  type SendOptions,
+} from './transport.js'
+
+export class RespTransport implements NetworkTransport {
+  private readonly tracker: CommandTracker
+  private readonly topologies: NodeTopologies
+  private readonly pushes = new Set<NodePushes>()
+  private onConnected: (node: string) => void = () => undefined
+
+  /** @param namespace - what the keys start with that the user may touch */
+  constructor(nodes: readonly NodeAddress[], clock: Required<Clock>, namespace = 'mtaio') {
+    this.tracker = new CommandTracker(clock)
+    this.topologies = new NodeTopologies(this.tracker, namespace, {
+      onConnected: (node) => this.onConnected(node),
+      onChanged: (node, reason) => {
+        for (const pushes of this.pushes) if (pushes.node === node) pushes.onChanged(reason)
+      },
+    })
+    for (const address of nodes) this.addNode(address)
+  }
+
+  get isSlotted(): boolean {
+    return this.topologies.isSlotted
+  }
+
+  get distinctNodes(): readonly string[] {
+    return this.topologies.distinctNodes
+  }
+
+  slotOf(key: string): number {
+    return slotOf(this.topologies.keyPrefix + key)
+  }
+
+  addNode(address: NodeAddress): void {
+    this.topologies.add(address)
+  }
+
+  removeNode(node: string): void {
+    for (const pushes of this.pushes) if (pushes.node === node) pushes.end(closedError(node))
+    if (this.topologies.remove(node)) this.tracker.close(node)
+  }
+
+  send(node: string, command: Command, options: SendOptions, handler: ReplyHandler): void {
+    const topology = this.topologies.get(node)
+    const pending = this.tracker.track(node, command, options, handler)
+    const refusal = topology === undefined ? closedError(node) : this.tracker.overflowError(node)
+    if (refusal === undefined) topology!.dispatch(pending)
+    else pending.failSoon(refusal)
+  }
+
+  beforeFlush(run: () => void): void {
+    this.tracker.beforeFlush(run)
+  }
+
+  flush(node: string): void {
+    this.topologies.get(node)?.flush?.()
+  }
+
+  openPushes(node: string, listener: PushListener): PushConnection {
+    if (this.topologies.get(node) === undefined) throw closedError(node)
+    const pushes: NodePushes = new NodePushes(node, this.tracker, listener, {
+      topology: (options) => this.reach(node, options),
+      onEnded: () => this.pushes.delete(pushes),
+    })
+    this.pushes.add(pushes)
+    return pushes
+  }
+
+  async describe(node: string, options: SendOptions): Promise<NodeDescription> {
+    const { kind, servers } = await (await this.reach(node, options)).describe(options)
+    return { kind: kind === 'server' && this.isSlotted ? 'slotted' : kind, servers }
+  }
+
+  watch(onConnected: (node: string) => void): void {
+    this.onConnected = onConnected
+  }
+
+  close(): void {
+    for (const node of this.topologies.ids) this.removeNode(node)
+    this.tracker.close()
+  }
+
+  /** Returns the topology of a node once it has answered: it is then known which servers take its commands. */
+  private async reach(node: string, options: SendOptions): Promise<Topology> {
+    await request(this, node, ['PING'], options)
+    const topology = this.topologies.detected(node)
+    if (topology === undefined) throw closedError(node)
+    return topology
+  }
+}

@@ -1,0 +1,199 @@
+/** The servers of a Redis Cluster, and which of them owns which slot. The slot map is read again after each redirect or failure. */
+import { CacheConnectionError } from '@mtaio/exceptions'
+import { SLOT_COUNT } from '../../format/slot.js'
+import { changedError } from '../errors.js'
+import type { NodeAddress } from '../node-address.js'
+import type { SendOptions } from '../transport.js'
+import { announcedAddress } from './announced-address.js'
+import { ClusterServer } from './cluster-server.js'
+import { firstAnswer } from './first-answer.js'
+import { readSlotMap, SlotMap } from './slot-map.js'
+import type { TopologyContext } from './topology.js'
+
+/** How a Cluster was found. */
+export interface ClusterSeeds {
+  /** The addresses that the user gave. The first has sent `map`; its settings apply to all servers. */
+  readonly seeds: readonly NodeAddress[]
+  readonly map: SlotMap
+  /** Whether the first is the only master. It is then reached by its given address, which may be the only one that works. */
+  readonly isOnlyMaster: boolean
+}
+
+export interface LayoutEvents {
+  /** A slot map has given a slot to another master. */
+  onMoved(slot: number): void
+  /** Called before a command with keys gets its reply from the server at `address`. */
+  onServed(address: string): void
+}
+
+/** Between two readings of the slot map at least, ms. */
+const REFRESH_INTERVAL = 100
+const REFRESH_TIMEOUT = 2000
+/** How long a former master may still redirect its commands, ms. One that hangs would keep them until their deadlines. */
+const DEMOTION_GRACE = 500
+/** When a server that is not in the slot map is forgotten, ms after it was last named. */
+const FORGET_AFTER = 60_000
+
+export class ClusterLayout {
+  /** The last server that answered a command without keys: TIME is to come from one clock. */
+  preferred: ClusterServer | undefined
+  private map = new SlotMap([])
+  /** By their addresses. A server is connected to with its first command. */
+  private readonly servers = new Map<string, ClusterServer>()
+  /** By slot. MOVED changes it ahead of `map`. */
+  private readonly owners = new Array<ClusterServer | undefined>(SLOT_COUNT).fill(undefined)
+  private readonly seeds: readonly ClusterServer[]
+  private refreshedAt = Number.NEGATIVE_INFINITY
+  private isRefreshing = false
+  private isClosed = false
+
+  constructor(
+    { seeds, map, isOnlyMaster }: ClusterSeeds,
+    private readonly context: TopologyContext,
+    private readonly events: LayoutEvents,
+  ) {
+    this.seeds = seeds.map((seed) => this.createServer({ ...seed, id: `${seed.host}:${seed.port}` }))
+    const [master] = map.masters
+    if (isOnlyMaster) this.servers.set(master!, this.createServer({ ...seeds[0]!, id: master! }))
+    this.useMap(map)
+  }
+
+  ownerOf(slot: number): ClusterServer | undefined {
+    return this.owners[slot]
+  }
+
+  /** The servers that commands with keys may go to. */
+  serversWithKeys(): ClusterServer[] {
+    const owners = new Set(this.owners)
+    return [...this.servers.values()].filter((server) => owners.has(server) || server.isImporting)
+  }
+
+  flush(): void {
+    for (const server of this.servers.values()) server.flush()
+  }
+
+  close(): void {
+    this.isClosed = true
+    for (const server of [...this.seeds, ...this.servers.values()]) server.close()
+  }
+
+  /** The masters, those first that are likely to answer; the seeds while no slot has an owner. */
+  anyMasters(): readonly ClusterServer[] {
+    if (this.map.masters.length === 0) return this.seeds
+    const rank = (server: ClusterServer): number => (server.isOpen ? 2 : 0) + Number(server === this.preferred)
+    return this.map.masters.map((address) => this.serverAt(address)).sort((a, b) => rank(b) - rank(a))
+  }
+
+  serverAt(address: string): ClusterServer {
+    let server = this.servers.get(address)
+    if (server === undefined) {
+      server = this.createServer(this.addressOf(address))
+      this.servers.set(address, server)
+    }
+    server.namedAt = this.context.tracker.clock.now()
+    return server
+  }
+
+  private addressOf(address: string): NodeAddress {
+    return announcedAddress(address, this.seeds[0]!.address, this.map.members.get(address)?.hostname)
+  }
+
+  private createServer(address: NodeAddress): ClusterServer {
+    const server = new ClusterServer(address, this.context.tracker, {
+      onConnected: () => this.context.onConnected(),
+      onReply: ({ slot }) => {
+        if (slot >= 0) this.events.onServed(address.id)
+      },
+      onTrouble: () => this.refreshSoon(),
+    })
+    if (this.isClosed) server.close()
+    return server
+  }
+
+  /** A server that redirects to its own address is no longer the one that the address leads to. */
+  reconnect(address: string): void {
+    const reason = changedError(address, 'leads to another server now')
+    this.serverAt(address).moveTo(this.addressOf(address), reason)
+    this.context.onChanged(reason)
+  }
+
+  moveSlot(slot: number, owner: ClusterServer): void {
+    this.refreshSoon()
+    if (this.owners[slot] === owner) return
+    this.owners[slot] = owner
+    this.context.onChanged(changedError(this.context.node, `has moved slot ${slot} to ${owner.name}`))
+  }
+
+  refreshSoon(): void {
+    if (this.isRefreshing || this.isClosed) return
+    this.isRefreshing = true
+    const { tracker } = this.context
+    const refresh = async (): Promise<void> => {
+      // The commands that need a better map report their own errors, and call this again.
+      await this.readMap(tracker.within(REFRESH_TIMEOUT)).catch(() => undefined)
+      this.refreshedAt = tracker.clock.now()
+      this.isRefreshing = false
+    }
+    tracker.clock.setTimer(refresh, Math.max(0, this.refreshedAt + REFRESH_INTERVAL - tracker.clock.now()))
+  }
+
+  /** Reads the slot map, and routes by it from then on. */
+  async readMap(options: SendOptions): Promise<SlotMap> {
+    const { tracker } = this.context
+    // By chance among the connected ones, which spreads the load and gets past a server that is cut off from the others.
+    const members = [...this.map.members.keys()]
+      .map((address) => this.serverAt(address))
+      .map((server) => ({ server, rank: Number(server.isOpen) + Math.random() }))
+      .sort((a, b) => b.rank - a.rank)
+      .map(({ server }) => server)
+    const ask = async (server: ClusterServer): Promise<SlotMap> => {
+      const map = await readSlotMap(server, options, tracker)
+      // A server that has restarted empty knows no other.
+      if (map.masters.length === 0) throw unassignedError(server.name)
+      return map
+    }
+    const map = await firstAnswer([...members, ...this.seeds], ask, options.deadline, tracker)
+    if (!this.isClosed) this.useMap(map)
+    return map
+  }
+
+  private useMap(map: SlotMap): void {
+    const before = this.map
+    this.map = map
+    let hasChanged = false
+    for (const { first, last, master } of map.ranges) {
+      const owner = this.serverAt(master.address)
+      for (let slot = first; slot <= last; slot++) {
+        if (this.owners[slot] === owner) continue
+        hasChanged = true
+        this.owners[slot] = owner
+        this.events.onMoved(slot)
+      }
+    }
+    for (const address of before.masters) if (!map.masters.includes(address)) this.demote(address)
+    this.forgetUnused()
+    if (before.masters.length === 0) return
+    if (hasChanged) this.context.onChanged(changedError(this.context.node, 'has a new slot map'))
+    if (map.masters.some((address) => !before.masters.includes(address))) this.context.onConnected()
+  }
+
+  private demote(address: string): void {
+    this.context.tracker.clock.setTimer(() => {
+      if (this.map.masters.includes(address)) return
+      this.servers.get(address)?.disconnect(changedError(address, 'is no master any more'))
+    }, DEMOTION_GRACE)
+  }
+
+  private forgetUnused(): void {
+    const now = this.context.tracker.clock.now()
+    for (const [address, server] of this.servers) {
+      if (this.map.members.has(address) || now < server.namedAt + FORGET_AFTER || this.owners.includes(server)) continue
+      this.servers.delete(address)
+      server.close()
+    }
+  }
+}
+
+function unassignedError(node: string): CacheConnectionError {
+  return new CacheConnectionError(`the Redis Cluster of ${node} has no slots assigned`, { node, code: 'CLUSTERDOWN' })
+}

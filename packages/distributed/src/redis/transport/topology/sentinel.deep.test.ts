@@ -1,0 +1,151 @@
+/** A master with Sentinels, by their addresses. */
+import { setTimeout as pause } from 'node:timers/promises'
+import { CacheConfigError } from '@mtaio/exceptions'
+import { Redis } from 'ioredis'
+import { createSentinel } from 'redis'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { openTransport } from '../../../../test-support/open-transport.js'
+import { closeAfterTest, freePort, requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
+import { command, type SentinelTopology, startSentinels, until } from '../../../../test-support/redis-topologies.js'
+import { ENOUGH } from '../../../../test-support/secure-server.js'
+import { isTransient } from '../errors.js'
+import { textOf } from '../reply.js'
+import { request } from '../transport.js'
+
+const at = ({ port }: { port: number }) => `127.0.0.1:${port}`
+const keysOf = (count: number) => Array.from({ length: count }, (_, i) => `key${i}`).sort()
+const succeeds = (call: Promise<unknown>) =>
+  call.then(
+    () => true,
+    () => false,
+  )
+
+describe.runIf(requireRedis())('Sentinels with passwords', () => {
+  let group: SentinelTopology
+  beforeAll(async () => {
+    group = await startSentinels({ password: 'of the master', sentinelPassword: 'of&Sentinels' })
+  })
+  afterAll(() => group.stop())
+
+  it('lead to the master and its database, also where the first is dead', async () => {
+    const url = group.url.replace('@', `@${at({ port: await freePort() })},`).replace('/cache', '/cache/3')
+    await openTransport(url).send(['SET', 'key', 'value'])
+    expect(await openTransport(`redis://${at(group.master)}/3`, { password: 'of the master' }).scan()).toEqual(['key'])
+  })
+
+  it('say which password or name is wrong', async () => {
+    const ping = (url: string) => openTransport(url).send(['PING'])
+    await expect(ping(group.url.replace(/\?.*/, ''))).rejects.toMatchObject({
+      code: 'WRONGPASS',
+      message: expect.stringMatching(/sentinelPassword/),
+    })
+    await expect(ping(group.url.replace('master@', 'slave@'))).rejects.toThrow(`${at(group.master)} refused`)
+    await expect(ping(group.url.replace('/cache', '/other'))).rejects.toThrow(/knows no master 'other'/)
+    await expect(ping(`redis+sentinel://${at({ port: await freePort() })}/cache`)).rejects.toThrow(
+      /no Sentinel of cache/,
+    )
+  })
+
+  it('need no further right on the master', async () => {
+    await openTransport(group.url).send(['ACL', 'SETUSER', 'app', 'on', '>pw', ...ENOUGH.split(' ')])
+    const node = { sentinels: group.sentinels, name: group.name, sentinelPassword: async () => 'of&Sentinels' }
+    expect(await openTransport(node, { username: 'app', password: 'pw' }).send(['SET', 'mtaio:key', '1'])).toBe('OK')
+  })
+
+  it('are listed with master and replica, each of which takes commands', async () => {
+    const { transport, node, optionsOf } = openTransport(group.url)
+    const { kind, servers } = await transport.describe(node, optionsOf())
+    const roles = servers.map(async ({ role, request }) => [
+      role,
+      textOf(((await request(['ROLE'], optionsOf())) as never[])[0]),
+    ])
+    expect([kind, ...(await Promise.all(roles))]).toEqual([
+      'sentinel',
+      ['master', 'master'],
+      ['replica', 'slave'],
+      ...group.sentinels.map(() => ['sentinel', 'sentinel']),
+    ])
+  })
+})
+
+describe.runIf(requireRedis())('Sentinels', () => {
+  it('are recognised by their plain addresses, as one node, and are not needed once the master is known', async () => {
+    const group = await startSentinels()
+    const ids = group.sentinels.map(at)
+    const { send, transport, optionsOf } = openTransport(ids)
+    await request(transport, ids[1]!, ['SET', 'key', 'value'], optionsOf())
+    expect([transport.distinctNodes, transport.isSlotted]).toEqual([[ids[0]], false])
+    expect(textOf(await command(group.master, 'GET', 'key'))).toBe('value')
+    expect(await openTransport(`redis://${ids[0]}/1`).send(['GET', 'key'])).toBeNull()
+
+    const mixed = openTransport([ids[0], at(await startRedisServer())])
+    await expect(mixed.send(['PING'])).rejects.toMatchObject({ name: CacheConfigError.name, code: 'MIXED_NODES' })
+    await command(group.sentinels[2]!, 'SENTINEL', 'MONITOR', 'second', '127.0.0.1', (await startRedisServer()).port, 1)
+    await expect(openTransport(ids[2]).send(['PING'])).rejects.toThrow(/2 masters .*redis\+sentinel:/)
+
+    for (const sentinel of group.servers.slice(2)) await sentinel.kill()
+    await command(group.master, 'CLIENT', 'KILL', 'TYPE', 'normal')
+    expect(await send(['GET', 'key'])).toBe('value')
+  })
+
+  it('bring back none of the acknowledged deletes in a planned failover, and keep the order of commands', async () => {
+    const group = await startSentinels()
+    // The Sentinel that leads the failover is not among the given ones.
+    const { send, transport, track } = openTransport(`redis+sentinel://${at(group.sentinels[0]!)}/${group.name}`)
+    const keys = keysOf(100)
+    await send(['MSET', ...keys.flatMap((key) => [key, 'value'])])
+    const { closed } = await track('other')
+    const onConnected = vi.fn()
+    transport.watch(onConnected)
+    const failover = pause(200).then(() => group.failover())
+    const options = { within: 60_000, once: true }
+    const calls: Promise<number[]>[] = []
+    for (const key of keys) {
+      calls.push(Promise.all([send(['DEL', key], options), send(['INCR', 'count'], options)]))
+      await pause(20)
+    }
+    await failover
+    expect(await Promise.all(calls)).toEqual(keys.map((_, i) => [1, i + 1]))
+    expect(await command(group.replica, 'EXISTS', ...keys)).toBe(0)
+    expect([closed.length, onConnected.mock.calls.length > 0]).toEqual([1, true])
+  })
+
+  it.each(['SIGKILL', 'SIGSTOP'] as const)(
+    'lead to the replica after %s of the master, and a walk misses no key',
+    async (signal) => {
+      const group = await startSentinels()
+      const { send, scan, track } = openTransport(group.url)
+      const keys = keysOf(500)
+      await send(['MSET', ...keys.flatMap((key) => [key, 'value'])])
+      await send(['WAIT', '1', '4000'])
+      const before = await track('key')
+      const afterPage = (page: number) => page === 4 && group.master.process.kill(signal)
+      expect(await scan(['COUNT', '50'], afterPage, (error) => pause(50, isTransient(error)))).toEqual(keys)
+      expect(before.closed).toHaveLength(1)
+      const after = await track('key')
+      await send(['DEL', 'key1'])
+      expect(await after.invalidated()).toEqual(['key1'])
+    },
+  )
+
+  it('direct the push connections of passed clients, which end when the client moves', async () => {
+    const group = await startSentinels()
+    const { name, sentinels } = group
+    const ioredis = new Redis({ name, sentinels: [...sentinels] }).on('error', () => undefined)
+    const nodeRedis = await createSentinel({ name, sentinelRootNodes: [...sentinels] })
+      .on('error', () => undefined)
+      .connect()
+    closeAfterTest(() => Promise.all([ioredis.disconnect(), nodeRedis.destroy()]))
+    const all = [ioredis, nodeRedis].map((client) => openTransport([client]))
+    const before = await Promise.all(all.map(({ track }) => track('key')))
+    await group.master.kill()
+    for (const [i, { send, scan, track }] of all.entries()) {
+      await until(() => succeeds(send(['SET', 'other', '1'], { within: 500 })))
+      expect(await scan(['MATCH', 'o*'])).toEqual(['other'])
+      expect(before[i]!.closed).toHaveLength(1)
+      const { invalidated } = await track('key')
+      await command(group.replica, 'SET', 'key', i)
+      expect(await invalidated()).toEqual(['key'])
+    }
+  })
+})

@@ -1,0 +1,69 @@
+/** Which slots one server of a Redis Cluster holds by its own account, and sets of slots. */
+import { isIP } from 'node:net'
+import { SLOT_COUNT } from '../../format/slot.js'
+import { splitAddress } from './announced-address.js'
+import type { SlotMap } from './slot-map.js'
+
+/** A set of slots: bit `n` stands for slot `n`. */
+export type Slots = bigint
+
+export function slotsFrom(first: number, last = first): Slots {
+  return ((1n << BigInt(last - first + 1)) - 1n) << BigInt(first)
+}
+
+export const ALL_SLOTS = slotsFrom(0, SLOT_COUNT - 1)
+
+/** Returns any slot of a set that is not empty. */
+export function anySlotOf(slots: Slots): number {
+  return slots.toString(2).length - 1
+}
+
+/** In a line of CLUSTER NODES. */
+const FIELDS_BEFORE_SLOTS = 8
+
+export interface Holdings {
+  /** The server's name within the Cluster. */
+  readonly id: string
+  readonly owned: Slots
+  readonly importing: Slots
+  /** The slots that it is giving away, each with the address of its target. `undefined` where the server does not tell. */
+  readonly migrating: ReadonlyMap<number, string | undefined> | undefined
+}
+
+/**
+ * Reads the reply to CLUSTER NODES, in which only the server's own line shows migrations. Returns `undefined` without that line.
+ *
+ * @param asked - the address of the server
+ */
+export function parseHoldings(text: string, asked: string): Holdings | undefined {
+  const lines = text.split('\n').map((line) => line.trim().split(' '))
+  const own = lines.find(([, , flags]) => flags?.split(',').includes('myself'))
+  if (own === undefined) return undefined
+  let owned = 0n
+  let importing = 0n
+  const migrating = new Map<number, string | undefined>()
+  for (const entry of own.slice(FIELDS_BEFORE_SLOTS)) {
+    const [, first, last = first] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(entry) ?? []
+    const [, slot, arrow, other] = /^\[(\d{1,5})-([<>])-(\w+)\]$/.exec(entry) ?? []
+    if (first !== undefined) owned |= slotsFrom(Number(first), Number(last))
+    else if (arrow === '<') importing |= slotsFrom(Number(slot))
+    else if (arrow === '>') migrating.set(Number(slot), addressIn(lines.find(([each]) => each === other)?.[1], asked))
+  }
+  return { id: own[0]!, owned, importing, migrating }
+}
+
+/** Reads `ip:port@bus,hostname`. Where the server that sent it goes by a name, the others do, too. */
+function addressIn(field: string | undefined, asked: string): string | undefined {
+  if (field === undefined) return undefined
+  const [endpoint = '', hostname] = field.split(',')
+  const { host, port } = splitAddress(endpoint.split('@')[0]!)
+  const askedHost = splitAddress(asked).host
+  return port > 0 ? `${(isIP(askedHost) === 0 && hostname) || host || askedHost}:${port}` : undefined
+}
+
+/** What a server's own slot map tells of it, where CLUSTER NODES is not allowed. */
+export function holdingsIn(map: SlotMap, address: string): Holdings {
+  let owned = 0n
+  for (const { first, last, master } of map.ranges) if (master.address === address) owned |= slotsFrom(first, last)
+  return { id: map.members.get(address)?.id ?? '', owned, importing: 0n, migrating: undefined }
+}

@@ -1,0 +1,102 @@
+/** Which servers of a Redis Cluster have which slots, from the reply to CLUSTER SLOTS. */
+import { SLOT_COUNT } from '../../format/slot.js'
+import type { CommandTracker } from '../command-tracker.js'
+import { wrongReply } from '../errors.js'
+import type { Server } from '../pending-reply.js'
+import { type Command, fieldsOf, type Reply, textOf } from '../reply.js'
+import type { NodeDescription, SendOptions } from '../transport.js'
+import { isPort, splitAddress } from './announced-address.js'
+
+export interface ClusterMember {
+  /** `host:port`, as it is announced. */
+  readonly address: string
+  /** Its name within the Cluster. */
+  readonly id: string
+  /** The host name that it announces beside an IP address. */
+  readonly hostname: string | undefined
+}
+
+interface SlotRange {
+  readonly first: number
+  readonly last: number
+  readonly master: ClusterMember
+  readonly replicas: readonly ClusterMember[]
+}
+
+export class SlotMap {
+  /** The addresses of the servers that own slots. */
+  readonly masters: readonly string[]
+  /** Masters and replicas, by their addresses. */
+  readonly members: ReadonlyMap<string, ClusterMember>
+  /** The same text for maps in which all slots have the same owners. */
+  readonly ownership: string
+
+  constructor(readonly ranges: readonly SlotRange[]) {
+    this.masters = [...new Set(ranges.map(({ master }) => master.address))]
+    const members = ranges.flatMap(({ master, replicas }) => [master, ...replicas])
+    this.members = new Map(members.map((member) => [member.address, member]))
+    this.ownership = ranges.map(({ first, last, master }) => `${first}-${last} ${master.address}`).join()
+  }
+
+  /** Returns the address of a slot's master. O(ranges). */
+  ownerOf(slot: number): string | undefined {
+    return this.ranges.find(({ first, last }) => first <= slot && slot <= last)?.master.address
+  }
+
+  /** Whether both maps are of one Cluster. */
+  sharesMemberWith(other: SlotMap): boolean {
+    const ids = new Set([...this.members.values()].map(({ id }) => id))
+    return [...other.members.values()].some(({ id }) => ids.has(id))
+  }
+
+  /** @param request - sends a command to the server at an address */
+  describe(request: (address: string, command: Command, options: SendOptions) => Promise<Reply>): NodeDescription {
+    const servers = [...this.members.keys()].map((address) => ({
+      address,
+      role: this.masters.includes(address) ? ('master' as const) : ('replica' as const),
+      slots: this.ranges
+        .filter(({ master, replicas }) => [master, ...replicas].some((member) => member.address === address))
+        .map(({ first, last }) => [first, last] as const),
+      request: (command: Command, options: SendOptions) => request(address, command, options),
+    }))
+    return { kind: 'cluster', servers }
+  }
+}
+
+/** Asks a server, whose name is its address. */
+export async function readSlotMap(server: Server, options: SendOptions, tracker: CommandTracker): Promise<SlotMap> {
+  const reply = await tracker.request(server, ['CLUSTER', 'SLOTS'], options)
+  const map = parseSlotMap(reply, splitAddress(server.name).host)
+  if (map === undefined) throw wrongReply(server.name)
+  return map
+}
+
+/**
+ * Returns `undefined` for what is no reply to CLUSTER SLOTS.
+ *
+ * @param askedHost - stands for servers that announce no host
+ */
+export function parseSlotMap(reply: Reply, askedHost: string): SlotMap | undefined {
+  if (!Array.isArray(reply)) return undefined
+  const ranges: SlotRange[] = []
+  for (const entry of reply) {
+    const [first, last, ...servers] = Array.isArray(entry) ? entry : []
+    if (!isSlot(first) || !isSlot(last) || servers.length === 0 || !servers.every(Array.isArray)) return undefined
+    const [master, ...replicas] = servers.map((server) => memberOf(server, askedHost))
+    if (master !== undefined) ranges.push({ first, last, master, replicas: replicas.filter((each) => !!each) })
+  }
+  // Redis 6.0 lists the ranges server by server, in an order that differs between servers.
+  return new SlotMap(ranges.sort((a, b) => a.first - b.first))
+}
+
+function isSlot(reply: Reply | undefined): reply is number {
+  return typeof reply === 'number' && reply >= 0 && reply < SLOT_COUNT
+}
+
+/** Returns `undefined` for a server whose address is not known. */
+function memberOf([endpoint, port, id, metadata]: readonly Reply[], askedHost: string): ClusterMember | undefined {
+  const host = textOf(endpoint ?? '') || askedHost
+  if (host === '?' || !isPort(Number(port))) return undefined
+  const address = `${host}:${port}`
+  return { address, id: id ? textOf(id) : address, hostname: fieldsOf(metadata).get('hostname') }
+}

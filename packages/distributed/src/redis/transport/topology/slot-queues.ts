@@ -1,0 +1,116 @@
+/**
+ * Keeps the commands of each slot in order across redirects. Without it:
+ *
+ *   1. `SET k 1` and `SET k 2` go to server A.
+ *   2. A answers the first with MOVED, so it goes to B, and so does a new `SET k 3`.
+ *   3. A answers the second with MOVED, and B runs it last.
+ *
+ * So a slot gets a queue with its first redirect. Its commands leave the queue, in their order, only while none of the slot
+ * is in flight, and together only if they go to the same server. A slot without a queue costs one counter.
+ */
+import type { Clock } from '@mtaio/core'
+import type { CacheError } from '@mtaio/exceptions'
+import { SLOT_COUNT } from '../../format/slot.js'
+import type { PendingReply } from '../pending-reply.js'
+
+/** A command in a queue. */
+export interface Queued {
+  readonly pending: PendingReply
+  /** The server that ASK has named. Without it, the owner of the slot. */
+  readonly askAt?: string
+  /** For a command that keeps being refused: when to send it, alone, and the error with which to give it up. */
+  readonly pause?: { readonly until: number; readonly error: CacheError }
+}
+
+const WAITING = { obstacle: 'its slot is being moved to another server' }
+
+export class SlotQueues {
+  /** Of each slot: the commands that are with a server. */
+  private readonly inFlight = new Uint32Array(SLOT_COUNT)
+  private readonly queues = new Map<number, Queued[]>()
+  /** The slots that wait for the end of a pause. */
+  private readonly paused = new Set<number>()
+
+  /** @param send - takes a command to a server */
+  constructor(
+    private readonly clock: Required<Clock>,
+    private readonly send: (pending: PendingReply, askAt?: string) => void,
+  ) {}
+
+  /** Sends a new command, or queues it behind those of its slot. */
+  add(pending: PendingReply): void {
+    if (this.queues.size > 0 && this.queues.has(pending.slot)) this.enqueue({ pending })
+    else this.release(pending)
+  }
+
+  /** Takes back a command that a server has redirected. */
+  redirect(queued: Queued): void {
+    this.inFlight[queued.pending.slot]!--
+    this.enqueue(queued)
+  }
+
+  /** Takes back a command whose connection was lost. It does not wait for others on that connection, which may never end. */
+  resend(pending: PendingReply): void {
+    this.inFlight[pending.slot]!--
+    this.add(pending)
+  }
+
+  /** To be called when a slot has a new owner: new commands must not overtake those that the old one has yet to redirect. */
+  onMoved(slot: number): void {
+    if (this.inFlight[slot]! > 0 && !this.queues.has(slot)) this.queues.set(slot, [])
+  }
+
+  onSettled({ slot, connection }: PendingReply): void {
+    if (connection === WAITING) return
+    this.inFlight[slot]!--
+    if (this.queues.size > 0) this.drain(slot)
+  }
+
+  private enqueue(queued: Queued): void {
+    const { pending } = queued
+    pending.server = undefined
+    pending.connection = WAITING
+    const queue = this.queues.get(pending.slot)
+    if (queue === undefined) this.queues.set(pending.slot, [queued])
+    else queue.push(queued)
+    this.drain(pending.slot)
+  }
+
+  private release(pending: PendingReply, askAt?: string): void {
+    this.inFlight[pending.slot]!++
+    pending.connection = undefined
+    this.send(pending, askAt)
+  }
+
+  private drain(slot: number): void {
+    if (this.inFlight[slot]! > 0 || this.paused.has(slot)) return
+    const queue = this.queues.get(slot)?.filter(({ pending }) => !pending.isSettled)
+    const [first] = queue?.sort((a, b) => a.pending.sequence - b.pending.sequence) ?? []
+    if (queue === undefined || first === undefined) return void this.queues.delete(slot)
+    this.queues.set(slot, queue)
+    if (first.pause !== undefined) return this.sendAfterPause(queue)
+    const other = queue.findIndex(({ askAt, pause }) => askAt !== first.askAt || pause !== undefined)
+    for (const { pending, askAt } of queue.splice(0, other < 0 ? queue.length : other)) this.release(pending, askAt)
+    if (queue.length === 0 && first.askAt === undefined) this.queues.delete(slot)
+  }
+
+  private sendAfterPause(queue: Queued[]): void {
+    const { pending, askAt, pause } = queue[0]!
+    const { slot, sentAt, quarter, options } = pending
+    const delay = pause!.until - this.clock.now()
+    // A resharding that was interrupted can refuse it forever. Those behind it keep at least half of their time.
+    const giveUpAt = queue.length > 1 ? sentAt + 2 * quarter : options.deadline
+    if (pause!.until < giveUpAt && delay <= 1) {
+      queue.shift()
+      return this.release(pending, askAt)
+    }
+    this.paused.add(slot)
+    const resume = (): void => {
+      this.paused.delete(slot)
+      this.drain(slot)
+    }
+    if (pause!.until < giveUpAt) return void this.clock.setTimer(resume, delay)
+    pending.failSoon(pause!.error)
+    queueMicrotask(resume)
+  }
+}

@@ -1,0 +1,252 @@
+/** The user's own clients, each with the servers that it is made for. */
+import { join } from 'node:path'
+import { CacheTimeoutError } from '@mtaio/exceptions'
+import { Cluster, Redis } from 'ioredis'
+import { Redis as Valkey, Cluster as ValkeyCluster } from 'iovalkey'
+import { createClient, createClientPool, createCluster } from 'redis'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { openTransport } from '../../../../test-support/open-transport.js'
+import {
+  closeAfterTest,
+  IN_MEMORY,
+  type RedisServer,
+  requireRedis,
+  startRedisServer,
+  temporaryFolder,
+} from '../../../../test-support/redis-server.js'
+import { command, startRedisCluster, type Topology } from '../../../../test-support/redis-topologies.js'
+import { PASSWORD, startSecureServer } from '../../../../test-support/secure-server.js'
+import { DistributedCache } from '../../cache/distributed-cache.js'
+import { connect } from '../connect.js'
+import { parseNodes } from '../node-address.js'
+import type { RedisClient } from '../redis-client.js'
+import type { Command, Reply } from '../reply.js'
+import { request } from '../transport.js'
+
+const HOST = '127.0.0.1'
+
+function open(node: unknown) {
+  const nodes = parseNodes([node])
+  const { transport, clock } = connect(nodes)
+  closeAfterTest(() => transport.close())
+  const send = (command: Command, within = 2000) =>
+    request(transport, nodes[0]!.id, command, { deadline: clock.now() + within })
+  return { transport, id: nodes[0]!.id, send }
+}
+
+/** A client of node-redis, connected for one test. */
+async function connected<
+  C extends RedisClient & {
+    on(event: 'error', ignore: () => void): unknown
+    connect(): Promise<unknown>
+    destroy(): void
+  },
+>(client: C): Promise<C> {
+  client.on('error', () => undefined)
+  await client.connect()
+  closeAfterTest(() => client.destroy())
+  return client
+}
+
+function calling<C extends RedisClient & { on(event: 'error', ignore: () => void): unknown; disconnect(): void }>(
+  client: C,
+): C {
+  client.on('error', () => undefined)
+  closeAfterTest(() => client.disconnect())
+  return client
+}
+
+const bytes = (text: string) => Uint8Array.from(Buffer.from(text))
+const keys = Array.from({ length: 100 }, (_, i) => `key${i}`)
+
+/** What the cache sends, and what it has to get back. */
+async function usual(client: unknown, prefix = ''): Promise<void> {
+  const { send, transport } = open(client)
+  expect(await send(['PING'])).toBe('PONG')
+  await Promise.all(keys.map((key) => send(['SET', key, bytes(`value of ${key}`), 'PX', '60000'])))
+  expect(await send(['GET', 'key7'])).toStrictEqual(bytes('value of key7'))
+  expect(await send(['GET', 'absent'])).toBeNull()
+  expect(await send(['MGET', '{key7}', 'key7'])).toStrictEqual([null, bytes('value of key7')])
+  const script = "return {redis.call('GET', KEYS[1]), ARGV[1]}"
+  await expect(send(['EVALSHA', '0'.repeat(40), '1', 'key7', 'x'])).rejects.toMatchObject({ code: 'NOSCRIPT' })
+  expect(await send(['EVAL', script, '1', 'key7', bytes('\xff')])).toStrictEqual([
+    bytes('value of key7'),
+    bytes('\xff'),
+  ])
+  const echoes = keys.map((key) => send(['EVAL', 'return KEYS[1]', '1', key]))
+  expect(await Promise.all(echoes)).toStrictEqual(keys.map((key) => bytes(prefix + key)))
+  const found = new Set<string>()
+  let cursor: Reply = '0'
+  do {
+    const [next, some] = (await send(['SCAN', cursor as string, 'COUNT', '10'])) as [Uint8Array, Uint8Array[]]
+    for (const key of some) found.add(Buffer.from(key).toString())
+    cursor = typeof next === 'string' ? next : Buffer.from(next).toString()
+  } while (cursor !== '0')
+  expect([...found].sort()).toEqual([...keys].sort())
+  const { invalidated } = await openTransport([client]).track('key')
+  await send(['DEL', 'key7'])
+  expect(await invalidated()).toEqual(['key7'])
+  transport.close()
+  await expect(send(['PING'])).rejects.toMatchObject({ code: 'CLOSED' })
+}
+
+describe.runIf(requireRedis())('a client of yours for one server', () => {
+  let server: RedisServer
+  beforeAll(async () => {
+    server = await startRedisServer()
+  })
+  afterAll(() => server.kill())
+  const address = () => ({ socket: { host: HOST, port: server.port } })
+
+  it.each([false, true])('may be of ioredis, with enableAutoPipelining %s', (enableAutoPipelining) =>
+    usual(calling(new Redis(server.port, HOST, { enableAutoPipelining }))),
+  )
+  it('may be of iovalkey', () => usual(calling(new Valkey(server.port, HOST))))
+  it('may be of node-redis', async () => usual(await connected(createClient(address()))))
+  it('may be a pool of node-redis', async () => {
+    const pool = createClientPool(address())
+    await usual({ id: 'pool', client: await connected(pool as never) })
+  })
+
+  it.each<[string, (keyPrefix: string) => unknown]>([
+    ['ioredis', (keyPrefix) => calling(new Redis(server.port, HOST, { keyPrefix, db: 1 }))],
+    ['node-redis', (keyPrefix) => connected(createClient({ ...address(), keyPrefix, database: 1 }))],
+  ])('may be of %s with a keyPrefix, which all keys get and no reply shows', async (name, create) => {
+    const prefix = `${name}[*]ä:`
+    await usual(await create(prefix), prefix)
+    const direct = openTransport(`redis://${HOST}:${server.port}/1`)
+    expect(await direct.send(['GET', `${prefix}key8`])).toBe('value of key8')
+    await direct.send(['SET', `${name}*ä:key8`, 'of another application'])
+    expect(await openTransport([await create(prefix)]).scan(['MATCH', '*y8'])).toEqual(['key8'])
+  })
+
+  it('lends its TLS settings and credentials, or its Unix socket, to the connection for pushes', async () => {
+    const secure = await startSecureServer()
+    closeAfterTest(() => secure.stop())
+    const { url, tls } = secure.user('app')
+    const credentials = async () => ({ username: 'app', password: PASSWORD })
+    const path = join(temporaryFolder(), 'redis.sock')
+    await startRedisServer({ args: [...IN_MEMORY, '--unixsocket', path] })
+    const socket = { ...tls, host: HOST, port: secure.port, tls: true } as never
+    for (const client of [
+      calling(new Redis(url.replace(HOST, 'localhost'), { tls, enableReadyCheck: false })),
+      await connected(
+        createClient({ socket, credentialsProvider: { type: 'async-credentials-provider', credentials } }),
+      ),
+      calling(new Valkey(path)),
+      await connected(createClient({ socket: { path, tls: false } })),
+    ]) {
+      const { send, track } = openTransport([client])
+      const { invalidated } = await track('key')
+      await send(['SET', 'key', 'value'])
+      expect(await invalidated()).toEqual(['key'])
+    }
+  })
+
+  it('ends the connection for pushes when it loses its own', async () => {
+    for (const client of [calling(new Redis(server.port, HOST)), await connected(createClient(address()))]) {
+      const { send, track } = openTransport([client])
+      const { closed } = await track('key')
+      await command(server, 'CLIENT', 'KILL', 'ID', await send(['CLIENT', 'ID']))
+      await vi.waitUntil(() => closed.length > 0)
+    }
+  })
+
+  it('is left open when the cache is closed', async () => {
+    const client = calling(new Redis(server.port, HOST))
+    const { send, transport } = open(client)
+    await send(['PING'])
+    transport.close()
+    expect(await client.ping()).toBe('PONG')
+  })
+
+  it('may be shared by many caches, and is no leak of listeners', async () => {
+    const warnings: Error[] = []
+    const warned = (warning: Error) => warnings.push(warning)
+    process.on('warning', warned)
+    const client = calling(new Redis(server.port, HOST))
+    const before = client.getMaxListeners()
+    const all = Array.from({ length: 12 }, () => open(client))
+    for (const { send } of all) expect(await send(['PING'])).toBe('PONG')
+    for (const { transport } of all) transport.close()
+    process.off('warning', warned)
+    expect(warnings).toEqual([])
+    expect([client.getMaxListeners(), client.listenerCount('ready')]).toEqual([before, 0])
+  })
+
+  it('counts also where it takes no commands while it connects', async () => {
+    const client = calling(new Redis(server.port, HOST, { enableOfflineQueue: false }))
+    const cache = new DistributedCache({ nodes: [client] })
+    expect(await cache.increment('n')).toBe(1)
+    client.disconnect(true)
+    expect(await cache.increment('n')).toBe(2)
+    await cache.close()
+  })
+
+  it('that fails without a message is reported with the kind of its error', async () => {
+    class CommandTimeout extends Error {}
+    const client = { sendCommand: () => Promise.reject(new CommandTimeout()) }
+    await expect(open({ id: 'mine', client }).send(['PING'])).rejects.toThrow('client for mine failed: CommandTimeout')
+  })
+
+  it('does not make a command wait beyond its deadline, though it has none of its own', async () => {
+    const { send } = open(await connected(createClient(address())))
+    await send(['PING'])
+    server.process.kill('SIGSTOP')
+    await expect(send(['GET', 'key'], 200)).rejects.toThrow(CacheTimeoutError)
+    server.process.kill('SIGCONT')
+    expect(await send(['PING'])).toBe('PONG')
+  })
+})
+
+describe.runIf(requireRedis())('a client of yours for a Redis Cluster', () => {
+  let cluster: Topology
+  beforeAll(async () => {
+    cluster = await startRedisCluster({ replicas: false })
+  })
+  afterAll(() => cluster.stop())
+  const nodes = () => cluster.servers.map(({ port }) => ({ host: HOST, port }))
+
+  it('may be of ioredis', async () => {
+    const client = calling(new Cluster(nodes()))
+    await usual(client)
+    expect(open(client).transport.isSlotted).toBe(true)
+  })
+  it('may be of iovalkey, with enableAutoPipelining', () =>
+    usual(calling(new ValkeyCluster(nodes(), { enableAutoPipelining: true }))))
+  it('may be of node-redis', async () => {
+    const client = createCluster({ rootNodes: nodes().map((socket) => ({ socket })) })
+    await usual(await connected(client as never))
+  })
+  it('starts counting anew after another client has cleared the cache', async () => {
+    const [one, other] = [1, 2].map(() => new DistributedCache<number>({ nodes: [calling(new Cluster(nodes()))] }))
+    await one!.increment('n', 100)
+    await other!.clear()
+    expect([await one!.increment('n'), await other!.get('n')]).toEqual([1, 1])
+    await Promise.all([one!.close(), other!.close()])
+  })
+  it('finds all keys also where that is its first call', async () => {
+    const open = () => new DistributedCache({ nodes: [calling(new Cluster(nodes()))], namespace: 'first' })
+    const [one, other] = [open(), open()]
+    await one.set('a', 1)
+    const { value } = await other.keys().next()
+    expect(value).toBe('a')
+    await Promise.all([one.close(), other.close()])
+  })
+  it('is the way out where a client for one of its servers is passed', async () => {
+    const { send } = open(calling(new Redis(nodes()[0]!.port, HOST)))
+    await expect(send(['TIME'])).rejects.toThrow(/pass its address or a Cluster client/)
+  })
+  it('fails to list the keys while a master is down, instead of leaving out its own', async () => {
+    const cache = new DistributedCache({ nodes: [calling(new Cluster(nodes()))], operationTimeout: 1 })
+    await cache.setMany(keys.map((key) => [key, 1]))
+    const list = async () => {
+      for await (const _ of cache.keys());
+    }
+    await list()
+    // The timestamps of this cache are on the others.
+    await cluster.servers[2]!.kill()
+    await expect(list()).rejects.toThrow()
+    await cache.close()
+  })
+})

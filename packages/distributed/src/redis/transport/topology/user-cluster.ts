@@ -1,0 +1,169 @@
+/**
+ * A Cluster client of the user's. It routes the commands with keys. Those without go to its masters one by one, because the
+ * clients send them to any server or to all, dead or not. Pushes come over connections of our own.
+ */
+import { SLOT_COUNT, slotOf } from '../../format/slot.js'
+import { firstKeyOf } from '../command-keys.js'
+import { Endpoint } from '../endpoint.js'
+import { changedError, closedError } from '../errors.js'
+import type { NodeAddress } from '../node-address.js'
+import type { PendingReply, Server } from '../pending-reply.js'
+import type { RedisClient } from '../redis-client.js'
+import type { Command, Reply } from '../reply.js'
+import type { NodeDescription, PushConnection, PushListener, SendOptions } from '../transport.js'
+import { ClientConnection, type Send, sendTo } from './client-connection.js'
+import { type ClusterClient, clusterClientOf } from './cluster-client.js'
+import { ClusterPushes } from './cluster-pushes.js'
+import { ClusterScan } from './cluster-scan.js'
+import { firstAnswer } from './first-answer.js'
+import { KeyPrefix } from './key-prefix.js'
+import { readSlotMap, type SlotMap } from './slot-map.js'
+import type { Topology, TopologyContext } from './topology.js'
+
+const MAP_TIMEOUT = 2000
+/** For commands over connections of our own, ms. Their callers have deadlines of their own. */
+const OWN_TIMEOUT = 5000
+
+export class UserCluster implements Topology {
+  private readonly cluster: ClusterClient
+  private readonly prefix: KeyPrefix | undefined
+  /** The client as a whole. */
+  private readonly routing: ClientConnection
+  private readonly pushes: ClusterPushes
+  private readonly scan: ClusterScan
+  private readonly stopListening: () => void
+  /** By the client's names for their servers. */
+  private readonly ownEndpoints = new Map<string, Endpoint>()
+  private connectionCount = 0
+  private isClosed = false
+  /** The client's masters when they were last looked at, and the slot map when it was last read. */
+  private knownMasters = ''
+  private knownOwnership: string | undefined
+  /** The last master that answered a command without keys. */
+  private preferred: string | undefined
+
+  constructor(
+    client: RedisClient,
+    private readonly context: TopologyContext,
+  ) {
+    this.cluster = clusterClientOf(client)
+    this.prefix = KeyPrefix.of(client)
+    this.routing = this.connectionOver(context.node, sendTo(client))
+    this.pushes = new ClusterPushes(context, () => {
+      // Without an answer the push connections fail by themselves.
+      this.readMap(context.tracker.within(MAP_TIMEOUT)).catch(() => undefined)
+    })
+    this.scan = new ClusterScan(context, {
+      readMap: (options) => this.readMap(options),
+      serverAt: (address) => this.serverAt(address, this.cluster.nameOf(address)),
+    })
+    this.stopListening = this.cluster.listen({
+      onConnected: () => this.connected(),
+      onMasters: () => this.checkMasters(),
+    })
+  }
+
+  dispatch(pending: PendingReply): void {
+    const { command, options } = pending
+    if (command[0] === 'SCAN') pending.settleWith(this.scan.next(command, options))
+    else if (firstKeyOf(command) !== undefined || options.once) this.routing.dispatch(pending)
+    else pending.settleWith(this.askAny((server) => this.context.tracker.request(server, command, options), options))
+  }
+
+  openPushes(listener: PushListener, options: SendOptions): Promise<PushConnection> {
+    const open = async (each: PushListener): Promise<PushConnection> => {
+      const names = this.cluster.masters()
+      const addresses = await Promise.all(names.map(async (id) => ({ ...(await this.cluster.addressOf(id)), id })))
+      return this.pushes.open(addresses, each, options)
+    }
+    return this.prefix?.track(listener, open) ?? open(listener)
+  }
+
+  async describe(options: SendOptions): Promise<NodeDescription> {
+    const request = (address: string, command: Command, each: SendOptions): Promise<Reply> =>
+      this.context.tracker.request(this.serverAt(address, this.cluster.nameOf(address)), command, each)
+    return (await this.readMap(options)).describe(request)
+  }
+
+  /** Leaves the client open. */
+  close(): void {
+    this.isClosed = true
+    this.stopListening()
+    for (const endpoint of this.ownEndpoints.values()) endpoint.close()
+  }
+
+  private async askAny<A>(ask: (server: Server) => Promise<A>, options: SendOptions): Promise<A> {
+    const { tracker } = this.context
+    // A client that has not connected yet knows no masters, and connects with its first command.
+    if (this.cluster.masters().length === 0) await tracker.request(this.routing, ['PING'], options)
+    const masters = this.cluster.masters().sort((a, b) => Number(b === this.preferred) - Number(a === this.preferred))
+    if (masters.length === 0) return ask(this.routing)
+    const askMaster = async (name: string): Promise<[string, A]> => [name, await ask(this.serverAt(name, name))]
+    const [name, answer] = await firstAnswer(masters, askMaster, options.deadline, tracker)
+    this.preferred = name
+    return answer
+  }
+
+  private async readMap(options: SendOptions): Promise<SlotMap> {
+    const map = await this.askAny((server) => readSlotMap(server, options, this.context.tracker), options)
+    const hasChanged = this.knownOwnership !== undefined && map.ownership !== this.knownOwnership
+    this.knownOwnership = map.ownership
+    if (hasChanged) this.context.onChanged(changedError(this.context.node, 'has a new slot map'))
+    return map
+  }
+
+  /** @param name - the client's name for the server at `address` */
+  private serverAt(address: string, name: string): Server {
+    const send = this.cluster.sendTo(name)
+    return send === undefined ? this.ownServerAt(address, name) : this.connectionOver(address, send)
+  }
+
+  /** For a server that the client does not know, such as a master that is importing its first slot. */
+  private ownServerAt(address: string, name: string): Server {
+    const { tracker } = this.context
+    return this.connectionOver(address, async (command) => {
+      const endpoint = this.ownEndpoints.get(name) ?? this.openOwn(name, await this.cluster.addressOf(name))
+      return tracker.request(endpoint, command, tracker.within(OWN_TIMEOUT))
+    })
+  }
+
+  private openOwn(name: string, address: NodeAddress): Endpoint {
+    if (this.isClosed) throw closedError(name)
+    const onConnected = (): void => void this.connectionCount++
+    const endpoint = this.ownEndpoints.get(name) ?? new Endpoint(address, this.context.tracker, { onConnected })
+    this.ownEndpoints.set(name, endpoint)
+    return endpoint
+  }
+
+  private connectionOver(name: string, send: Send): ClientConnection {
+    return new ClientConnection(name, send, this.prefix, {
+      connectionCount: () => this.connectionCount,
+      onReply: ({ command }) => this.answered(command),
+    })
+  }
+
+  private answered(command: Command): void {
+    // The client was connected before this cache was created.
+    if (this.connectionCount === 0) this.connected()
+    const key = this.pushes.isInUse ? firstKeyOf(command) : undefined
+    if (key !== undefined) this.pushes.onServed(this.cluster.ownerOf(slotOf(this.prefix?.addToKey(key) ?? key)))
+  }
+
+  private connected(): void {
+    this.connectionCount++
+    this.checkMasters()
+    this.context.onConnected()
+  }
+
+  private checkMasters(): void {
+    const before = this.knownMasters
+    // ioredis drops a dead master and adds it again with each attempt, while its slots go on to name it.
+    const masters = new Set<string | undefined>(this.cluster.masters())
+    for (let slot = 0; slot < SLOT_COUNT; slot++) masters.add(this.cluster.ownerOf(slot))
+    masters.delete(undefined)
+    this.knownMasters = [...masters].sort().join()
+    if (this.knownMasters === before) return
+    this.context.onChanged(changedError(this.context.node, 'has other masters'))
+    if (before !== '') this.context.onConnected()
+  }
+}
