@@ -12,7 +12,7 @@ export const workspaceAlias = {
   '@mtaio/policies/simulator': source('policies/src/simulator/index.ts'),
   '@mtaio/policies/testing': source('policies/src/testing/index.ts'),
   '@mtaio/policies': source('policies/src/index.ts'),
-  '#compat': source('core/src/compat/node.ts'),
+  '#compat': source('core/src/local/compat/node.ts'),
   '#runtime': source('core/src/runtime/node.ts'),
   '@mtaio/core/engine': source('core/src/engine.ts'),
   '@mtaio/core/testing': source('core/src/testing/index.ts'),

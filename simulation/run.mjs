@@ -118,7 +118,7 @@ function bundle() {
     '@mtaio/core': source('core/src/index.ts'),
     '@mtaio/core/engine': source('core/src/engine.ts'),
     '#runtime': source('core/src/runtime/other.ts'),
-    '#compat': source('core/src/compat/other.ts'),
+    '#compat': source('core/src/local/compat/other.ts'),
   }
   return build({
     entryPoints: [fileURLToPath(new URL('src/index.ts', import.meta.url))],

@@ -2,9 +2,9 @@
 import { describe, it } from 'vitest'
 import { throughSync } from '../test-support/through-sync.js'
 import type { RemovalCause } from './cache.js'
+import { TTLCache, TTLFIFOCache, TTLLFUCache, TTLLRUCache } from './local/ttl-cache.js'
 import type { TTLCacheOptions } from './options.js'
 import { cacheContract, ManualClock, syncCacheContract } from './testing/index.js'
-import { TTLCache, TTLFIFOCache, TTLLFUCache, TTLLRUCache } from './ttl-cache.js'
 
 class Hooked extends TTLCache {
   protected override async preSet(): Promise<void> {}

@@ -1,7 +1,7 @@
 /** The types of a cache: what they infer, and what they refuse to compile. */
 import { describe, expectTypeOf, it } from 'vitest'
 import type { Cache, CacheEntry, SyncCache } from './cache.js'
-import { TTLCache } from './ttl-cache.js'
+import { TTLCache } from './local/ttl-cache.js'
 
 interface User {
   name: string

@@ -17,6 +17,8 @@ export { Loader } from './loading/loader.js'
 export { type CheckedLoading, checkLoading } from './loading/options.js'
 export { isRefreshDue, matchesFingerprint } from './loading/rules.js'
 export type { LoadTarget, Stale, Storing } from './loading/target.js'
+export { NO_COUNTS } from './local/store.js'
+export type { SyncTTLCache } from './local/sync-cache.js'
 export * from './maybe-promise.js'
 export { parseBytes } from './memory-limit.js'
 export {
@@ -29,8 +31,6 @@ export {
   checkSetOptions,
 } from './options.js'
 export { checkSchema, parseStored, parseValue } from './schema.js'
-export { NO_COUNTS } from './store.js'
-export type { SyncTTLCache } from './sync-cache.js'
 export * from './transaction.js'
 
 /** With a type of its own: older settings of TypeScript do not resolve `#runtime`. */

@@ -18,14 +18,12 @@ export {
   wTinyLfu,
 } from '@mtaio/policies'
 export type { Advice, AdviceRow } from '@mtaio/policies/advice'
-export { advise } from './advise.js'
 export type * from './cache.js'
 export { type CancelTimer, type Clock, systemClock } from './clock.js'
 export { type CacheTrace, keyTemplate } from './compat/key-template.js'
-export { type CacheDump, type DumpedEntry, dump, restore } from './dump.js'
-export { inspect } from './inspect.js'
-export { type Bytes, memoryLimit } from './memory-limit.js'
-export type { Limits, TTLCacheOptions } from './options.js'
+export { advise } from './local/advise.js'
+export { type CacheDump, type DumpedEntry, dump, restore } from './local/dump.js'
+export { inspect } from './local/inspect.js'
 export {
   type FixedPolicyOptions,
   type LocalCache,
@@ -33,4 +31,6 @@ export {
   TTLFIFOCache,
   TTLLFUCache,
   TTLLRUCache,
-} from './ttl-cache.js'
+} from './local/ttl-cache.js'
+export { type Bytes, memoryLimit } from './memory-limit.js'
+export type { Limits, TTLCacheOptions } from './options.js'

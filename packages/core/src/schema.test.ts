@@ -4,8 +4,8 @@ import * as v from 'valibot'
 import { describe, expect, expectTypeOf, it } from 'vitest'
 import { z } from 'zod'
 import type { Cache, StandardSchema } from './cache.js'
+import { TTLCache } from './local/ttl-cache.js'
 import { ManualClock } from './testing/manual-clock.js'
-import { TTLCache } from './ttl-cache.js'
 
 interface Row {
   joined: string

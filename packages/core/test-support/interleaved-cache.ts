@@ -11,8 +11,8 @@
  */
 import type fc from 'fast-check'
 import type { Cache, LoadContext, SyncCache } from '../src/cache.js'
+import { TTLCache } from '../src/local/ttl-cache.js'
 import { ManualClock } from '../src/testing/manual-clock.js'
-import { TTLCache } from '../src/ttl-cache.js'
 import { type Action, KEYS, type Place, TAGS_OF, VARIANTS } from './interleaved-actions.js'
 
 interface Value {

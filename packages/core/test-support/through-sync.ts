@@ -1,6 +1,6 @@
 /** A cache whose calls go through its synchronous API, so that the same cases judge both. */
 import type { Cache, SyncCache } from '../src/cache.js'
-import type { LocalCache } from '../src/ttl-cache.js'
+import type { LocalCache } from '../src/local/ttl-cache.js'
 
 /** Calls that `sync` lacks, such as `close`, go to the cache itself. What throws there rejects here. */
 export function throughSync(cache: Cache, sync: SyncCache): Cache {

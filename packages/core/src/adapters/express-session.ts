@@ -5,7 +5,7 @@ import { type SessionData, Store } from 'express-session'
 import type { Cache, Duration, LoadContext } from '../cache.js'
 import { valid } from '../checks.js'
 import { parseDuration } from '../duration.js'
-import { TTLCache } from '../ttl-cache.js'
+import { TTLCache } from '../local/ttl-cache.js'
 import { lifetime, listOf, namespaceFor } from './namespace.js'
 import { PendingWrites } from './pending-writes.js'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { TTLCache } from '../ttl-cache.js'
+import { TTLCache } from '../local/ttl-cache.js'
 import { SessionStore } from './express-session.js'
 import { HttpCacheStore, WebCacheStorage } from './http.js'
 import { KeyvStore } from './keyv.js'

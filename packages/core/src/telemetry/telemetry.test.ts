@@ -9,7 +9,7 @@ import {
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-base'
 import { Registry } from 'prom-client'
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest'
-import { TTLCache } from '../ttl-cache.js'
+import { TTLCache } from '../local/ttl-cache.js'
 import { MEASURES, type MeasuredCache } from './measures.js'
 import { type Measure, meterCaches, observe, traceCaches, traceChannel } from './otel.js'
 import { collect, collectCaches } from './prometheus.js'

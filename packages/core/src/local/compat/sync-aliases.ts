@@ -1,12 +1,12 @@
 /** What `cache.sync` has for earlier programs: transactions, disposal, and earlier names. */
 import { inspectKey } from '#compat'
-import type { Inspection, SyncCache, SyncTransaction, TransactionOptions } from '../cache.js'
-import { atOnce, neededFunction } from '../checks.js'
-import type { Fence } from '../fences.js'
+import type { Inspection, SyncCache, SyncTransaction, TransactionOptions } from '../../cache.js'
+import { atOnce, neededFunction } from '../../checks.js'
+import type { Fence } from '../../fences.js'
+import type { MaybePromise } from '../../maybe-promise.js'
+import { checkRetries, isConflict, StagedTransaction } from '../../transaction.js'
 import { localBackend } from '../local-transactions.js'
-import type { MaybePromise } from '../maybe-promise.js'
 import { SyncTTLCache } from '../sync-cache.js'
-import { checkRetries, isConflict, StagedTransaction } from '../transaction.js'
 
 /** Its calls return what the promises of other transactions resolve to. */
 class ImmediateTransaction<T> extends StagedTransaction<T, Fence, number> {

@@ -22,21 +22,21 @@ import type {
   SyncCache,
   Transaction,
   TransactionOptions,
-} from './cache.js'
+} from '../cache.js'
+import { checkFound, isPromise, showAsJson } from '../checks.js'
+import { CacheAliases } from '../compat/cache-aliases.js'
+import { valuesOf } from '../loading/batches.js'
+import { DefaultLoading } from '../loading/defaults.js'
+import type { CheckedLoading } from '../loading/options.js'
+import { allOf, andThen, type MaybePromise } from '../maybe-promise.js'
+import { checkCacheOptions, type Limits, type TTLCacheOptions } from '../options.js'
+import { runTransaction, StagedTransaction } from '../transaction.js'
 import { CacheState, type Hooks } from './cache-state.js'
-import { checkFound, isPromise, showAsJson } from './checks.js'
-import { CacheAliases } from './compat/cache-aliases.js'
 import { currentLimits, currentOptions } from './compat/options.js'
 import { SyncCacheWithAliases } from './compat/sync-aliases.js'
 import type { CacheDump } from './dump.js'
 import { coreOf } from './inspect.js'
-import { valuesOf } from './loading/batches.js'
-import { DefaultLoading } from './loading/defaults.js'
-import type { CheckedLoading } from './loading/options.js'
 import { localBackend } from './local-transactions.js'
-import { allOf, andThen, type MaybePromise } from './maybe-promise.js'
-import { checkCacheOptions, type Limits, type TTLCacheOptions } from './options.js'
-import { runTransaction, StagedTransaction } from './transaction.js'
 
 /**
  * A namespace of a local cache. `TTLCache` is the root's. Calls that use another one take it from the prototype: a subclass

@@ -3,10 +3,18 @@ import vm from 'node:vm'
 import { CacheClosedError, CacheConfigError } from '@mtaio/exceptions'
 import { POLICIES } from '@mtaio/policies'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { scriptForWorkers } from '../../test-support/core-process.js'
-import { type CacheDump, EvictionPolicy, keyTemplate, memoryLimit, restore, TTLCache, TTLLFUCache } from '../index.js'
+import { scriptForWorkers } from '../../../test-support/core-process.js'
+import {
+  type CacheDump,
+  EvictionPolicy,
+  keyTemplate,
+  memoryLimit,
+  restore,
+  TTLCache,
+  TTLLFUCache,
+} from '../../index.js'
+import { ManualClock } from '../../testing/manual-clock.js'
 import { coreOf } from '../inspect.js'
-import { ManualClock } from '../testing/manual-clock.js'
 
 afterEach(() => {
   vi.restoreAllMocks()

@@ -2,9 +2,9 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import { POLICIES, type PolicyFactory } from '@mtaio/policies'
 import { type Advice, Advisor } from '@mtaio/policies/advice'
-import { FOREVER } from './duration.js'
+import { FOREVER } from '../duration.js'
+import { hashString } from '../key-index.js'
 import { coreOf, type LocalCacheLike } from './inspect.js'
-import { hashString } from './key-index.js'
 import type { SyncTTLCache } from './sync-cache.js'
 
 const advisors = new WeakMap<SyncTTLCache<unknown>, Advisor>()

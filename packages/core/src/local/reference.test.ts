@@ -4,11 +4,11 @@
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { expectAlike } from '../test-support/cache-calls.js'
-import { OverlappingCalls, steps } from '../test-support/overlapping-calls.js'
-import { ReferenceCache, type ReferenceEntry, ReferenceTransaction } from '../test-support/reference-cache.js'
-import type { Entries } from './cache.js'
-import { type ContractOptions, cacheContract, ManualClock } from './testing/index.js'
+import { expectAlike } from '../../test-support/cache-calls.js'
+import { OverlappingCalls, steps } from '../../test-support/overlapping-calls.js'
+import { ReferenceCache, type ReferenceEntry, ReferenceTransaction } from '../../test-support/reference-cache.js'
+import type { Entries } from '../cache.js'
+import { type ContractOptions, cacheContract, ManualClock } from '../testing/index.js'
 import { TTLCache } from './ttl-cache.js'
 
 const contractOf = (Type: typeof ReferenceCache) =>

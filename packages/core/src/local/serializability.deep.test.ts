@@ -5,11 +5,11 @@
 import { CacheTransactionError } from '@mtaio/exceptions'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { cases } from '../../../tests/setup/random-cases.js'
-import { ReferenceCache, ReferenceTransaction } from '../test-support/reference-cache.js'
-import { type Committed, isSerializable, type Step, type Taken } from '../test-support/transaction-history.js'
-import type { Cache, Transaction } from './cache.js'
-import { ManualClock } from './testing/manual-clock.js'
+import { cases } from '../../../../tests/setup/random-cases.js'
+import { ReferenceCache, ReferenceTransaction } from '../../test-support/reference-cache.js'
+import { type Committed, isSerializable, type Step, type Taken } from '../../test-support/transaction-history.js'
+import type { Cache, Transaction } from '../cache.js'
+import { ManualClock } from '../testing/manual-clock.js'
 import { TTLCache } from './ttl-cache.js'
 
 const runs = cases(15_000)

@@ -1,8 +1,8 @@
 /** What only a synchronous API has: calls that return at once, and loads that do. */
 import { CacheConfigError, CacheValueError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
-import type { SyncCache } from './cache.js'
-import { ManualClock } from './testing/manual-clock.js'
+import type { SyncCache } from '../cache.js'
+import { ManualClock } from '../testing/manual-clock.js'
 import { TTLCache } from './ttl-cache.js'
 
 describe('cache.sync', () => {

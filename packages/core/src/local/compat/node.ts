@@ -2,14 +2,14 @@
  * The code behind methods and options that have become functions, so that bundles have it only where it is imported. Node, Bun
  * and Deno get this file as `#compat`; browsers and workers get `other.ts`.
  */
-import type { Inspection } from '../cache.js'
+import type { Inspection } from '../../cache.js'
+import type { Flight } from '../../loading/single-flight.js'
 import { inspect } from '../inspect.js'
-import type { Flight } from '../loading/single-flight.js'
 import type { SyncTTLCache } from '../sync-cache.js'
 
+export { memoryLimit } from '../../memory-limit.js'
 export { advise } from '../advise.js'
 export { dump, restore } from '../dump.js'
-export { memoryLimit } from '../memory-limit.js'
 
 /** `inspect` with the fields that `cache.inspect` adds. */
 export function inspectKey<T>(sync: SyncTTLCache<T>, key: string): Inspection {

@@ -9,9 +9,9 @@
  * its former entries are orphans, known by their old mark, which make room first and are removed by sweeps.
  */
 import { grown, type Policy } from '@mtaio/policies'
-import type { RemovalCause } from './cache.js'
-import { FOREVER } from './duration.js'
-import { hashString, type KeyColumns, KeyIndex, KeyMap, MAX_SLOT } from './key-index.js'
+import type { RemovalCause } from '../cache.js'
+import { FOREVER } from '../duration.js'
+import { hashString, type KeyColumns, KeyIndex, KeyMap, MAX_SLOT } from '../key-index.js'
 import { ParkingPolicy } from './parking-policy.js'
 
 /** What few entries have. */

@@ -1,10 +1,10 @@
 /** What the namespaces of one local cache share: options, the store, the sweeper and the queue of callbacks. */
 import { instantiatePolicy, type Policy } from '@mtaio/policies'
-import type { CacheEvents } from './cache.js'
-import { CallbackQueue, type Emitter } from './events.js'
-import { HandleCollector } from './handle.js'
-import { type CheckedLoading, checkLoading } from './loading/options.js'
-import { type CheckedOptions, type Limits, withLimits } from './options.js'
+import type { CacheEvents } from '../cache.js'
+import { CallbackQueue, type Emitter } from '../events.js'
+import { HandleCollector } from '../handle.js'
+import { type CheckedLoading, checkLoading } from '../loading/options.js'
+import { type CheckedOptions, type Limits, withLimits } from '../options.js'
 import { Store } from './store.js'
 import { Sweeper } from './sweeper.js'
 

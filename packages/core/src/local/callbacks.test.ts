@@ -3,10 +3,10 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { inspect } from 'node:util'
 import vm from 'node:vm'
 import { describe, expect, it, vi } from 'vitest'
-import { runWithCore } from '../test-support/core-process.js'
-import { EvictionPolicy, TTLCache } from './index.js'
-import type { TTLCacheOptions } from './options.js'
-import { ManualClock } from './testing/manual-clock.js'
+import { runWithCore } from '../../test-support/core-process.js'
+import { EvictionPolicy, TTLCache } from '../index.js'
+import type { TTLCacheOptions } from '../options.js'
+import { ManualClock } from '../testing/manual-clock.js'
 
 const ALL = ['capacity', 'expired', 'deleted', 'replaced', 'cleared'] as const
 

@@ -1,6 +1,6 @@
 /** Callbacks that cause callbacks without end: 100,000 of them run before they are stopped, in a process of its own. */
 import { describe, expect, it } from 'vitest'
-import { runWithCore } from '../test-support/core-process.js'
+import { runWithCore } from '../../test-support/core-process.js'
 
 describe('onEvicted', () => {
   it.each([

@@ -3,11 +3,11 @@
  * or none if a key that was read has changed.
  */
 import { CacheTransactionError } from '@mtaio/exceptions'
-import { FOREVER } from './duration.js'
-import type { Fence } from './fences.js'
-import { andThen } from './maybe-promise.js'
+import { FOREVER } from '../duration.js'
+import type { Fence } from '../fences.js'
+import { andThen } from '../maybe-promise.js'
+import { conflictError, type TransactionBackend, type TransactionChanges } from '../transaction.js'
 import type { SyncTTLCache } from './sync-cache.js'
-import { conflictError, type TransactionBackend, type TransactionChanges } from './transaction.js'
 
 /** The token of a read is its fence, and the payload of a write is its weight. */
 type Changes<T> = TransactionChanges<T, Fence, number>

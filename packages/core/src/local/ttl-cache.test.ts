@@ -14,9 +14,9 @@ import {
   TTLFIFOCache,
   TTLLFUCache,
   TTLLRUCache,
-} from './index.js'
+} from '../index.js'
+import { ManualClock } from '../testing/manual-clock.js'
 import { coreOf } from './inspect.js'
-import { ManualClock } from './testing/manual-clock.js'
 
 const NEVER_FITS: unknown[] = [0, -1, Number.NaN, Number.POSITIVE_INFINITY, '', '5 parsecs', {}, null]
 

@@ -1,10 +1,10 @@
 /** What loads do to the callers of a cache when they hang, wait for themselves, or are many. */
 import { CacheClosedError, CacheLoadError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
-import { runWithCore } from '../test-support/core-process.js'
-import type { GetOrSetOptions, LoadContext } from './cache.js'
-import { TTLCache } from './index.js'
-import { ManualClock } from './testing/manual-clock.js'
+import { runWithCore } from '../../test-support/core-process.js'
+import type { GetOrSetOptions, LoadContext } from '../cache.js'
+import { TTLCache } from '../index.js'
+import { ManualClock } from '../testing/manual-clock.js'
 
 const turn = () => new Promise((resolve) => setImmediate(resolve))
 const timedOut = expect.objectContaining({ code: 'TIMEOUT' })

@@ -16,8 +16,7 @@ import type {
   StandardSchema,
   SyncGetOrSetOptions,
   SyncLoadContext,
-} from './cache.js'
-import type { CacheState } from './cache-state.js'
+} from '../cache.js'
 import {
   atOnce,
   checkFound,
@@ -29,13 +28,12 @@ import {
   prefixOf,
   sumOf,
   tagsOf,
-} from './checks.js'
-import { parseDuration } from './duration.js'
-import { closedError, Handle } from './handle.js'
-import { loadSync } from './loading/load-sync.js'
-import { type CheckedLoading, checkLoading } from './loading/options.js'
-import { LocalEntries } from './local-entries.js'
-import { andThen, inSequence, type MaybePromise } from './maybe-promise.js'
+} from '../checks.js'
+import { parseDuration } from '../duration.js'
+import { closedError, Handle } from '../handle.js'
+import { loadSync } from '../loading/load-sync.js'
+import { type CheckedLoading, checkLoading } from '../loading/options.js'
+import { andThen, inSequence, type MaybePromise } from '../maybe-promise.js'
 import {
   checkEntries,
   checkExpiry,
@@ -43,8 +41,10 @@ import {
   checkNamespaceOptions,
   checkSetOptions,
   type Prepared,
-} from './options.js'
-import { parseValue } from './schema.js'
+} from '../options.js'
+import { parseValue } from '../schema.js'
+import type { CacheState } from './cache-state.js'
+import { LocalEntries } from './local-entries.js'
 import { Namespace, NO_COUNTS } from './store.js'
 
 /** Returns the result of a call whose hooks and schema must be synchronous. */

@@ -1,9 +1,9 @@
 /** TTLs in code that never awaits, under fake timers, and in the units that users mix up. */
 import { mock } from 'node:test'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { runWithCore } from '../test-support/core-process.js'
-import { TTLCache } from './index.js'
-import { ManualClock } from './testing/manual-clock.js'
+import { runWithCore } from '../../test-support/core-process.js'
+import { TTLCache } from '../index.js'
+import { ManualClock } from '../testing/manual-clock.js'
 
 function spin(ms: number): void {
   const end = performance.now() + ms
@@ -107,7 +107,7 @@ describe('fake timers move TTLs:', () => {
   it.each(Object.entries(fakes))('%s, installed before the cache is imported', async (_, [install, advance]) => {
     install()
     vi.resetModules()
-    const { TTLCache } = await import('./index.js')
+    const { TTLCache } = await import('../index.js')
     const cache = new TTLCache<number>()
     await cache.set('k', 1, 10)
     await cache.get('k')

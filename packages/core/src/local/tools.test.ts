@@ -2,7 +2,7 @@
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { seededRandom } from '../../policies/src/testing/seeded-random.js'
+import { seededRandom } from '../../../policies/src/testing/seeded-random.js'
 import {
   advise,
   type CacheDump,
@@ -13,9 +13,9 @@ import {
   restore,
   TTLCache,
   type TTLCacheOptions,
-} from './index.js'
-import { sizeOf } from './memory-limit.js'
-import { ManualClock } from './testing/index.js'
+} from '../index.js'
+import { sizeOf } from '../memory-limit.js'
+import { ManualClock } from '../testing/index.js'
 
 function open(options: TTLCacheOptions = {}) {
   const clock = new ManualClock()
@@ -137,7 +137,7 @@ describe('dump and restore', () => {
 
 it('the tools take a cache of another copy of this package, as CommonJS beside ESM', async () => {
   vi.resetModules()
-  const other = await import('./index.js')
+  const other = await import('../index.js')
   const cache = new other.TTLCache({ maxSize: 10 })
   cache.sync.set('a', 1)
   expect(dump(cache).entries).toMatchObject([{ key: 'a', value: 1 }])
