@@ -32,7 +32,8 @@ describe('the packages', () => {
 
   it('import only packages below them', () => expect(rules.packageArrows(graph)).toEqual([]))
   it('keep the forbidden imports between modules', () => expect(rules.nevers(graph)).toEqual([]))
-  it('keep the front apart from what is below a store', () => expect(rules.seam(graph)).toEqual([]))
+  it('keep the layers of distributed in their order', () => expect(rules.layers(graph)).toEqual([]))
+  it('keep sockets out of the front', () => expect(rules.seam(graph)).toEqual([]))
   it('ask the transport about its topology in one place', () => expect(rules.topology(graph)).toEqual([]))
   it('keep pure modules free of clocks, randomness and timers', () => expect(rules.purity(graph)).toEqual([]))
   it('run everywhere: core, policies and exceptions use nothing of one runtime', () =>
@@ -90,51 +91,64 @@ describe('each rule can fail', () => {
     [
       'a store that reads the clock',
       rules.nevers,
-      { 'packages/core/src/store.ts': `import 'packages/core/src/clock.ts'` },
+      { 'packages/core/src/local/store.ts': `import 'packages/core/src/clock.ts'` },
       /gets the time as an argument/,
     ],
-    ...['placement', 'record', 'store'].flatMap((folder): typeof cases => [
+    ...['redis/replicas/placement', 'redis/format/a', 'store/a'].flatMap((file): typeof cases => [
       [
-        `${folder} that knows the transport`,
+        `${file} that knows the transport`,
         rules.nevers,
         {
-          [`packages/distributed/src/${folder}/a.ts`]: `import 'packages/distributed/src/transport/replica-transport.ts'`,
+          [`packages/distributed/src/${file}.ts`]: `import 'packages/distributed/src/redis/transport/replica-transport.ts'`,
         },
-        /pure and must not import distributed\/transport/,
+        /pure and must not import distributed\/redis\/transport/,
       ],
       [
-        `${folder} that knows the node`,
+        `${file} that knows the embedded server`,
         rules.nevers,
-        { [`packages/distributed/src/${folder}/a.ts`]: `import 'packages/distributed/src/node/server.ts'` },
-        /pure and must not import distributed\/node/,
+        { [`packages/distributed/src/${file}.ts`]: `import 'packages/distributed/src/embedded/server.ts'` },
+        /pure and must not import distributed\/embedded/,
       ],
       [
-        `${folder} that imports node:*`,
+        `${file} that imports node:*`,
         rules.nevers,
-        { [`packages/distributed/src/${folder}/a.ts`]: `import { createHash } from 'node:crypto'` },
+        { [`packages/distributed/src/${file}.ts`]: `import { createHash } from 'node:crypto'` },
         /pure and must not import node:crypto/,
       ],
       [
-        `${folder} that sets a timer`,
+        `${file} that sets a timer`,
         rules.purity,
-        { [`packages/distributed/src/${folder}/a.ts`]: 'setTimeout(f, 1)' },
+        { [`packages/distributed/src/${file}.ts`]: 'setTimeout(f, 1)' },
         /uses setTimeout/,
       ],
       [
-        `${folder} that draws random numbers`,
+        `${file} that draws random numbers`,
         rules.purity,
-        { [`packages/distributed/src/${folder}/a.ts`]: 'const x = Math.random()' },
+        { [`packages/distributed/src/${file}.ts`]: 'const x = Math.random()' },
         /uses Math.random/,
       ],
     ]),
-    ...['transport', 'replication', 'record', 'redis', 'formats'].flatMap((below) =>
-      ['front', 'near', 'codec', 'store'].map((folder): (typeof cases)[number] => [
-        `${folder} that knows ${below}`,
-        rules.seam,
-        { [`packages/distributed/src/${folder}/a.ts`]: `import 'packages/distributed/src/${below}/b.ts'` },
-        new RegExp(`must not import ${below}`),
-      ]),
-    ),
+    ...[
+      ['front', 'redis/format'],
+      ['codec', 'front'],
+      ['store', 'codec'],
+      ['redis/server', 'redis/replicas'],
+      ['redis/replicas', 'redis/legacy'],
+      ['redis/store', 'embedded'],
+      ['cli', 'deprecated'],
+    ].map(([lower, upper]): (typeof cases)[number] => [
+      `${lower} that knows ${upper}`,
+      rules.layers,
+      { [`packages/distributed/src/${lower}/a.ts`]: `import 'packages/distributed/src/${upper}/b.ts'` },
+      new RegExp(`${lower} must not import ${upper}`),
+    ]),
+    ['a folder that is no layer', rules.layers, { 'packages/distributed/src/extra/a.ts': '' }, /extra has no place/],
+    [
+      'SQLite that knows Redis',
+      rules.nevers,
+      { 'packages/distributed/src/sqlite/a.ts': `import 'packages/distributed/src/redis/format/keys.ts'` },
+      /knows nothing of Redis/,
+    ],
     [
       'a front that opens sockets',
       rules.seam,
@@ -142,10 +156,10 @@ describe('each rule can fail', () => {
       /opens no sockets/,
     ],
     [
-      'replication that imports a topology',
+      'a server that imports a topology',
       rules.topology,
       {
-        'packages/distributed/src/replication/a.ts': `import 'packages/distributed/src/transport/topology/cluster.ts'`,
+        'packages/distributed/src/redis/server/a.ts': `import 'packages/distributed/src/redis/transport/topology/cluster.ts'`,
       },
       /only the transport knows topologies/,
     ],
@@ -156,7 +170,7 @@ describe('each rule can fail', () => {
     ].map((code): (typeof cases)[number] => [
       `a store with ${code}`,
       rules.topology,
-      { 'packages/distributed/src/redis/a.ts': code },
+      { 'packages/distributed/src/redis/store/a.ts': code },
       /only the layout asks transport\./,
     ]),
     [
@@ -166,9 +180,11 @@ describe('each rule can fail', () => {
       /only the layout asks layout\.isSlotted/,
     ],
     [
-      'replication that chooses the real network',
+      'a server that chooses the real network',
       rules.nevers,
-      { 'packages/distributed/src/replication/a.ts': `import 'packages/distributed/src/transport/resp-transport.ts'` },
+      {
+        'packages/distributed/src/redis/server/a.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
+      },
       /chosen in transport\/connect only/,
     ],
     [
@@ -271,13 +287,13 @@ describe('each rule can fail', () => {
       'packages/core/src/store/slots.ts': `import 'packages/policies/src/lru.ts'`,
       'packages/core/src/ttl-cache.ts': `import 'packages/core/src/store/slots.ts'\nimport 'packages/core/src/time/clock.ts'`,
       'packages/core/src/testing/index.ts': `import 'packages/core/src/ttl-cache.ts'`,
-      'packages/distributed/src/record/version.ts': 'export const x = Math.floor(1.5)',
+      'packages/distributed/src/redis/format/version.ts': 'export const x = Math.floor(1.5)',
       'packages/distributed/src/front/front.ts': `import 'packages/distributed/src/store/cache-store.ts'`,
       'packages/distributed/src/store/cache-store.ts': `import type { Clock } from 'packages/core/src/time/clock.ts'`,
-      'packages/distributed/src/replication/layout.ts': 'export const is = () => this.transport.isSlotted',
-      'packages/distributed/src/redis/reads.ts': 'export const is = (set) => set.layout.isSlotted',
-      'packages/distributed/src/transport/resp-transport.ts': `import 'node:net'`,
-      'packages/distributed/src/transport/connect.ts': `import 'packages/distributed/src/transport/resp-transport.ts'`,
+      'packages/distributed/src/redis/server/layout.ts': 'export const is = () => this.transport.isSlotted',
+      'packages/distributed/src/redis/store/reads.ts': 'export const is = (set) => set.layout.isSlotted',
+      'packages/distributed/src/redis/transport/resp-transport.ts': `import 'node:net'`,
+      'packages/distributed/src/redis/transport/connect.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
     })
     for (const rule of Object.values(rules).filter((rule) => rule.length === 1 && !/Of$/.test(rule.name))) {
       expect((rule as rules.Rule)(graph)).toEqual([])

@@ -17,23 +17,39 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
 
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'requestIdleCallback']
 const CLOCKS = ['Date.now', 'performance.now', 'Math.random', 'crypto.getRandomValues', 'crypto.randomUUID']
-const PURE_ROOMS = ['placement', 'record', 'store']
-/** The modules of distributed that work over any store, and those of them that each may import. */
-const FRONT: Readonly<Record<string, readonly string[]>> = {
-  front: ['near', 'codec', 'store'],
-  near: ['codec', 'store'],
-  codec: ['store'],
-  store: [],
-}
+const DISTRIBUTED = 'packages/distributed/src/'
+/** The folders of distributed from top to bottom. Each imports only those below it. */
+const LAYERS = [
+  'cli',
+  'create',
+  'embedded',
+  'sqlite',
+  'redis/cache',
+  'redis/store',
+  'redis/legacy',
+  'redis/replicas',
+  'redis/server',
+  'redis/transport',
+  'redis/format',
+  'front',
+  'codec',
+  'store',
+]
+/** Entries of the package, which may import every layer and which no layer imports. */
+const ENTRIES = ['index', 'edge', 'testing', 'deprecated']
+/** The parts of distributed that are functions of their arguments. */
+const PURE = ['store/', 'redis/format/', 'redis/replicas/placement.ts']
+/** The layers that work over any store. */
+const FRONT = ['front', 'codec', 'store']
 const SOCKETS = /^(node:)?(net|tls|dgram|dns|http|https|http2)(\/|$)|^(ioredis|iovalkey|redis)$/
 /** The transport, and the tools that show servers to operators. */
-const KNOW_TOPOLOGIES = ['transport', 'cli', 'dashboard']
+const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
 /** The one file above the transport that asks it about hash slots. */
-const LAYOUT = 'packages/distributed/src/replication/layout.ts'
+const LAYOUT = 'packages/distributed/src/redis/server/layout.ts'
 /** The one file of core that knows a runtime: `#runtime` under the conditions of package.json. */
 const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 /** What may import earlier names: the hot path must not depend on them. */
-const COMPAT_USERS = ['core/compat', 'core/ttl-cache', 'core/index', 'core/engine']
+const COMPAT_USERS = /^packages\/core\/src\/((local\/)?compat\/|(local\/ttl-cache|index|engine)\.ts$)/
 
 /** Modules that are entries of their own, and bridges to packages that the user has installed. */
 const BRIDGES: Readonly<Record<string, readonly string[]>> = {
@@ -46,10 +62,10 @@ export function packageOf(path: string): string | undefined {
   return /^packages\/([^/]+)\/src\//.exec(path)?.[1]
 }
 
-/** The module: the first folder below src, or a file directly in src. */
+/** The module: the first folder below src, a folder of `redis`, or a file directly in src. */
 export function roomOf(path: string): string {
-  const [, , , ...rest] = path.split('/')
-  return (rest[0] ?? '').replace(/\.ts$/, '')
+  const [, , , first = '', second] = path.split('/')
+  return (first === 'redis' ? `redis/${second}` : first).replace(/\.ts$/, '')
 }
 
 /** Every published package imports only those below it, and no package that the rules do not know. */
@@ -69,24 +85,22 @@ export const nevers: Rule = (graph) =>
   each(graph, (file, imported) => {
     const from = `${packageOf(file.path)}/${roomOf(file.path)}`
     const to = packageOf(imported) === undefined ? imported : `${packageOf(imported)}/${roomOf(imported)}`
-    if ((from === 'core/store' || from === 'core/key-index') && to === 'core/clock')
+    if ((file.path === 'packages/core/src/local/store.ts' || from === 'core/key-index') && to === 'core/clock')
       return `${from} gets the time as an argument`
-    if (isPureRoom(file.path)) {
-      if (to === 'distributed/transport' || to === 'distributed/node')
+    if (isPure(file.path)) {
+      if (to === 'distributed/redis/transport' || to === 'distributed/embedded' || packageOf(imported) === undefined)
         return `${from} is pure and must not import ${to}`
-      // A checksum is pure, also from `node:zlib`.
-      const isSum = file.path === 'packages/distributed/src/record/crc32.ts' && imported === 'node:zlib'
-      if (packageOf(imported) === undefined && !isSum) return `${from} is pure and must not import ${imported}`
     }
-    if (imported === 'packages/distributed/src/transport/resp-transport.ts') {
+    if (from === 'distributed/sqlite' && to.startsWith('distributed/redis/')) return 'SQLite knows nothing of Redis'
+    if (imported === `${DISTRIBUTED}redis/transport/resp-transport.ts`) {
       // The package's entry may re-export the types of its options.
-      const chooses = ['packages/distributed/src/transport/connect.ts', 'packages/distributed/src/index.ts']
+      const chooses = [`${DISTRIBUTED}redis/transport/connect.ts`, `${DISTRIBUTED}index.ts`]
       if (!chooses.includes(file.path)) return 'real I/O is chosen in transport/connect only'
     }
     if (imported === NODE_ONLY) return 'is chosen by the conditions of package.json'
-    if (to === 'core/compat' && !COMPAT_USERS.includes(from))
+    if (/^packages\/core\/.*\/compat\//.test(imported) && !COMPAT_USERS.test(file.path))
       return 'only the entries and TTLCache import earlier names'
-    if (from !== to && `${to}` in BRIDGES && roomOf(file.path) !== 'telemetry')
+    if (from !== to && `${to}` in BRIDGES && from !== 'distributed/deprecated')
       return `${to} is a bridge that users cross`
     if (roomOf(imported) === 'testing' && packageOf(imported) && roomOf(file.path) !== 'testing') {
       return 'published code must not import testing/'
@@ -94,16 +108,25 @@ export const nevers: Rule = (graph) =>
     return undefined
   })
 
-/** The front knows a store by its interface alone: no sockets, no transport, no replication, no records. */
+/** Each folder of distributed imports only those below it, and has a place in that order. */
+export const layers: Rule = (graph) => [
+  ...each(graph, (file, imported) => {
+    if (packageOf(file.path) !== 'distributed' || packageOf(imported) !== 'distributed') return undefined
+    const [from, to] = [roomOf(file.path), roomOf(imported)]
+    return LAYERS.indexOf(to) < LAYERS.indexOf(from) ? `${from} must not import ${to}, which is above it` : undefined
+  }),
+  ...[...new Set([...graph.keys()].filter((path) => packageOf(path) === 'distributed').map(roomOf))]
+    .filter((room) => !LAYERS.includes(room) && !ENTRIES.includes(room))
+    .map((room) => `${room} has no place among the layers: add it`),
+]
+
+/** The front knows a store by its interface alone, and opens no sockets. */
 export const seam: Rule = (graph) =>
-  each(graph, (file, imported) => {
-    const room = roomOf(file.path)
-    if (!isInFront(file.path)) return undefined
-    if (SOCKETS.test(imported)) return `${room} works over any store, and opens no sockets`
-    const other = roomOf(imported)
-    if (packageOf(imported) !== 'distributed' || other === room || FRONT[room]!.includes(other)) return undefined
-    return `${room} works over any store, and must not import ${other}`
-  })
+  each(graph, (file, imported) =>
+    isInFront(file.path) && SOCKETS.test(imported)
+      ? `${roomOf(file.path)} works over any store, and opens no sockets`
+      : undefined,
+  )
 
 /** Topologies stay below the transport's interface. Above it only the layout asks for slots, and the front knows of none. */
 export const topology: Rule = (graph) => {
@@ -123,7 +146,7 @@ export const topology: Rule = (graph) => {
 /** Pure modules read no clock, draw no random numbers and set no timers. */
 export const purity: Rule = (graph) =>
   [...graph.values()].flatMap((file) => {
-    const uses = isPureRoom(file.path) ? [...TIMERS, ...CLOCKS].filter((name) => file.globals.has(name)) : []
+    const uses = isPure(file.path) ? [...TIMERS, ...CLOCKS].filter((name) => file.globals.has(name)) : []
     return uses.map((name) => `${file.path}: a pure module uses ${name}`)
   })
 
@@ -172,11 +195,11 @@ export const folderCircles: Rule = (graph) => {
 }
 
 function isInFront(path: string): boolean {
-  return packageOf(path) === 'distributed' && Object.hasOwn(FRONT, roomOf(path))
+  return packageOf(path) === 'distributed' && FRONT.includes(roomOf(path))
 }
 
-function isPureRoom(path: string): boolean {
-  return packageOf(path) === 'distributed' && PURE_ROOMS.includes(roomOf(path))
+function isPure(path: string): boolean {
+  return PURE.some((part) => path.startsWith(DISTRIBUTED + part))
 }
 
 /** Where two files part ways: the two names, side by side, that an arrow between folders runs between. */
