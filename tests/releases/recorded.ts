@@ -5,8 +5,9 @@
  *   api.json       what declarations do not show
  *   stored.json    what it stores on servers and in a dump
  *   cache.db       what it stores in an SQLite file
+ *   scripts.json   its Lua scripts
  */
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -51,11 +52,20 @@ export interface RecordedData {
   file?: RecordedFile
 }
 
+export interface RecordedScripts {
+  /** All that its embedded node knows, also those of format 1 and of other libraries. */
+  digests: string[]
+  /** The scripts of record format 2, by their names. */
+  format2: Record<string, { sha1: string; text: string }>
+}
+
 export interface Release {
   readonly commit: string
   readonly folder: string
   readonly api: RecordedApi
   readonly stored: RecordedData & { sha256: string }
+  /** Not recorded for 655075d, whose digests 5a49678 has, too. */
+  readonly scripts: RecordedScripts | undefined
 }
 
 export const releasesFolder = fileURLToPath(new URL('.', import.meta.url))
@@ -66,7 +76,8 @@ export function readReleases(): Release[] {
   return commits.map((commit) => {
     const folder = join(releasesFolder, commit)
     const read = (name: string): any => JSON.parse(readFileSync(join(folder, name), 'utf8'))
-    return { commit, folder, api: read('api.json'), stored: read('stored.json') }
+    const scripts = existsSync(join(folder, 'scripts.json')) ? read('scripts.json') : undefined
+    return { commit, folder, api: read('api.json'), stored: read('stored.json'), scripts }
   })
 }
 

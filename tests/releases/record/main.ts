@@ -8,6 +8,7 @@ import { checksumOf } from '../stored/checksum.js'
 import { recordCommand } from './command.js'
 import { recordDeclarations } from './declarations.js'
 import { recordErrors } from './errors.js'
+import { recordScripts } from './scripts.js'
 import { recordStoredData } from './stored-data.js'
 
 async function record(revision: string | undefined): Promise<void> {
@@ -24,6 +25,7 @@ async function record(revision: string | undefined): Promise<void> {
   try {
     const stored = await recordStoredData(release, folder)
     write('stored.json', { sha256: checksumOf(stored), ...stored })
+    write('scripts.json', await recordScripts(release))
     const api: RecordedApi = {
       ...(await recordErrors(release)),
       ...(await recordCommand(release)),

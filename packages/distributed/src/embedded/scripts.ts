@@ -2,7 +2,7 @@
  * Scripts that run natively, by their digest: a node has no Lua. Tests compare each with a server that runs the script.
  */
 
-import { APPLY, INCREMENT } from '../redis/format/scripts.js'
+import { APPLY, INCREMENT, type VersionedScript } from '../redis/format/scripts.js'
 import { INCREMENT_FORMAT_1, SET_IF_NEWER, SET_IF_NEWEST } from '../redis/legacy/format-1-scripts.js'
 import { apply } from './apply-script.js'
 import * as format1 from './format-1-scripts.js'
@@ -39,9 +39,14 @@ const hitsOf: NativeScript = (request, _keys, node) => {
   node.out.integer(left === NEVER ? -1 : left)
 }
 
+function underAllDigests({ sha1, released }: VersionedScript, twin: NativeScript): [string, NativeScript][] {
+  return [sha1, ...released].map((digest) => [digest, twin])
+}
+
 export const SCRIPTS: ReadonlyMap<string, NativeScript> = new Map<string, NativeScript>([
-  [APPLY.sha1, apply],
-  [INCREMENT.sha1, increment],
+  // A released digest whose script did something else than today's needs a row of its own below these, which replaces theirs.
+  ...underAllDigests(APPLY, apply),
+  ...underAllDigests(INCREMENT, increment),
   [SET_IF_NEWER.sha1, format1.setIfNewer],
   [SET_IF_NEWEST.sha1, format1.setIfNewest],
   [INCREMENT_FORMAT_1.sha1, format1.increment],

@@ -113,7 +113,7 @@ class Examiner {
     const settings = new Map(replies.flatMap((reply) => [...fieldsOf(reply)]))
     const facts = { address, role, slots, info, settings, latency, clock }
     // An embedded node has no ACL, and runs scripts without the optional commands.
-    if (isEmbedded(facts)) return { ...facts, isOldNode: (await attempt(['SCRIPT', 'LOAD', APPLY.text])) !== undefined }
+    if (isEmbedded(facts)) return { ...facts, isOldNode: await lacksFormat2(attempt) }
     return role === 'master' ? { ...facts, rights: await findRights(attempt, this.root, slots[0]?.[0]) } : facts
   }
 
@@ -130,6 +130,11 @@ class Examiner {
       new Promise((onReply, onError) => connection.send(command, this.options(), { onReply, onError }))
     return errorOf(Promise.all(commands.map(send))).finally(() => connection.close())
   }
+}
+
+/** Every embedded node of format 2 knows the first released `APPLY`, which changes nothing without a plan. */
+async function lacksFormat2(attempt: Attempt): Promise<boolean> {
+  return (await attempt(['EVALSHA', APPLY.released.at(-1)!, '0']))?.code === 'NOSCRIPT'
 }
 
 export function isEmbedded({ info }: Pick<ServerFacts, 'info'>): boolean {

@@ -1,13 +1,22 @@
 /**
  * The Lua scripts by which records and markers change on a server. `plan.ts` builds their keys and arguments, and names their
  * actions, flags and answers. They use commands of Redis 6.0 only, and no keys but those in `KEYS`. `CacheNode` knows them by their
- * digests and runs native equivalents, which a test compares with them.
+ * digests and runs native equivalents, which a test compares with them. CONTRIBUTING.md has the steps for changing a script.
  */
 
 /** A script and the SHA-1 by which servers know it. A test recomputes the digest. */
 export interface Script {
   readonly text: string
   readonly sha1: string
+}
+
+/** A script whose text may change between releases. */
+export interface VersionedScript extends Script {
+  /**
+   * The digests that it has had in releases, the latest first. None is ever removed: a `CacheNode` serves the clients of those
+   * releases by them, and a client falls back to them on a node that does not know `sha1`.
+   */
+  readonly released: readonly string[]
 }
 
 /** Reads the head of the plan, and fetches the markers. */
@@ -204,7 +213,7 @@ end
  * work there, such as a deletion, begins with a DEL where it is refused. A single value that is refused deletes the older one, as
  * other replicas may have the new one, and takes its place if it is no longer.
  */
-export const APPLY: Script = {
+export const APPLY: VersionedScript = {
   text: `${HEAD}${STORE_PLAINLY}${MARKERS}
 local STORE, CHECK, REMOVE, PATCH, CLAIM, DELETE, EXPIRE, LOG_PREFIX, MARK_PREFIX, CHECK_RUN, BEGIN_SWEEP, END_SWEEP =
   1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12
@@ -378,6 +387,7 @@ saveMarkers()
 return isAllDone and DONE or withMarkers(answers)
 `,
   sha1: '699d537e71b6e0b691f0f1b69705233c6e922ffb',
+  released: ['699d537e71b6e0b691f0f1b69705233c6e922ffb'],
 }
 
 /**
@@ -389,7 +399,7 @@ return isAllDone and DONE or withMarkers(answers)
  * Returns the record that is stored now; an existing number keeps its expiry. Else it returns an answer and the markers, and has
  * changed nothing. A tagged, encrypted, sliding or damaged value is no plain number, and nor is one whose sum would not be finite.
  */
-export const INCREMENT: Script = {
+export const INCREMENT: VersionedScript = {
   text: `${HEAD}${MARKERS}
 local NIBBLES = {[0] = 0, 0x1db71064, 0x3b6e20c8, 0x26d930ac, 0x76dc4190, 0x6b6b51f4, 0x4db26158, 0x5005713c,
   0xedb88320, 0xf00f9344, 0xd6d6a3e8, 0xcb61b38c, 0x9b64c2b0, 0x86d3d2d4, 0xa00ae278, 0xbdbdf21c}
@@ -453,4 +463,5 @@ saveMarkers()
 return counter
 `,
   sha1: '53970cc22d7e5643e47229b7df0ce58dce480018',
+  released: ['53970cc22d7e5643e47229b7df0ce58dce480018'],
 }

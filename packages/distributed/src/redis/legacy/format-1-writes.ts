@@ -1,5 +1,4 @@
 /** Sends writes of format 1 to one node, by the scripts that every embedded node knows. */
-import type { CacheError } from '@mtaio/exceptions'
 import { checksumSeed, hasVersion, MIN_TTL, type StoredRecord, VERSION_AT } from '../format/envelope.js'
 import { Action, keysOf, NO_MARKERS } from '../format/plan.js'
 import {
@@ -25,6 +24,7 @@ import {
   type Write,
 } from '../server/format.js'
 import type { Answer, RemoteNode } from '../server/remote-node.js'
+import { isLuaRefusal } from '../server/script-runner.js'
 import { wrongReply } from '../transport/errors.js'
 import type { Reply } from '../transport/reply.js'
 import type { SendOptions } from '../transport/transport.js'
@@ -42,11 +42,6 @@ type Condition = ConditionalWrite & { readonly key: string; readonly index: numb
 
 /** Embedded nodes that know only the scripts of format 1. */
 export type OldNodes = WeakSet<RemoteNode>
-
-/** Whether an embedded node has refused a script that it does not know. */
-export function isLuaRefusal(error: CacheError | undefined): boolean {
-  return error?.message.includes('runs no Lua') === true
-}
 
 export function applyFormat1(
   node: RemoteNode,

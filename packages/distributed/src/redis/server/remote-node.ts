@@ -16,6 +16,7 @@ import type { ClusterClock } from './cluster-clock.js'
 import { Hints } from './hints.js'
 import { Latency } from './latency.js'
 import type { Layout } from './layout.js'
+import { ScriptRunner } from './script-runner.js'
 
 export interface NodeParts {
   readonly transport: Transport
@@ -63,6 +64,7 @@ export class RemoteNode {
   readonly latency = new Latency()
   readonly hints: Hints
   readonly announcer: Announcer = new Announcer(this)
+  readonly scripts = new ScriptRunner()
   /** Commands that wait for their answer. */
   inFlight = 0
   /** Those among them that take unusually long, the first one first: by their handlers, when they were sent. */
@@ -92,7 +94,6 @@ export class RemoteNode {
     return this.announcer.run(script, keys, args, options, run)
   }
 
-  /** Runs a script by its digest, and by its text where the node does not know it. */
   async #evaluate(
     script: Script,
     keys: Command,
@@ -106,10 +107,9 @@ export class RemoteNode {
       const { error } = await this.untilDown((onSlow) => this.request(['PING'], { deadline }, onSlow))
       if (error !== undefined) return { error, mayHaveRun: false }
     }
-    const command = ['EVALSHA', script.sha1, String(keys.length), ...keys, ...args]
-    const answer = await this.request(command, options, onSlow)
-    if (answer.error?.code !== 'NOSCRIPT') return answer
-    return this.request(['EVAL', script.text, ...command.slice(2)], options, onSlow)
+    return this.scripts.run(script, (command, named) =>
+      this.request([command, named, String(keys.length), ...keys, ...args], options, onSlow),
+    )
   }
 
   /** How long ago it has answered, ms. */

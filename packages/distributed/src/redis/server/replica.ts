@@ -141,6 +141,7 @@ export class Replica extends RemoteNode {
 
   /** A connection was opened: the node may have been away, and may have restarted. */
   connected(): void {
+    this.scripts.forgetFallbacks()
     this.canMove = true
     this.restartCheck.begin()
     // One that is down may only accept connections: its first answer starts the delivery.

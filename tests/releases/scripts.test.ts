@@ -1,0 +1,16 @@
+/** Clients and embedded nodes of different releases work together: no digest of a released script is forgotten. */
+import { expect, it } from 'vitest'
+import { SCRIPTS } from '../../packages/distributed/src/embedded/scripts.js'
+import * as today from '../../packages/distributed/src/redis/format/scripts.js'
+import { readReleases } from './recorded.js'
+
+const recorded = readReleases().flatMap(({ commit, scripts }) => (scripts === undefined ? [] : { commit, ...scripts }))
+
+it.each(recorded)('a node knows every digest of $commit', ({ digests }) => {
+  expect(digests.filter((digest) => !SCRIPTS.has(digest))).toEqual([])
+})
+
+it.each(Object.entries(today))('%s lists the digests of its releases, and no others', (name, { released }) => {
+  const digests = recorded.flatMap(({ format2 }) => format2[name]?.sha1 ?? [])
+  expect(new Set(released), 'a new release goes to the front of `released`').toEqual(new Set(digests))
+})

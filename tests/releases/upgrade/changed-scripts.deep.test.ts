@@ -1,0 +1,125 @@
+/** Clients and embedded nodes of the release 5a49678 beside those of today, whose scripts have other digests. */
+import { CacheNode, DistributedCache } from '@mtaio/distributed'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
+import { RemoteNode } from '../../../packages/distributed/src/redis/server/remote-node.js'
+import { useCommand } from '../../../packages/distributed/test-support/run-command.js'
+import { oldBuild } from '../old-build.js'
+import { rawClient } from '../stored/case.js'
+
+// With this the scripts differ from the released ones also while nobody has changed them.
+vi.mock('../../../packages/distributed/src/redis/format/scripts.js', async (importOriginal) => {
+  const { createHash } = await import('node:crypto')
+  const changed = Object.entries(await importOriginal<object>()).map(([name, script]) => {
+    const text = `${script.text} `
+    return [name, { ...script, text, sha1: createHash('sha1').update(text).digest('hex') }]
+  })
+  return Object.fromEntries(changed)
+})
+
+const old = (await oldBuild('5a49678')).distributed
+const mtaio = useCommand()
+
+async function start(Node: any, port = 0) {
+  const node = new Node({ port })
+  await node.start()
+  onTestFinished(() => node.stop())
+  return node
+}
+
+function connect(Cache: any, node: { address: string }) {
+  const cache = new Cache({ nodes: node.address, operationTimeout: 30 })
+  onTestFinished(() => cache.close())
+  return cache
+}
+
+function rawClientOf(node: { port: number }) {
+  const raw = rawClient(node.port)
+  onTestFinished(() => raw.disconnect())
+  return raw
+}
+
+/** Returns a function that takes the digests and texts that today's clients have sent since its last call. */
+function watchScripts() {
+  const send = vi.spyOn(RemoteNode.prototype, 'send')
+  onTestFinished(() => send.mockRestore())
+  return () => {
+    const scripts = send.mock.calls.flatMap(([[name, script]]) => (String(name).startsWith('EVAL') ? [script] : []))
+    send.mockClear()
+    return scripts
+  }
+}
+
+describe.each([
+  ['a node of the release', old.CacheNode],
+  ['a node of today', CacheNode],
+])('%s', (_, Node) => {
+  it.each([
+    ['today', DistributedCache, old.DistributedCache],
+    ['the release', old.DistributedCache, DistributedCache],
+  ])('serves both clients in format 2, when that of %s comes first', async (_, First, Second) => {
+    const node = await start(Node)
+    const first = connect(First, node)
+    const large = 'x'.repeat(100_000)
+    await first.set('large', large)
+    await first.set('tagged', 1, { tags: ['t'] })
+    await first.increment('count', 2)
+
+    const second = connect(Second, node)
+    expect([await second.get('large'), await second.get('tagged')]).toEqual([large, 1])
+    expect([await second.increment('count'), await first.increment('count')]).toEqual([3, 4])
+    await second.deleteByTag('t')
+    expect(await first.getOrSet('tagged', () => 2, { tags: ['t'] })).toBe(2)
+    expect(await first.get('tagged')).toBe(2)
+
+    const raw = rawClientOf(node)
+    expect(await raw.get('mtaio#//format')).toBe('current 0')
+    for (const key of ['large', 'tagged', 'count']) expect((await raw.getBuffer(`mtaio:${key}`))?.[0], key).toBe(2)
+  })
+
+  it('is no old node for doctor', async () => {
+    const node = await start(Node)
+    const { findings } = await mtaio.json(['doctor'], { MTAIO_URL: node.address })
+    expect(findings.find(({ check }: any) => check === 'formats').level).toBe('ok')
+  })
+})
+
+it.each([APPLY, INCREMENT])('only a node of today knows the script $sha1', async ({ text, sha1 }) => {
+  const load = async (Node: unknown) => rawClientOf(await start(Node)).script('LOAD', text)
+  expect(await load(CacheNode)).toBe(sha1)
+  await expect(load(old.CacheNode)).rejects.toThrow('runs no Lua')
+})
+
+it('calls that are not awaited keep their order while the client falls back', async () => {
+  const cache = connect(DistributedCache, await start(old.CacheNode))
+  const calls = [cache.set('n', 10), cache.increment('n'), cache.set('n', 20), cache.increment('n'), cache.get('n')]
+  const [, first, , second, read] = await Promise.all(calls)
+  expect([first, second, read]).toEqual([11, 21, 21])
+})
+
+it('a client that has fallen back sends one command a write, and returns to its script on an upgraded node', async () => {
+  const node = await start(old.CacheNode)
+  const { port } = node
+  const cache = connect(DistributedCache, node)
+  cache.on('error', () => undefined)
+  await cache.set('key', 1)
+  const takeScripts = watchScripts()
+  await cache.set('key', 2)
+  expect(takeScripts()).toEqual([APPLY.released.at(-1)])
+
+  await node.stop()
+  await start(CacheNode, port)
+  const writesByOwnScript = async () => {
+    await cache.set('key', 3)
+    expect(takeScripts()).toEqual([APPLY.sha1])
+  }
+  await vi.waitFor(writesByOwnScript, { timeout: 30_000 })
+})
+
+it('a node of format 1 is still found out', async () => {
+  const node = await start((await oldBuild('655075d')).distributed.CacheNode)
+  const cache = connect(DistributedCache, node)
+  await cache.set('key', 1)
+  expect(await cache.get('key')).toBe(1)
+  expect(await rawClientOf(node).get('mtaio#//format')).toMatch(/^mixed /)
+})
