@@ -3,22 +3,23 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
   applyCommand,
+  at,
   entryWith,
   FOREVER,
   flipped,
   incrementCommand,
-  LOAD_SCRIPTS,
   markerWith,
   NOW,
   storeStep,
 } from '../../test-support/records.js'
 import { type RedisServer, requireRedis, startRedisServer } from '../../test-support/redis-server.js'
 import { plain, RespClient } from '../../test-support/resp-client.js'
+import { CHANGED_RELEASES, TODAY } from '../../test-support/script-releases.js'
 import { DELETION, decodeRecord, encodeRecord, GAP, NUMBER_CODEC } from '../redis/format/envelope.js'
 import { KeySpace, spareOf } from '../redis/format/keys.js'
-import { encodeMarker } from '../redis/format/marker.js'
+import { encodeMarker, MAX_EXPIRATIONS } from '../redis/format/marker.js'
 import { Action, Answer, Flag, type MarkerGroup, markerStep, NO_MARKERS, type Step } from '../redis/format/plan.js'
-import { encodePrefix } from '../redis/format/prefix-log.js'
+import { encodePrefix, MAX_PREFIX_ITEMS, PREFIX_ITEM_BYTES } from '../redis/format/prefix-log.js'
 import { makeVersion, NO_VERSION, timeOf } from '../redis/format/version.js'
 import type { Command, Reply } from '../redis/transport/reply.js'
 import { CacheNode } from './cache-node.js'
@@ -219,12 +220,40 @@ const plainStores = fc.constantFrom('plain', 'nested').chain((name) => {
   return fc.tuple(stores, stores, other, stores, stores)
 })
 
-const commandLists = fc
-  .tuple(fc.oneof(histories, plainStores), fc.constantFrom(false, false, true))
-  .map(([history, isSlotted]) => {
-    const commands = history.flatMap((commandsOf) => commandsOf(isSlotted))
-    return Object.assign(commands, { [fc.toStringMethod]: () => commands.map(show).join('\n') })
-  })
+/** One plan for each step. */
+const oneByOne = (steps: Step[]): Commands[] =>
+  steps.map((step) => (isSlotted) => [applyCommand([step], { isSlotted })])
+
+/** Two clients begin and end sweeps of a marker that never expires. Chance seldom gets one to end the sweep of the other. */
+const rivalSweeps = group.chain((markers) => {
+  const sweep = fc
+    .tuple(fc.constantFrom(Action.beginSweep, Action.endSweep), version)
+    .map(([action, version]) => markerStep(action, 'unused', version, markers, HOUR))
+  const immortal = markerStep(Action.claim, 'unused', at(0), markers, 0)
+  return fc.array(sweep, { minLength: 4, maxLength: 10 }).map((sweeps) => oneByOne([immortal, ...sweeps]))
+})
+
+/** Lists that have a limit, filled up to it and beyond. The other histories have too few instants and steps for that. */
+const longLists = fc.tuple(group, fc.integer({ min: -1, max: 3 })).map(([markers, beyond]): Commands[] => {
+  const expirations = Array.from({ length: MAX_EXPIRATIONS + beyond }, (_, ms) =>
+    markerStep(Action.expire, 'signal', at(ms), markers),
+  )
+  const log = new Uint8Array((MAX_PREFIX_ITEMS + beyond - 1) * PREFIX_ITEM_BYTES)
+  const prefix = { action: Action.logPrefix, key: 'log', envelope: encodePrefix('a'), ttl: 5, markers: NO_MARKERS }
+  return [...oneByOne(expirations), () => [['SET', 'log', log]], ...oneByOne([prefix])]
+})
+
+const anyHistory = fc.oneof(
+  { weight: 5, arbitrary: histories },
+  { weight: 5, arbitrary: plainStores },
+  { weight: 1, arbitrary: rivalSweeps },
+  { weight: 1, arbitrary: longLists },
+)
+
+const commandLists = fc.tuple(anyHistory, fc.constantFrom(false, false, true)).map(([history, isSlotted]) => {
+  const commands = history.flatMap((commandsOf) => commandsOf(isSlotted))
+  return Object.assign(commands, { [fc.toStringMethod]: () => commands.map(show).join('\n') })
+})
 
 describe.runIf(requireRedis())('the native scripts of a node', () => {
   const node = new CacheNode({ port: 0 })
@@ -234,7 +263,6 @@ describe.runIf(requireRedis())('the native scripts of a node', () => {
     await node.start()
     server = await startRedisServer()
     clients = await Promise.all([node, server].map(({ port }) => RespClient.open(port)))
-    await clients[1]!.pipeline(LOAD_SCRIPTS)
   })
   afterAll(async () => {
     await Promise.all([...clients.map((client) => client.close()), node.stop(), server.stop()])
@@ -249,16 +277,20 @@ describe.runIf(requireRedis())('the native scripts of a node', () => {
     return { replies: results.slice(0, -KEYS.length), ttls: results.slice(-KEYS.length) as number[] }
   }
 
-  it('law: answer any plans as the Lua scripts do, and leave the same keys with the same TTLs', async () => {
+  // Clients of a release send its digests to today's node, which has to do what that release's Lua does.
+  const eachRelease = it.each([TODAY, ...CHANGED_RELEASES])
+  eachRelease('law: answer any plans as the Lua of $name does, and leave the same keys and TTLs', async (release) => {
+    await clients[1]!.pipeline(release.loadScripts)
     const answers = new Set<unknown>()
-    const property = fc.asyncProperty(commandLists, async (commands) => {
+    const property = fc.asyncProperty(commandLists, async (drawn) => {
+      const commands = drawn.map(release.withItsDigest)
       const [ours, theirs] = await Promise.all([run(clients[0]!, commands), run(clients[1]!, commands)])
       expect(ours.replies.map(plain)).toEqual(theirs.replies.map(plain))
       const isAlike = (a: number, b: number) => a === b || (a >= 0 && b >= 0 && Math.abs(a - b) < TTL_TOLERANCE)
       expect(ours.ttls.map((left, i) => (isAlike(left, theirs.ttls[i]!) ? theirs.ttls[i] : left))).toEqual(theirs.ttls)
       for (const reply of theirs.replies) if (Array.isArray(reply)) for (const answer of reply) answers.add(answer)
     })
-    await fc.assert(property, { numRuns: 1200 })
+    await fc.assert(property, { numRuns: 1440 })
     // The plans have reached every answer, but that of a full server: a node evicts.
     const missing = Object.entries(Answer).filter(([, answer]) => !answers.has(answer))
     expect(missing).toEqual([['full', Answer.full]])

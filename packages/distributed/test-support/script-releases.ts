@@ -1,0 +1,32 @@
+/** The scripts of format 2 as today's code and the recorded releases have them. */
+import { type RecordedScripts, readReleases } from '../../../tests/releases/recorded.js'
+import * as today from '../src/redis/format/scripts.js'
+import type { Command } from '../src/redis/transport/reply.js'
+
+export interface ScriptRelease {
+  readonly name: string
+  /** A real server needs these before it knows the digests. */
+  readonly loadScripts: readonly Command[]
+  /** Makes a call of one of today's scripts a call of this release's. */
+  withItsDigest(command: Command): Command
+}
+
+function releaseOf(name: string, scripts: RecordedScripts['format2']): ScriptRelease {
+  const digests = new Map<unknown, string | undefined>(
+    Object.entries(today).map(([script, { sha1 }]) => [sha1, scripts[script]?.sha1]),
+  )
+  return {
+    name,
+    loadScripts: Object.values(scripts).map(({ text }) => ['SCRIPT', 'LOAD', text]),
+    withItsDigest: (command) => command.map((part) => digests.get(part) ?? part),
+  }
+}
+
+export const TODAY: ScriptRelease = releaseOf('today', today)
+
+/** The releases that have a script which has changed since. */
+export const CHANGED_RELEASES: ScriptRelease[] = readReleases().flatMap(({ commit, scripts }) => {
+  if (scripts === undefined) return []
+  const isChanged = Object.entries(today).some(([name, { sha1 }]) => scripts.format2[name]?.sha1 !== sha1)
+  return isChanged ? releaseOf(commit, scripts.format2) : []
+})
