@@ -20,7 +20,7 @@ export type { LoadTarget, Stale, Storing } from './loading/target.js'
 export { NO_COUNTS } from './local/store.js'
 export type { SyncTTLCache } from './local/sync-cache.js'
 export * from './maybe-promise.js'
-export { parseBytes } from './memory-limit.js'
+export { parseAmount, parseBytes } from './memory-limit.js'
 export {
   type CheckedSetOptions,
   checkClock,

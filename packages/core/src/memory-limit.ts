@@ -11,7 +11,8 @@ import { FOREVER } from './duration.js'
 /** An amount of memory: bytes, or a string with a unit of 1,024: `'512kb'`, `'64 MB'`, `'1.5GiB'`. */
 export type Bytes = number | string
 
-const UNITS = ['', 'k', 'm', 'g', 't']
+const PREFIXES = ['', 'k', 'm', 'g', 't']
+const AMOUNT = /^(\d+(?:\.\d+)?(?:e\+?\d+)?|\.\d+(?:e\+?\d+)?)\s*([kmgt]?)(?:i?b?|bytes?)$/i
 
 /**
  * Returns the options that limit a `TTLCache` to about so much memory, keys and the cache's own columns included. Each write
@@ -25,11 +26,19 @@ export function memoryLimit(limit: Bytes): { maxWeight: number; weigher: (value:
 
 /** @throws CacheConfigError that names the option, unless an amount above 0 */
 export function parseBytes(value: Bytes, name: string): number {
-  const match =
-    typeof value === 'string' ? /^(\d+(?:\.\d+)?) *(?:b|bytes?|([kmgt])(?:i?b)?)$/i.exec(value.trim()) : null
-  const bytes = match ? Number(match[1]) * 1024 ** UNITS.indexOf(match[2]?.toLowerCase() ?? '') : numberOf(value)
+  const bytes = (typeof value === 'string' ? parseAmount(value, 1024) : undefined) ?? numberOf(value)
   if (bytes > 0 && bytes < FOREVER) return bytes
   throw invalid(name, "a number of bytes above 0 or a string such as '64mb'", value)
+}
+
+/**
+ * Reads `1000`, `5_000`, `5e3`, `64m` or `1.5 GiB`. Returns `undefined` for other text.
+ *
+ * @param base - what the prefix `k` stands for
+ */
+export function parseAmount(text: string, base: 1000 | 1024): number | undefined {
+  const [, digits, prefix = ''] = AMOUNT.exec(text.trim().replaceAll('_', '')) ?? []
+  return digits === undefined ? undefined : Number(digits) * base ** PREFIXES.indexOf(prefix.toLowerCase())
 }
 
 /** What an entry takes beside key and value: its columns, its place in the index and in the policy. */

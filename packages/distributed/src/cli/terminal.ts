@@ -78,6 +78,21 @@ export function print(lines: string): void {
   process.stdout.write(`${lines.split('\n').map(printable).join('\n')}\n`)
 }
 
+/**
+ * Lines up cells in columns. The first `textColumns` are aligned to the left, and the numbers after them to the right. In a row that
+ * is shorter than the first, the last cell runs across the remaining columns.
+ */
+export function formatTable(rows: readonly (readonly string[])[], textColumns: number): string[] {
+  const widths: number[] = []
+  for (const row of rows) {
+    const cells = row.length < rows[0]!.length ? row.slice(0, -1) : row
+    for (const [column, cell] of cells.entries()) widths[column] = Math.max(widths[column] ?? 0, cell.length)
+  }
+  const align = (cell: string, column: number): string =>
+    column < textColumns ? cell.padEnd(widths[column]!) : cell.padStart(widths[column]!)
+  return rows.map((row) => row.map(align).join('  '))
+}
+
 /** Writes one line of JSON. `JSON.stringify` leaves only such control characters that `print` escapes as JSON does. */
 export function printJson(value: unknown): void {
   print(JSON.stringify(value))

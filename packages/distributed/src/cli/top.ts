@@ -8,7 +8,17 @@ import { CONNECTION_NOTE, CONNECTION_OPTIONS, type Connection, connectionOf } fr
 import { Observer } from './dashboard/observer.js'
 import { serveDashboard } from './dashboard/server.js'
 import { type ClusterState, COLUMNS, notesOf, rowOf, totalsOf } from './dashboard/state.js'
-import { type Command, EXIT, numberOf, onStop, parseOptions, print, printable, printJson } from './terminal.js'
+import {
+  type Command,
+  EXIT,
+  formatTable,
+  numberOf,
+  onStop,
+  parseOptions,
+  print,
+  printable,
+  printJson,
+} from './terminal.js'
 
 const ALTERNATE_SCREEN = '\x1b[?1049h\x1b[?25l'
 const MAIN_SCREEN = '\x1b[?25h\x1b[?1049l'
@@ -109,19 +119,12 @@ function observe({ isFile, options, hasNamespace }: Connection, interval = '1'):
 
 /** Lines of text, cut to the terminal. */
 function screenOf(state: ClusterState, { columns, rows } = process.stdout): string[] {
-  const table = [COLUMNS, ...state.nodes.map(rowOf)]
-  // The reason why a node is down runs across the columns.
-  const widths = COLUMNS.map((_, at) =>
-    Math.max(...table.map((row) => (row.length === 2 && at > 0 ? 0 : row[at]!.length))),
-  )
   const totals = totalsOf(state).map(([name, figure]) => `${name}: ${figure}`)
   const lines = [
     `mtaio top  ${new Date(state.at).toISOString().slice(11, 19)} UTC`,
     totals.join('   '),
     '',
-    ...table.map((row) =>
-      row.map((cell, at) => (at < 2 ? cell.padEnd(widths[at]!) : cell.padStart(widths[at]!))).join('  '),
-    ),
+    ...formatTable([COLUMNS, ...state.nodes.map(rowOf)], 2),
     '',
     ...notesOf(state),
   ]

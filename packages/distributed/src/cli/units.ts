@@ -1,27 +1,22 @@
 /** Numbers of bytes, entries and seconds as people type and read them. */
-
-const PREFIXES = ['', 'k', 'm', 'g', 't']
-const AMOUNT = /^(\d*\.?\d+(?:e\+?\d+)?)\s*([kmgt]?)(i?b?|bytes?)$/i
+import { parseAmount } from '@mtaio/core/engine'
 
 /** Reads `1000`, `64m`, `64mb` or `1.5 GiB`; 1 kb is 1,024 bytes, as in `maxMemory`. `undefined` for other text. */
 export function parseByteSize(text: string): number | undefined {
-  return parseAmount(text, 1024)
+  return ifExact(parseAmount(text, 1024))
 }
 
 /** Reads `5000`, `5_000`, `5e3` or `5k`. `undefined` for other text. */
 export function parseCount(text: string): number | undefined {
-  return hasByteUnit(text) ? undefined : parseAmount(text, 1000)
+  return hasByteUnit(text) ? undefined : ifExact(parseAmount(text, 1000))
 }
 
 export function hasByteUnit(text: string): boolean {
   return /(i|b|bytes?)$/i.test(text)
 }
 
-function parseAmount(text: string, base: number): number | undefined {
-  const match = AMOUNT.exec(text.trim().replaceAll('_', ''))
-  if (match === null) return undefined
-  const amount = Number(match[1]) * base ** PREFIXES.indexOf(match[2].toLowerCase())
-  return amount <= Number.MAX_SAFE_INTEGER ? amount : undefined
+function ifExact(amount: number | undefined): number | undefined {
+  return amount !== undefined && amount <= Number.MAX_SAFE_INTEGER ? amount : undefined
 }
 
 /** `1 key`, `1,200 keys`. */

@@ -1,4 +1,5 @@
 /** An experiment as text: how the trace was read, a table of hit rates, and warnings. */
+import { formatTable } from '../terminal.js'
 import { formatByteSize, formatCount } from '../units.js'
 import { formatCapacity } from './cache-sizes.js'
 import type { Experiment } from './experiment.js'
@@ -21,12 +22,12 @@ export function formatReport(experiment: Experiment): string {
     `read as ${layout}`,
     ...(skipped.length === 0 ? [] : [`skipped: ${skipped.join(', ')}`]),
     '',
-    ...formatTable(experiment),
+    ...formatHitRates(experiment),
     ...(notes.length === 0 ? [] : ['', ...notes]),
   ].join('\n')
 }
 
-function formatTable({ sizes, unit, rows }: Experiment): string[] {
+function formatHitRates({ sizes, unit, rows }: Experiment): string[] {
   const heads = sizes.map(
     ({ size, capacity }) => (size.endsWith('%') ? `${size} = ` : '') + formatCapacity(capacity, unit),
   )
@@ -34,10 +35,7 @@ function formatTable({ sizes, unit, rows }: Experiment): string[] {
     [CORNER, ...heads],
     ...rows.map(({ policy, results }) => [policy, ...results.map(({ hitRatio }) => percent(hitRatio))]),
   ]
-  const widths = table[0].map((_, column) => Math.max(...table.map((row) => row[column].length)))
-  return table.map((row) =>
-    row.map((cell, column) => (column === 0 ? cell.padEnd(widths[column]) : cell.padStart(widths[column]))).join('  '),
-  )
+  return formatTable(table, 1)
 }
 
 export function percent(ratio: number): string {
