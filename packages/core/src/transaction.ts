@@ -111,7 +111,7 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
       if (isPromise(prepared)) prepared.catch(() => undefined)
       const stage = (values: PreparedValue<T, Payload>[]): void => {
         for (const [index, { key, options }] of checked.entries()) {
-          this.#stage(key, options.ttlMs > 0 ? { kind: 'set', options, ...values[index] } : DELETION)
+          this.#stage(key, options.ttlMs > 0 ? { kind: 'set', options, ...values[index]! } : DELETION)
         }
       }
       const keys = checked.map(({ key }) => key)

@@ -32,7 +32,7 @@ export function lineChart({ title, points, now, maxGap }: LineChart): HTMLElemen
   const steps = points.map(({ at, value }, index) => {
     const position = `${(SIZE * (at - start)) / (now - start)} ${SIZE * (1 - value / top)}`
     // A step of length 0 draws a dot, so that a point without neighbours is visible.
-    return index > 0 && at - points[index - 1].at <= maxGap ? `L${position}` : `M${position}h0`
+    return index > 0 && at - points[index - 1]!.at <= maxGap ? `L${position}` : `M${position}h0`
   })
 
   const svg = document.createElementNS(SVG, 'svg')

@@ -51,10 +51,10 @@ function chartsOf({ nodes, caches, at: now, interval }: ClusterState): HTMLEleme
 }
 
 function nodeRow(node: NodeState): HTMLElement {
-  const [name, ...texts] = rowOf(node)
+  const [name = '', ...texts] = rowOf(node)
   const cells = texts.map((text) => element('td', text))
   if (node.sample === undefined) {
-    cells[0].setAttribute('colspan', String(COLUMNS.length - 1))
+    cells[0]!.setAttribute('colspan', String(COLUMNS.length - 1))
     return element('tr.down', element('th', name), ...cells)
   }
   // On narrow screens, each cell shows the name of its column.

@@ -118,7 +118,7 @@ async function runCheck(subject: CacheContractSubject, check: Check): Promise<vo
   }
   try {
     const cache = await open({})
-    const [first] = fixtures
+    const first = fixtures[0]!
     await check(cache, { advance, open, second: first.second ?? cache, settle: async () => first.settle?.() })
   } finally {
     for (const { cache, second } of fixtures) await Promise.all([cache.close(), second?.close()])

@@ -139,7 +139,7 @@ export class Database {
   }
 
   #loadState(): State {
-    const row = this.sql(SELECT_STATE).get<number[]>()
+    const row = this.sql(SELECT_STATE).get<[number, number, number, number, number]>()
     if (row === undefined) throw fileError(this.path, 'FILE_DAMAGED')
     const [sequence, horizon, rewriteHorizon, changeBytes, hand] = row
     return { sequence, horizon, rewriteHorizon, changeBytes, hand }

@@ -29,7 +29,7 @@ export function filePathOf(given: unknown): string {
 }
 
 function pathInUrl(url: string): string {
-  const { scheme, slashes, rest } = FILE_URL.exec(url)!.groups!
+  const { scheme = '', slashes, rest = '' } = FILE_URL.exec(url)!.groups!
   if (/[?#]/.test(rest)) {
     throw new CacheConfigError(
       'the URL of a cache file takes no options: pass them beside it, and write ? as %3F and # as %23',

@@ -260,7 +260,7 @@ export const twoClients: Checks = {
       [b, a],
       [a, b],
       [a, b],
-    ]) {
+    ] as const) {
       await advance(60_000)
       equal(await reader.get('k'), 1)
       await renewed(other, 80)

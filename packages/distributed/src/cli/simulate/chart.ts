@@ -75,7 +75,7 @@ export function drawChart(experiments: readonly Experiment[]): string {
 function describe({ trace, sizes, unit, rows }: Experiment): string {
   const lines = rows.map(({ policy, results }) => {
     const points = results.map(
-      ({ hitRatio }, index) => `${percent(hitRatio)} % at ${formatCapacity(sizes[index].capacity, unit)}`,
+      ({ hitRatio }, index) => `${percent(hitRatio)} % at ${formatCapacity(sizes[index]!.capacity, unit)}`,
     )
     return `${policy}: ${points.join(', ')}.`
   })
@@ -103,11 +103,11 @@ function drawPanel(
     const isOptimum = policy === OPTIMUM
     return {
       name: isOptimum && !isOptimumExact ? `≈ ${policy}` : policy,
-      colour: isOptimum ? COLOURS.optimum : COLOURS.lines[index % COLOURS.lines.length],
-      marker: MARKERS[index % MARKERS.length],
+      colour: isOptimum ? COLOURS.optimum : COLOURS.lines[index % COLOURS.lines.length]!,
+      marker: MARKERS[index % MARKERS.length]!,
       isOptimum,
       points: results
-        .map(({ hitRatio }, size) => ({ x: x(capacities[size]), y: y(hitRatio) }))
+        .map(({ hitRatio }, size) => ({ x: x(capacities[size]!), y: y(hitRatio) }))
         .sort((a, b) => a.x - b.x),
     }
   })
@@ -160,7 +160,8 @@ function drawSeries(series: Series): string {
 function drawLabels(all: readonly Series[], left: number, bottom: number): string[] {
   const labels = all.map((series) => ({ series, y: series.points.at(-1)!.y })).sort((a, b) => a.y - b.y)
   for (let index = 1; index < labels.length; index++) {
-    labels[index].y = Math.max(labels[index].y, labels[index - 1].y + LABEL_HEIGHT)
+    const label = labels[index]!
+    label.y = Math.max(label.y, labels[index - 1]!.y + LABEL_HEIGHT)
   }
   let limit = bottom
   for (const label of labels.toReversed()) {

@@ -16,7 +16,7 @@ export const accessLog: Format = {
       hasSizes,
       read(text: string, _number: number, sink: RequestSink): void {
         const [, method, url, status, bytes = '-'] = REQUEST.exec(text) ?? []
-        if (method === undefined) return sink.skip('lines without a request')
+        if (url === undefined) return sink.skip('lines without a request')
         if (method !== 'GET' && method !== 'HEAD') return sink.skip('other methods')
         // These responses have a part of the body or none, so their length is not that of the entry.
         const isPartial = method === 'HEAD' || status === '304' || status === '206'

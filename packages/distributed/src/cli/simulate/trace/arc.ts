@@ -37,7 +37,7 @@ export const arc: Format = {
       read(text: string, number: number, sink: RequestSink): void {
         if (isComment(text)) return sink.skip('comments')
         if (number < firstLine) return sink.skip('titles and headers')
-        const [, first, count] = (RANGE.exec(text) ?? []).map(Number)
+        const [, first = 0, count = Number.NaN] = (RANGE.exec(text) ?? []).map(Number)
         if (!(count <= MAX_BLOCKS)) {
           throw new Error(
             `${quote(text)} is not a range of up to ${MAX_BLOCKS} blocks: for other columns, give --key-column`,

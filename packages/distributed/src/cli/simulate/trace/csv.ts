@@ -19,7 +19,7 @@ const MAX_LINES_PER_ROW = 200
 /** @throws CacheConfigError for text that cannot separate cells */
 export function parseDelimiter(text: string): string {
   if (text === '\\t') return '\t'
-  if (Object.hasOwn(DELIMITER_NAMES, text.toLowerCase())) return DELIMITER_NAMES[text.toLowerCase()]
+  if (Object.hasOwn(DELIMITER_NAMES, text.toLowerCase())) return DELIMITER_NAMES[text.toLowerCase()]!
   if (/^[^"\r\n]+$/.test(text)) return text
   throw new CacheConfigError(`--delimiter must be a character such as ';', or tab or space, not ${quote(text)}`)
 }
@@ -55,7 +55,7 @@ export class RowParser {
 
   /** @throws Error if a quote is still open */
   end(): void {
-    if (this.isWithinRow) throw new Error(`a quote in the row ${quote(this.pending[0])} is not closed`)
+    if (this.isWithinRow) throw new Error(`a quote in the row ${quote(this.pending[0]!)} is not closed`)
   }
 
   private split(text: string): string[] {
@@ -70,7 +70,7 @@ export class RowParser {
         ? text.trim().replace(/("(?:[^"\\]|\\.)*")|\s+/g, (_, quoted?: string) => quoted ?? SPACE)
         : text.replace(/ *("[^"]*") *| +(?=")/g, '$1')
     const { data, errors } = Papa.parse<string[]>(unpadded, { delimiter, newline: '\n' })
-    if (errors.length === 0) return data[0].map((cell) => cell.trim())
+    if (errors.length === 0) return data[0]!.map((cell) => cell.trim())
     const isOpen = delimiter !== SPACE && errors.every(({ code }) => code === 'MissingQuotes')
     if (isOpen) return undefined
     if (this.isWithinRow) this.end()

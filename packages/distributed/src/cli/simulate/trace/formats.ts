@@ -39,6 +39,6 @@ export function detectLayout(sample: readonly Line[], options: TraceOptions, fil
 }
 
 function isJsonDocument(sample: readonly Line[]): boolean {
-  const start = sample[0].text.trim()
+  const start = sample[0]!.text.trim()
   return start === '[' || start === '{' || (sample.length === 1 && /^\[\s*["{]/.test(start))
 }

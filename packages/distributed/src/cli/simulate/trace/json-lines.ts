@@ -19,14 +19,14 @@ export const jsonLines: Format = {
     if (names.length === 0) throw new Error('it does not have one JSON object per line: leave out --format')
     const { key, size } = selectColumns({ names, example: [] }, options)
     return {
-      description: `JSON Lines, key in ${quote(names[key])}${size === undefined ? '' : `, size in ${quote(names[size])}`}`,
+      description: `JSON Lines, key in ${quote(names[key]!)}${size === undefined ? '' : `, size in ${quote(names[size]!)}`}`,
       hasSizes: size !== undefined,
       read(text: string, _number: number, sink: RequestSink): void {
         const fields = parseFields(text)
         if (fields === undefined) return sink.skip('lines that are not JSON objects')
-        const value = fields.get(names[key])
+        const value = fields.get(names[key]!)
         if (value === undefined) return sink.skip('lines without a key')
-        sink.add(value, size === undefined ? undefined : parseEntrySize(fields.get(names[size]) ?? ''))
+        sink.add(value, size === undefined ? undefined : parseEntrySize(fields.get(names[size]!) ?? ''))
       },
     }
   },

@@ -35,7 +35,7 @@ export const keyList: Format = {
 /** Leading lines are titles if they never come back, and end with a header such as `key` or look unlike all other lines. */
 function countTitles(keys: readonly string[]): number {
   for (let count = 1; count <= Math.min(MAX_TITLE_LINES, keys.length - 2); count++) {
-    const [last, rest] = [keys[count - 1], keys.slice(count)]
+    const [last, rest] = [keys[count - 1]!, keys.slice(count)]
     if (rest.includes(last)) return 0
     const isHeader = /^"?[a-z][\w -]*"?$/i.test(last) && findKeyColumn([last]) !== undefined
     if (isHeader || rest.every((key) => /^\d+$/.test(key))) return /^\d+$/.test(last) ? 0 : count

@@ -12,14 +12,14 @@ export interface MissingSizes {
 export function fillMissingSizes({ ids, keys, weights }: Requests): MissingSizes {
   if (weights === undefined) return { filledRequests: 0, keysWithoutSize: 0 }
   const known = new Float64Array(keys)
-  for (let request = 0; request < ids.length; request++) known[ids[request]] ||= weights[request]
+  for (let request = 0; request < ids.length; request++) known[ids[request]!] ||= weights[request]!
   let filledRequests = 0
   for (let request = 0; request < ids.length; request++) {
-    const id = ids[request]
-    if (weights[request] > 0) {
-      known[id] = weights[request]
-    } else if (known[id] > 0) {
-      weights[request] = known[id]
+    const id = ids[request]!
+    if (weights[request]! > 0) {
+      known[id] = weights[request]!
+    } else if (known[id]! > 0) {
+      weights[request] = known[id]!
       filledRequests++
     }
   }

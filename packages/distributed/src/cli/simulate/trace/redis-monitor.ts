@@ -39,12 +39,12 @@ function isGreeting(text: string): boolean {
 function readCommand(text: string, _number: number, sink: RequestSink): void {
   const match = COMMAND.exec(text)
   if (match === null) return isGreeting(text) ? undefined : sink.skip('lines without a command')
-  const [start, database, client, name] = match
+  const [start, database, client, name = ''] = match
   const command = name.toUpperCase()
   // Scripts mostly read in order to write: locks, rate limits, conditional writes.
   if (client === 'lua') return sink.skip('commands within scripts')
   if (command !== 'MGET' && !ONE_KEY_READS.has(command)) return sink.skip('writes and other commands')
-  for (const [, key] of text.slice(start.length).matchAll(ARGUMENT)) {
+  for (const [, key = ''] of text.slice(start.length).matchAll(ARGUMENT)) {
     if (BOOKKEEPING.test(key)) sink.skip("mtaio's bookkeeping keys")
     else sink.add(`${database} ${key}`)
     if (command !== 'MGET') return

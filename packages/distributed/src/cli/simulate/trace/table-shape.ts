@@ -54,11 +54,11 @@ export function inferShape(sample: readonly Line[], options: TraceOptions): Tabl
 
 /** Whether a column holds times or serial numbers. Such a column is no key, and makes every line unique. */
 export function isTimeColumn({ rows }: TableShape, column: number): boolean {
-  if (most(rows, (cells) => TIME.test(cells[column] ?? '') && cells[column].includes(':'))) return true
+  if (most(rows, (cells) => TIME.test(cells[column] ?? '') && cells[column]!.includes(':'))) return true
   const values = rows.map((cells) => Number(cells[column])).filter((value) => !Number.isNaN(value))
   if (values.length < 3 || values.length * 2 <= rows.length || values[0] === values.at(-1)) return false
-  const isRising = values.every((value, index) => index === 0 || value >= values[index - 1])
-  return isRising && (column === 0 || values[0] >= MIN_UNIX_TIME)
+  const isRising = values.every((value, index) => index === 0 || value >= values[index - 1]!)
+  return isRising && (column === 0 || values[0]! >= MIN_UNIX_TIME)
 }
 
 /** Whether a row is decoration: the empty cells of a spreadsheet, or the rules and the row count of an SQL shell. */

@@ -41,7 +41,7 @@ export const twitter: Format = {
     return header.length === 0 && most(rows, isTwitterRow)
   },
   open(sample: readonly Line[], options: TraceOptions): Layout {
-    const isRead = (cells: readonly string[]): boolean => /^gets?$/i.test(cells[TWITTER_OPERATION])
+    const isRead = (cells: readonly string[]): boolean => /^gets?$/i.test(cells[TWITTER_OPERATION] ?? '')
     const columns = { names: TWITTER_COLUMNS, example: [] }
     return tableLayout("Twitter's cache trace format", inferShape(sample, options), columns, options, isRead)
   },
@@ -84,7 +84,7 @@ function tableLayout(
       if (delimiter !== SPACE && header.length > 0 && cells[header.length]) {
         sink.warn('some rows have more cells than the header; a key that contains the delimiter must be quoted')
       }
-      sink.add(cells[key], size === undefined ? undefined : parseEntrySize(cells[size]))
+      sink.add(cells[key]!, size === undefined ? undefined : parseEntrySize(cells[size]!))
     },
     end: () => parser.end(),
   }
