@@ -1,6 +1,6 @@
 /** The embedded node: its options, its server and its connections. */
-import { type AddressInfo, createServer, isIP, isIPv6, type Server, Socket } from 'node:net'
-import { createServer as createTlsServer, TLSSocket, type TlsOptions } from 'node:tls'
+import { type AddressInfo, createServer, isIP, isIPv6, type Server, type Socket } from 'node:net'
+import { createServer as createTlsServer, type TlsOptions } from 'node:tls'
 import { checkInteger, checkKnownOptions, invalid, parseBytes } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { createPolicy, type EvictionPolicy, lru, type PolicyName, policyNamed } from '@mtaio/policies'
@@ -106,14 +106,10 @@ export class CacheNode {
     return this.#after(async () => {
       if (this.#server !== undefined) return
       const { host, tls } = this.#options
-      const server =
-        tls === undefined
-          ? createServer({ pauseOnConnect: true }, (socket) =>
-              this.#accept(new Connection(socket, this.#engine).socket),
-            )
-          : createTlsServer(tls, (socket) => new Connection(socket, this.#engine))
+      const serve = (socket: Socket): Connection => new Connection(socket, this.#engine)
+      const server = tls === undefined ? createServer(serve) : createTlsServer(tls, serve)
       // With TLS there are sockets before the handshake, which may never end.
-      if (tls !== undefined) server.on('connection', (socket: Socket) => this.#accept(socket))
+      server.on('connection', (socket: Socket) => this.#accept(socket))
       server.maxConnections = MAX_CLIENTS
       await new Promise<void>((resolve, reject) => {
         server.once('error', (error) => reject(listenError(error, host, this.#port)))
@@ -190,26 +186,20 @@ export class CacheNode {
   }
 }
 
+/** The most that one read of a socket returns. */
 const READ_BYTES = 2 ** 16
-/** All sockets read into it. Node would allocate as much for each read, which costs more than most commands. */
-const received = Buffer.allocUnsafeSlow(READ_BYTES)
-// Not a Buffer: views of one cost several times those of plain bytes.
-const receivedBytes = new Uint8Array(received.buffer)
 
 /** One client: bytes in, requests to the engine, the replies of all of them out in one write. */
 class Connection {
-  readonly socket: Socket
   private readonly requests = new RequestReader()
   private readonly client: Client
   /** The client does not read its replies: its requests wait. */
   private isBlocked = false
 
   constructor(
-    accepted: Socket,
+    private readonly socket: Socket,
     private readonly engine: NodeEngine,
   ) {
-    this.socket = this.adopt(accepted)
-    const { socket } = this
     this.client = engine.connect((message) => {
       if (socket.writableLength > MAX_WAITING_MESSAGES) socket.destroy()
       else if (socket.writable) socket.write(message)
@@ -219,43 +209,20 @@ class Connection {
     socket.on('error', () => socket.destroy())
     socket.on('close', () => engine.disconnect(this.client))
     socket.on('drain', () => this.unblock())
-    socket.resume()
+    socket.on('data', (chunk: Buffer) => this.read(chunk))
   }
 
-  /**
-   * Returns a socket that reads into the shared buffer. Node has that option (`onread`) for clients only, so the handle of the
-   * accepted socket moves to a new one. Where this version of Node lacks these internals, and with TLS, it stays as it is.
-   */
-  private adopt(accepted: Socket): Socket {
-    const internals = accepted as unknown as { _handle: { useUserBuffer?: unknown } | null }
-    const handle = internals._handle
-    if (accepted instanceof TLSSocket || typeof handle?.useUserBuffer !== 'function') {
-      accepted.on('data', (chunk) =>
-        this.read(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length), chunk.length),
-      )
-      return accepted
-    }
-    internals._handle = null
-    const callback = (end: number) => {
-      this.read(receivedBytes, end)
-      if (end < READ_BYTES || this.isBlocked) return !this.isBlocked
-      // It would be read again at once, up to 2 MB: other clients have their turn first.
-      setImmediate(() => this.isBlocked || socket.resume())
-      return false
-    }
-    const options = { handle, manualStart: true, onread: { buffer: received, callback } }
-    const socket = new Socket(options as object)
-    // The server counts the accepted one.
-    socket.once('close', () => accepted.destroy())
-    return socket
-  }
-
-  private read(bytes: Uint8Array, end: number): void {
+  private read(chunk: Buffer): void {
     // What a client still sends after its connection was ended would be kept, and never be read.
     if (this.client.isClosing) return
-    this.requests.push(bytes, end)
+    // Views of a Buffer cost several times those of plain bytes.
+    this.requests.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length))
     if (!this.isBlocked) this.run()
     this.requests.keep()
+    if (chunk.length < READ_BYTES) return
+    // Node would read this socket again at once, up to 2 MB. Other clients have their turn first.
+    this.socket.pause()
+    setImmediate(() => this.isBlocked || this.socket.resume())
   }
 
   private run(): void {

@@ -28,15 +28,16 @@ export class RequestReader {
   /** For requests that come in pieces. */
   private joined: Uint8Array = new Uint8Array(0)
 
-  /** Adds received bytes, up to `end`. They may change after {@link keep}. */
-  push(chunk: Uint8Array, end: number = chunk.length): void {
+  /** Adds received bytes. They may change after {@link keep}. */
+  push(chunk: Uint8Array): void {
+    const end = chunk.length
     const rest = this.end - this.from
     if (rest === 0) {
       this.bytes = chunk
       this.end = end
     } else {
       this.join(rest + end)
-      this.joined.set(end === chunk.length ? chunk : chunk.subarray(0, end), rest)
+      this.joined.set(chunk, rest)
       this.end = rest + end
     }
     this.at -= this.from
