@@ -94,7 +94,7 @@ async function runDashboard(args: string[]): Promise<void> {
   const server = await serveDashboard({
     host: values.host ?? '127.0.0.1',
     port: numberOf(values.port, '--port') ?? 5080,
-    token: values.token ?? (process.env.MTAIO_DASHBOARD_TOKEN || undefined),
+    token: values.token || process.env.MTAIO_DASHBOARD_TOKEN || values.token,
     page: fileURLToPath(new URL('./dashboard/', import.meta.url)),
     state: () => observer.state(),
   })

@@ -51,6 +51,31 @@ describe('CacheNode', () => {
     expect(plain(await reply)).toEqual(bytes('v0'))
   })
 
+  it('runs no command for a word that only resembles its name', async () => {
+    const client = await connected(await started())
+    await client.send('SET', 'a', '1')
+    expect(plain(await client.send('FLUSHAN.'))).toEqual({ error: expect.stringMatching(/^ERR unknown command/) })
+    expect(plain(await client.send('gEt', 'a'))).toEqual(bytes('1'))
+  })
+
+  it('refuses a reply that is far larger than its memory, and goes on serving', async () => {
+    const node = await started({ maxMemory: '16mb' })
+    const client = await connected(node)
+    await client.send('SET', 'large', Buffer.alloc(1_000_000))
+    expect(await client.send('MGET', ...new Array(16).fill('large'))).toHaveLength(16)
+    const refused = await client.send('MGET', ...new Array(40).fill('large'))
+    expect(plain(refused)).toEqual({ error: expect.stringMatching(/too big reply/) })
+    expect(plain(await (await connected(node)).send('EXISTS', 'large'))).toBe(1)
+  })
+
+  it('does not take certificates for protection if it accepts clients without one', async () => {
+    const { private: key, cert } = await generate([{ name: 'commonName', value: 'localhost' }], { keySize: 2048 })
+    const nodeWith = (more: object) => () =>
+      new CacheNode({ host: '0.0.0.0', tls: { key, cert, ca: cert, requestCert: true, ...more } })
+    expect(nodeWith({ rejectUnauthorized: false })).toThrow(expect.objectContaining({ code: 'PROTECTED_MODE' }))
+    expect(nodeWith({})).not.toThrow()
+  })
+
   it('stores values of any bytes and of many megabytes', async () => {
     const client = await connected(await started())
     const value = Buffer.alloc(

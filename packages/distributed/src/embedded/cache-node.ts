@@ -22,7 +22,7 @@ const { setImmediate } = globalThis
 
 export interface CacheNodeOptions extends DeprecatedNodeOptions {
   /**
-   * Where to listen. Every address but loopback needs a `password`, or `tls` with `requestCert`.
+   * Where to listen. Every address but loopback needs a `password`, or `tls` that refuses clients without a certificate.
    *
    * @defaultValue '127.0.0.1'
    */
@@ -291,7 +291,9 @@ function checkOptions(options: CacheNodeOptions) {
     if (!hasKey) throw new CacheConfigError('tls needs a certificate: { key, cert }, both PEM')
   }
   const isLoopback = host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
-  if (!isLoopback && password === undefined && tls?.requestCert !== true) {
+  // With any false value of `rejectUnauthorized`, a client needs no valid certificate.
+  const needsCertificate = tls?.requestCert === true && (tls.rejectUnauthorized === undefined || tls.rejectUnauthorized)
+  if (!isLoopback && password === undefined && !needsCertificate) {
     const text = `a node on ${host} can be reached from other machines and needs a password: set password, or listen on '127.0.0.1'`
     throw new CacheConfigError(text, { code: 'PROTECTED_MODE' })
   }

@@ -90,6 +90,16 @@ const WITHOUT_PASSWORD = new Set(['hello', 'auth', 'quit'])
 /** Run at once, also between MULTI and EXEC. */
 const NEVER_QUEUED = new Set(['multi', 'exec', 'discard', 'quit'])
 
+/** The command that a request names. Other words can have the code of a name, so the bytes are compared, too. */
+function commandOf({ bytes, starts, lengths }: RequestReader): Command | undefined {
+  const start = starts[0]!
+  const length = lengths[0]!
+  const command = COMMANDS.get(codeOf(bytes, start, length))
+  if (command?.name.length !== length) return undefined
+  for (let i = 0; i < length; i++) if ((bytes[start + i]! | 0x20) !== command.name.charCodeAt(i)) return undefined
+  return command
+}
+
 /** A number for a name in upper or lower case: no string is made for each request. */
 function codeOf(bytes: Uint8Array, start: number, length: number): number {
   let code = length
@@ -103,7 +113,7 @@ export function runRequest(request: RequestReader, node: NodeEngine, client: Cli
   const { queue } = client
   node.client = client
   out.protocol = client.protocol
-  const command = COMMANDS.get(codeOf(request.bytes, request.starts[0]!, request.lengths[0]!))
+  const command = commandOf(request)
   const refusal = refusalOf(command, request, client)
   // A web page in a browser on this machine sends them: what follows are commands in its form data.
   if (command === undefined && /^(post|host:)$/i.test(request.text(0))) client.isClosing = true

@@ -4,8 +4,10 @@ import type { RequestReader } from './protocol.js'
 import { ByteStore, type ByteStoreOptions } from './store.js'
 import { Client, Tracking } from './tracking.js'
 
-/** The longest reply to one request. */
+/** The longest reply to one request, however large the node is. */
 const MAX_REPLY_BYTES = 512 * 2 ** 20
+/** What a reply may have beyond `maxMemory`: the headers of a million values. Only a request that repeats keys needs more. */
+const REPLY_HEADERS_BYTES = 16 * 2 ** 20
 
 export interface NodeEngineOptions extends ByteStoreOptions {
   /** Epoch ms. */
@@ -17,7 +19,7 @@ export interface NodeEngineOptions extends ByteStoreOptions {
 
 export class NodeEngine {
   readonly store: ByteStore
-  readonly out = new RespWriter(MAX_REPLY_BYTES)
+  readonly out: RespWriter
   readonly tracking: Tracking
   readonly startedAt: number
   readonly clients = new Set<Client>()
@@ -33,6 +35,7 @@ export class NodeEngine {
   constructor(readonly options: NodeEngineOptions) {
     this.now = this.startedAt = options.now()
     this.store = new ByteStore(options)
+    this.out = new RespWriter(Math.min(MAX_REPLY_BYTES, options.maxMemory + REPLY_HEADERS_BYTES))
     this.tracking = new Tracking(this.store)
   }
 

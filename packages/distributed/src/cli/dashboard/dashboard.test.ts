@@ -78,6 +78,10 @@ describe('the dashboard', () => {
     await expect(served({ host: '0.0.0.0' })).rejects.toThrow(/needs a token/)
   })
 
+  it.each(['', ' '])('refuses the token %j, which an unset variable leaves behind', async (token) => {
+    await expect(served({ host: '0.0.0.0', token })).rejects.toThrow(/token of the dashboard is empty/)
+  })
+
   it('with a token, needs it: as a bearer token, or as the password that browsers ask for', async () => {
     const url = await served({ token: 'a b;c' })
     const get = async (headers = {}) => (await fetch(`${url}api/state`, { headers })).status

@@ -148,7 +148,7 @@ export class RespWriter {
       this.length = 0
       throw new ProtocolError('too big reply: ask for fewer values at once')
     }
-    const larger = new Uint8Array(Math.max(this.length + bytes, this.buffer.length * 2))
+    const larger = new Uint8Array(Math.min(this.maxBytes, Math.max(this.length + bytes, this.buffer.length * 2)))
     larger.set(this.buffer.subarray(0, this.length))
     this.buffer = larger
   }
