@@ -43,7 +43,7 @@ export interface Connection {
     readonly namespace: string
     readonly password: string | undefined
     readonly tls: ConnectionOptions | undefined
-    readonly encryption: readonly string[] | undefined
+    readonly encryption: string | undefined
     readonly operationTimeout: string
   }
   /** The namespace within the cache, from the outermost name inward. */
@@ -73,7 +73,7 @@ export function connectionOf({ values, lists }: ConnectionArguments, env = proce
     namespace,
     password,
     tls: tlsOf(values),
-    encryption: env.MTAIO_ENCRYPTION_KEY ? env.MTAIO_ENCRYPTION_KEY.trim().split(/[,\s]+/) : undefined,
+    encryption: env.MTAIO_ENCRYPTION_KEY || undefined,
     operationTimeout: values.timeout ?? '5s',
   }
   return { isFile, options, names, path: [namespace, ...names].join('/'), hasNamespace: path !== undefined }

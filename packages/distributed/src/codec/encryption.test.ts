@@ -27,6 +27,15 @@ const storedBy = (encryption: Encryption): StoredEntry =>
 describe('Encryption', () => {
   const one = new Encryption([OLD])
 
+  it.each([',', ', ', ' ', '\n'])('takes all keys of a string that lists them with %j', (separator) => {
+    const both = new Encryption([NEW, OLD].map((key) => key.toString('base64')).join(separator))
+    expect([...both.secrets].map((secret) => Buffer.from(secret))).toEqual([NEW, OLD])
+  })
+
+  it('refuses a list with a key that was cut short', () => {
+    expect(() => new Encryption(`${NEW.toString('base64')},abc`)).toThrow(CacheConfigError)
+  })
+
   it('decrypts what it encrypted, which cannot be read on the nodes', () => {
     const there = storedBy(one)
     expect(Buffer.from(there.payload).includes('secret')).toBe(false)

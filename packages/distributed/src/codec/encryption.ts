@@ -1,6 +1,6 @@
 /**
  * Encrypts payloads with AES-256-GCM. An attacker who reads a store or its network learns only lengths. One who writes there cannot
- * make up a value, move it to another key, or change its expiry or tags.
+ * make up a sealed value, move it to another key, or change its expiry or tags. Counters are not sealed, because servers add to them.
  *
  *   seal      8 bytes id of the secret, 16 salt, 16 of an HMAC-SHA-256 over the key, the lifetime, the tags and the fingerprint
  *   payload   the ciphertext, 16 bytes tag of GCM
@@ -14,7 +14,7 @@ import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes, 
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../store/cache-store.js'
 
-/** 32 random bytes, or their base64: `openssl rand -base64 32`. */
+/** 32 random bytes, or their base64: `openssl rand -base64 32`. A string may list several, separated by commas or spaces. */
 export type EncryptionKey = Uint8Array | string
 
 /** The keys of one value. */
@@ -27,6 +27,8 @@ export interface ValueKeys {
 }
 
 const CIPHER = 'aes-256-gcm'
+/** The characters of a key in base64, without padding. */
+const BASE64_LENGTH = 43
 const ID_BYTES = 8
 export const SOURCE_BYTES = ID_BYTES + 16
 const TAG_BYTES = 16
@@ -41,8 +43,7 @@ export class Encryption {
    * @throws CacheConfigError for an invalid key; the message does not contain it
    */
   constructor(keys: EncryptionKey | readonly EncryptionKey[] | undefined) {
-    for (const key of keys === undefined ? [] : Array.isArray(keys) ? keys : [keys]) {
-      const secret = typeof key === 'string' ? Buffer.from(key, 'base64') : key
+    for (const secret of keys === undefined ? [] : [keys].flat().flatMap(secretsIn)) {
       if (!(secret instanceof Uint8Array) || secret.length !== 32) {
         throw new CacheConfigError(
           'an encryption key must have 32 bytes, or be their base64: `openssl rand -base64 32`',
@@ -115,6 +116,15 @@ export class Encryption {
     const bytes = createHmac('sha512', secret).update(source.subarray(ID_BYTES)).digest()
     return { source, key: bytes.subarray(0, 32), nonce: bytes.subarray(32, 44), sealKey: bytes.subarray(44) }
   }
+}
+
+/** Base64 ends at its padding, so a decoder would silently drop the keys after the first. */
+function secretsIn(key: EncryptionKey): Uint8Array[] {
+  if (typeof key !== 'string') return [key]
+  const parts = key.split(/[,;\s]+|(?<==)(?!=)/).filter((part) => part !== '')
+  // One key may have been wrapped over several lines.
+  const isList = parts.some((part) => part.length >= BASE64_LENGTH)
+  return (isList ? parts : [key]).map((part) => Buffer.from(part, 'base64'))
 }
 
 const CHANGED = 'it was changed, or moved from another key'

@@ -23,6 +23,26 @@ it('names the cycle of a value that becomes too large before it becomes too deep
   expect(() => codec.encode('key', value)).toThrow(/value\.self is an object that contains itself/)
 })
 
+it('refuses a cycle through a large Map after a few rounds', () => {
+  let reads = 0
+  const map = new Map<number, unknown>()
+  const row = {
+    get map() {
+      reads++
+      return map
+    },
+  }
+  for (let i = 0; i < 20_000; i++) map.set(i, row)
+  expect(() => codec.encode('key', map)).toThrow(/value\.get\(0\)\.map is an object that contains itself/)
+  expect(reads).toBeLessThan(5)
+})
+
+it('stores an object that occurs twice deep inside a value', () => {
+  const shared = { a: 1 }
+  const value = [[[[[[[[[[shared, shared]]]]]]]]]]
+  expect(travel(value)).toEqual(value)
+})
+
 it('brings back arrays and objects with more than 65,535 members', () => {
   const entries = Array.from({ length: 70_000 }, (_, i) => [`name${i}`, i])
   const value = [entries, Object.fromEntries(entries)]

@@ -19,8 +19,8 @@ export class Refusal extends Error {
   }
 
   /**
-   * Puts the path in front of the message. The writer does not look for cycles: they run into one of its limits, and the
-   * trail then has a container twice.
+   * Puts the path in front of the message. If the trail has a container twice, the cause is a cycle, whichever
+   * limit of the writer it has run into.
    */
   locate(): void {
     const seen = new Set<object>()

@@ -13,6 +13,9 @@ import { MsgpackWriter } from './msgpack-writer.js'
 import { Refusal, stepToProperty, unknownClass, within } from './refusal.js'
 import { isBuiltInError, isOfBaseClass, type Special, specialOfObject, specialOfPrimitive } from './special-values.js'
 
+/** Cycles are looked for from this depth on, which few values reach. A cycle reaches it after some rounds. */
+const CYCLE_CHECK_DEPTH = 8
+
 export class ValueWriter {
   private readonly out = new MsgpackWriter()
   /** The property names of each record id in this value. When all ids are taken, the oldest is defined anew. */
@@ -21,6 +24,8 @@ export class ValueWriter {
   private containers = 0
   private format = MSGPACK
   private isBusy = false
+  /** The deeply nested objects that are being written. */
+  private readonly open = new Set<object>()
 
   constructor(private readonly classes: ClassRegistry) {}
 
@@ -41,6 +46,7 @@ export class ValueWriter {
       throw error
     } finally {
       this.out.reset()
+      if (this.open.size > 0) this.open.clear()
       this.records = []
       this.definitions = 0
       this.containers = 0
@@ -59,7 +65,8 @@ export class ValueWriter {
       else out.number(value)
     } else if (typeof value === 'object') {
       if (value === null) out.byte(NIL)
-      else this.object(value, depth + 1)
+      else if (depth < CYCLE_CHECK_DEPTH) this.object(value, depth + 1)
+      else this.deepObject(value, depth + 1)
     } else if (typeof value === 'boolean') out.byte(value ? TRUE : FALSE)
     else this.rarePrimitive(value)
   }
@@ -72,8 +79,15 @@ export class ValueWriter {
     else this.special(specialOfPrimitive(value))
   }
 
-  private object(value: object, depth: number): void {
+  private deepObject(value: object, depth: number): void {
     if (depth > MAX_DEPTH) throw new Refusal(`nested more than ${MAX_DEPTH} deep`)
+    if (this.open.has(value)) throw within(new Refusal('a cycle'), value, '')
+    this.open.add(value)
+    this.object(value, depth)
+    this.open.delete(value)
+  }
+
+  private object(value: object, depth: number): void {
     const prototype = Object.getPrototypeOf(value)
     if (prototype === Object.prototype) this.record(value, depth)
     else if (prototype === Array.prototype && Array.isArray(value)) this.array(value, depth)
