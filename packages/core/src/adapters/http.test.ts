@@ -198,6 +198,24 @@ describe('WebCacheStorage', () => {
     expect(await web.match(url)).toBeDefined()
   })
 
+  it('keeps a response without a max-age until it expires', async () => {
+    vi.useFakeTimers({ toFake: ['Date', 'performance'], now: Date.UTC(2030, 0, 1) })
+    const { web } = await open()
+    const inSeconds = (seconds: number) => new Date(Date.now() + 1000 * seconds).toUTCString()
+    for (const expires of [inSeconds(-1), '0', '-1', '3600', 'never']) {
+      await web.put(url, new Response())
+      await web.put(url, new Response('', { headers: { expires } }))
+      expect(await web.match(url), expires).toBeUndefined()
+    }
+    await web.put(url, new Response('', { headers: { expires: inSeconds(5) } }))
+    await web.put(`${url}/age`, new Response('', { headers: { expires: '0', 'cache-control': 'max-age=60' } }))
+    vi.advanceTimersByTime(4_999)
+    expect(await web.match(url)).toBeDefined()
+    vi.advanceTimersByTime(2)
+    expect(await web.match(url)).toBeUndefined()
+    expect(await web.match(`${url}/age`)).toBeDefined()
+  })
+
   it('refuses what the standard refuses, and stores no body above the bound', async () => {
     const { web } = await open({ maxEntrySize: 3 })
     await expect(web.put(new Request(url, { method: 'POST' }), new Response())).rejects.toThrow(TypeError)

@@ -91,7 +91,7 @@ export function restore<T>(cache: LocalCacheLike<T>, from: CacheDump<T>): number
     const options = {
       ttlMs: sliding === undefined ? left : timeLeft(maxTtl, 'maxTtl'),
       slidingMs: sliding === undefined ? undefined : 1000 * checkWeight(sliding, `sliding of ${name}`) || 1,
-      tags: tags && tagsOf(tags),
+      tags: tags === undefined || tags === null ? undefined : tagsOf(tags),
       fingerprint: fingerprint === undefined ? undefined : checkText(fingerprint, `fingerprint of ${name}`),
     }
     const weighed = weight === undefined ? view.weigh(key, value) : checkWeight(weight, `weight of ${name}`)

@@ -122,7 +122,9 @@ describe('dump and restore', () => {
       [withEntry(null), /entries\[1\]/],
       [withEntry({ key: 'a', value: 1, ttl: -1 }), /ttl of entries\[1\]/],
       [withEntry({ key: 'a', value: 1, weight: -1 }), /weight of entries\[1\]/],
-      [withEntry({ key: 'a', value: 1, tags: [''] }), /tag/],
+      ...[[''], 0, '', false].map(
+        (tags) => [withEntry({ key: 'a', value: 1, tags }), /tags must be/] as [unknown, RegExp],
+      ),
       [withEntry({ key: 'a', value: 1, namespace: ['a:b'] }), /namespace/],
       [withEntry({ key: 'a', value: 1, namespace: 'ab' }), /namespace of entries\[1\]/],
       [withEntry({ key: 'a', value: 'heavy' }), /weight of 'a'/],

@@ -54,7 +54,7 @@ export class WebCache {
   }
 
   /**
-   * Stores a response for its `s-maxage` or `max-age`, else for ever.
+   * Stores a response for its `s-maxage` or `max-age`, else until its `Expires`, else forever.
    *
    * @throws TypeError for a request other than GET, a body that was read, status 206, `vary: *` and `Response.error()`
    */
@@ -68,9 +68,7 @@ export class WebCache {
     }
     const body = response.body && (await bytesOf(response.body, this.#responses.maxSize))
     if (body === undefined) return void (await this.delete(request))
-    const control = response.headers.get('cache-control') ?? ''
-    const seconds = /\bs-maxage="?(\d+)/i.exec(control) ?? /\bmax-age="?(\d+)/i.exec(control)
-    const ms = seconds ? Number(seconds[1]) * 1000 : Number.POSITIVE_INFINITY
+    const ms = freshnessOf(response.headers)
     const { status, statusText } = response
     const varies = variesBy.sort().map((name): [string, string | null] => [name, headers.get(name)])
     const entry = { url: urlOf(url), varies, status, statusText, headers: [...response.headers], body }
@@ -174,6 +172,17 @@ export class WebCacheStorage {
   #list(name: string): Promise<boolean | undefined> {
     return this.#names.attempt((names) => names.add(`=${name}`, true, lifetime(undefined)))
   }
+}
+
+/** For how long a response may be served, ms. The order of the headers is that of RFC 9111, section 4.2.1. */
+function freshnessOf(headers: Headers): number {
+  const control = headers.get('cache-control') ?? ''
+  const seconds = /\bs-maxage="?(-?\d+)/i.exec(control) ?? /\bmax-age="?(-?\d+)/i.exec(control)
+  if (seconds) return Number(seconds[1]) * 1000
+  const expires = headers.get('expires')
+  if (expires === null) return Number.POSITIVE_INFINITY
+  // What is no date, such as `0` or `3600`, stands for the past (section 5.3). `Date.parse` would take it for a year.
+  return /\d:\d/.test(expires) ? Date.parse(expires) - Date.now() || 0 : 0
 }
 
 /** A variant that has lost its index may have been replaced or deleted since: those calls could not find it. */
