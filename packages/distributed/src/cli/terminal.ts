@@ -120,9 +120,13 @@ export function quote(given: string): string {
 
 /** A URL may have been typed where a command, a key or a number belongs. The examples in messages stay. */
 function withoutPasswords(text: string): string {
-  return text
-    .replace(/:\/\/(?!(?:\[?user)?:password@\]?host\b)[^\s/:]*:\S*@/g, '://…@')
-    .replace(/(sentinelPassword=)[^\s']+/gi, '$1…')
+  // The pattern sees a word only up to its last `@`, so a long word without one takes linear time.
+  const hide = (word: string): string => {
+    const end = word.lastIndexOf('@') + 1
+    const isExample = /:\/\/(?:\[?user)?:password@\]?host\b/.test(word)
+    return isExample ? word : word.slice(0, end).replace(/:\/\/[^/:]*:.*@/, '://…@') + word.slice(end)
+  }
+  return text.replace(/\S+/g, hide).replace(/(sentinelPassword=)[^\s']+/gi, '$1…')
 }
 
 /** The message of an error, with the way out that the command offers. */

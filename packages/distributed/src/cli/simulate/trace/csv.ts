@@ -67,8 +67,8 @@ export class RowParser {
     // The parser sees a quote only right after a delimiter, so padding outside of quotes is removed first.
     const unpadded =
       delimiter === SPACE
-        ? text.trim().replace(/("(?:[^"\\]|\\.)*")|\s+/g, (_, quoted?: string) => quoted ?? SPACE)
-        : text.replace(/ *("[^"]*") *| +(?=")/g, '$1')
+        ? text.trim().replace(/("(?:[^"\\]|\\.)*(?:"|\\?$))|\s+/g, (_, quoted?: string) => quoted ?? SPACE)
+        : text.replace(/("[^"]*") *| +/g, withoutPadding)
     const { data, errors } = Papa.parse<string[]>(unpadded, { delimiter, newline: '\n' })
     if (errors.length === 0) return data[0]!.map((cell) => cell.trim())
     const isOpen = delimiter !== SPACE && errors.every(({ code }) => code === 'MissingQuotes')
@@ -77,4 +77,9 @@ export class RowParser {
     // Logs and TSV files do not quote their cells: in `"red shoes" cheap` the quotes are text.
     return this.split(text)
   }
+}
+
+/** Each run of spaces is matched whole: a pattern that failed at its end would be tried again from each of its spaces. */
+function withoutPadding(match: string, quoted: string | undefined, at: number, text: string): string {
+  return quoted ?? (text[at + match.length] === '"' ? '' : match)
 }

@@ -51,7 +51,7 @@ function parseFields(text: string): Map<string, string> | undefined {
 /** As numbers, neighbouring 64-bit IDs would be rounded to the same key. */
 function quoteLongIntegers(json: string): string {
   if (!/\d{16}/.test(json)) return json
-  return json.replace(/"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g, (token) =>
+  return json.replace(/"(?:[^"\\]|\\.)*(?:"|\\?$)|-?\d[\d.eE+-]*/g, (token) =>
     /^-?\d{16,}$/.test(token) ? `"${token}"` : token,
   )
 }

@@ -34,6 +34,14 @@ const accessLog = lines((key, index) => access(`GET /${key}?p=1 HTTP/2.0`, '200 
 const command = (words: string, client = '0 [::1]:5123') => `1770000000.123456 [${client}] ${words}`
 const monitor = `OK\n${lines((key) => command(`"get" "page ${key}"`))}`
 
+// In quadratic time these rows would outlast the test's timeout many times over.
+it.each([
+  ['spaces', `key,note\nx,"a"\ny,"a"b${' '.repeat(900_000)}c\nx,"a"\n`],
+  ['escaped quotes', `{"key":"x"}\n{"key":"y"}\n{"key":"1234567890123456${'\\"'.repeat(450_000)}\n{"key":"x"}\n`],
+])('reads a row with a long run of %s', async (_what, content) => {
+  expect((await read(content)).ids).toEqual([0, 1, 0])
+})
+
 describe('the same requests are read from', () => {
   it.each<[string, string | Buffer, TraceOptions?]>([
     ['a list of keys', keys],
