@@ -220,12 +220,24 @@ export function quoted(value: unknown): string {
       // The JSON of an `ObjectId` or a `Date` looks like a string.
       const { name = 'Object' } = Object.getPrototypeOf(value)?.constructor ?? {}
       if (name !== 'Object' && name !== 'Array') text = `an instance of ${name || 'a class'}`
-      else if (!('toJSON' in value)) text = JSON.stringify(value)
+      else if (!('toJSON' in value)) text = JSON.stringify(value, (key, part) => (SECRET.test(key) ? '…' : part))
     }
   } catch {
     // A getter, a `toJSON` or a circle.
   }
+  text = withoutCredentials(text)
   return text.length > 80 ? `${text.slice(0, 80)}…` : text
+}
+
+/** The names of properties whose values no message shows. */
+const SECRET = /pass(word|phrase)|secret|token|encryption|^(key|pfx)$/i
+
+/** Hides the user and the password of URLs in a text. A password may hold any character, so all up to the last `@` goes. */
+function withoutCredentials(text: string): string {
+  const start = text.indexOf('://') + 3
+  const end = text.lastIndexOf('@')
+  const shown = start > 2 && end > start ? `${text.slice(0, start)}…${text.slice(end)}` : text
+  return shown.replace(/(password=).*/is, '$1…')
 }
 
 /** Has `console.log` show what `toJSON` returns. A method with a computed name would keep its class in every bundle. */
