@@ -132,14 +132,17 @@ describe('a record', () => {
     expect(keptUntil(entry)).toBe(NOW + kept)
   })
 
-  it('holds 255 tags and texts of 65,535 bytes, and names the limit for more', () => {
-    const tags = Array.from({ length: 255 }, (_, i) => `t${i}`)
+  it('holds 1,000 tags and texts of 65,535 bytes, and names the limit for more', () => {
+    const tags = Array.from({ length: 1000 }, (_, i) => `t${i}`)
     const longest = `${'é'.repeat(32_767)}x`
     const encode = (fields: Partial<StoredEntry>) => encodeRecord(entryWith(fields), at(0), PLACE)
-    for (const fields of [{ tags }, { tags: [longest], fingerprint: longest }]) {
+    for (const fields of [
+      ...[255, 256, 262, 263, 1000].map((count) => ({ tags: tags.slice(0, count) })),
+      { tags: [longest], fingerprint: longest },
+    ]) {
       expect(decodeRecord(encode(fields), PLACE.key)).toMatchObject(fields)
     }
-    expect(() => encode({ tags: [...tags, 'more'] })).toThrow(/256 tags; at most 255/)
+    expect(() => encode({ tags: [...tags, 'more'] })).toThrow(/1001 tags; at most 1000/)
     expect(() => encode({ tags: [`${longest}x`] })).toThrow(/the tag .* at most 65535/)
     expect(() => encode({ fingerprint: `${longest}x` })).toThrow(/the fingerprint .* at most 65535/)
   })

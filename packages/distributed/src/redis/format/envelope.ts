@@ -17,6 +17,9 @@
  *   …      unless it is a tombstone or a plain number: u32 CRC-32 of the payload
  *   …      payload
  *
+ * A *wide* record has more than 255 tags. Its byte 29 is 0, byte 30 counts the stamps in blocks of eight (the last block is padded),
+ * and a u16 with the number of tags follows the stamps. Clients that know no wide records find the checksum wrong, and refuse them.
+ *
  * All but the payload is the head. It can be read and replaced alone, so `has`, `ttl`, `touch` and `delete` move no value.
  *
  * The checksum is the CRC-32 of the head, begun from a hash of the key, XOR that of the payload. The head repeats the latter,
@@ -58,7 +61,9 @@ export const OWNER_AT = 28
 export const STAMPS_AT = 31
 export const STAMP_BYTES = 4
 export const SEAL_BYTES = 40
-export const MAX_TAGS = 255
+export const MAX_TAGS = 1000
+/** One byte counts the tags of format 1, and those of a record that is not wide. */
+export const MAX_NARROW_TAGS = 255
 export const NO_TAGS: readonly string[] = []
 export const NO_BYTES = new Uint8Array(0)
 /** The codec of counters, which servers add to. */
@@ -77,6 +82,7 @@ const PAYLOAD_SUM_BYTES = 4
 const STALE_FOR_AT = 16
 const DEPTH_AT = 29
 const TAG_COUNT_AT = 30
+const STAMPS_PER_BLOCK = 8
 const TIME_BYTES = 6
 const TIMES_BYTES = 3 * TIME_BYTES
 const MAX_TEXT_BYTES = 0xffff
@@ -117,7 +123,7 @@ export function isRemoval(entry: StoredEntry): boolean {
  * The record as bytes of its own, with empty stamps. O(size).
  *
  * @param replaced - a record on the server that has the payload already: the result is then only a head, as long as its own
- * @throws CacheSerializationError for more than 255 tags, and for a tag or fingerprint of more than 65,535 bytes
+ * @throws CacheSerializationError for more than 1,000 tags, and for a tag or fingerprint of more than 65,535 bytes
  */
 export function encodeRecord(
   entry: StoredEntry,
@@ -130,8 +136,10 @@ export function encodeRecord(
   const payload = replaced === undefined ? entry.payload : NO_BYTES
   const depth = isTombstone ? 0 : place.depth
   const extension = encodeExtension(entry, replaced !== undefined && (replaced.bytes[1]! & EXTENDED) !== 0)
-  const tagBytes = encodeTags(tags)
-  const tagsAt = STAMPS_AT + STAMP_BYTES * (depth + tags.length)
+  const hasManyTags = tags.length > MAX_NARROW_TAGS
+  const tagBytes = hasManyTags ? encodeWideTags(tags) : encodeTags(tags)
+  const blocks = Math.ceil((depth + tags.length) / STAMPS_PER_BLOCK)
+  const tagsAt = STAMPS_AT + STAMP_BYTES * (hasManyTags ? blocks * STAMPS_PER_BLOCK : depth + tags.length)
   const flags =
     (isTombstone ? TOMBSTONE : 0) |
     (entry.compressed ? COMPRESSED : 0) |
@@ -146,8 +154,8 @@ export function encodeRecord(
   for (let i = 0; i < VERSION_BYTES; i++) bytes[VERSION_AT + i] = version[i]!
   putLifetime(bytes, entry)
   bytes[OWNER_AT] = place.owner
-  bytes[DEPTH_AT] = depth
-  bytes[TAG_COUNT_AT] = tags.length
+  bytes[DEPTH_AT] = hasManyTags ? 0 : depth
+  bytes[TAG_COUNT_AT] = hasManyTags ? blocks : tags.length
   for (let at = STAMPS_AT; at < tagsAt; at++) bytes[at] = 0
   if (sumAt > tagsAt) {
     bytes.set(tagBytes, tagsAt)
@@ -205,13 +213,17 @@ function putTime(bytes: Uint8Array, at: number, time: number): void {
   putWord(bytes, at + 2, finite)
 }
 
-/** @throws CacheSerializationError for more than 255 tags, and for a tag of more than 65,535 bytes */
-export function encodeTags(tags: readonly string[]): Uint8Array {
+/** @throws CacheSerializationError for more than `maxTags` tags, and for a tag of more than 65,535 bytes */
+export function encodeTags(tags: readonly string[], maxTags = MAX_NARROW_TAGS): Uint8Array {
   if (tags.length === 0) return NO_BYTES
-  if (tags.length > MAX_TAGS) {
-    throw new CacheSerializationError(`an entry has ${tags.length} tags; at most ${MAX_TAGS} are stored`)
+  if (tags.length > maxTags) {
+    throw new CacheSerializationError(`an entry has ${tags.length} tags; at most ${maxTags} are stored`)
   }
   return Buffer.concat(tags.map((tag) => encodeText(tag, 'tag')))
+}
+
+function encodeWideTags(tags: readonly string[]): Uint8Array {
+  return Buffer.concat([Uint8Array.of(tags.length >>> 8, tags.length), encodeTags(tags, MAX_TAGS)])
 }
 
 function encodeExtension({ sliding, fingerprint, loadedTtl }: StoredEntry, isNeeded: boolean): Uint8Array {
@@ -267,7 +279,9 @@ export function decodeRecord(bytes: Uint8Array, key: string, node?: string): Sto
  * @throws CacheSerializationError if the head is damaged
  */
 export function decodeHead(bytes: Uint8Array, key: string, node?: string): StoredRecord | undefined {
-  return hasPayloadSum(bytes[1]!, bytes[TAG_COUNT_AT]!) ? parse(bytes, key, false, node) : undefined
+  // The script cannot replace the head of a wide record, so a new lifetime needs the payload.
+  const hasHead = hasPayloadSum(bytes[1]!, bytes[TAG_COUNT_AT]!) && !isWide(bytes)
+  return hasHead ? parse(bytes, key, false, node) : undefined
 }
 
 function parse(
@@ -278,9 +292,13 @@ function parse(
 ): StoredRecord | undefined {
   if (bytes.length < STAMPS_AT) return undefined
   const flags = bytes[1]!
-  const tagCount = bytes[TAG_COUNT_AT]!
   const tagsAt = stampsEnd(bytes)
+  let tagCount = bytes[TAG_COUNT_AT]!
   let at = tagsAt
+  if (isWide(bytes)) {
+    tagCount = lengthAt(bytes, tagsAt)
+    at += 2
+  }
   let tags = NO_TAGS
   if (tagCount > 0) {
     const found: string[] = []
@@ -378,5 +396,11 @@ export function stampIn(bytes: Uint8Array, index: number): number {
 }
 
 export function stampsEnd(bytes: Uint8Array): number {
-  return STAMPS_AT + STAMP_BYTES * (bytes[DEPTH_AT]! + bytes[TAG_COUNT_AT]!)
+  const count = bytes[TAG_COUNT_AT]!
+  return STAMPS_AT + STAMP_BYTES * (isWide(bytes) ? count * STAMPS_PER_BLOCK : bytes[DEPTH_AT]! + count)
+}
+
+/** True if a record of format 2 has more than 255 tags. Every other record with tags has a namespace, too. */
+export function isWide(bytes: Uint8Array): boolean {
+  return bytes[DEPTH_AT] === 0 && bytes[TAG_COUNT_AT]! > MAX_NARROW_TAGS / STAMPS_PER_BLOCK
 }

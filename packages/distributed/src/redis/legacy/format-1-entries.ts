@@ -10,7 +10,7 @@ import { BUFFER, CUSTOM_BYTES, CUSTOM_TEXT, type Encoded } from '../../codec/enc
 import { decryptBytes, type Encryption, encryptBytes, SOURCE_BYTES } from '../../codec/encryption.js'
 import { ValueCodec } from '../../codec/value-codec.js'
 import type { StoredEntry } from '../../store/cache-store.js'
-import { isRemoval, keptUntil, MAX_TAGS, NO_BYTES } from '../format/envelope.js'
+import { isRemoval, keptUntil, MAX_NARROW_TAGS, NO_BYTES } from '../format/envelope.js'
 import { timeOf, type Version } from '../format/version.js'
 import { decryptFormat0, format0StaleFor, kindOf, type PayloadKind } from './format-0-records.js'
 import { decodeFormat0Value } from './format-0-values.js'
@@ -54,7 +54,7 @@ export function encodeFormat1(
   const { codec, compressed, expiresAt, tags, seal, sliding, fingerprint, loadedTtl } = entry
   const looksLikeFormat0 =
     (codec >= CUSTOM_TEXT && codec < CUSTOM_BYTES) ||
-    (hasFormat0 && tags.length < MAX_TAGS && (codec === BUFFER || tags.length > 0))
+    (hasFormat0 && tags.length < MAX_NARROW_TAGS && (codec === BUFFER || tags.length > 0))
   const isExtended = looksLikeFormat0 || (sliding ?? fingerprint ?? loadedTtl) !== undefined
   const extension = (): string => JSON.stringify([sliding?.window, sliding?.limit, fingerprint, loadedTtl])
   const record: WireRecord = {

@@ -11,7 +11,7 @@ import type {
   StoreNamespace,
 } from '../../store/cache-store.js'
 import type { KeyReport, ReportOptions } from '../../store/key-report.js'
-import { DELETION, encodeRecord, FORMAT, NO_TAGS } from '../format/envelope.js'
+import { DELETION, encodeRecord, FORMAT, isWide, NO_TAGS } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
 import { Action, Flag } from '../format/plan.js'
@@ -210,7 +210,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
     const key = space.keyOf(name)
     const record = found.entry!
     const entry = { ...record, ...lifetime }
-    const isPatch = record.format === FORMAT && set.formats.state !== 'mixed'
+    const isPatch = record.format === FORMAT && !isWide(record.bytes) && set.formats.state !== 'mixed'
     if (!isPatch && !record.hasPayload) return false
     const expected = found.version
     const fence = isPatch ? undefined : new Fence(found, space, name, set.known, call.deadline)

@@ -1,0 +1,49 @@
+/** Entries with more than 255 tags, beside the real client of a release that knows none. */
+import { describe, expect, it } from 'vitest'
+import { openCache } from '../../packages/distributed/test-support/open-cache.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
+import { startOneShardCluster } from '../../packages/distributed/test-support/redis-topologies.js'
+import { startNodes } from '../../packages/distributed/test-support/started-nodes.js'
+import { oldBuild } from './old-build.js'
+
+const tagsUpTo = (count: number) => Array.from({ length: count }, (_, i) => `row:${i}`)
+
+async function startServers(count: number) {
+  const servers = await Promise.all(Array.from({ length: count }, () => startRedisServer()))
+  for (const server of servers) closeAfterTest(() => server.stop())
+  return servers
+}
+
+describe.runIf(requireRedis()).each<[string, () => Promise<readonly { port: number }[]>]>([
+  ['one server', () => startServers(1)],
+  ['two servers', () => startServers(2)],
+  ['a Redis Cluster', async () => (await startOneShardCluster()).masters],
+  ['an embedded server', () => startNodes(1)],
+])('an entry with many tags on %s', (_, start) => {
+  it('is read, touched and invalidated by any of them, and an old client never takes it for valid', async () => {
+    const servers = await start()
+    const [a, b] = [openCache(servers, { operationTimeout: 20 }), openCache(servers, { operationTimeout: 20 })]
+    const { distributed } = await oldBuild('5a49678')
+    const old = new distributed.DistributedCache({
+      nodes: servers.map(({ port }) => `127.0.0.1:${port}`),
+      operationTimeout: 20,
+    })
+    closeAfterTest(() => old.close())
+    old.on('error', () => undefined)
+
+    for (const count of [256, 1000]) {
+      const tags = tagsUpTo(count)
+      for (const tag of [tags[0], tags.at(-1)]) {
+        await a.getOrSet('list', () => 'rows', { tags, ttl: 60 })
+        expect([await b.touch('list', 600), await b.get('list')]).toEqual([true, 'rows'])
+        expect(await a.ttl('list')).toBeGreaterThan(60)
+        await expect(old.get('list')).rejects.toThrow(/damaged/)
+        await old.deleteByTag(tag)
+        expect(await b.get('list')).toBeUndefined()
+      }
+      await a.set('list', 'rows', { tags })
+      expect(await old.getOrSet('list', () => 'loaded')).toBe('loaded')
+      expect(await old.delete('list')).toBe(true)
+    }
+  })
+})
