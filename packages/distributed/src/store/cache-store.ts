@@ -75,6 +75,11 @@ export interface ReadOptions {
   readonly purpose: 'look' | 'load' | 'change'
   /** The tags that the entry probably has, or is going to get. */
   readonly tags?: readonly string[] | undefined
+  /**
+   * The read begins a forced load, which wins over the loads that began before it. From now on the store refuses the fills of all
+   * earlier reads of the key, as after a write. The entry stays as it is.
+   */
+  readonly isForced?: boolean | undefined
 }
 
 /** `'changed'`: the key was written or deleted since the read. `'invalidated'`: by a tag, a prefix or `clear`. */
@@ -108,10 +113,16 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
    * was cleared, a prefix of it was deleted, or a tag of the new entry or of the one that was found was invalidated. A write
    * counts also if its entry has gone again. Any client's change counts, and no other: but a store may refuse what it no longer knows.
    *
-   * The fill of another load is no such write. Either value may stay, and the result is `'stored'` for both: any other makes the callers
+   * A `touch` is no write, because the value stays. Nor is the fill of another load. Either value may stay, and the result is `'stored'` for both: any other makes the callers
    * who have joined the load wait for a second one.
    */
   fill(key: string, entry: StoredEntry, found: Found, call: StoreCall): Promise<FillResult>
+  /**
+   * For stores that forget a write soon after its entry has expired: looks for writes while the load that follows `found` is running.
+   *
+   * @returns what the front calls when the load has ended
+   */
+  watchLoad?(key: string, found: Found): () => void
   /** Whether two reads of a key show that it was filled in between, or that a fill would be refused. If in doubt, `false`. */
   hasChanged(key: string, earlier: Found, later: Found): boolean
   /** Deletes a key; returns whether it held a live entry. */
