@@ -4,9 +4,9 @@ import { FOREVER, HandleCollector, systemClock, withTimeout } from '@mtaio/core/
 import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { CacheStore, StoreCall } from '../store/cache-store.js'
 import { EMPTY_STORE } from './empty-store.js'
+import { KeyOrder } from './key-order.js'
 import { NearCache } from './near/near-cache.js'
 import type { CheckedSharedOptions } from './options.js'
-import { Turns } from './turns.js'
 
 /** Options of single calls, from `cache.with`. */
 export interface CallSettings {
@@ -17,7 +17,7 @@ export interface CallSettings {
 }
 
 /** The part of a call's time that it waits for a store which it can do without. */
-export const OPTIONAL_SHARE = 1 / 4
+export const OPTIONAL_TIMEOUT_FRACTION = 1 / 4
 
 export interface ClientParts {
   /** The name of the cache's class, for `console.log`. */
@@ -36,7 +36,7 @@ export class Client {
   /** Its timers keep a process alive whose caller waits, and it runs while the event loop is blocked. */
   readonly clock: Required<Clock>
   readonly near: NearCache | undefined
-  readonly turns: Turns
+  readonly order: KeyOrder
   readonly handles = new HandleCollector()
   isClosed = false
   /** How many calls of `change` are under way, and what waits for their end. */
@@ -54,7 +54,7 @@ export class Client {
     this.store = store
     this.options = options
     this.clock = options.clock ?? systemClock
-    this.turns = new Turns(store)
+    this.order = new KeyOrder(store)
     if (options.nearCache === undefined || !options.isEnabled) return
     if (store.watch === undefined) throw new CacheConfigError('this store reports no changes: leave nearCache out')
     this.near = new NearCache(store as Required<CacheStore>, this.clock, options.nearCache, onError)
@@ -67,7 +67,7 @@ export class Client {
   }
 
   /** A call that the caller can do without. @param share - of the time of a call */
-  optionalCall(settings: CallSettings, share = OPTIONAL_SHARE): StoreCall {
+  optionalCall(settings: CallSettings, share = OPTIONAL_TIMEOUT_FRACTION): StoreCall {
     const timeout = (settings.timeout ?? this.options.operationTimeout) * share
     const { signal, consistency } = settings
     signal?.throwIfAborted()

@@ -7,6 +7,7 @@ import { CacheKeyError } from '@mtaio/exceptions'
 import { isWellFormed } from '../codec/utf8.js'
 import type {
   EncodedValue,
+  FillResult,
   Invalidation,
   Lookup,
   ReadOptions,
@@ -57,7 +58,7 @@ export class Entries<T> {
 
   /** Runs `run` once the store is ready and the earlier calls for the key have reached it. */
   inTurn<R>(key: string, call: StoreCall, run: () => Promise<R>): Promise<R> {
-    const wait = this.client.turns.before(this.fullKeyOf(key), call)
+    const wait = this.client.order.before(this.fullKeyOf(key), call)
     // Without a needless pause: what is called next must come after this.
     return wait === undefined ? run() : wait.then(run)
   }
@@ -115,6 +116,20 @@ export class Entries<T> {
     return this.withEntry(key, encoded, options, call, write, true)
   }
 
+  /** Stores a loaded value, unless the key has changed since `found` was read. */
+  fill(key: string, encoded: EncodedValue, options: EntryOptions, found: Lookup, call: StoreCall): Promise<FillResult> {
+    const fill = (entry: StoredEntry): Promise<FillResult> => this.store.fill(key, entry, found, call)
+    return this.withEntry(key, encoded, options, call, fill, false)
+  }
+
+  /** Deletes a key, unless it has changed since `found` was read. */
+  removeIfUnchanged(key: string, found: Lookup, call: StoreCall): Promise<boolean> {
+    const remove = (): Promise<boolean> => this.store.replace(key, undefined, found, call)
+    const removal = this.changing(key, () => this.inTurn(key, call, remove))
+    this.client.order.hold(this.fullKeyOf(key), removal, false)
+    return removal
+  }
+
   /**
    * Passes an entry to `use` as soon as it is compressed and it is the call's turn.
    *
@@ -128,18 +143,18 @@ export class Entries<T> {
     use: (entry: StoredEntry) => Promise<R>,
     replaces: boolean,
   ): Promise<R> {
-    const { turns, options: own } = this.client
+    const { order, options: own } = this.client
     const run = (value: EncodedValue): Promise<R> => use(this.encrypt(key, entryOf(value, options, this.now())))
     return this.changing(key, () => {
       const compressed = own.codec.compress(encoded)
-      const wait = turns.before(this.fullKeyOf(key), call)
+      const wait = order.before(this.fullKeyOf(key), call)
       if (compressed === undefined && wait === undefined) return run(encoded)
       const turn =
         compressed === undefined ? wait!.then(() => encoded) : Promise.all([compressed, wait]).then(([value]) => value)
       const result = turn.then(run, (error: unknown) =>
         replaces ? this.discard(key, call, error) : Promise.reject(error),
       )
-      turns.hold(this.fullKeyOf(key), turn, true)
+      order.hold(this.fullKeyOf(key), turn, true)
       return result
     })
   }
@@ -148,7 +163,7 @@ export class Entries<T> {
   remove(key: string, call: StoreCall): Promise<boolean> {
     this.checkKey(key)
     return this.changing(key, () => {
-      const wait = this.client.turns.before(this.fullKeyOf(key), call)
+      const wait = this.client.order.before(this.fullKeyOf(key), call)
       const remove = (): Promise<boolean> => this.store.remove(key, call)
       return wait === undefined ? remove() : wait.then(remove, (error: unknown) => this.discard(key, call, error))
     })
@@ -161,7 +176,7 @@ export class Entries<T> {
   }
 
   async invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
-    const { near, turns } = this.client
+    const { near, order } = this.client
     near?.invalidate(this.path, invalidation)
     const queue = async (error: unknown): Promise<never> => {
       await this.store.invalidate(invalidation, this.#over(call)).catch(() => undefined)
@@ -169,7 +184,7 @@ export class Entries<T> {
     }
     const run = (): Promise<void> => this.store.invalidate(invalidation, call)
     try {
-      await (turns.beforeInvalidation(call)?.then(run, queue) ?? run())
+      await (order.beforeInvalidation(call)?.then(run, queue) ?? run())
     } finally {
       near?.invalidate(this.path, invalidation)
     }

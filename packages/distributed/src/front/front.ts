@@ -55,7 +55,7 @@ import type { Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
 import { inBatch } from './batch.js'
 import { type CallSettings, Client, type ClientParts } from './client.js'
 import { HEAD, WHOLE } from './entries.js'
-import type { LoadCall } from './loads.js'
+import type { LoadCall } from './loading/found.js'
 import { NamespaceState } from './namespace-state.js'
 import type { NearNamespace } from './near/near-namespace.js'
 import { checkTimeout } from './options.js'
@@ -406,7 +406,7 @@ export class Front<T> extends CacheAliases<T> {
     this.#checkOpen()
     const prefix = prefixOf(options)
     const first = client.call(settings)
-    await client.limit(Promise.resolve(client.turns.beforeInvalidation(first)), settings.signal)
+    await client.limit(Promise.resolve(client.order.beforeInvalidation(first)), settings.signal)
     const pages = entries.store.scan(prefix, first)[Symbol.asyncIterator]()
     const seen = new Set<string>()
     for (;;) {

@@ -7,7 +7,7 @@ import { setBackgroundTimer, systemClock } from '@mtaio/core/engine'
 
 /** How often the loop is looked at while the clock is in use, ms. */
 const BEAT = 50
-/** Turns of up to so many ms count: garbage collection, or a machine that is busy. */
+/** KeyOrder of up to so many ms count: garbage collection, or a machine that is busy. */
 const NORMAL_LAG = 50
 
 export class LoopClock implements Required<Clock> {

@@ -3,7 +3,7 @@ import { closedError } from '@mtaio/core/engine'
 import { Changes } from './changes.js'
 import type { Client } from './client.js'
 import { Entries } from './entries.js'
-import { Loads } from './loads.js'
+import { Loads } from './loading/loads.js'
 import { Reads } from './reads.js'
 import { Reporter } from './reporter.js'
 

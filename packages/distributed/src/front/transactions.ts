@@ -61,7 +61,7 @@ async function commit<T>(
   const { client, near } = entries
   const { codec } = client.options
   const keys = [...new Set([...reads.keys(), ...writes.keys()])]
-  await Promise.all(keys.map((key) => client.turns.before(entries.fullKeyOf(key), call)))
+  await Promise.all(keys.map((key) => client.order.before(entries.fullKeyOf(key), call)))
   const now = entries.now()
   const hasExpired = ([, { value, token }]: [string, { value: T | undefined; token: Lookup }]): boolean =>
     value !== undefined && token.entry!.expiresAt <= now

@@ -9,7 +9,7 @@ import type { MaybePromise } from '@mtaio/core/engine'
 import { CacheTransactionError } from '@mtaio/exceptions'
 import type { Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import type { Entries } from './entries.js'
-import type { Hold } from './turns.js'
+import type { Hold } from './key-order.js'
 
 /** A key as the calls of one round see and change it. */
 export interface KeyDraft {
@@ -63,7 +63,7 @@ export class Updates<T> {
   }
 
   #open(key: string, first: Caller, call: StoreCall): void {
-    const { turns } = this.entries.client
+    const { order } = this.entries.client
     const fullKey = this.entries.fullKeyOf(key)
     const round: Round = { callers: [first], call, hold: undefined }
     const close = (): void => {
@@ -73,13 +73,13 @@ export class Updates<T> {
       close()
       return this.#runRound(key, round)
     }
-    const wait = turns.before(fullKey, call)
+    const wait = order.before(fullKey, call)
     if (wait !== undefined) this.#gathering.set(key, round)
     const done = (wait?.then(begin) ?? begin()).catch((error: unknown) => {
       close()
       for (const { reject } of round.callers) reject(error)
     })
-    round.hold = turns.hold(fullKey, done, first.update.adds !== undefined)
+    round.hold = order.hold(fullKey, done, first.update.adds !== undefined)
   }
 
   async #runRound(key: string, { callers, call }: Round): Promise<void> {

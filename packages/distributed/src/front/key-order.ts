@@ -18,7 +18,7 @@ export interface Hold {
   isFollowed: boolean
 }
 
-export class Turns {
+export class KeyOrder {
   /** The latest hold of each key. */
   readonly #holds = new Map<string, Hold>()
   #barrier: Promise<unknown> | undefined

@@ -3,14 +3,14 @@ import { CacheTimeoutError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
 import type { StoreCall } from '../store/cache-store.js'
 import { EMPTY_STORE } from './empty-store.js'
-import { Turns } from './turns.js'
+import { KeyOrder } from './key-order.js'
 
 const CALL: StoreCall = { deadline: 1000, timeout: 1000, isOptional: false, consistency: undefined, signal: undefined }
 const tick = () => new Promise(setImmediate)
 
 function setUp(ready?: () => Promise<void> | undefined) {
   const clock = new ManualClock()
-  const turns = new Turns({ ...EMPTY_STORE, clock, ...(ready && { ready }) })
+  const order = new KeyOrder({ ...EMPTY_STORE, clock, ...(ready && { ready }) })
   /** The calls that have reached the store, in their order. */
   const reached: string[] = []
   const after = (name: string, wait: Promise<unknown> | undefined) => {
@@ -23,15 +23,15 @@ function setUp(ready?: () => Promise<void> | undefined) {
     const until = new Promise<void>((resolve, reject) => {
       end = (error) => (error ? reject(error) : resolve())
     })
-    turns.hold(key, until, hasValue)
+    order.hold(key, until, hasValue)
     return async (error?: Error) => {
       end(error)
       await tick()
     }
   }
-  const call = (key: string, name = key) => after(name, turns.before(key, CALL))
-  const invalidate = (name = 'invalidation') => after(name, turns.beforeInvalidation(CALL))
-  return { clock, turns, reached, hold, call, invalidate }
+  const call = (key: string, name = key) => after(name, order.before(key, CALL))
+  const invalidate = (name = 'invalidation') => after(name, order.beforeInvalidation(CALL))
+  return { clock, order, reached, hold, call, invalidate }
 }
 
 describe('calls', () => {
@@ -45,7 +45,7 @@ describe('calls', () => {
   it.each([undefined, new Error('failed')])(
     'for a held key wait in their order, and others do not: %s',
     async (error) => {
-      const { clock, turns, reached, hold, call } = setUp()
+      const { clock, order, reached, hold, call } = setUp()
       const end = hold('a', true)
       call('a', 'first')
       call('b')
@@ -54,7 +54,7 @@ describe('calls', () => {
       expect(reached).toEqual(['b'])
       await end(error)
       expect(reached).toEqual(['b', 'first', 'second'])
-      expect([turns.holdOf('a'), turns.before('a', CALL), clock.pendingTimers]).toEqual([undefined, undefined, 0])
+      expect([order.holdOf('a'), order.before('a', CALL), clock.pendingTimers]).toEqual([undefined, undefined, 0])
     },
   )
 
@@ -70,8 +70,8 @@ describe('calls', () => {
   })
 
   it('mark the hold that they wait for, so that no later call joins it and overtakes them', () => {
-    const { turns, hold, call, invalidate } = setUp()
-    const followed = () => ['a', 'b'].map((key) => turns.holdOf(key)!.isFollowed)
+    const { order, hold, call, invalidate } = setUp()
+    const followed = () => ['a', 'b'].map((key) => order.holdOf(key)!.isFollowed)
     for (const key of ['a', 'b']) hold(key, false)
     call('a')
     expect(followed()).toEqual([true, false])
@@ -80,9 +80,9 @@ describe('calls', () => {
   })
 
   it('wait until their deadline at most', async () => {
-    const { clock, turns, hold } = setUp()
+    const { clock, order, hold } = setUp()
     hold('a', true)
-    const outcomes = [turns.before('a', CALL)!, turns.beforeInvalidation(CALL)!].map((wait) =>
+    const outcomes = [order.before('a', CALL)!, order.beforeInvalidation(CALL)!].map((wait) =>
       wait.catch((error) => error),
     )
     clock.advance(1000)
@@ -91,15 +91,15 @@ describe('calls', () => {
 
   it('wait for a store that has to prepare, and fail with it, also behind a hold', async () => {
     const down = new Error('down')
-    const { turns, hold } = setUp(() => Promise.reject(down))
+    const { order, hold } = setUp(() => Promise.reject(down))
     hold('held', false)
-    for (const key of ['free', 'held']) await expect(turns.before(key, CALL)).rejects.toBe(down)
+    for (const key of ['free', 'held']) await expect(order.before(key, CALL)).rejects.toBe(down)
   })
 })
 
 describe('an invalidation', () => {
   it('waits for the values that were set before it, and all later calls wait for it', async () => {
-    const { turns, reached, hold, call, invalidate } = setUp()
+    const { order, reached, hold, call, invalidate } = setUp()
     const [endA, endB] = [hold('a', true), hold('b', true)]
     invalidate('first')
     call('other')
@@ -109,7 +109,7 @@ describe('an invalidation', () => {
     expect(reached).toEqual([])
     await endB()
     expect(reached).toEqual(['first', 'other', 'second', 'a'])
-    expect(turns.before('other', CALL)).toBeUndefined()
+    expect(order.before('other', CALL)).toBeUndefined()
   })
 
   it('does not wait for a call that stores no value of its own', () => {

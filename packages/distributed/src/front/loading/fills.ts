@@ -1,0 +1,106 @@
+/**
+ * The write after a load. A loaded value is stored only if the store finds the key as it was read, so a change by any client since
+ * the load began wins over the value. The caller gets the value even if it cannot be stored.
+ */
+import type { Fence, Storing } from '@mtaio/core/engine'
+import { CacheConnectionError } from '@mtaio/exceptions'
+import type { EncodedValue, Lookup } from '../../store/cache-store.js'
+import type { Entries } from '../entries.js'
+import { type EntryOptions, entryOf } from '../lifetime.js'
+import type { Reporter } from '../reporter.js'
+import type { Found } from './found.js'
+import { RecentKeys } from './recent-keys.js'
+
+export class Fills<T> {
+  /** The keys of the latest fills. */
+  readonly recent = new RecentKeys()
+  /** False from a fill that could not reach the store until the next one that does. */
+  #isStoreReachable = true
+
+  constructor(
+    private readonly entries: Entries<T>,
+    private readonly reporter: Reporter<T>,
+  ) {}
+
+  /** Stores a loaded value, and returns it as a hit would. */
+  async fill(key: string, loaded: T, storing: Storing, fence: Fence, found: Found<T>): Promise<T> {
+    const { client } = this.entries
+    const { lookup, keepInOutage } = found
+    this.reporter.counts.loads++
+    const hasPlace = lookup !== undefined || keepInOutage !== undefined
+    const isWanted = storing.isStored && hasPlace && fence.holds(storing.tags) && !client.isClosed
+    const { value, encoded } = this.#encode(key, loaded, isWanted)
+    if (isWanted && encoded !== undefined && lookup === undefined) {
+      await this.#keepInOutage(key, encoded, storing, fence, keepInOutage!)
+    } else if (isWanted && encoded !== undefined) {
+      const stored = client.track(this.#store(key, value, encoded, storing, lookup!))
+      // Only the store can tell whether the callers who have joined the load may have its value.
+      const needsVerdict = found.isShared === true && (storing.tags?.length ?? 0) > 0
+      const waits = client.options.waitsForWrite || needsVerdict || found.releaseLease !== undefined
+      // While writes fail, loads do not wait for them.
+      if (waits && this.#isStoreReachable) await stored
+    }
+    if (isWanted) this.recent.add(key)
+    this.reporter.events.emit('load', key, value, storing.seconds)
+    return value
+  }
+
+  /** Removes a value that the source no longer has, unless the key has changed since it was read. */
+  remove(key: string, found: Found<T> | undefined): void {
+    const { entries } = this
+    const { client } = entries
+    const lookup = found?.lookup
+    if (found === undefined || lookup === undefined) return entries.near?.drop(key)
+    const removal = client.track(entries.removeIfUnchanged(key, lookup, client.optionalCall({})))
+    found.removal = removal.catch((error: unknown) => this.reporter.degraded(error))
+  }
+
+  /** Gives a loaded value the shape of a hit, even if it is not stored. A value that the codec refuses stays as it is. */
+  #encode(key: string, loaded: T, isWanted: boolean): { value: T; encoded?: EncodedValue } {
+    const { codec } = this.entries.client.options
+    if (loaded === undefined || !(isWanted || codec.convertsValues)) return { value: loaded }
+    try {
+      const encoded = codec.encode(key, loaded)
+      return { value: codec.asRead(key, loaded, encoded) as T, encoded }
+    } catch (error) {
+      this.reporter.degraded(error)
+      return { value: loaded }
+    }
+  }
+
+  /** Keeps a copy in the near cache, as the store would keep one: the loader may go on changing its object. */
+  async #keepInOutage(
+    key: string,
+    encoded: EncodedValue,
+    storing: Storing,
+    fence: Fence,
+    keep: NonNullable<Found<T>['keepInOutage']>,
+  ): Promise<void> {
+    const { entries } = this
+    try {
+      const copy = (await entries.client.options.codec.decode(key, encoded)) as T
+      if (fence.holds(storing.tags)) keep(copy, entryOf(encoded, optionsOf(storing), entries.now()))
+    } catch (error) {
+      this.reporter.degraded(error)
+    }
+  }
+
+  /** Never rejects. */
+  async #store(key: string, value: T, encoded: EncodedValue, storing: Storing, lookup: Lookup): Promise<void> {
+    const { entries } = this
+    const call = entries.client.optionalCall({})
+    try {
+      const result = await entries.fill(key, encoded, optionsOf(storing), lookup, call)
+      if (result === 'stored') this.reporter.stored(key, value)
+      else storing.wasInvalidated = true
+      this.#isStoreReachable = true
+    } catch (error) {
+      this.#isStoreReachable = !(error instanceof CacheConnectionError)
+      this.reporter.degraded(error)
+    }
+  }
+}
+
+function optionsOf({ ttl, slidingMs, tags, fingerprint, staleFor, refreshAhead }: Storing): EntryOptions {
+  return { ttlMs: ttl, slidingMs, tags, fingerprint, staleFor, loadedTtl: refreshAhead > 0 ? ttl : undefined }
+}

@@ -1,0 +1,173 @@
+/**
+ * `getOrSet` over a store. Core's `Loader` shares and times the loads; `Lookups` reads before a load, and `Fills` stores after it.
+ *
+ * If the store does not answer, or the stored value cannot be decoded, the caller gets the loader's value.
+ */
+import type { Clock, Load } from '@mtaio/core'
+import {
+  type CheckedLoading,
+  type Fence,
+  Fences,
+  Loader,
+  type LoadTarget,
+  type MaybePromise,
+  parseValue,
+  type Stale,
+  type Storing,
+  valuesOf,
+  withinThisLoad,
+} from '@mtaio/core/engine'
+import { CacheLoadError } from '@mtaio/exceptions'
+import type { CallSettings } from '../client.js'
+import type { Entries } from '../entries.js'
+import type { NearEntry } from '../near/near-namespace.js'
+import type { Reads } from '../reads.js'
+import type { Reporter } from '../reporter.js'
+import { Fills } from './fills.js'
+import type { Found, LoadCall } from './found.js'
+import { Leases } from './leases.js'
+import { Lookups } from './lookups.js'
+import { raceWithStore } from './outages.js'
+
+export class Loads<T> implements LoadTarget<T, Found<T>> {
+  readonly clock: Required<Clock>
+  readonly defaultTtl: number
+  readonly isDisabled: boolean
+  /** Broken by this client's invalidations. The store notices those of other clients. */
+  readonly fences = new Fences()
+  readonly loader: Loader<T, Found<T>> = new Loader(this)
+  readonly #lookups: Lookups<T>
+  readonly #fills: Fills<T>
+  readonly #leases: Leases<T>
+
+  constructor(
+    private readonly entries: Entries<T>,
+    reads: Reads<T>,
+    private readonly reporter: Reporter<T>,
+  ) {
+    const { clock, options } = entries.client
+    this.clock = clock
+    this.defaultTtl = options.defaultTtl
+    this.isDisabled = !options.isEnabled
+    this.#lookups = new Lookups(entries, reads, reporter)
+    this.#fills = new Fills(entries, reporter)
+    this.#leases = new Leases(entries, this.#lookups)
+  }
+
+  /** Returns the entry in the near cache, if the call needs neither the store nor a refresh. */
+  nearHit(key: string, options: CheckedLoading, settings: CallSettings): NearEntry<T> | undefined {
+    return this.#lookups.nearHit(key, options, settings)
+  }
+
+  async getOrSet(key: string, call: LoadCall<T>, near: NearEntry<T> | undefined): Promise<T> {
+    const within = withinThisLoad()
+    const fillsBefore = this.#fills.recent.count
+    let found = await this.#lookups.find(key, call, near)
+    if (this.#isOvertaken(found, fillsBefore)) found = await this.#lookups.find(key, call)
+    if (found.hit === undefined || call.options.refreshAhead > 0) return within(() => this.#refreshOrLoad(key, found))
+    return this.#refreshOrLoad(key, found)
+  }
+
+  async getOrSetMany(keys: readonly string[], call: LoadCall<T>): Promise<Map<string, T>> {
+    const within = withinThisLoad()
+    const lookups = this.#lookups
+    const { options, settings } = call
+    // All keys are read before any load begins, because loads that begin together share one call of the loader.
+    const fillsBefore = this.#fills.recent.count
+    let found = await Promise.all(keys.map((key) => lookups.find(key, call, lookups.nearHit(key, options, settings))))
+    if (found.some((each) => this.#isOvertaken(each, fillsBefore))) {
+      found = await Promise.all(
+        found.map((each) => (this.#isOvertaken(each, fillsBefore) ? lookups.find(each.key, call) : each)),
+      )
+    }
+    return within(() => valuesOf(keys, (key, index) => this.#refreshOrLoad(key, found[index]!)))
+  }
+
+  /** True if a load ended while the key was being read. No load is left to share then, and another read finds its value. */
+  #isOvertaken({ key, hit, call }: Found<T>, fillsBefore: number): boolean {
+    return hit === undefined && !call.options.force && this.#fills.recent.hasSince(fillsBefore, key)
+  }
+
+  #refreshOrLoad(key: string, found: Found<T>): MaybePromise<T> {
+    const { call, lookup, live, hit } = found
+    const { load, options, handle } = call
+    const hasAnswer = lookup !== undefined || live !== undefined
+    if (hasAnswer && !options.force) this.reporter.count(key, hit)
+    if (hit !== undefined) {
+      if (lookup !== undefined && this.#lookups.isRefreshDue(live!.entry, options)) {
+        this.loader.refresh(key, load, options, found, live!.value)
+      }
+      return hit
+    }
+    let loaded = this.loader.load(key, load, options, found, handle)
+    if (found.stale !== undefined || live !== undefined) loaded = loaded.finally(() => found.removal)
+    if (!hasAnswer && !options.force) {
+      loaded = raceWithStore(loaded, () => this.#lookups.retry(key, call), this.entries.client.store.clock)
+    }
+    const { schema } = options
+    if (schema === undefined) return loaded
+    return loaded.then((value) => (value === undefined ? value : parseValue<T>(schema, key, value)))
+  }
+
+  // What `Loader` needs; see `LoadTarget`.
+
+  fill(key: string, loaded: T, storing: Storing, fence: Fence, found: Found<T>): Promise<T> {
+    return this.#fills.fill(key, loaded, storing, fence, found)
+  }
+
+  delete(key: string, found: Found<T> | undefined): void {
+    this.#fills.remove(key, found)
+  }
+
+  stale(_key: string, { stale }: Found<T>): Stale<T> | undefined {
+    return stale && { ...stale, age: Math.max(0, this.entries.now() - stale.since) }
+  }
+
+  async staleNow(key: string, before: Found<T>): Promise<Stale<T> | undefined> {
+    const lookups = this.#lookups
+    const found = await lookups
+      .readAgain(key, before.call)
+      .catch((error: unknown) => (before.lookup === undefined ? lookups.withoutStore(key, before.call, error) : before))
+    const { live } = found
+    return live === undefined
+      ? this.stale(key, found)
+      : { value: live.value, age: 0, fingerprint: live.entry.fingerprint }
+  }
+
+  findAgain(key: string, { call }: Found<T>): Promise<Found<T>> {
+    return this.#lookups.findAgain(key, call)
+  }
+
+  replacedTags(_key: string, { lookup }: Found<T>): readonly string[] | undefined {
+    return lookup?.entry?.tags
+  }
+
+  readonly hasChanged = (begun: Found<T>, found: Found<T>): boolean => {
+    begun.isShared = true
+    if (found.lookup === undefined) return false
+    // A load that began without the store may be older than any change.
+    if (begun.lookup === undefined) return true
+    return this.entries.store.hasChanged(begun.key, begun.lookup, found.lookup)
+  }
+
+  wrapLoad(load: Load<T>, options: CheckedLoading, found: Found<T>): Load<T> {
+    return options.singleFlight === 'cluster' && !this.isDisabled ? this.#leases.around(load, options, found) : load
+  }
+
+  loadEnded(found: Found<T>): void {
+    found.releaseLease?.()
+  }
+
+  servedStale(): void {
+    this.reporter.counts.staleHits++
+  }
+
+  loadFailed(key: string, cause: unknown, seconds: number, isBackground: boolean): void {
+    const { reporter } = this
+    reporter.counts.loadFailures++
+    reporter.events.emit('loadError', key, cause, seconds)
+    if (!isBackground) return
+    const text = `the value of '${key}' could not be refreshed; the old one is returned until it expires`
+    reporter.report(new CacheLoadError(text, { key, cause }))
+  }
+}
