@@ -59,9 +59,9 @@ import type { LoadCall } from './loading/found.js'
 import { NamespaceState } from './namespace-state.js'
 import type { NearNamespace } from './near/near-namespace.js'
 import { checkTimeout } from './options.js'
-import type { Reporter } from './reporter.js'
+import type { Events, Reporter } from './reporter.js'
 import { storeBackend } from './transactions.js'
-import type { CallOptions, SharedCacheStats } from './types.js'
+import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
 
 /** What makes one handle. */
 export interface FrontParts<T> {
@@ -86,7 +86,8 @@ export function rootOf<T>(parts: ClientParts): FrontParts<T> & { readonly report
   return { state, defaults, settings: {}, schema: undefined, handle: undefined, reporter: state.reporter }
 }
 
-export class Front<T> extends CacheAliases<T> {
+/** Methods with several overloads in `Cache` return `any`: no other type satisfies all overloads. */
+export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   readonly #parts: FrontParts<T>
   readonly #state: NamespaceState<T>
   readonly #client: Client
@@ -126,12 +127,12 @@ export class Front<T> extends CacheAliases<T> {
 
   // Reading.
 
-  get(key: string, fallback?: unknown): Promise<unknown> {
+  get(key: string, fallback?: unknown): Promise<any> {
     return this.#get(key, fallback)
   }
 
-  async getOrThrow(key: string): Promise<unknown> {
-    return checkFound(key, await this.#get(key, undefined))
+  async getOrThrow(key: string): Promise<T> {
+    return checkFound(key, (await this.#get(key, undefined)) as T | undefined)
   }
 
   peek(key: string): Promise<T | undefined> {
@@ -156,7 +157,7 @@ export class Front<T> extends CacheAliases<T> {
     )
   }
 
-  getMany(keys: Iterable<string>, fallback?: unknown): Promise<Map<string, unknown>> {
+  getMany(keys: Iterable<string>, fallback?: unknown): Promise<Map<string, any>> {
     return this.#call((call) =>
       inBatch('getMany', this.#distinct(keys), (key) =>
         this.#value(key, call, true, (value) => this.#counted(key, value, fallback)),
@@ -210,7 +211,7 @@ export class Front<T> extends CacheAliases<T> {
 
   // Loading.
 
-  getOrSet(key: string, load?: unknown, more?: GetOrSetOptions): Promise<T> {
+  getOrSet(key: string, load?: unknown, more?: GetOrSetOptions): Promise<any> {
     const { loads, reporter } = this.#state
     const { defaults } = this.#parts
     try {
@@ -282,7 +283,7 @@ export class Front<T> extends CacheAliases<T> {
     })
   }
 
-  increment(key: string, by = 1, options: IncrementOptions = {}): Promise<number | { value: number; ttl: number }> {
+  increment(key: string, by = 1, options: IncrementOptions = {}): Promise<any> {
     const { entries, changes } = this.#state
     return this.#change(async (call) => {
       entries.checkKey(key)
@@ -312,10 +313,7 @@ export class Front<T> extends CacheAliases<T> {
     return this.#change((call) => this.#state.changes.delete(key, call))
   }
 
-  deleteMany(
-    keys: Iterable<string>,
-    options: { each?: boolean | undefined } = {},
-  ): Promise<number | Map<string, boolean>> {
+  deleteMany(keys: Iterable<string>, options: { each?: boolean | undefined } = {}): Promise<any> {
     return this.#change(async (call) => {
       checkKnownOptions(options, ['each'], 'deleteMany')
       const deleted = await inBatch('deleteMany', this.#distinct(keys), (key) => this.#state.changes.delete(key, call))
@@ -430,7 +428,7 @@ export class Front<T> extends CacheAliases<T> {
   // The rest.
 
   /** The constructor's loaders are for its own keys; the `loading` defaults hold here, too. */
-  namespace(name: string, options?: NamespaceOptions): Front<unknown> {
+  namespace(name: string, options?: NamespaceOptions): Front<any> {
     this.#checkOpen()
     checkNamespaceName(name)
     const { schema } = checkNamespaceOptions(options)
@@ -446,6 +444,8 @@ export class Front<T> extends CacheAliases<T> {
     return front
   }
 
+  transaction<R>(body: (txn: Transaction<T>) => MaybePromise<R>, options?: TransactionOptions): Promise<R>
+  transaction(): Transaction<T>
   transaction<R>(
     body?: (txn: Transaction<T>) => MaybePromise<R>,
     options?: TransactionOptions,
@@ -484,7 +484,7 @@ export class Front<T> extends CacheAliases<T> {
     if (entries.near !== undefined) entries.near.counts = { hits: 0, misses: 0, invalidations: 0 }
   }
 
-  on(event: string, listener: (...args: unknown[]) => unknown): () => void {
+  on<E extends keyof Events<T>>(event: E, listener: (...args: Events<T>[E]) => unknown): () => void {
     this.#checkOpen()
     const remove = this.#state.reporter.events.on(event, listener)
     return this.#parts.handle?.keep(remove) ?? remove

@@ -16,7 +16,7 @@ const KNOWN = ['store', ...SHARED_OPTIONS.filter((name) => name !== 'namespace')
 const STORE_METHODS = ['now', 'start', 'namespace', 'close'] as const
 
 // Typed by the contract alone, so that the published declarations have its overloads and nothing internal.
-export const SharedCacheBase = Front as unknown as new <T>(root: object) => SharedCache<T>
+export const SharedCacheBase = Front as new <T>(root: object) => SharedCache<T>
 
 /**
  * A cache over a `CacheStore` of your own, with all that `DistributedCache` does above its servers: loading, namespaces, transactions,
