@@ -30,7 +30,7 @@ export function openFile(path: string, options: Partial<SqliteCacheOptions> = {}
 }
 
 export function storeOf(cache: unknown): CacheStore {
-  return stateOf(cache, 'storeOf').entries.client.parts.store
+  return stateOf(cache, 'storeOf').entries.client.dependencies.store
 }
 
 /** A plain connection, as another program would have it. */

@@ -5,7 +5,7 @@ import { CacheBatchError } from '@mtaio/exceptions'
 /**
  * Runs a call for many keys at once.
  *
- * @throws CacheBatchError naming the keys that failed and those that did not; the error itself where there was one key
+ * @throws CacheBatchError naming the keys that failed and those that did not; if there was only one key, that key's error
  */
 export async function inBatch<R>(
   operation: string,

@@ -65,7 +65,7 @@ export class Changes<T> {
     return this.#updates.run(key, { needsValue: false, apply }, call)
   }
 
-  /** Deletes a key, and returns its value. */
+  /** Deletes a key and returns its value. */
   async take(key: string, call: StoreCall): Promise<T | undefined> {
     const { codec } = this.entries.client.options
     const apply = async (draft: KeyDraft): Promise<T | undefined> => {
@@ -80,7 +80,7 @@ export class Changes<T> {
     return value
   }
 
-  /** Stores the key anew in any case, which keeps loads under way from being stored. */
+  /** Writes the key even if it is absent, so that loads under way are not stored. */
   expire(key: string, call: StoreCall): Promise<boolean> {
     const { entries } = this
     const apply = (draft: KeyDraft): boolean => {
@@ -95,7 +95,7 @@ export class Changes<T> {
     })
   }
 
-  /** Adds to a number, 0 where the key is absent. An existing one keeps its TTL and tags. */
+  /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */
   async increment(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
     const { entries } = this
     const { store } = entries
@@ -107,7 +107,7 @@ export class Changes<T> {
     return counter
   }
 
-  /** For tagged and encrypted numbers. */
+  /** Adds in this process, for numbers that the store cannot add to: tagged and encrypted ones. */
   #addHere(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
     const { entries } = this
     const { codec } = entries.client.options

@@ -16,10 +16,10 @@ export interface CallSettings {
   readonly consistency?: StoreCall['consistency']
 }
 
-/** The part of a call's time that it waits for a store which it can do without. */
+/** A call that can go on without the store waits for the store only this fraction of its timeout. */
 export const OPTIONAL_TIMEOUT_FRACTION = 1 / 4
 
-export interface ClientParts {
+export interface ClientDependencies {
   /** The name of the cache's class, for `console.log`. */
   readonly kind: string
   readonly store: CacheStore
@@ -33,24 +33,24 @@ export interface ClientParts {
 export class Client {
   readonly store: CacheStore
   readonly options: CheckedSharedOptions<unknown>
-  /** Its timers keep a process alive whose caller waits, and it runs while the event loop is blocked. */
+  /** For waits of callers. Unlike the store's clock, this clock also runs while the event loop is blocked. */
   readonly clock: Required<Clock>
   readonly near: NearCache | undefined
   readonly order: KeyOrder
   readonly handles = new HandleCollector()
   isClosed = false
-  /** How many calls of `change` are under way, and what waits for their end. */
+  /** The number of changes under way (see `track`), and the calls of `close` that wait for them. */
   #changes = 0
   readonly #waiting: (() => void)[] = []
   #closing: Promise<void> | undefined
 
   /** @throws CacheConfigError for a near cache over a store that reports no changes */
   constructor(
-    readonly parts: ClientParts,
+    readonly dependencies: ClientDependencies,
     onError: (error: unknown) => void,
   ) {
-    const { options } = parts
-    const store = options.isEnabled ? parts.store : EMPTY_STORE
+    const { options } = dependencies
+    const store = options.isEnabled ? dependencies.store : EMPTY_STORE
     this.store = store
     this.options = options
     this.clock = options.clock ?? systemClock
@@ -60,21 +60,21 @@ export class Client {
     this.near = new NearCache(store as Required<CacheStore>, this.clock, options.nearCache, onError)
   }
 
-  /** @throws the signal's reason if that has aborted */
+  /** Returns the limits of a call that begins now. @throws the signal's reason if the signal has aborted */
   call({ signal, timeout = this.options.operationTimeout, consistency }: CallSettings): StoreCall {
     signal?.throwIfAborted()
     return { deadline: this.store.clock.now() + timeout, timeout, isOptional: false, consistency, signal }
   }
 
-  /** A call that the caller can do without. @param share - of the time of a call */
-  optionalCall(settings: CallSettings, share = OPTIONAL_TIMEOUT_FRACTION): StoreCall {
-    const timeout = (settings.timeout ?? this.options.operationTimeout) * share
+  /** The same for a caller that can go on without the store. @param fraction - of the call's timeout */
+  optionalCall(settings: CallSettings, fraction = OPTIONAL_TIMEOUT_FRACTION): StoreCall {
+    const timeout = (settings.timeout ?? this.options.operationTimeout) * fraction
     const { signal, consistency } = settings
     signal?.throwIfAborted()
     return { deadline: this.store.clock.now() + timeout, timeout, isOptional: true, consistency, signal }
   }
 
-  /** Ends a wait with the signal's reason. @param timeout - ends it also where it takes many commands, ms */
+  /** Ends the wait for `result` when the signal aborts. @param timeout - for the whole call, even one of many steps, ms */
   limit<R>(result: Promise<R>, signal: AbortSignal | undefined, timeout = FOREVER): Promise<R> {
     if (signal === undefined && timeout === FOREVER) return result
     const late = (): Error =>
@@ -82,7 +82,7 @@ export class Client {
     return withTimeout(this.store.clock, result, timeout, late, signal)
   }
 
-  /** Counts a change as under way until `result` settles: closing the cache waits for it. */
+  /** Counts a change as under way until `result` settles: `close` waits for such changes. */
   track<R>(result: Promise<R>): Promise<R> {
     this.#changes++
     return result.then(this.#succeeded, this.#failed)
@@ -100,7 +100,7 @@ export class Client {
     await Promise.resolve()
     if (this.#changes > 0) await new Promise<void>((resolve) => void this.#waiting.push(resolve))
     this.near?.close()
-    await this.parts.store.close()
+    await this.dependencies.store.close()
   }
 
   readonly #succeeded = <R>(value: R): R => {

@@ -4,6 +4,7 @@
  */
 import { checkKey, type MaybePromise } from '@mtaio/core/engine'
 import { CacheKeyError } from '@mtaio/exceptions'
+import { NUMBER } from '../codec/encoded.js'
 import { isWellFormed } from '../codec/utf8.js'
 import type {
   EncodedValue,
@@ -21,8 +22,6 @@ import type { NearNamespace } from './near/near-namespace.js'
 
 export const WHOLE: ReadOptions = { withValue: true, purpose: 'look' }
 export const HEAD: ReadOptions = { withValue: false, purpose: 'look' }
-/** The codec of counters. */
-const NUMBER_CODEC = 4
 
 export class Entries<T> {
   readonly store: StoreNamespace
@@ -69,9 +68,9 @@ export class Entries<T> {
   }
 
   /**
-   * The live entry that a read has found.
+   * Returns the live entry that a read has found.
    *
-   * @param withValue - whether it is decrypted next; else its seal is checked here
+   * @param withValue - true if the caller decrypts the entry next; otherwise its seal is checked here
    * @throws CacheSerializationError
    */
   liveIn(key: string, { entry, staleSince, error }: Lookup, withValue = true): StoredEntry | undefined {
@@ -81,7 +80,7 @@ export class Entries<T> {
     return entry
   }
 
-  /** @throws CacheSerializationError if it cannot be decrypted */
+  /** @throws CacheSerializationError if the entry cannot be decrypted */
   decrypt(key: string, entry: StoredEntry): StoredEntry {
     const { encryption } = this.client.options
     const isPlain = entry.seal === undefined && (!encryption.isOn || isCounter(entry))
@@ -93,7 +92,7 @@ export class Entries<T> {
     return encryption.isOn ? encryption.encrypt(this.fullKeyOf(key), entry) : entry
   }
 
-  /** The value; a promise of it where it is compressed. @throws CacheSerializationError when it cannot be decoded */
+  /** Returns the value, or a promise if the entry is compressed. @throws CacheSerializationError if it cannot be decoded */
   decode(key: string, entry: StoredEntry): MaybePromise<T> {
     return this.client.options.codec.decode(key, this.decrypt(key, entry)) as MaybePromise<T>
   }
@@ -203,7 +202,7 @@ export class Entries<T> {
   }
 }
 
-/** Stores add to counters, so those are never encrypted. */
+/** A store adds to a counter by itself, so counters are never encrypted. */
 function isCounter({ codec, seal, tags, sliding, fingerprint }: StoredEntry): boolean {
-  return codec === NUMBER_CODEC && seal === undefined && tags.length === 0 && !sliding && fingerprint === undefined
+  return codec === NUMBER && seal === undefined && tags.length === 0 && !sliding && fingerprint === undefined
 }

@@ -53,7 +53,7 @@ import {
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
 import { inBatch } from './batch.js'
-import { type CallSettings, Client, type ClientParts } from './client.js'
+import { type CallSettings, Client, type ClientDependencies } from './client.js'
 import { HEAD, WHOLE } from './entries.js'
 import type { LoadCall } from './loading/found.js'
 import { NamespaceState } from './namespace-state.js'
@@ -63,15 +63,15 @@ import type { Events, Reporter } from './reporter.js'
 import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
 
-/** What makes one handle. */
-export interface FrontParts<T> {
+/** What one handle is made of. */
+export interface FrontDependencies<T> {
   readonly state: NamespaceState<T>
   readonly defaults: DefaultLoading<T>
   readonly settings: CallSettings
   readonly schema: StandardSchema | undefined
   /** `undefined` for the cache itself. */
   readonly handle: Handle | undefined
-  /** For a view from `with`: the object that it was made of, whose collection would close the handle. */
+  /** For a view from `with`: the view's source. The view keeps it from being collected, which would close the handle. */
   readonly origin?: object
 }
 
@@ -79,26 +79,28 @@ const CONSISTENCIES: readonly unknown[] = [undefined, 'one', 'quorum', 'all']
 /** The longest pause before a transaction in conflict runs again, ms. */
 const MAX_RETRY_PAUSE = 100
 
-/** The parts of a new cache over a store, and where its store reports to. */
-export function rootOf<T>(parts: ClientParts): FrontParts<T> & { readonly reporter: Reporter<T> } {
-  const state: NamespaceState<T> = new NamespaceState<T>(new Client(parts, (error) => state.reporter.report(error)))
-  const defaults = parts.options.loading as DefaultLoading<T>
+/** Returns what a new cache over a store is made of, and the reporter for the store's events. */
+export function rootOf<T>(dependencies: ClientDependencies): FrontDependencies<T> & { readonly reporter: Reporter<T> } {
+  const state: NamespaceState<T> = new NamespaceState<T>(
+    new Client(dependencies, (error) => state.reporter.report(error)),
+  )
+  const defaults = dependencies.options.loading as DefaultLoading<T>
   return { state, defaults, settings: {}, schema: undefined, handle: undefined, reporter: state.reporter }
 }
 
 /** Methods with several overloads in `Cache` return `any`: no other type satisfies all overloads. */
 export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
-  readonly #parts: FrontParts<T>
+  readonly #dependencies: FrontDependencies<T>
   readonly #state: NamespaceState<T>
   readonly #client: Client
   readonly #settings: CallSettings
   readonly #schema: StandardSchema | undefined
   readonly #near: NearNamespace<T> | undefined
 
-  constructor(parts: FrontParts<T>) {
+  constructor(dependencies: FrontDependencies<T>) {
     super()
-    const { state, settings, schema } = parts
-    this.#parts = parts
+    const { state, settings, schema } = dependencies
+    this.#dependencies = dependencies
     this.#state = state
     this.#client = state.entries.client
     this.#settings = settings
@@ -106,7 +108,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     this.#near = state.reads.nearFor(settings)
   }
 
-  /** What all handles of the namespace share: `withCache` tells by it whether two functions use one cache. */
+  /** What all handles of the namespace share: `withCache` compares this object to tell whether two functions use one cache. */
   get [Symbol.for('@mtaio/namespace')](): object {
     return this.#state
   }
@@ -122,7 +124,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       timeout: timeout === undefined ? before.timeout : checkTimeout(timeout, 'timeout'),
       consistency: consistency ?? before.consistency,
     }
-    return new Front({ ...this.#parts, settings, origin: this })
+    return new Front({ ...this.#dependencies, settings, origin: this })
   }
 
   // Reading.
@@ -169,7 +171,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { reads } = this.#state
     try {
       this.#checkOpen()
-      // A hit of the near cache makes no `StoreCall`. A function with an `await` would cost more than the rest of it.
+      // A hit of the near cache makes no `StoreCall`. An async function would cost more than the whole hit.
       const kept = this.#settings.signal?.aborted ? undefined : this.#near?.get(key)
       if (kept !== undefined) return Promise.resolve(this.#counted(key, kept.value, fallback))
     } catch (error) {
@@ -213,7 +215,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   getOrSet(key: string, load?: unknown, more?: GetOrSetOptions): Promise<any> {
     const { loads, reporter } = this.#state
-    const { defaults } = this.#parts
+    const { defaults } = this.#dependencies
     try {
       this.#checkOpen()
       const [one, options] = [defaults.one(load), defaults.options(load, more)]
@@ -228,15 +230,15 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   async getOrSetMany(keys: Iterable<string>, load?: unknown, more?: GetOrSetOptions): Promise<Map<string, T>> {
-    const { defaults } = this.#parts
+    const { defaults } = this.#dependencies
     this.#checkOpen()
     const distinct = this.#distinct(keys)
     return this.#state.loads.getOrSetMany(distinct, this.#loadCall(defaults.many(load), defaults.options(load, more)))
   }
 
-  /** A call with a signal or a time has them for its load, too. */
+  /** The signal and the timeout of `cache.with` apply to the load, too. */
   #loadCall(load: Load<T>, options: CheckedLoading): LoadCall<T> {
-    const { handle } = this.#parts
+    const { handle } = this.#dependencies
     const settings = this.#settings
     const { signal = settings.signal } = options
     const { timeout = FOREVER } = settings
@@ -325,7 +327,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.#schema === undefined ? run() : Promise.resolve(andThen(parseValue(this.#schema, key, value), run))
   }
 
-  // Invalidating. This client's loads are fenced at once, also where the store is away.
+  // Invalidating. This client's loads are fenced at once, even if the store cannot be reached.
 
   clear(): Promise<void> {
     const state = this.#state
@@ -390,7 +392,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     )
   }
 
-  /** Each key once, with what `take` makes of it unless that is `undefined`. An entry that cannot be read is left out. */
+  /** Yields each key once, with the result of `take`. Skips entries that cannot be read, and results that are `undefined`. */
   async *#walk<R>(
     options: IterationOptions | undefined,
     reading: ReadOptions,
@@ -427,7 +429,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   // The rest.
 
-  /** The constructor's loaders are for its own keys; the `loading` defaults hold here, too. */
+  /** A namespace inherits the `loading` defaults, but not the constructor's loaders, which are for the cache's own keys. */
   namespace(name: string, options?: NamespaceOptions): Front<any> {
     this.#checkOpen()
     checkNamespaceName(name)
@@ -450,13 +452,13 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     body?: (txn: Transaction<T>) => MaybePromise<R>,
     options?: TransactionOptions,
   ): Promise<R> | Transaction<T> {
-    const scope = { ...this.#parts, checkOpen: () => this.#checkOpen() }
+    const scope = { ...this.#dependencies, checkOpen: () => this.#checkOpen() }
     const open = () => new StagedTransaction(storeBackend(scope))
     if (body === undefined) return open()
-    const { clock, parts } = this.#client
+    const { clock, dependencies } = this.#client
     // A random pause, so that transactions in conflict do not collide again.
     const pause = (attempt: number): Promise<void> => {
-      const ms = Math.min(2 ** attempt, MAX_RETRY_PAUSE) * (parts.random ?? Math.random)()
+      const ms = Math.min(2 ** attempt, MAX_RETRY_PAUSE) * (dependencies.random ?? Math.random)()
       return new Promise((resolve) => void setWaitingTimer(clock, resolve, ms))
     }
     return runTransaction(open, body, options, pause)
@@ -472,7 +474,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       items: Number.NaN,
       weight: Number.NaN,
       degraded: reporter.degradedCalls,
-      ...this.#client.parts.storeStats?.(),
+      ...this.#client.dependencies.storeStats?.(),
       near: near && Object.freeze({ ...near.counts, items: near.items }),
     })
   }
@@ -487,7 +489,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   on<E extends keyof Events<T>>(event: E, listener: (...args: Events<T>[E]) => unknown): () => void {
     this.#checkOpen()
     const remove = this.#state.reporter.events.on(event, listener)
-    return this.#parts.handle?.keep(remove) ?? remove
+    return this.#dependencies.handle?.keep(remove) ?? remove
   }
 
   start(): Promise<void> {
@@ -507,7 +509,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   /** Ends this handle of a namespace. For the cache itself: ends all handles, and closes the store once the changes under way are stored. */
   async close(): Promise<void> {
-    const { handle } = this.#parts
+    const { handle } = this.#dependencies
     if (handle !== undefined) return handle.close()
     const closed = this.#client.close()
     this.#state.abortLoads()
@@ -525,11 +527,11 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   [Symbol.for('nodejs.util.inspect.custom')](): string {
-    return `${this.#client.parts.kind} ${JSON.stringify(this)}`
+    return `${this.#client.dependencies.kind} ${JSON.stringify(this)}`
   }
 
   #checkOpen(): void {
-    if (this.#client.isClosed || this.#parts.handle?.isClosed) throw closedError()
+    if (this.#client.isClosed || this.#dependencies.handle?.isClosed) throw closedError()
   }
 
   /** Runs a call. An exception becomes a rejection. */
@@ -543,12 +545,12 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     }
   }
 
-  /** The same for a call that changes something. */
+  /** Runs a call that changes entries: `close` waits for it. */
   #change<R>(run: (call: StoreCall) => Promise<R>): Promise<R> {
     return this.#client.track(this.#call(run))
   }
 
-  /** Each key once. @throws CacheKeyError if one is invalid */
+  /** Returns each key once. @throws CacheKeyError if a key is invalid */
   #distinct(keys: Iterable<string>): readonly string[] {
     const distinct = keysOf(keys)
     for (const key of distinct) this.#state.entries.checkKey(key)
@@ -560,7 +562,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 }
 
-/** In a function of its own, the handle does not keep the object that users hold. */
+/** A function of its own, so that the handle's closure does not keep the object that users hold from being collected. */
 function handleOf(state: NamespaceState<unknown>): Handle {
   return new Handle(() => state.release())
 }

@@ -1,12 +1,12 @@
 /**
  * Time for deadlines. While the event loop is blocked nothing can be sent or received, so that time does not count: a call is
- * late only if the network or the node was.
+ * late only if the network or the server was.
  */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { setBackgroundTimer, systemClock } from '@mtaio/core/engine'
 
-/** How often the loop is looked at while the clock is in use, ms. */
-const BEAT = 50
+/** While the clock is in use, a timer (the beat) checks at this interval whether the event loop was blocked, ms. */
+const BEAT_INTERVAL = 50
 /** KeyOrder of up to so many ms count: garbage collection, or a machine that is busy. */
 const NORMAL_LAG = 50
 
@@ -18,8 +18,8 @@ export class LoopClock implements Required<Clock> {
 
   readonly now = (): number => {
     const now = systemClock.now()
-    if (this.cancelBeat === undefined) this.beatIn(BEAT, now)
-    // Before the overdue beat does it: a call that begins now would otherwise see the clock go back, and wait that much longer.
+    if (this.cancelBeat === undefined) this.beatIn(BEAT_INTERVAL, now)
+    // A block is discounted here, before the overdue beat fires. A call that begins now would otherwise see the clock go back later, and wait longer.
     else if (this.discountBlock(now)) this.beatIn(0, now)
     this.isUsed = true
     return now - this.blocked
@@ -55,7 +55,7 @@ export class LoopClock implements Required<Clock> {
       const firedAt = systemClock.now()
       this.discountBlock(firedAt)
       this.cancelBeat = undefined
-      if (this.isUsed) this.beatIn(BEAT, firedAt)
+      if (this.isUsed) this.beatIn(BEAT_INTERVAL, firedAt)
     }, delay)
   }
 }

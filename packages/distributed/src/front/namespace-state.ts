@@ -1,4 +1,4 @@
-/** What all handles of one namespace share, and how long it is kept. */
+/** What all handles of one namespace share, and how long that state is kept. */
 import { closedError } from '@mtaio/core/engine'
 import { Changes } from './changes.js'
 import type { Client } from './client.js'
@@ -7,8 +7,8 @@ import { Loads } from './loading/loads.js'
 import { Reads } from './reads.js'
 import { Reporter } from './reporter.js'
 
-/** Namespaces without an open handle that keep their statistics, near entries and background loads. Each takes about 4 KB. */
-const MAX_IDLE = 1000
+/** This many namespaces without an open handle keep their statistics, near entries and background loads. Each takes about 4 KB. */
+const MAX_IDLE_NAMESPACES = 1000
 
 export class NamespaceState<T> {
   readonly entries: Entries<T>
@@ -19,7 +19,7 @@ export class NamespaceState<T> {
   /** Of the whole cache: the number of its namespaces, and the idle ones, the longest idle first. */
   readonly tree: { count: number; readonly idle: Set<NamespaceState<unknown>> }
   readonly #children = new Map<string, NamespaceState<unknown>>()
-  /** Its open handles, and the namespaces within it. */
+  /** The number of this namespace's open handles and child namespaces. */
   #users = 0
 
   constructor(
@@ -35,7 +35,7 @@ export class NamespaceState<T> {
     this.changes = new Changes(this.entries, this.reporter, this.loads.fences)
   }
 
-  /** The namespace of this name within it, with one more user. */
+  /** Returns the child namespace of this name, and counts one more user of the child. */
   open(name: string): NamespaceState<unknown> {
     let child = this.#children.get(name)
     if (child === undefined) {
@@ -48,16 +48,16 @@ export class NamespaceState<T> {
     return child
   }
 
-  /** Counts one user less. */
+  /** Counts one user fewer. */
   release(): void {
     const { idle } = this.tree
     if (--this.#users > 0 || this.parent === undefined) return
     idle.add(this as NamespaceState<unknown>)
     const [longest] = idle
-    if (idle.size > MAX_IDLE) longest!.#forget()
+    if (idle.size > MAX_IDLE_NAMESPACES) longest!.#forget()
   }
 
-  /** This namespace and all within it. */
+  /** Yields this namespace and all namespaces within it. */
   *withDescendants(): Generator<NamespaceState<unknown>> {
     yield this as NamespaceState<unknown>
     for (const child of this.#children.values()) yield* child.withDescendants()
@@ -71,7 +71,7 @@ export class NamespaceState<T> {
     if (this.#users++ === 0) this.tree.idle.delete(this as NamespaceState<unknown>)
   }
 
-  /** Loads that still run are fenced by the store. */
+  /** Drops the state of an idle namespace. The store fences any of its loads that still run. */
   #forget(): void {
     const { client, names, path } = this.entries
     this.tree.idle.delete(this as NamespaceState<unknown>)

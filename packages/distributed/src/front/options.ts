@@ -1,6 +1,6 @@
 /** The options that every shared cache has, whatever its store, with all defaults. */
 import type { Clock, Duration, Load, LoadingOptions, LoadMany } from '@mtaio/core'
-import { checkBoolean, checkClock, checkText, DefaultLoading, parseDuration, valid } from '@mtaio/core/engine'
+import { checkBoolean, checkClock, checkText, DefaultLoading, FOREVER, parseDuration, valid } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Encryption, type EncryptionKey } from '../codec/encryption.js'
 import { type Classes, type CodecChoice, ValueCodec } from '../codec/value-codec.js'
@@ -96,9 +96,9 @@ export function checkSharedOptions<T>(raw: SharedCacheOptions<T>): CheckedShared
   }
 }
 
-/** @throws CacheConfigError for a time that does not end */
+/** @throws CacheConfigError for an infinite duration */
 export function checkTimeout(duration: Duration, name: string): number {
   const ms = parseDuration(duration, name)
-  if (ms < Number.POSITIVE_INFINITY) return ms
+  if (ms < FOREVER) return ms
   throw new CacheConfigError(`${name} must be finite: give seconds`)
 }

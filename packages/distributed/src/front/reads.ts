@@ -8,7 +8,7 @@ import type { Keep, NearNamespace } from './near/near-namespace.js'
 import type { Reporter } from './reporter.js'
 
 export class Reads<T> {
-  /** Keys that are being renewed: their other readers need not. */
+  /** The keys that are being renewed, so that concurrent readers do not renew them again. */
   readonly #renewing = new Set<string>()
 
   constructor(
@@ -16,7 +16,7 @@ export class Reads<T> {
     private readonly reporter: Reporter<T>,
   ) {}
 
-  /** The near cache, unless the calls need the store's own answer. */
+  /** Returns the near cache, unless the calls need the store's own answer. */
   nearFor({ consistency }: CallSettings): NearNamespace<T> | undefined {
     return consistency === undefined ? this.entries.near : undefined
   }
@@ -25,7 +25,7 @@ export class Reads<T> {
    * Reads a value from the store, after a miss of the near cache.
    *
    * @param isUse - whether the read keeps a sliding entry alive
-   * @param take - gets the value, which saves a promise
+   * @param take - is called with the value, which saves a promise
    */
   fetch<R>(key: string, call: StoreCall, isUse: boolean, take: (value: T | undefined) => MaybePromise<R>): Promise<R> {
     const read = (keep?: Keep<T>): Promise<R> =>
@@ -34,7 +34,7 @@ export class Reads<T> {
     return near === undefined ? read() : (near.read(key, read, ({ value }) => take(value) as R) as Promise<R>)
   }
 
-  /** The live value that a read has found. @throws CacheSerializationError when there is something else under the key */
+  /** Returns the live value that a read has found. @throws CacheSerializationError if the key holds something unreadable */
   valueIn(key: string, found: Lookup, isUse: boolean, call: StoreCall, keep?: Keep<T>): MaybePromise<T | undefined> {
     const entry = this.entries.liveIn(key, found)
     if (entry === undefined) return undefined
@@ -46,7 +46,7 @@ export class Reads<T> {
     })
   }
 
-  /** Moves the expiry of a sliding entry that was used, if that is due. Never rejects. */
+  /** Moves the expiry of a sliding entry that was used, if a renewal is due. Never rejects. */
   renew(key: string, found: Lookup, call: CallSettings): MaybePromise<void> {
     const { entry } = found
     if (entry?.sliding === undefined || this.#renewing.has(key)) return undefined

@@ -1,18 +1,18 @@
-/** What programs for commit 391b045 are told where they use something that is gone. */
+/** Errors and warnings for programs that were written for commit 391b045 and use something that has been removed. */
 import { warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 
-/** Returns the error for what a program cannot do without. */
+/** Returns the error for a removed feature that a program cannot do without. */
 export function removedError(what: string, wayOut: string): CacheConfigError {
   return new CacheConfigError(`${what} was removed: ${wayOut}`)
 }
 
-/** Warns once of what a program gets right results without. */
+/** Warns once of a removed feature whose absence leaves the program's results correct. */
 export function warnIgnored(what: string, why: string): void {
   warn(`ignored ${what}`, `${what} has no effect any more: ${why}`)
 }
 
-/** Returns the options without those in `reasons`, and warns of each that was given. */
+/** Returns the options without those in `reasons`, and warns of each such option that was given. */
 export function withoutIgnored<O extends object, Name extends string>(
   options: O,
   reasons: Readonly<Record<Name, string>>,

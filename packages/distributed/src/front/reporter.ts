@@ -3,11 +3,11 @@ import type { CacheEvents } from '@mtaio/core'
 import { Emitter, NO_COUNTS, systemClock, warn } from '@mtaio/core/engine'
 import type { Client } from './client.js'
 
-/** Those of every cache, and any that a store adds. */
+/** The events of every cache, and any that a store adds. */
 export type Events<T> = CacheEvents<T> & { [name: string]: unknown[] }
 
-/** Equal errors within so many ms are reported once. */
-const TOGETHER = 100
+/** Equal errors within this time are reported once, ms. */
+const DUPLICATE_WINDOW = 100
 
 export class Reporter<T> {
   counts = { ...NO_COUNTS }
@@ -17,9 +17,9 @@ export class Reporter<T> {
 
   constructor(
     private readonly client: Client,
-    private readonly above: Reporter<unknown> | undefined,
+    private readonly parent: Reporter<unknown> | undefined,
   ) {
-    this.events = new Emitter(above?.events)
+    this.events = new Emitter(parent?.events)
   }
 
   get hitRate(): number {
@@ -49,22 +49,22 @@ export class Reporter<T> {
     if (this.events.size !== 0) this.events.emit('delete', key)
   }
 
-  /** A call goes on without the store. Keys that fail together, as those of `getOrSetMany` do, report the same error once. */
+  /** Counts a call that goes on without the store. Keys that fail together, as those of `getOrSetMany` do, report the same error once. */
   degraded(error: unknown): void {
-    // Calls that `close` ends are no failures.
+    // Calls that `close` ends are not failures.
     if (this.client.isClosed) return
     this.degradedCalls++
     const { text, at } = this.#reported
     const now = systemClock.now()
-    if (text === String(error) && now < at + TOGETHER) return
+    if (text === String(error) && now < at + DUPLICATE_WINDOW) return
     this.#reported = { text: String(error), at: now }
     this.report(error)
   }
 
-  /** Emits an `'error'` event. Without a listener: one process warning for each kind of error, as outages cause thousands. */
+  /** Emits an `'error'` event. Without a listener, emits one process warning per kind of error, because outages cause thousands. */
   report(error: unknown): void {
     if (this.events.has('error')) return this.events.emit('error', error)
-    if (this.above !== undefined) return this.above.report(error)
+    if (this.parent !== undefined) return this.parent.report(error)
     const { code = '', message = String(error) } = error as { code?: string; message?: string }
     warn(
       `cluster ${code}`,

@@ -40,6 +40,6 @@ export class StoreCache<T = any> extends SharedCacheBase<T> {
 function checkStore(store: CacheStore): CacheStore {
   const methods = [...STORE_METHODS.map((name) => store?.[name]), store?.clock?.now, store?.clock?.setTimer]
   if (methods.every((method) => typeof method === 'function')) return store
-  // It is not quoted: what is no store may be an address with its password.
+  // The value is not quoted, because it may be an address with a password.
   throw new CacheConfigError(`store must be a CacheStore, with clock.now, clock.setTimer, ${STORE_METHODS.join(', ')}`)
 }

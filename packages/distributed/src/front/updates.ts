@@ -1,7 +1,7 @@
 /**
- * Calls that change a key depending on what it holds: `add`, `touch`, `take`, `expire`, and `increment` where the store cannot add.
+ * Calls that change a key depending on what it holds: `add`, `touch`, `take`, `expire`, and `increment` if the store cannot add.
  *
- * The key is read, changed here, and stored if it is still as it was found; else all begins again. The calls of this client for one key
+ * The key is read, changed here, and stored if it is still as it was found; otherwise the round begins again. The calls of this client for one key
  * are combined: while one round is under way the next ones gather, and then share one read and one write. So 300 of them at once cost
  * two rounds, and do not conflict with each other.
  */
@@ -13,20 +13,20 @@ import type { Hold } from './key-order.js'
 
 /** A key as the calls of one round see and change it. */
 export interface KeyDraft {
-  /** Not encrypted, where a call of the round needs the value. */
+  /** Decrypted if a call of the round needs the value. */
   entry: StoredEntry | undefined
-  /** Since when it is stale; `undefined` while it is live. */
+  /** Since when the entry is stale; `undefined` while it is live. */
   staleSince: number | undefined
   /** What has to be stored. */
   changed: 'nothing' | 'lifetime' | 'entry'
 }
 
 export interface Update<R> {
-  /** Whether it needs the payload, or may store the entry anew. */
+  /** True if the update needs the payload, or may store the entry anew. */
   readonly needsValue: boolean
   /** Whether it may store a value of its own, and with which tags. */
   readonly adds?: { readonly tags: readonly string[] | undefined } | undefined
-  /** Changes the draft only if it does not throw. */
+  /** Leaves the draft as it was if it throws. */
   apply(draft: KeyDraft): MaybePromise<R>
 }
 

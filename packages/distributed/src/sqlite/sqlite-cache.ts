@@ -1,6 +1,6 @@
 /** The cache that users make: options checked, and the front put over a file. */
 import type { Clock } from '@mtaio/core'
-import { type FrontParts, rootOf } from '../front/front.js'
+import { type FrontDependencies, rootOf } from '../front/front.js'
 import type { CheckedSharedOptions } from '../front/options.js'
 import { SharedCacheBase } from '../front/store-cache.js'
 import { loadDriver } from './driver.js'
@@ -32,7 +32,7 @@ export class SqliteCache<T = any> extends SharedCacheBase<T> {
     const now = epochTimeOf(options.clock)
     const onError = (error: unknown): void => root.state.reporter.report(error)
     const store = new SqliteStore({ path, mustExist, limits, clock, now, onError, root: namespace })
-    const root: FrontParts<T> = rootOf<T>({
+    const root: FrontDependencies<T> = rootOf<T>({
       kind: 'SqliteCache',
       store,
       options: checked as CheckedSharedOptions<unknown>,

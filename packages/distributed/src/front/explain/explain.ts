@@ -10,7 +10,7 @@ import { type Explanation, explanationOf } from './explanation.js'
 export const EVERYTHING: ReportOptions = { withValue: true, withReplicas: true }
 
 /**
- * Tells why a key has an entry or none, with its TTL, tags and size, and what each node has.
+ * Tells why a key has an entry or none, with its TTL, tags and size, and what each server has.
  *
  * It counts no read, renews no sliding entry and repairs no replica. It asks the store, not the near cache, and applies no `schema`.
  * Of a local cache it tells what `inspect` does.
@@ -26,14 +26,14 @@ export async function explain(cache: Cache<any, any>, key: string): Promise<Expl
     return { ...explanationOf(key, '', { state }, 0), ttl, tags }
   }
   const { entries } = stateOf(cache, 'explain')
-  // It throws if this handle is closed.
+  // `getStats` throws if this handle is closed.
   cache.getStats()
   const report = await reportOn(entries, key, EVERYTHING, entries.client.call({}))
   const checked = await checkValue(report, (entry) => entries.decode(key, entry))
   return explanationOf(key, pathOf(entries), checked, entries.now())
 }
 
-/** The store's report; of a store that makes none, what a read shows. */
+/** Returns the store's report, or what a read shows if the store makes no reports. */
 export function reportOn(
   entries: Entries<unknown>,
   key: string,
@@ -51,7 +51,7 @@ export function reportOn(
   })
 }
 
-/** The same report, or one of an unreadable entry if a read would return a value that `decode` refuses. */
+/** Returns the report, changed to `'unreadable'` if a read would return a value that `decode` refuses. */
 export async function checkValue(
   report: KeyReport<StoredEntry>,
   decode: (entry: StoredEntry) => unknown,

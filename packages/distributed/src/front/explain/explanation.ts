@@ -30,7 +30,7 @@ export interface Explanation {
   readonly isEncrypted: boolean
   /** The number of its record format on Redis. */
   readonly format: number | undefined
-  /** What each node has. Empty for a cache without nodes. */
+  /** What each server has. Empty for a cache without servers. */
   readonly replicas: readonly ReplicaReport[]
 }
 
@@ -118,7 +118,7 @@ function removalOf(by: InvalidatedBy | undefined): string {
   }
 }
 
-/** With the default `readQuorum`, a read may ask just such a node. */
+/** With the default `readQuorum`, a read may ask only a server with an outdated copy, so the report names those servers. */
 function disagreementOf({ state, replicas = [] }: KeyReport<StoredEntry>): string | undefined {
   const outdated = replicas.filter((each) => each.state === 'live' && (each.isBehind || state !== 'live'))
   if (outdated.length === 0) return undefined

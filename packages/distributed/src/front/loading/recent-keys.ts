@@ -1,4 +1,4 @@
-/** The last keys of a sequence, to ask whether one of them came after some point. */
+/** The last keys of a sequence, to ask whether a key was added after some point. */
 
 const CAPACITY = 256
 

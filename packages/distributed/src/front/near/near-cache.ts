@@ -12,29 +12,36 @@ import {
   type Invalidation,
   MAX_STALENESS,
 } from '../../store/cache-store.js'
-import { type Local, type NearEntry, NearNamespace, type NearParts, openLocal, type Period } from './near-namespace.js'
+import {
+  type Local,
+  type NearDependencies,
+  type NearEntry,
+  NearNamespace,
+  openLocal,
+  type Period,
+} from './near-namespace.js'
 import type { CheckedNearOptions } from './options.js'
 
-/** Between two checks that the store still reports changes, ms. */
-const BEAT = MAX_STALENESS / 4
-/** After so many of them without a read they end: a minute, in which most entries have expired. */
-const MAX_IDLE = 120
-const NEVER = Number.NEGATIVE_INFINITY
+/** The time between two checks that the store still reports changes, ms. */
+const VERIFY_INTERVAL = MAX_STALENESS / 4
+/** The checks stop after this many without a read. That is a minute, in which most entries have expired. */
+const MAX_IDLE_CHECKS = 120
+const LONG_AGO = Number.NEGATIVE_INFINITY
 
-export class NearCache implements ChangeListener, NearParts {
-  period: Period = { completeUntil: NEVER }
+export class NearCache implements ChangeListener, NearDependencies {
+  period: Period = { completeUntil: LONG_AGO }
   idle = 0
   recoveries = 0
   readonly #cache: Local<unknown>
   readonly #feed: ChangeFeed
   readonly #spaces = new Map<string, NearNamespace<unknown>>()
-  /** Those that have kept values which were loaded during an outage, and until when, ms on the monotonic clock. */
+  /** The namespaces that hold values loaded during an outage, and until when those may be served, ms on the monotonic clock. */
   readonly #withOutageEntries = new Set<NearNamespace<unknown>>()
-  #outageEntriesUntil = NEVER
+  #outageEntriesUntil = LONG_AGO
   #cancelBeat: (() => void) | undefined
 
   /**
-   * @param clock - one that runs while the event loop is blocked or the process is frozen: changes are missed then, too
+   * @param clock - a clock that runs while the event loop is blocked or the process is frozen: changes are missed then, too
    * @param onRefused - called if the store cannot report changes, once until a later attempt succeeds
    */
   constructor(
@@ -48,13 +55,13 @@ export class NearCache implements ChangeListener, NearParts {
       maxSize,
       evictionPolicy,
       ...(maxMemory < FOREVER ? byMemory(maxMemory) : undefined),
-      // A clock that is not given costs less: it is read rarely.
+      // The local cache's default clock costs less than a given one, because it is read rarely.
       clock: clock === systemClock ? undefined : clock,
     })
     this.#feed = store.watch(this)
   }
 
-  /** To be called once for each, until it is forgotten. */
+  /** To be called once per namespace, and again only after `forget`. */
   namespace<T>(path: string): NearNamespace<T> {
     // Names of local namespaces are free of `/`, and not empty.
     const namespace = new NearNamespace<T>(this, this.#cache.namespace(`.${encodeURIComponent(path)}`))
@@ -62,7 +69,7 @@ export class NearCache implements ChangeListener, NearParts {
     return namespace
   }
 
-  /** Leaves nothing of a namespace, whose changes are not heard any more. */
+  /** Removes a namespace and its entries. Reports of its changes are ignored from then on. */
   forget(path: string): void {
     const space = this.#spaces.get(path)
     if (space === undefined) return
@@ -71,7 +78,7 @@ export class NearCache implements ChangeListener, NearParts {
     this.#withOutageEntries.delete(space)
   }
 
-  /** Resolves when the store reports changes or has failed to. @throws CacheConfigError when it cannot */
+  /** Resolves when the store reports changes or has failed to. @throws CacheConfigError if the store cannot report changes */
   async start(): Promise<void> {
     this.keepVerified()
     const refusal = await this.#feed.verify()
@@ -82,8 +89,8 @@ export class NearCache implements ChangeListener, NearParts {
     this.idle = 0
     if (this.#cancelBeat !== undefined) return
     const beat = (): void => {
-      const isNeeded = this.idle++ < MAX_IDLE || this.clock.now() < this.#outageEntriesUntil
-      this.#cancelBeat = isNeeded ? this.clock.setTimer(beat, BEAT) : undefined
+      const isNeeded = this.idle++ < MAX_IDLE_CHECKS || this.clock.now() < this.#outageEntriesUntil
+      this.#cancelBeat = isNeeded ? this.clock.setTimer(beat, VERIFY_INTERVAL) : undefined
       void this.#feed.verify()
     }
     beat()
@@ -101,9 +108,9 @@ export class NearCache implements ChangeListener, NearParts {
   }
 
   onVerified(completeUntil: number, isGap: boolean): void {
-    if (isGap) this.period = { completeUntil: NEVER }
-    if (completeUntil > NEVER) {
-      if (this.period.completeUntil === NEVER) this.#recovered()
+    if (isGap) this.period = { completeUntil: LONG_AGO }
+    if (completeUntil > LONG_AGO) {
+      if (this.period.completeUntil === LONG_AGO) this.#recovered()
       this.period.completeUntil = completeUntil
     }
   }
@@ -135,16 +142,16 @@ export class NearCache implements ChangeListener, NearParts {
     })
   }
 
-  /** The store is back, and knows nothing of what was loaded without it. */
+  /** Drops the values that were loaded during the outage: the store does not know them, so it would not report their changes. */
   #recovered(): void {
     this.recoveries++
     for (const space of this.#withOutageEntries) space.dropOutageEntries()
     this.#withOutageEntries.clear()
-    this.#outageEntriesUntil = NEVER
+    this.#outageEntriesUntil = LONG_AGO
   }
 }
 
-/** What an entry takes here beside its value. */
+/** The memory that a near entry takes in addition to its value. */
 const ENTRY_BYTES = 100
 
 function byMemory(bytes: number): { maxWeight: number; weigher: (entry: NearEntry<unknown>, key: string) => number } {

@@ -11,44 +11,44 @@ export interface Period {
   completeUntil: number
 }
 
-/** What the near cache needs of an entry beside its value. */
+/** What the near cache needs of an entry in addition to its value. */
 export type EntryFacts = Pick<StoredEntry, 'expiresAt' | 'staleFor' | 'sliding' | 'fingerprint' | 'loadedTtl' | 'tags'>
 
 /** A value as it was read. All readers share it, as in every local cache. */
 export interface NearEntry<T> extends Omit<EntryFacts, 'tags'> {
   readonly value: T
-  /** When it was read. */
+  /** The period in which the value was read. */
   readonly period: Period
 }
 
-/** Keeps a value that was read. @param until - when it has to be read again at the latest, ms since the epoch */
+/** Keeps a value that was read. @param until - when the value has to be read again at the latest, ms since the epoch */
 export type Keep<T> = (value: T, entry: StoredEntry, until: number) => void
 
 export type Local<T> = SyncTTLCache<NearEntry<T>>
 
 /** What all namespaces share. */
-export interface NearParts {
+export interface NearDependencies {
   readonly options: CheckedNearOptions
   readonly clock: Required<Clock>
   readonly store: Pick<CacheStore, 'now'>
   readonly period: Period
-  /** Checks since the last read. */
+  /** The number of checks of the subscription since the last read. */
   idle: number
   /** How often the store has begun to report changes. */
   readonly recoveries: number
   /** Verifies the subscription again and again, for as long as the cache is read. */
   keepVerified(): void
-  /** @param until - how long it may be returned, ms on the monotonic clock */
+  /** @param until - until when the entry may be returned, ms on the monotonic clock */
   onOutageEntry(space: NearNamespace<unknown>, until: number): void
 }
 
-/** On the values that were loaded during an outage. */
+/** The tag of the values that were loaded during an outage. */
 const OUTAGE_TAG = '\0outage'
 
 /** Stands in for the entries of all namespaces that were left. */
 let empty: Local<unknown> | undefined
 
-/** Without promises, and with the calls that keep an entry beyond its TTL. */
+/** Returns a local cache without promises, and with the internal calls that keep an entry beyond its TTL. */
 export function openLocal<T>(options?: TTLCacheOptions): Local<T> {
   return new TTLCache(options).sync as unknown as Local<T>
 }
@@ -58,7 +58,7 @@ export class NearNamespace<T> {
   #isLeft = false
 
   constructor(
-    private readonly near: NearParts,
+    private readonly near: NearDependencies,
     private local: Local<T>,
   ) {}
 
@@ -75,7 +75,7 @@ export class NearNamespace<T> {
     return this.local.size
   }
 
-  /** The entry, if it is certain to be up to date. */
+  /** Returns the entry, if it is certain to be up to date. */
   get(key: string): NearEntry<T> | undefined {
     const { near } = this
     const entry = this.local.read(key, true)
@@ -96,7 +96,7 @@ export class NearNamespace<T> {
     near.keepVerified()
     this.counts.misses++
     const { period } = near
-    // Broken by changes of other clients, too.
+    // Changes by other clients break this fence, too.
     const fence = local.fences.open(key)
     const before = near.options.serveStaleOnOutage > 0 ? this.#kept(key) : undefined
     try {
@@ -115,7 +115,7 @@ export class NearNamespace<T> {
     }
   }
 
-  /** The entry, live or stale, if `serveStaleOnOutage` allows it in place of a store that cannot be reached. */
+  /** Returns the entry, live or stale, if `serveStaleOnOutage` allows it in place of a store that cannot be reached. */
   getInOutage(key: string): NearEntry<T> | undefined {
     const { options, clock } = this.near
     const entry = this.#kept(key)
@@ -124,7 +124,7 @@ export class NearNamespace<T> {
     return clock.now() - verifiedAt < options.serveStaleOnOutage ? entry : undefined
   }
 
-  /** To be called when the store has failed. Returns what keeps a value that is loaded instead, unless the store is back by then. */
+  /** To be called when the store has failed. Returns a function that keeps the value loaded instead, unless the store is back by then. */
   outageKeeper(key: string): ((value: T, entry: EntryFacts) => void) | undefined {
     const { near } = this
     const { recoveries, options, clock } = near
@@ -132,7 +132,7 @@ export class NearNamespace<T> {
     const since = clock.now()
     return (value, entry) => {
       if (near.recoveries !== recoveries) return
-      // A period of its own is never the valid one.
+      // The entry gets a period of its own, which is never the current one, so `get` does not return the entry.
       const period = { completeUntil: since + MAX_STALENESS }
       this.#put(key, value, { ...entry, tags: [...entry.tags, OUTAGE_TAG] }, entry.expiresAt, period)
       near.onOutageEntry(this as NearNamespace<unknown>, since + options.serveStaleOnOutage)

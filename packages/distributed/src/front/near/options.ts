@@ -32,7 +32,7 @@ export interface NearCacheOptions {
 export interface CheckedNearOptions {
   readonly maxSize: number | undefined
   readonly maxMemory: number
-  /** The local cache checks it. */
+  /** The local cache checks this option. */
   readonly evictionPolicy: TTLCacheOptions['evictionPolicy']
   readonly ttl: number
   readonly serveStaleOnOutage: number

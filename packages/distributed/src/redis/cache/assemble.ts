@@ -1,5 +1,5 @@
 /** Puts the front over a Redis store. The network, time and randomness are given, so the simulator runs the same client. */
-import { type FrontParts, rootOf } from '../../front/front.js'
+import { type FrontDependencies, rootOf } from '../../front/front.js'
 import type { CheckedSharedOptions } from '../../front/options.js'
 import type { Counts } from '../store/hit-rate/reporter.js'
 import { ReportingStore } from '../store/hit-rate/reporting-store.js'
@@ -12,7 +12,7 @@ export type Surroundings = Pick<RedisStoreParts, 'transport' | 'clock' | 'time' 
 export function assemble<T>(
   options: CheckedDistributedOptions<T>,
   surroundings: Surroundings,
-): { readonly root: FrontParts<T>; readonly store: RedisStore } {
+): { readonly root: FrontDependencies<T>; readonly store: RedisStore } {
   const { nodes, namespace, quorums, operationTimeout, encryption } = options
   const parts: RedisStoreParts = {
     ...surroundings,

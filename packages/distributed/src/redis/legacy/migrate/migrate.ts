@@ -72,7 +72,7 @@ const ADVICE: Readonly<Record<Obstacle, string>> = {
  * Nothing is lost in any of these cases
  */
 export async function migrate(cache: object, options: MigrateOptions = {}): Promise<MigrationReport> {
-  const { store } = stateOf(cache, 'migrate').entries.client.parts
+  const { store } = stateOf(cache, 'migrate').entries.client.dependencies
   const { set } = store as { set?: ReplicaSet<KeySpaceFormat> }
   if (set === undefined)
     throw new CacheConfigError('migrate needs a DistributedCache: other stores have no old formats')
