@@ -33,6 +33,14 @@ export interface WriteHooks {
   afterCommit(database: Database): void
 }
 
+/** The event loop, as far as the queue depends on it. A simulation brings its own. */
+export interface EventLoop {
+  /** Monotonic ms that also pass during a synchronous call. */
+  now(): number
+  /** Calls `turn` in the next turn; after a short pause if another process has the lock. */
+  schedule(turn: () => void, isLocked: boolean): void
+}
+
 interface Queued {
   readonly job: Job<unknown>
   readonly isWrite: boolean
@@ -42,7 +50,6 @@ interface Queued {
 
 // Taken now, so that fake timers in a user's test do not stop writes.
 const { setImmediate, setTimeout } = timers
-const realNow = performance.now.bind(performance)
 
 const MAX_BATCH = 1024
 /** A transaction takes no further job after so many ms. */
@@ -51,6 +58,14 @@ const MAX_BATCH_TIME = 10
 const MAX_READS_IN_A_ROW = 256
 /** Between two attempts to get the lock, ms. SQLite has no queue for it, so whoever pauses longer than the others starves. */
 const MAX_PAUSE = 4
+
+const REAL_LOOP: EventLoop = {
+  now: performance.now.bind(performance),
+  schedule(turn, isLocked) {
+    if (isLocked) setTimeout(turn, 1 + Math.floor(Math.random() * MAX_PAUSE))
+    else setImmediate(turn)
+  },
+}
 
 export class JobQueue {
   #queue: Queued[] = []
@@ -65,6 +80,7 @@ export class JobQueue {
     private readonly file: CacheFile,
     private readonly clock: Clock,
     private readonly hooks: WriteHooks,
+    private readonly loop: EventLoop = REAL_LOOP,
   ) {}
 
   /** A job of several statements has to use `Database.read`. */
@@ -98,7 +114,7 @@ export class JobQueue {
       if (isWrite) this.#pending.add(job)
       if (this.#isScheduled) return
       this.#isScheduled = true
-      setImmediate(this.#turn)
+      this.loop.schedule(this.#turn, false)
     })
   }
 
@@ -106,9 +122,7 @@ export class JobQueue {
     this.#readsInARow = 0
     const isLocked = this.#runBatch()
     this.#isScheduled = this.#queue.length > 0
-    if (!this.#isScheduled) return
-    if (isLocked) setTimeout(this.#turn, 1 + Math.floor(Math.random() * MAX_PAUSE))
-    else setImmediate(this.#turn)
+    if (this.#isScheduled) this.loop.schedule(this.#turn, isLocked)
   }
 
   /** Runs the first jobs in one transaction. Returns whether another process had the lock. */
@@ -131,15 +145,15 @@ export class JobQueue {
 
   /** Returns the results of as many jobs as it had time for, at least one. */
   #transact(batch: readonly Queued[]): unknown[] {
-    const { hooks } = this
+    const { hooks, loop } = this
     const database = this.file.database()
     const hasWrites = batch.some(({ isWrite }) => isWrite)
     const runJobs = (): unknown[] => {
       const results: unknown[] = []
-      const end = realNow() + MAX_BATCH_TIME
+      const end = loop.now() + MAX_BATCH_TIME
       for (const { job } of batch) {
         results.push(job.run(database))
-        if (realNow() > end || (hasWrites && hooks.isFull(database))) break
+        if (loop.now() > end || (hasWrites && hooks.isFull(database))) break
       }
       if (hasWrites) hooks.beforeCommit(database)
       return results

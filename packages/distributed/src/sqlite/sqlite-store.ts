@@ -10,7 +10,7 @@ import { CacheFile, type CacheFileOptions } from './cache-file.js'
 import { PollingFeed } from './change-feed.js'
 import type { Found } from './entry-rows.js'
 import { Housekeeping } from './housekeeping.js'
-import { JobQueue } from './job-queue.js'
+import { type EventLoop, JobQueue } from './job-queue.js'
 import { Names } from './names.js'
 import { type SqliteContext, SqliteNamespace } from './sqlite-namespace.js'
 
@@ -19,6 +19,8 @@ export interface SqliteStoreParts extends CacheFileOptions {
   readonly root: string
   /** A test's clock. */
   readonly clock: Required<Clock> | undefined
+  /** A simulation's event loop. */
+  readonly loop?: EventLoop | undefined
   /** Whole ms since the epoch. */
   now(): number
   /** For failures that have no caller. */
@@ -37,7 +39,7 @@ export class SqliteStore implements CacheStore<Found> {
     const file = new CacheFile(parts, () => this.#background.start())
     const backlog = new Backlog(() => onError(backlogFull(file.path)))
     const housekeeping = new Housekeeping(file, limits, backlog, now)
-    const queue = new JobQueue(file, clock, housekeeping)
+    const queue = new JobQueue(file, clock, housekeeping, parts.loop)
     this.clock = clock
     this.now = now
     this.#parts = parts
