@@ -43,6 +43,12 @@ describe('the packages', () => {
   it('have no circle of folders', () => expect(rules.folderCircles(graph)).toEqual([]))
 })
 
+it('the simulator has no import cycle', () => {
+  const graph = readGraph(root, ['simulation/src'])
+  expect(graph.get('simulation/src/index.ts')!.imports).toContain('simulation/src/simulate.ts')
+  expect(rules.fileCircles(graph)).toEqual([])
+})
+
 describe('the reader', () => {
   it('sees imports of every form, types included, and none in comments and strings', () => {
     const file = parseSource(

@@ -11,11 +11,11 @@ import {
 import { slotOf } from '../../packages/distributed/src/redis/format/slot.js'
 import type { ReplicaSet } from '../../packages/distributed/src/redis/replicas/replica-set.js'
 import { ClusterClock } from '../../packages/distributed/src/redis/server/cluster-clock.js'
+import { KEYS } from './keys.js'
 import type { SimulatedNetwork } from './network.js'
 import { Process } from './process.js'
 import type { SeededRandom } from './seeded-random.js'
 import type { VirtualTime } from './virtual-time.js'
-import { KEYS } from './workload.js'
 
 /** When every history begins, ms since the epoch. */
 export const EPOCH = 1_700_000_000_000

@@ -7,7 +7,6 @@ import { timeOf } from '../../packages/distributed/src/redis/format/version.js'
 import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
 import { DirectNode } from './direct-node.js'
 import { Process } from './process.js'
-import type { SimulatedPushConnection } from './push-connection.js'
 import type { VirtualTime } from './virtual-time.js'
 
 /** Enough for any history, and fast to allocate. */
@@ -20,6 +19,11 @@ const SHARDS = 3
 
 export type Execute = (command: Command) => Reply
 
+/** A connection that ends when its node goes down. */
+interface OpenConnection {
+  lose(isNoticed: boolean): void
+}
+
 export class SimulatedNode {
   isDown = false
   /** How many times longer than usual everything takes on it. */
@@ -28,7 +32,7 @@ export class SimulatedNode {
   life = 1
   /** What a mutation does instead of running a command. */
   intercept: ((command: Command, execute: Execute) => Reply) | undefined
-  readonly pushConnections = new Set<SimulatedPushConnection>()
+  readonly pushConnections = new Set<OpenConnection>()
   readonly process: Process
   readonly engine: DirectNode
   /** What it has received while it is slow, and has not handled yet. */

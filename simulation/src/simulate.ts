@@ -12,6 +12,7 @@ import { EPOCH, SimulatedClient } from './client.js'
 import { overdue, unexpectedErrors } from './deadlines.js'
 import { disagreements } from './disagreements.js'
 import { drawConditions, drawFaults, type Fault, SKEW, type Targets } from './faults.js'
+import { KEYS } from './keys.js'
 import { overlappingLoads } from './loads-apart.js'
 import type { Mutation } from './mutations.js'
 import { SimulatedNetwork } from './network.js'
@@ -23,7 +24,7 @@ import { staleReads } from './stale-reads.js'
 import { Trace } from './trace.js'
 import type { Violation } from './violation.js'
 import { VirtualTime } from './virtual-time.js'
-import { drawCalls, KEYS } from './workload.js'
+import { drawCalls } from './workload.js'
 
 /** Histories side by side. More make a turn cheaper, and the processor's cache colder. */
 const AT_ONCE = 4

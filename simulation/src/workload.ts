@@ -1,10 +1,9 @@
 /** The calls of all clients in one history and their times, drawn from its seed. */
+import { KEYS } from './keys.js'
 import type { RecordedClient } from './recorder.js'
 import type { Operation, Scenario } from './scenarios.js'
 import type { SeededRandom } from './seeded-random.js'
 
-/** Two keys with any placement, and two on the same nodes, for transactions. */
-export const KEYS = ['a', '{t}b', '{t}c'] as const
 const TAGS = ['red', 'blue'] as const
 
 export interface PlannedCall {

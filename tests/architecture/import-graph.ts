@@ -17,10 +17,10 @@ export interface SourceFile {
 
 export type Graph = ReadonlyMap<string, SourceFile>
 
-/** The graph of the sources that ship: everything under packages/*\/src but tests. */
-export function readGraph(root: string): Graph {
+/** The graph of all sources but tests in `folders`; by default of those that ship. */
+export function readGraph(root: string, folders = shippedFolders(root)): Graph {
   const entries = packageEntries(root)
-  const paths = readdirSync(join(root, 'packages')).flatMap((name) => walk(join(root, 'packages', name, 'src')))
+  const paths = folders.flatMap((folder) => walk(join(root, folder)))
   const known = new Set(paths.map((path) => slashed(relative(root, path))))
   const graph = new Map<string, SourceFile>()
   for (const path of paths) {
@@ -32,6 +32,10 @@ export function readGraph(root: string): Graph {
     )
   }
   return graph
+}
+
+function shippedFolders(root: string): string[] {
+  return readdirSync(join(root, 'packages')).map((name) => `packages/${name}/src`)
 }
 
 /** One file of a graph. `resolve` makes a specifier a path of the graph where it is one. */
