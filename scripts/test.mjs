@@ -6,7 +6,7 @@
  *
  * Both end with the line `N passed, N failed, N skipped`; each check counts as one, like each test.
  */
-import { accessSync, constants } from 'node:fs'
+import { accessSync, constants, existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { build, install, isInstalled, run } from './lib/run.mjs'
 import { filesOfDeepRun, runTests } from './lib/tests.mjs'
@@ -89,6 +89,9 @@ function sayWhatIsMissing() {
   }
   if (isDeep && !process.env.MTAIO_CHROMIUM && !has('chromium') && !has('chromium-browser')) {
     console.log('NOT RUN: tests in a browser, as chromium is not installed')
+  }
+  if (isDeep && !process.env.MTAIO_POSTGRES_BIN && !has('initdb') && !existsSync('/usr/lib/postgresql')) {
+    console.log('NOT RUN: tests against PostgreSQL, as it is not installed')
   }
 }
 

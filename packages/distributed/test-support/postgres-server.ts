@@ -1,0 +1,184 @@
+/**
+ * Real PostgreSQL servers and PgBouncer for tests, on loopback and without passwords. Where none is installed, tests against one
+ * do not run; on CI that is a failure, so that they cannot fall silent.
+ */
+import { execFile, execFileSync, spawn } from 'node:child_process'
+import { chownSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { promisify } from 'node:util'
+import { closeAfterTest, findProgram, freePort } from './redis-server.js'
+
+/** Debian keeps the server's programs off the PATH, in a folder for each major version. */
+const DEBIAN_FOLDER = '/usr/lib/postgresql'
+const START_WITHIN_MS = 60_000
+const SUPERUSER = 'postgres'
+
+export interface PostgresServer {
+  readonly port: number
+  /** Returns the address of a database. Both names default to `postgres`, which is the superuser. */
+  url(database?: string, user?: string): string
+  /** Runs SQL with `psql`, and returns what that prints: a line per row, with `|` between the columns. */
+  psql(sql: string, database?: string, user?: string): Promise<string>
+  /** Ends the server and removes its files. */
+  stop(): Promise<void>
+}
+
+export interface PostgresServerOptions {
+  /** Settings of `postgresql.conf`. `fsync` is off unless it is given. */
+  readonly settings?: Readonly<Record<string, string>>
+  /** Makes the server a streaming standby of this one. `select pg_promote()` promotes it. */
+  readonly standbyOf?: PostgresServer
+}
+
+/** Returns the folder with PostgreSQL's programs: `MTAIO_POSTGRES_BIN`, else that of `initdb` on the PATH, else Debian's newest. */
+export function findPostgres(): string | undefined {
+  if (process.env.MTAIO_POSTGRES_BIN) return process.env.MTAIO_POSTGRES_BIN
+  const initdb = findProgram('initdb')
+  if (initdb !== undefined) return dirname(realpathSync(initdb))
+  const versions = existsSync(DEBIAN_FOLDER) ? readdirSync(DEBIAN_FOLDER) : []
+  return versions
+    .sort((a, b) => Number(b) - Number(a))
+    .map((version) => join(DEBIAN_FOLDER, version, 'bin'))
+    .find((folder) => existsSync(join(folder, 'initdb')))
+}
+
+/**
+ * Whether tests against a real server can run: `describe.runIf(requirePostgres())(…)`.
+ *
+ * @throws Error when there is no server and `CI` is set
+ */
+export function requirePostgres(): boolean {
+  if (findPostgres() !== undefined) return true
+  if (process.env.CI) throw new Error('PostgreSQL is not installed: install it, or set MTAIO_POSTGRES_BIN')
+  return false
+}
+
+/** The same for PgBouncer. */
+export function requirePgBouncer(): boolean {
+  if (findPgBouncer() !== undefined) return true
+  if (process.env.CI) throw new Error('no pgbouncer on the PATH: install it')
+  return false
+}
+
+/** Starts a new server and waits until it answers. One that was started within a test ends with it. */
+export async function startPostgres({ settings, standbyOf }: PostgresServerOptions = {}): Promise<PostgresServer> {
+  const folder = ownedFolder()
+  const data = join(folder, 'data')
+  if (standbyOf === undefined) {
+    await run('initdb', ['-D', data, '-U', SUPERUSER, '--auth=trust', '--encoding=UTF8', '--locale=C', '--no-sync'])
+  } else {
+    await run('pg_basebackup', ['-D', data, '-d', standbyOf.url(), '-R', '--checkpoint=fast', '--no-sync'])
+  }
+  const port = await freePort()
+  const all = { listen_addresses: '127.0.0.1', port, unix_socket_directories: '', fsync: 'off', ...settings }
+  const args = ['-D', data, ...Object.entries(all).flatMap(([name, value]) => ['-c', `${name}=${value}`])]
+  // SIGQUIT is PostgreSQL's immediate shutdown. SIGKILL would leave its child processes and shared memory behind.
+  return serve({ program: programNamed('postgres'), args, port, folder, signal: 'SIGQUIT' })
+}
+
+/** Starts PgBouncer in transaction mode, in front of all databases of a server. It lets in the superuser and `users`. */
+export async function startPgBouncer(server: PostgresServer, users: readonly string[] = []): Promise<PostgresServer> {
+  const folder = ownedFolder()
+  const port = await freePort()
+  const [settingsFile, usersFile] = [join(folder, 'pgbouncer.ini'), join(folder, 'users.txt')]
+  writeFileSync(usersFile, [SUPERUSER, ...users].map((user) => `"${user}" ""\n`).join(''))
+  const settings = [
+    '[databases]',
+    `* = host=127.0.0.1 port=${server.port}`,
+    '[pgbouncer]',
+    'listen_addr = 127.0.0.1',
+    `listen_port = ${port}`,
+    'unix_socket_dir =',
+    'auth_type = trust',
+    `auth_file = ${usersFile}`,
+    'pool_mode = transaction',
+    // Each transaction gets another connection, so nothing can rely on the state of a session by luck.
+    'server_round_robin = 1',
+  ]
+  writeFileSync(settingsFile, `${settings.join('\n')}\n`)
+  return serve({ program: findPgBouncer() ?? 'pgbouncer', args: [settingsFile], port, folder, signal: 'SIGKILL' })
+}
+
+interface Service {
+  readonly program: string
+  readonly args: readonly string[]
+  readonly port: number
+  /** Removed when the program has ended. */
+  readonly folder: string
+  /** Ends the program at once. */
+  readonly signal: NodeJS.Signals
+}
+
+async function serve({ program, args, port, folder, signal }: Service): Promise<PostgresServer> {
+  const child = spawn(program, args, { ...account(), cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] })
+  let lastOutput = ''
+  child.stderr.on('data', (chunk) => {
+    lastOutput = `${lastOutput}${chunk}`.slice(-2000)
+  })
+  const gone = new Promise((resolve) => child.once('exit', resolve).once('error', resolve))
+  const removeFolder = () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+  const endNow = () => {
+    child.kill(signal)
+    removeFolder()
+  }
+  process.once('exit', endNow)
+
+  const url = (database = 'postgres', user = SUPERUSER) => `postgres://${user}@127.0.0.1:${port}/${database}`
+  const psql = (sql: string, database?: string, user?: string) =>
+    run('psql', ['-XAtq', '-v', 'ON_ERROR_STOP=1', '-d', url(database, user)], sql)
+  const stop = async () => {
+    process.off('exit', endNow)
+    child.kill(signal)
+    await gone
+    removeFolder()
+  }
+
+  const deadline = Date.now() + START_WITHIN_MS
+  while ((await psql('select 1').catch(() => '')) !== '1') {
+    if (child.exitCode !== null || child.pid === undefined || Date.now() > deadline) {
+      await stop()
+      throw new Error(`${program} did not come up on port ${port}: ${lastOutput}`)
+    }
+    await sleep(50)
+  }
+  closeAfterTest(stop)
+  return { port, url, psql, stop }
+}
+
+/** Runs one of PostgreSQL's programs to its end, and returns its output. */
+async function run(name: string, args: readonly string[], input = ''): Promise<string> {
+  const env = { ...process.env, PGCLIENTENCODING: 'UTF8' }
+  const running = promisify(execFile)(programNamed(name), args, { ...account(), cwd: tmpdir(), env })
+  // A program that fails early does not read its input; its exit code tells why.
+  running.child.stdin?.on('error', () => {}).end(input)
+  return (await running).stdout.trim()
+}
+
+function programNamed(name: string): string {
+  const folder = findPostgres()
+  if (folder === undefined) throw new Error('PostgreSQL is not installed: install it, or set MTAIO_POSTGRES_BIN')
+  return join(folder, name)
+}
+
+function findPgBouncer(): string | undefined {
+  return findProgram('pgbouncer') ?? ['/usr/sbin/pgbouncer'].find(existsSync)
+}
+
+let nobody: { uid: number; gid: number } | undefined
+
+/** Neither PostgreSQL nor PgBouncer runs as root, so root runs them as `nobody`. */
+function account(): typeof nobody {
+  if (process.getuid?.() !== 0) return undefined
+  const idOf = (flag: string) => Number(execFileSync('id', [flag, 'nobody'], { encoding: 'utf8' }))
+  nobody ??= { uid: idOf('-u'), gid: idOf('-g') }
+  return nobody
+}
+
+function ownedFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'mtaio-postgres-'))
+  const owner = account()
+  if (owner !== undefined) chownSync(folder, owner.uid, owner.gid)
+  return folder
+}
