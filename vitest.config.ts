@@ -24,6 +24,7 @@ export const workspaceAlias = {
   '@mtaio/core/next': source('core/src/adapters/next.ts'),
   '@mtaio/core/unstorage': source('core/src/adapters/unstorage.ts'),
   '@mtaio/core/http': source('core/src/adapters/http.ts'),
+  '@mtaio/core/postgres': source('core/src/postgres/index.ts'),
   '@mtaio/core': source('core/src/index.ts'),
   '@mtaio/distributed/node': source('distributed/src/embedded/index.ts'),
   '@mtaio/distributed/otel': source('distributed/src/deprecated/deprecated-otel.ts'),

@@ -13,6 +13,7 @@ export default defineConfig({
     next: 'src/adapters/next.ts',
     unstorage: 'src/adapters/unstorage.ts',
     http: 'src/adapters/http.ts',
+    postgres: 'src/postgres/index.ts',
     'compat-node': 'src/local/compat/node.ts',
     'compat-other': 'src/local/compat/other.ts',
     'runtime-node': 'src/runtime/node.ts',

@@ -24,6 +24,7 @@ export async function buildCommand(folder: string): Promise<string> {
       '@mtaio/policies/advice': packages('policies/src/advice/index.ts'),
       '@mtaio/policies': packages('policies/src/index.ts'),
       '@mtaio/core/engine': packages('core/src/engine.ts'),
+      '@mtaio/core/postgres': packages('core/src/postgres/index.ts'),
       '@mtaio/core': packages('core/src/index.ts'),
     },
   })

@@ -9,6 +9,7 @@ import { keys } from './entries/keys.js'
 import { migrate } from './migrate.js'
 import { cluster } from './node/cluster.js'
 import { node } from './node/node.js'
+import { postgres } from './postgres.js'
 import { simulate } from './simulate/command.js'
 import { type Command, failWith, print, quote } from './terminal.js'
 import { dashboard, top } from './top.js'
@@ -21,6 +22,7 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   del,
   doctor,
   migrate,
+  postgres,
   top,
   dashboard,
   node,

@@ -1,0 +1,72 @@
+/** Decides from PostgreSQL's catalog whether the triggers of a table report all that its readers depend on. */
+import { CacheConfigError } from '@mtaio/exceptions'
+import { quoted } from '../checks.js'
+import { PostgresSetupError } from './errors.js'
+import type { Description } from './queries.js'
+import { followCall } from './setup.js'
+import type { Spelling } from './spelling.js'
+import type { Table } from './tables.js'
+
+export interface TableState {
+  /** Its name in the log; `undefined` if it does not exist. */
+  readonly relation: string | undefined
+  /** Differs after each change that fires no trigger. */
+  readonly fingerprint: string
+  /** How its triggers spell the followed columns. */
+  readonly spellings: ReadonlyMap<string, Spelling>
+  /** Why nothing may be cached from it. */
+  readonly problem: Error | undefined
+  /** Whether all that is wrong is a partition without triggers. Scheduled jobs add partitions, which must not keep an application from starting. */
+  readonly hasNewPartition: boolean
+}
+
+/** By the names that the application uses. */
+export type Catalog = ReadonlyMap<string, TableState>
+
+/** Tables, partitioned tables and materialized views. */
+const FOLLOWED_KINDS = ['r', 'p', 'm']
+
+/** @param descriptions - in the order of the tables */
+export function catalogOf(tables: readonly Table[], descriptions: readonly (Description | null)[]): Catalog {
+  return new Map(tables.map((table, index) => [table.name, stateOf(table, descriptions[index] ?? null)]))
+}
+
+function stateOf(table: Table, description: Description | null): TableState {
+  if (description === null) {
+    const problem = needsFollow(table, 'does not exist (names are case-sensitive)')
+    return { relation: undefined, fingerprint: '', spellings: new Map(), problem, hasNewPartition: false }
+  }
+  const { relation, fingerprint, followed, untriggered } = description
+  const ownProblem = problemOf(table, description)
+  const [partition] = untriggered
+  const hasNewPartition = ownProblem === undefined && partition !== undefined
+  const problem = hasNewPartition ? needsFollow(table, `has no triggers on its partition ${partition}`) : ownProblem
+  return { relation, fingerprint, spellings: new Map(Object.entries(followed ?? {})), problem, hasNewPartition }
+}
+
+function problemOf(table: Table, description: Description): Error | undefined {
+  const { relation, kind, parent, columns, followed, untriggered } = description
+  const refused = (why: string): Error => new CacheConfigError(`${quoted(table.name)} ${why}`)
+  if (!FOLLOWED_KINDS.includes(kind))
+    return refused('is no table or materialized view: follow the tables that it reads')
+  // A statement on the parent fires only the parent's triggers.
+  if (parent !== null) return refused(`is part of ${parent}: follow that table`)
+  for (const column of table.columns) {
+    if (!Object.hasOwn(columns, column)) return refused(`has no column ${quoted(column)}: correct the option tables`)
+    if (columns[column] === null) {
+      return refused(`cannot be followed by ${quoted(column)}, because of its type or collation: leave the column out`)
+    }
+  }
+  if (followed === null || untriggered.includes(relation)) return needsFollow(table, 'has missing or disabled triggers')
+  const unrecorded = table.columns.find((column) => followed[column] !== columns[column])
+  if (unrecorded === undefined) return undefined
+  return needsFollow(table, `has triggers that do not record ${quoted(unrecorded)}, or were made for another type`)
+}
+
+function needsFollow(table: Table, why: string): PostgresSetupError {
+  const sql = `select ${followCall(table)};`
+  return new PostgresSetupError(
+    `the table ${quoted(table.name)} ${why}, so nothing is cached from it. Run: ${sql}`,
+    sql,
+  )
+}

@@ -1,0 +1,150 @@
+/** `followPostgres`: checks what the application passes, and gives its readers their tags. */
+import { CacheClosedError, CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
+import type { Cache, Duration } from '../cache.js'
+import { checkKnownOptions, invalid, isRecord, neededFunction, quoted, valid, warn } from '../checks.js'
+import { FOREVER, parseDuration } from '../duration.js'
+import type { TableState } from './catalog.js'
+import { LocalCursorStore, SharedCursorStore } from './cursor.js'
+import { Invalidator } from './invalidator.js'
+import { Poller, type PostgresStats, type Timing } from './poller.js'
+import { type PostgresQuery, Queries } from './queries.js'
+import { type ColumnValue, keyOf } from './spelling.js'
+import { checkTables, type PostgresTables, type Table } from './tables.js'
+import { rowTags, tableTag } from './tags.js'
+
+export interface PostgresOptions<Tables extends PostgresTables = PostgresTables> {
+  /** The tables, each with the columns by which `rows` may select: what `postgresSetup` was given, or a part of it. */
+  tables: Tables
+  /** Runs a query on the server that loads read from: `(text, values) => pool.query(text, values)`. */
+  query: PostgresQuery
+  /** Time between polls. A change is invalidated about this long after its commit at the latest. @defaultValue '100ms' */
+  interval?: Duration | undefined
+  /** When no poll has succeeded for this long, followed entries count as expired. At least three intervals. @defaultValue 5 seconds, or three intervals if that is longer */
+  maxLag?: Duration | undefined
+}
+
+/** Columns, each with a value or a list of values. */
+export type RowFilter<Column extends string = string> = {
+  readonly [Name in Column]?: ColumnValue | readonly ColumnValue[]
+}
+
+/** What `followPostgres` returns. Its functions need no `this`. */
+export interface PostgresFollower<Tables extends PostgresTables = PostgresTables> extends AsyncDisposable {
+  /**
+   * Returns the tags for an entry that is made of the rows with this value in a column, also of those that are yet to get it. With
+   * several values or columns, a change of a row that has any of them counts. More than 500 values count as the whole table.
+   *
+   * @throws CacheConfigError for a table or column that is not followed; CacheKeyError for a value that does not suit its column
+   * @example
+   * await cache.getOrSet('posts-of:7', findPosts, { tags: db.rows('posts', { author_id: 7 }) })
+   */
+  rows<Name extends keyof Tables & string>(table: Name, where: RowFilter<Tables[Name][number]>): string[]
+  /** Returns the tags for an entry that any change of the table invalidates. @throws CacheConfigError if it is not followed */
+  table(table: keyof Tables & string): string[]
+  /**
+   * Resolves when all that was committed before the call has been invalidated, in the near cache of this process, too. Concurrent
+   * calls share a poll.
+   *
+   * @throws CacheConnectionError if the database or the cache cannot be reached
+   */
+  sync(): Promise<void>
+  getStats(): PostgresStats
+  /** Stops polling. Closing the cache does that, too. */
+  close(): Promise<void>
+}
+
+const DEFAULT_INTERVAL = 100
+const DEFAULT_MAX_LAG = 5000
+/** The cursor may be two intervals old before another process takes over. */
+const MIN_LAG_INTERVALS = 3
+/** A short `maxLag` must not keep a busy server from ever answering in time, ms. */
+const MIN_QUERY_TIMEOUT = 5000
+/** Half of the tags that an entry can have. */
+const MAX_VALUES = 500
+
+/**
+ * Invalidates entries of `cache` when rows change in PostgreSQL, whoever writes them. Resolves after the first poll. Later failures
+ * are `'error'` events of the cache. The follower keeps no process alive.
+ *
+ * @param cache - any cache or namespace. Tags do not reach into its namespaces: each needs a follower of its own.
+ * @throws PostgresSetupError with the SQL that the database lacks; CacheConfigError for invalid options; CacheConnectionError if the
+ *   database cannot be reached
+ * @example
+ * const db = await followPostgres(cache, { tables: { users: ['id'] }, query: (text, values) => pool.query(text, values) })
+ * await cache.getOrSet('user:7', findUser, { tags: db.rows('users', { id: 7 }) })
+ */
+export async function followPostgres<const Tables extends PostgresTables>(
+  cache: Cache,
+  options: PostgresOptions<Tables>,
+): Promise<PostgresFollower<Tables>> {
+  if (typeof cache?.getOrSet !== 'function') throw invalid('cache', 'a TTLCache or another cache', cache)
+  checkKnownOptions(options, ['tables', 'query', 'interval', 'maxLag'], 'followPostgres')
+  const tables = checkTables(options.tables)
+  const timing = checkTiming(options)
+  const timeout = Math.max(timing.maxLag, MIN_QUERY_TIMEOUT)
+  const dependencies = {
+    cache,
+    tables,
+    queries: new Queries(neededFunction(options.query, 'query'), tables, timeout),
+    cursors: 'sync' in cache ? new LocalCursorStore() : new SharedCursorStore(cache),
+    report: (error: unknown) => warn(String(error), String(error)),
+  }
+  const invalidator = await Invalidator.open(dependencies)
+  const poller = new Poller(invalidator, dependencies, timing)
+  await poller.start()
+
+  const checkOpen = (): void => {
+    if (poller.isClosed) throw new CacheClosedError('the follower is closed: call followPostgres again')
+  }
+  const followed = (name: string): Table => {
+    checkOpen()
+    const table = tables.find((each) => each.name === name)
+    if (table !== undefined) return table
+    throw new CacheConfigError(`the table ${quoted(name)} is not followed: add it to the option tables`)
+  }
+  return {
+    rows: (name, where) => tagsOfRows(followed(name), invalidator.catalog.get(name)!, where),
+    table: (name) => [tableTag(followed(name).name)],
+    async sync() {
+      checkOpen()
+      await poller.sync()
+    },
+    getStats: () => poller.stats(),
+    close: () => poller.close(),
+    [Symbol.asyncDispose]: () => poller.close(),
+  }
+}
+
+function checkTiming(options: PostgresOptions): Timing {
+  const interval = options.interval === undefined ? DEFAULT_INTERVAL : parseDuration(options.interval, 'interval')
+  valid(interval < FOREVER, 'interval', 'finite', options.interval)
+  const leastLag = MIN_LAG_INTERVALS * interval
+  if (options.maxLag === undefined) return { interval, maxLag: Math.max(DEFAULT_MAX_LAG, leastLag) }
+  const maxLag = parseDuration(options.maxLag, 'maxLag')
+  valid(
+    maxLag >= leastLag && maxLag < FOREVER,
+    'maxLag',
+    `finite and three intervals (${leastLag} ms) or more`,
+    options.maxLag,
+  )
+  return { interval, maxLag }
+}
+
+function tagsOfRows({ name, columns }: Table, { spellings, problem }: TableState, where: RowFilter): string[] {
+  const conditions = isRecord(where) ? Object.entries(where) : []
+  if (conditions.length === 0) {
+    throw invalid('the rows', 'named by a column, as in { id: 7 } (table() stands for all rows)', where, CacheKeyError)
+  }
+  const unknown = conditions.find(([column]) => !columns.includes(column))?.[0]
+  if (unknown !== undefined) {
+    throw new CacheConfigError(`${name} is not followed by the column ${quoted(unknown)}: add it to the option tables`)
+  }
+  // The spelling of keys is not certain then, and the application has to go on.
+  if (problem !== undefined) return [tableTag(name)]
+  const keys = conditions.flatMap(([column, given]) => {
+    const values: readonly unknown[] = Array.isArray(given) ? given : [given]
+    return values.map((value) => keyOf(name, column, spellings.get(column)!, value))
+  })
+  const distinct = [...new Set(keys)]
+  return distinct.length > MAX_VALUES ? [tableTag(name)] : rowTags(name, distinct)
+}

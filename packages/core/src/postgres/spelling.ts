@@ -1,0 +1,94 @@
+/**
+ * Spells a reader's value as the trigger spells the column, so that both arrive at one key. `mtaio.key_expression` in `schema.ts` is
+ * the trigger's side.
+ *
+ * Values that PostgreSQL takes for equal must have one key. Values that differ may share one, which only costs a load.
+ */
+import { CacheKeyError } from '@mtaio/exceptions'
+import { invalid } from '../checks.js'
+
+/** A value that a column is compared with. `null` selects the rows in which the column is null. */
+export type ColumnValue = string | number | bigint | boolean | Uint8Array | null
+
+/** The families of column types, as `mtaio.spellings` names them. */
+export type Spelling = 'integer' | 'numeric' | 'text' | 'bpchar' | 'citext' | 'uuid' | 'bool' | 'date' | 'bytea'
+
+interface Speller {
+  /** What it takes, for the error. */
+  readonly expected: string
+  /** Returns `undefined` for a value whose spelling in the database is not certain. */
+  spell(value: unknown): string | undefined
+}
+
+/** All longer values of a column share one key. */
+const MAX_VALUE_BYTES = 200
+
+const SPELLERS: Readonly<Record<Spelling, Speller>> = {
+  integer: { expected: 'an integer, a bigint or their digits', spell: decimalOf },
+  numeric: { expected: 'a number or its digits, without an exponent', spell: decimalOf },
+  text: { expected: 'a string', spell: textOf },
+  bpchar: { expected: 'a string', spell: (value) => textOf(value)?.replace(/(?<! ) +$/, '') },
+  citext: { expected: 'a string', spell: caselessOf },
+  uuid: { expected: 'a UUID', spell: uuidOf },
+  bool: { expected: 'true or false', spell: booleanOf },
+  // The day of a `Date` depends on the driver and on the time zone.
+  date: { expected: "a string such as '2030-12-31'", spell: (value) => matching(value, /^\d{4}-\d\d-\d\d$/) },
+  bytea: { expected: 'a Uint8Array', spell: hexOf },
+}
+
+/** Returns the key that the trigger records for rows with this value. @throws CacheKeyError if the value does not suit the column */
+export function keyOf(table: string, column: string, spelling: Spelling, value: unknown): string {
+  if (value === null) return `${column} is null`
+  const { expected, spell } = SPELLERS[spelling]
+  const text = spell(value)
+  if (text === undefined) throw invalid(`${table}.${column}`, expected, value, CacheKeyError)
+  // A UTF-16 unit takes at most 3 bytes, so most values need no count.
+  const isLong = text.length * 3 > MAX_VALUE_BYTES && new TextEncoder().encode(text).length > MAX_VALUE_BYTES
+  return isLong ? `${column} is long` : `${column}=${text}`
+}
+
+function textOf(value: unknown): string | undefined {
+  // Drivers send half of a surrogate pair as the replacement character.
+  if (typeof value === 'string') return value.replace(/\p{Surrogate}/gu, '\uFFFD')
+  return typeof value === 'bigint' || Number.isSafeInteger(value) ? String(value) : undefined
+}
+
+/** Leaves out a plus sign and the zeros at both ends. */
+function decimalOf(value: unknown): string | undefined {
+  const isExact = typeof value === 'number' && Math.abs(value) <= Number.MAX_SAFE_INTEGER
+  const text = (isExact ? String(value) : textOf(value))?.trim() ?? ''
+  const parts = /^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?$/.exec(text)
+  if (parts === null) return undefined
+  const [, sign, whole = '', fraction = ''] = parts
+  const decimals = fraction.replace(/(?<!0)0+$/, '')
+  const digits = (whole.replace(/^0+/, '') || '0') + (decimals && `.${decimals}`)
+  return sign === '-' && digits !== '0' ? `-${digits}` : digits
+}
+
+/** Keeps the characters whose lower case is the same in every locale. Turkish has another one for I, and the Kelvin sign may become k. */
+function caselessOf(value: unknown): string | undefined {
+  return textOf(value)
+    ?.toLowerCase()
+    .replace(/[^0-9a-hjl-z]/g, '')
+}
+
+/** PostgreSQL also reads capitals, braces, and hyphens in other places. */
+function uuidOf(value: unknown): string | undefined {
+  const digits = matching(textOf(value)?.replace(/[{}-]/g, ''), /^[0-9a-f]{32}$/i)
+  return digits?.toLowerCase().replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
+}
+
+function booleanOf(value: unknown): string | undefined {
+  if (value === true || value === 'true') return 't'
+  return value === false || value === 'false' ? 'f' : undefined
+}
+
+function hexOf(value: unknown): string | undefined {
+  if (!ArrayBuffer.isView(value)) return undefined
+  const bytes = new Uint8Array(value.buffer, value.byteOffset, value.byteLength)
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
+}
+
+function matching(value: unknown, pattern: RegExp): string | undefined {
+  return typeof value === 'string' && pattern.test(value) ? value : undefined
+}

@@ -1,0 +1,28 @@
+/**
+ * The tags that readers put on their entries, and those that a change invalidates.
+ *
+ * | a reader of              | has the tags                    | and is invalidated by                  |
+ * | ------------------------ | ------------------------------- | -------------------------------------- |
+ * | the whole table          | `pg:posts`                      | every change                           |
+ * | the rows with an author  | `pg:posts:author_id=7`          | a change of such a row                 |
+ * |                          | and `pg:posts:*`                | a change whose rows are not known      |
+ *
+ * Entries in a shared cache outlive a release, so the spelling of these tags is stored data.
+ */
+
+export function tableTag(table: string): string {
+  return `pg:${table}`
+}
+
+export function rowTags(table: string, keys: readonly string[]): string[] {
+  return [...keys, '*'].map((key) => keyTag(table, key))
+}
+
+/** @param keys - of the changed rows; `null` for all rows */
+export function changedTags(table: string, keys: readonly string[] | null): string[] {
+  return [tableTag(table), ...(keys ?? ['*']).map((key) => keyTag(table, key))]
+}
+
+function keyTag(table: string, key: string): string {
+  return `${tableTag(table)}:${key}`
+}
