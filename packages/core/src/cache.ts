@@ -101,6 +101,11 @@ export interface LoadContext<T> {
 /** Loads one value. Return `null` for what does not exist: `undefined` cannot be stored. */
 export type Load<T> = (context: LoadContext<T>) => T | Promise<T>
 
+/** `Then` if the result `V` of a loader names `undefined`. `any` and `unknown` do not. */
+type IfUndefined<V, Then, Else> = unknown extends V ? Else : undefined extends V ? Then : Else
+/** Excludes an overload. `never` would do so before the compiler has looked into a loader whose parameter has no annotation. */
+type NoLoader = new () => never
+
 /** What a loader of many keys receives. */
 export interface LoadManyContext<T> {
   /** Aborted when every caller has stopped waiting. */
@@ -253,8 +258,14 @@ export interface Cache<T = any, Input = T>
   /** Returns the value, else loads, stores and returns it. Concurrent calls for one key share one load. */
   getOrSet<V extends Input>(
     key: string,
-    load: (context: LoadContext<Input>) => V | Promise<V>,
+    load: ((context: LoadContext<Input>) => V | Promise<V>) & IfUndefined<V, NoLoader, unknown>,
     options?: GetOrSetOptions & { schema?: undefined },
+  ): Promise<0 extends 1 & T ? V : T>
+  /** @deprecated This loader may return `undefined`, which throws `CacheValueError`. Pass `{ allowUndefined: true }`, or return `null`. */
+  getOrSet<V extends Input>(
+    key: string,
+    load: ((context: LoadContext<Input>) => V | Promise<V>) & IfUndefined<V, unknown, NoLoader>,
+    options?: GetOrSetOptions & { schema?: undefined; allowUndefined?: false | undefined },
   ): Promise<0 extends 1 & T ? V : T>
   /** With a `schema`, which checks what the loader returns and gives the type. */
   getOrSet<O extends T>(
@@ -285,6 +296,8 @@ export interface Cache<T = any, Input = T>
   getOrSet<O extends T>(key: string, options: GetOrSetOptions & { schema: StandardSchema<any, O> }): Promise<O>
   /** Loads with the constructor's `load`. */
   getOrSet<V extends T = T>(key: string, options?: GetOrSetOptions): Promise<NoInfer<V>>
+  // TypeScript reports a mistake against the last overload, so this one spells out both ordinary forms once more.
+  getOrSet(key: string, loadOrOptions: Load<Input> | GetOrSetOptions, options?: GetOrSetOptions): Promise<T>
   /** Returns the values that exist, in the order of the keys; loads all missing ones in one call. */
   getOrSetMany(
     keys: Iterable<string>,
@@ -304,6 +317,12 @@ export interface Cache<T = any, Input = T>
   ): Promise<Map<string, O>>
   /** Loads with the constructor's `loadMany`, else `load`. */
   getOrSetMany(keys: Iterable<string>, options?: GetOrSetOptions): Promise<Map<string, T>>
+  // For the reports of mistakes, as with `getOrSet`.
+  getOrSetMany(
+    keys: Iterable<string>,
+    loadOrOptions: LoadMany<Input> | GetOrSetOptions,
+    options?: GetOrSetOptions,
+  ): Promise<Map<string, T>>
 
   /** Stores a value for `ttl` (seconds or `'5m'`), or with options. */
   set(key: string, value: Input, ttl?: Duration | SetOptions): Promise<void>
@@ -409,8 +428,14 @@ export interface SyncCache<T = any, Input = T>
   /** Returns the value, else stores and returns what `load` returns, which must not be a promise. */
   getOrSet<V extends Input>(
     key: string,
-    load: (context: SyncLoadContext<Input>) => V,
+    load: ((context: SyncLoadContext<Input>) => V) & IfUndefined<V, NoLoader, unknown>,
     options?: SyncGetOrSetOptions & { schema?: undefined },
+  ): 0 extends 1 & T ? V : T
+  /** @deprecated This loader may return `undefined`, which throws `CacheValueError`. Pass `{ allowUndefined: true }`, or return `null`. */
+  getOrSet<V extends Input>(
+    key: string,
+    load: ((context: SyncLoadContext<Input>) => V) & IfUndefined<V, unknown, NoLoader>,
+    options?: SyncGetOrSetOptions & { schema?: undefined; allowUndefined?: false | undefined },
   ): 0 extends 1 & T ? V : T
   /** With a `schema`, which checks what `load` returns and gives the type. */
   getOrSet<O extends T>(
@@ -434,6 +459,8 @@ export interface SyncCache<T = any, Input = T>
     load: (context: SyncLoadContext<Input>) => V | undefined,
     options: SyncGetOrSetOptions & { allowUndefined: boolean | string },
   ): (0 extends 1 & T ? V : T) | undefined
+  // TypeScript reports a mistake against the last overload, so this one spells out the ordinary form once more.
+  getOrSet(key: string, load: (context: SyncLoadContext<Input>) => Input, options?: SyncGetOrSetOptions): T
   /** Stores a value for `ttl` (seconds or `'5m'`), or with options. */
   set(key: string, value: Input, ttl?: Duration | SetOptions): void
   /** Stores the value only if the key is absent; returns whether it did. */

@@ -19,14 +19,70 @@ function compiled(path: string, further: ts.CompilerOptions, text?: string) {
       : getSourceFile(name, language, ...rest)
   const program = ts.createProgram([file], { ...options, ...further }, host)
   const source = program.getSourceFile(file)!
-  const complaints = program.getSemanticDiagnostics(source).map(({ messageText }) => messageText)
+  const complaints = program
+    .getSemanticDiagnostics(source)
+    .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))
   return { checker: program.getTypeChecker(), source, complaints }
+}
+
+function callsIn(node: ts.Node): ts.CallExpression[] {
+  return [...(ts.isCallExpression(node) ? [node] : []), ...node.getChildren().flatMap(callsIn)]
 }
 
 describe('the types', () => {
   // With standard decorators, `npm run lint` checks that file.
   it('hold for decorated members with experimentalDecorators', () => {
     expect(compiled('test-support/decorated-members.ts', { experimentalDecorators: true }).complaints).toEqual([])
+  })
+
+  it('of getOrSet report a mistake against the form that was meant', () => {
+    const { complaints } = compiled(
+      'src/mistakes.ts',
+      {},
+      `import { TTLCache } from '@mtaio/core'
+       const cache = new TTLCache<string>()
+       cache.getOrSet('k', () => 5)
+       cache.getOrSet('k', () => 5, { ttl: 5 })
+       cache.getOrSet('k', () => 'a', { tll: 5 })
+       cache.getOrSet('k', { tll: 5 })
+       cache.sync.getOrSet('k', () => 5, { ttl: 5 })
+       cache.getOrSetMany(['k'], () => ({ k: 5 }))`,
+    )
+    const wrongResult = /Type 'number' is not assignable to type 'string( \| Promise<string>)?'\.$/
+    const misspelt = /'tll' does not exist in type 'GetOrSetOptions/
+    const expected = [wrongResult, wrongResult, misspelt, misspelt, wrongResult, wrongResult]
+    expect(complaints).toEqual(expected.map((text) => expect.stringMatching(text)))
+  })
+
+  it('of getOrSet mark a loader that may return undefined as deprecated, and no other', () => {
+    const deprecatedCalls = [
+      "cache.getOrSet('k', find)",
+      "cache.getOrSet('k', async ({ key }) => find(key), { ttl: 5 })",
+      "cache.sync.getOrSet('k', ({ key }) => [key].at(0))",
+    ]
+    const otherCalls = [
+      "cache.getOrSet('k', find, { allowUndefined: true })",
+      "cache.getOrSet('k', async ({ key }) => (await find(key)) ?? null)",
+      "cache.getOrSet('k', ({ key }) => JSON.parse(key))",
+      "cache.getOrSet('k', (): unknown => 1)",
+      "void (<V>(load: () => V) => cache.getOrSet('k', load))",
+    ]
+    const { checker, source, complaints } = compiled(
+      'src/undefined.ts',
+      {},
+      `import { TTLCache } from '@mtaio/core'
+       const cache = new TTLCache()
+       declare function find(id?: unknown): Promise<{ id: string } | undefined>
+       ${[...deprecatedCalls, ...otherCalls].join(';\n')}`,
+    )
+    expect(complaints).toEqual([])
+    const deprecated = callsIn(source).filter((call) =>
+      checker
+        .getResolvedSignature(call)!
+        .getJsDocTags()
+        .some(({ name, text }) => name === 'deprecated' && ts.displayPartsToString(text).includes('allowUndefined')),
+    )
+    expect(deprecated.map((call) => call.getText())).toEqual(deprecatedCalls)
   })
 
   it('are short where an editor shows them', () => {
@@ -54,17 +110,12 @@ describe('the types', () => {
       'first: <V extends number>(values: V[]) => Promise<Awaited<V>>',
       'remove: (id: string) => Promise<string>',
     ])
-    const calls: string[] = []
-    const visit = (node: ts.Node) => {
-      if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && /^with|^cache/.test(node.expression.text)) {
-        calls.push(checker.signatureToString(checker.getResolvedSignature(node)!))
-      }
-      ts.forEachChild(node, visit)
-    }
-    visit(source)
+    const calls = callsIn(source)
+      .filter(({ expression }) => ts.isIdentifier(expression) && /^with|^cache/.test(expression.text))
+      .map((call) => checker.signatureToString(checker.getResolvedSignature(call)!))
     expect(calls[0]).toBe(
-      '(cache: CacheSource<number, any>, options?: WithCacheOptions<number, [id: string], any> | undefined): WithCache<number, [id: string], any>',
+      '(cache: CacheSource<number, any, number>, options?: WithCacheOptions<number, [id: string], any, unknown> | undefined): WithCache<number, [id: string], any, unknown, number>',
     )
-    for (const call of calls) expect(call.length).toBeLessThan(150)
+    for (const call of calls) expect(call.length).toBeLessThan(180)
   })
 })

@@ -1,5 +1,5 @@
 /** Code that must compile and code that must not. `tsc` checks this file, and the test runner runs it. */
-import { TTLCache } from '@mtaio/core'
+import { type Cache, type StandardSchema, TTLCache } from '@mtaio/core'
 import { describe, expect, expectTypeOf, it } from 'vitest'
 import { type Cached, cacheEvict, cachePut, type WithCacheOptions, withCache } from './index.js'
 
@@ -81,6 +81,11 @@ describe('the type of a wrapped function', () => {
     expectTypeOf(name).toEqualTypeOf<Cached<(this: User) => Promise<string>>>()
   })
 
+  it('takes its parameters from the variable that it is assigned to', () => {
+    const find: (id: number) => Promise<string> = withCache(anything)(async (id) => id.toFixed())
+    expectTypeOf(find).parameter(0).toBeNumber()
+  })
+
   it('must fit into the cache', () => {
     withCache(users)(findUser)
     withCache(users)(async (_id: number): Promise<User | undefined> => undefined)
@@ -91,7 +96,53 @@ describe('the type of a wrapped function', () => {
   })
 })
 
+describe('the result of a function with a schema', () => {
+  function schemaOf<I, O>(parse: (input: I) => O): StandardSchema<I, O> {
+    return { '~standard': { version: 1, validate: (value) => ({ value: parse(value as I) }) } }
+  }
+  const schema = schemaOf((text: string) => new Date(text))
+  const joined = async (_id: number): Promise<string> => '2020-01-01'
+
+  it('is the output of the schema, also for `refresh`, a synchronous function and a namespace', async () => {
+    const cached = withCache(anything, { schema })(joined)
+    const results = [
+      await cached(1),
+      await cached.refresh(1),
+      await withCache(anything, { schema })(() => '2020-01-01')(),
+      await withCache(anything.namespace('dates', { schema }))(joined)(1),
+    ] as const
+    expectTypeOf(results).toEqualTypeOf<readonly [Date, Date, Date, Date]>()
+    expect(results).toEqual(Array(4).fill(new Date('2020-01-01')))
+    expectTypeOf(cached.original).toEqualTypeOf<typeof joined>()
+    const maybe = withCache(anything, { schema })(async (text?: string) => text)
+    expectTypeOf(await maybe()).toEqualTypeOf<Date | undefined>()
+  })
+
+  it('lacks what the schema strips, at any depth', () => {
+    const idsOnly = schemaOf(({ team }: { team: User[] }) => ({ team: team.map(({ id }) => ({ id })) }))
+    const cached = withCache(anything, { schema: idsOnly })(async () => ({ team: [await findUser(1)] }))
+    expectTypeOf(cached).returns.resolves.toEqualTypeOf<{ team: { id: number }[] }>()
+  })
+
+  it('stays that of the function if the schema only checks', () => {
+    const checking = <O>() => schemaOf((value: O) => value)
+    type Kept = Cached<typeof findUser>
+    const wider = checking<{ id: number | string; name: string }>()
+    expectTypeOf(withCache(anything, { schema: wider })(findUser)).toEqualTypeOf<Kept>()
+    const open = checking<{ id: number; [name: string]: unknown }>()
+    expectTypeOf(withCache(anything, { schema: open })(findUser)).toEqualTypeOf<Kept>()
+    expectTypeOf(withCache(anything, { schema: checking<unknown>() })(findUser)).toEqualTypeOf<Kept>()
+    const generic = <V>(cache: Cache<V>, load: () => Promise<V>): (() => Promise<V>) =>
+      withCache(cache, { schema: checking<V>() })(load)
+    expectTypeOf(generic(users, () => findUser(1))).returns.resolves.toEqualTypeOf<User>()
+  })
+})
+
 describe('the options', () => {
+  it('take the types of their parameters from one that names them', () => {
+    withCache(users, { tags: (id) => [`${expectTypeOf(id).toBeNumber()}`], key: (id: number) => id })(findUser)
+  })
+
   it('take the arguments of the function, or fewer, with or without their types', () => {
     withCache(users, { key: (id) => id, when: () => true })(findUser)
     withCache(users, { key: (id: number) => id, tags: (id: number | string) => [`${id}`] })(findUser)

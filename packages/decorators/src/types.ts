@@ -1,13 +1,24 @@
 /** The types of decorated functions and members, and the options that all decorators have. */
 import type { Duration } from '@mtaio/core'
+import type { Fits, Keeps } from './schema-types.js'
 
 /** A cache, or a function of `this` that returns it: `(self) => self.cache`. */
-export type CacheSource<T, S> = Holding<T> | ((self: S) => Holding<T>)
-/** What can hold values of type `T`, and perhaps others: of a cache of anything, `T` is what the options say. */
-type Holding<T> = { readonly getOrSet: unknown; readonly set: (key: string, value: T) => Promise<unknown> }
+export type CacheSource<T, S, V = unknown> = Holding<T, V> | ((self: S) => Holding<T, V>)
+/**
+ * What can hold values of type `T`, and perhaps others: of a cache of anything, `T` is what the options say. Its reads return
+ * `V`, which is another type in a namespace whose schema transforms.
+ */
+type Holding<T, V> = {
+  readonly getOrSet: unknown
+  readonly set: (key: string, value: T) => Promise<unknown>
+  readonly values?: () => AsyncIterable<V>
+}
 
 /** `A`, and further arguments. Written so that `A` is inferred from functions that take different numbers of them. */
 export type AndMore<A extends any[]> = [A] extends [never] ? A : [...A, ...any[]]
+
+/** `T`, which the compiler does not infer from this place. Unlike `NoInfer`, it does not show in the resulting types. */
+export type Fixed<T> = [T][T extends unknown ? 0 : never]
 
 /** Options that are functions of a call. `T`: its result; `A`: its arguments; `S`: its `this`. */
 export interface CallOptions<T = any, A extends any[] = any[], S = any> {
@@ -31,11 +42,11 @@ export interface CallOptions<T = any, A extends any[] = any[], S = any> {
 export type Cached<F> = F & CacheControls<F>
 
 /** What `withCache` adds to a function. For methods, {@link cachedMethod} returns it. */
-export interface CacheControls<F> {
+export interface CacheControls<F, R = Awaited<ResultOf<F>>> {
   /** Removes the result for these arguments; returns whether it was there. */
   invalidate(...args: ArgumentsOf<F>): Promise<boolean>
   /** Runs the function and stores its result. Other callers get the old result meanwhile; it stays if the function fails. */
-  refresh(...args: ArgumentsOf<F>): Promise<Awaited<ResultOf<F>>>
+  refresh(...args: ArgumentsOf<F>): Promise<R>
   /** Returns the key of the result for these arguments. @throws CacheKeyError if an argument cannot be part of a key */
   keyOf(...args: ArgumentsOf<F>): string
   /** The function without the cache. */
@@ -50,10 +61,10 @@ type ArgumentsOf<F> = F extends (...args: infer P) => unknown ? P : never
 type ResultOf<F> = F extends (...args: never[]) => infer R ? ([R] extends [never] ? unknown : R) : unknown
 
 /** `F`, returning a promise. Type parameters are lost, and overloads but the last. */
-type Promising<F> =
+type Promising<F, R = Awaited<ResultOf<F>>> =
   unknown extends ThisParameterType<F>
-    ? (...args: ArgumentsOf<F>) => Promise<Awaited<ResultOf<F>>>
-    : (this: ThisParameterType<F>, ...args: ArgumentsOf<F>) => Promise<Awaited<ResultOf<F>>>
+    ? (...args: ArgumentsOf<F>) => Promise<R>
+    : (this: ThisParameterType<F>, ...args: ArgumentsOf<F>) => Promise<R>
 
 /**
  * Further parameters of a signature that takes `F`: none if all `Checks` are true, else one that is never passed, which
@@ -80,32 +91,73 @@ type MakesAsync<T, A extends any[]> = <P extends any[], R extends T | undefined 
 type Suiting<F, A extends any[]> =
   Takes<A, F> extends true ? (...args: ArgumentsOf<F>) => Promise<unknown> : (...args: A) => Promise<unknown>
 
+/** A decorator cannot change the type of a member, so its result `R` must describe the output `O` of the schema, too. */
+type Describing<R, O> = unknown extends O
+  ? unknown
+  : true extends Fits<O, R> | Keeps<O, R>
+    ? unknown
+    : { theSchemaReturns: O }
+
+/**
+ * Signatures that no call matches. The compiler infers `A` from them where options decorate a method, under standard
+ * decorators and `experimentalDecorators`, so that `key: (id) => id` needs no annotation.
+ */
+interface InfersFromMethods<A extends any[]> {
+  (method: (...args: A) => unknown, context: never): never
+  (target: never, name: never, descriptor: { value?: (...args: A) => unknown }): never
+}
+
 /** Decorates methods and getters that return a promise, with standard decorators or `experimentalDecorators`. */
-interface DecoratesMembers<T, A extends any[], S> {
+interface DecoratesMembers<T, A extends any[], S, O = unknown> {
   <This extends S, F extends ReturningPromise<T>>(
-    member: F & Suiting<F, A>,
+    member: F & Suiting<F, A> & Describing<Awaited<ResultOf<F>>, O>,
     context: ClassMethodDecoratorContext<This, NoInfer<F>> | ClassGetterDecoratorContext<This, ReturnType<F>>,
   ): F
   <This extends S, F extends ReturningPromise<T>>(
     target: This,
     name: string | symbol,
-    method: TypedPropertyDescriptor<F> & { value?: Suiting<F, A> },
+    method: TypedPropertyDescriptor<F> & { value?: Suiting<F, A> } & Describing<Awaited<ResultOf<F>>, O>,
   ): void
   <This extends S, V extends T | undefined>(
     target: This,
     name: string | symbol,
     getter: TypedPropertyDescriptor<Promise<V>>,
-  ): void
+  ): unknown extends Describing<V, O> ? void : Describing<V, O>
 }
 
-/** Wraps a function, or decorates a method or getter. `T`: its results; `A`: arguments that the options take; `S`: the class. */
-export interface WithCache<T, A extends any[], S> extends MakesAsync<T, A>, DecoratesMembers<T, A, S> {
+/** Whether calls return another type than `F` does: the output `O` of the option `schema`, or else what the cache reads, `V`. */
+type IsParsed<F, O, V> = false extends (
+  unknown extends O
+    ? Fits<Awaited<ResultOf<F>>, V>
+    : Keeps<O, Awaited<ResultOf<F>>>
+)
+  ? true
+  : false
+/** `F` with its results in a cache, and with the output `O` of a schema in their place. `undefined` passes every schema. */
+type Parsed<F, O, R = O | Extract<Awaited<ResultOf<F>>, undefined>> = Promising<F, R> & CacheControls<F, R>
+
+/**
+ * Wraps a function, or decorates a method or getter. `T`: its results; `A`: arguments that the options take; `S`: the class;
+ * `O`: the output of the option `schema`; `V`: what reads of the cache return.
+ */
+export interface WithCache<T, A extends any[], S, O = unknown, V = unknown>
+  extends InfersFromMethods<A>,
+    MakesAsync<T, A>,
+    DecoratesMembers<T, A, S, O> {
+  // `Cached<F>` is never the result. It lets a function take the types of its parameters from the variable that it is assigned to.
+  <F extends object>(
+    fn: F,
+    ...context: If<F, [IsParsed<F, O, V>, Returns<F, T>, Takes<A, F>]>
+  ): IsParsed<F, O, V> extends true ? Parsed<F, unknown extends O ? V : O> : Cached<F>
   <F extends object>(fn: F, ...context: If<F, [IsAsync<F, T>, Takes<A, F>]>): Cached<F>
   <F extends AnyFunction>(fn: F, ...context: If<F, [IsPlain<F, A>, Returns<F, T>, Takes<A, F>]>): Cached<Promising<F>>
 }
 
 /** Wraps a function that writes, or decorates a method. */
-export interface CacheWriter<T, A extends any[], S> extends MakesAsync<T, A>, DecoratesMembers<T, A, S> {
+export interface CacheWriter<T, A extends any[], S>
+  extends InfersFromMethods<A>,
+    MakesAsync<T, A>,
+    DecoratesMembers<T, A, S> {
   <F extends object>(fn: F, ...context: If<F, [IsAsync<F, T>, Takes<A, F>]>): F
   <F extends AnyFunction>(fn: F, ...context: If<F, [IsPlain<F, A>, Returns<F, T>, Takes<A, F>]>): Promising<F>
 }

@@ -1,5 +1,5 @@
 /** `withCache`: keeps the results of a function, method or getter in a cache. */
-import type { Cache, Duration, GetOrSetOptions, Load } from '@mtaio/core'
+import type { Cache, Duration, GetOrSetOptions, Load, StandardSchema } from '@mtaio/core'
 import { checkLoading, isPromise, quoted, warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { signalsOf, withSignal } from './call.js'
@@ -7,12 +7,14 @@ import { decorator } from './decorate.js'
 import { type Decorated, functionsAt } from './decorated.js'
 import { type Outcome, PinnedCall } from './pinned-call.js'
 import { addReader } from './readers.js'
-import type { AnyFunction, CacheControls, CacheSource, CallOptions, WithCache } from './types.js'
+import type { AnyFunction, CacheControls, CacheSource, CallOptions, Fixed, WithCache } from './types.js'
 
-/** How `withCache` keeps results: options of its own, and those of `getOrSet`. `T`: the cache's values. */
-export interface WithCacheOptions<T = any, A extends any[] = any[], S = any>
+/** How `withCache` keeps results: options of its own, and those of `getOrSet`. `T`: the cache's values; `O`: the output of `schema`. */
+export interface WithCacheOptions<T = any, A extends any[] = any[], S = any, O = unknown>
   extends CallOptions<T, A, S>,
-    Omit<GetOrSetOptions, keyof CallOptions | 'signal' | 'force' | 'fingerprint' | 'allowUndefined'> {
+    Omit<GetOrSetOptions, keyof CallOptions | 'signal' | 'force' | 'fingerprint' | 'allowUndefined' | 'schema'> {
+  /** Checks the function's result, and is applied to what the call returns. @defaultValue that of the cache's namespace */
+  schema?: StandardSchema<any, O> | GetOrSetOptions['schema']
   /** @deprecated Use `errorTtl`. */
   negativeTtl?: Duration | undefined
 }
@@ -40,10 +42,10 @@ let withheldResults = 0
  * await findUser('7')
  * await findUser.invalidate('7')
  */
-export function withCache<T, A extends any[] = any[], S = any>(
-  cache: CacheSource<T, S>,
-  options?: WithCacheOptions<T, A, S>,
-): WithCache<T, A, S>
+export function withCache<T, A extends any[] = any[], S = any, O = unknown, V = unknown>(
+  cache: CacheSource<T, S, V>,
+  options?: WithCacheOptions<T, A, S, O>,
+): WithCache<T, A, S, Fixed<O>, Fixed<V>>
 export function withCache(source: CacheSource<any, any>, options: WithCacheOptions = {}): unknown {
   const decorate = decorator('withCache', source, options, FURTHER, (decorated) => {
     decorated.keepsResults = true

@@ -1,5 +1,5 @@
 /** Decorated members as a compiler sees them, in both conventions. Compiled by `src/types.test.ts`; never run. */
-import { type Cache, TTLCache } from '@mtaio/core'
+import { type Cache, type StandardSchema, TTLCache } from '@mtaio/core'
 import { cachedMethod, cacheEvict, cachePut, withCache } from '../src/index.js'
 
 interface User {
@@ -8,6 +8,8 @@ interface User {
 
 const anything = new TTLCache()
 const users = new TTLCache<User>()
+declare const checksUser: StandardSchema<User, User>
+declare const makesDate: StandardSchema<string, Date>
 
 class Members {
   constructor(
@@ -89,6 +91,39 @@ class Members {
     return id
   }
 
+  // @ts-expect-error: `id` is known to be a string
+  @withCache(anything, { key: (id) => id.toFixed(), tags: (id, page) => [id, page.toFixed()] })
+  async inferred(id: string, page: number): Promise<string> {
+    return id + page
+  }
+
+  // @ts-expect-error: `user` is known to be a user
+  @cachePut(users, { namespace: 'user', key: (user) => user.uuid })
+  async inferredPut(user: User): Promise<User> {
+    return user
+  }
+
+  // @ts-expect-error: `user` is known to be a user
+  @cacheEvict(users, { tags: (user) => [user.team] })
+  async inferredEvict(_user: User): Promise<void> {}
+
+  @withCache(anything, { schema: checksUser })
+  async checked(id: string): Promise<User> {
+    return { id }
+  }
+
+  // @ts-expect-error: calls would return a date
+  @withCache(anything, { schema: makesDate })
+  async transformed(): Promise<string> {
+    return '2020-01-01'
+  }
+
+  // @ts-expect-error: reads would return a date
+  @withCache(anything, { schema: makesDate })
+  get transformedGetter(): Promise<string> {
+    return Promise.resolve('2020-01-01')
+  }
+
   // @ts-expect-error: this class has no `region`
   @withCache(anything, { keyThis: (self: { region: string }) => self.region })
   async otherClass(): Promise<number> {
@@ -99,6 +134,15 @@ class Members {
   @withCache((self: { other: Cache }) => self.other)
   async otherCache(): Promise<number> {
     return 1
+  }
+}
+
+export class Repository<V, K extends string> {
+  constructor(private readonly cache: Cache<V>) {}
+
+  @withCache((self: Repository<V, K>) => self.cache, { key: (id) => id })
+  async find(_id: K, fallback: V): Promise<V> {
+    return fallback
   }
 }
 
