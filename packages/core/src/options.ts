@@ -161,6 +161,8 @@ export interface CheckedSetOptions {
   readonly tags?: readonly string[] | undefined
   readonly weight?: number | undefined
   readonly fingerprint?: string | undefined
+  /** For how long it is kept after its TTL: see `withStaleWindows`. */
+  readonly staleFor?: number | undefined
 }
 
 /** The same as far as a call has said it. */

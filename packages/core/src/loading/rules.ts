@@ -3,9 +3,18 @@ import { CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import { quoted } from '../checks.js'
 import type { CheckedLoading } from './options.js'
 
-/** Whether a call may take an entry with this fingerprint. A call that names none takes any. */
-export function matchesFingerprint(options: CheckedLoading, stored: string | undefined): boolean {
-  return options.fingerprint === undefined || options.fingerprint === stored
+/** In a fingerprint of `withCache`, begins the part that names the function. Release 1.0 and `cachePut` store results without it. */
+export const ORIGIN_MARK = '\x1f'
+
+/**
+ * Whether a call may take an entry with this fingerprint. A call that names none takes any. A call that names an origin also
+ * takes an entry that names no origin.
+ */
+export function matchesFingerprint(
+  { fingerprint }: Pick<CheckedLoading, 'fingerprint'>,
+  stored: string | undefined,
+): boolean {
+  return fingerprint === undefined || fingerprint === stored || fingerprint.startsWith((stored ?? '') + ORIGIN_MARK)
 }
 
 /**

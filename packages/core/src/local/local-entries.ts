@@ -14,7 +14,7 @@ import { type Fence, Fences } from '../fences.js'
 import { closedError } from '../handle.js'
 import { Loader } from '../loading/loader.js'
 import type { CheckedLoading } from '../loading/options.js'
-import { isRefreshDue } from '../loading/rules.js'
+import { isRefreshDue, matchesFingerprint } from '../loading/rules.js'
 import type { LoadTarget, Stale, Storing } from '../loading/target.js'
 import { andThen, type MaybePromise } from '../maybe-promise.js'
 import type { CheckedSetOptions, Prepared } from '../options.js'
@@ -109,7 +109,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
   /** Reads and presents a value. One that the schema refuses, or that has another fingerprint, counts as a miss. */
   use(key: string, schema = this.schema, fingerprint?: string): MaybePromise<T | undefined> {
     const slot = this.slotOf(key)
-    const isOwn = fingerprint === undefined || fingerprint === this.store.extraOf(slot)?.fingerprint
+    const isOwn = matchesFingerprint({ fingerprint }, this.store.extraOf(slot)?.fingerprint)
     const count = (isUsable: boolean): T | undefined =>
       isUsable || slot === 0 ? this.read(key, true) : this.#miss(key, 0)
     if (!schema) return this.present(key, count(isOwn), schema)
@@ -160,7 +160,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
   }
 
   /** Stores a prepared entry. An instant in the past removes the key. */
-  apply({ key, value, weight, options }: Prepared<T>, staleFor = 0, loadedTtl?: number): void {
+  apply({ key, value, weight, options }: Prepared<T>, staleFor = options.staleFor ?? 0, loadedTtl?: number): void {
     const { ttlMs, slidingMs, tags, fingerprint } = options
     if (ttlMs <= 0) return void this.delete(key)
     if (!slidingMs && !fingerprint && !loadedTtl) return this.put(key, value, ttlMs, weight, tags, staleFor)

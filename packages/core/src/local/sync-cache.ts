@@ -33,6 +33,7 @@ import { parseDuration } from '../duration.js'
 import { closedError, Handle } from '../handle.js'
 import { loadSync } from '../loading/load-sync.js'
 import { type CheckedLoading, checkLoading } from '../loading/options.js'
+import { showingStaleWindow, withStaleWindows } from '../loading/stale-windows.js'
 import { andThen, inSequence, type MaybePromise } from '../maybe-promise.js'
 import {
   checkEntries,
@@ -82,8 +83,11 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     const slot = this.slotOf(key)
     if (slot === 0) return undefined
     const entry = { value: this.store.valueOf(slot), ttl: this.secondsLeft(slot), tags: [...this.store.tagsOf(slot)] }
-    if (this.isPlain) return entry
-    return andThen(this.present(key, entry.value), (value) => (value === undefined ? undefined : { ...entry, value }))
+    const staleFor = this.store.extraOf(slot)?.staleFor
+    if (this.isPlain) return showingStaleWindow(entry, staleFor)
+    return andThen(this.present(key, entry.value), (value) =>
+      value === undefined ? undefined : showingStaleWindow({ ...entry, value }, staleFor),
+    )
   }
 
   peek(key: string): any {
@@ -129,7 +133,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   prepareSet(key: string, value: T, ttl: Duration | SetOptions | undefined): MaybePromise<Prepared<T>> {
-    return this.prepare(key, value, checkSetOptions(ttl, this.defaultTtl))
+    return this.prepare(key, value, withStaleWindows(checkSetOptions(ttl, this.defaultTtl), ttl, this.loading))
   }
 
   add(key: string, value: T, ttl?: Duration | SetOptions): boolean {

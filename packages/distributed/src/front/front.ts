@@ -46,9 +46,11 @@ import {
   runTransaction,
   StagedTransaction,
   setWaitingTimer,
+  showingStaleWindow,
   sumOf,
   tagsOf,
   valid,
+  withStaleWindows,
 } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
@@ -144,8 +146,9 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   getEntry(key: string): Promise<CacheEntry<T> | undefined> {
     return this.#read(key, WHOLE, async (found, call) => {
       const value = await this.#present(await this.#state.reads.valueIn(key, found, false, call))
-      const { expiresAt, tags } = found.entry ?? { expiresAt: 0, tags: [] }
-      return value === undefined ? undefined : { value, ttl: this.#secondsUntil(expiresAt), tags: [...tags] }
+      const { expiresAt, tags, staleFor } = found.entry ?? { expiresAt: 0, tags: [] }
+      if (value === undefined) return undefined
+      return showingStaleWindow({ value, ttl: this.#secondsUntil(expiresAt), tags: [...tags] }, staleFor)
     })
   }
 
@@ -253,7 +256,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { entries, changes } = this.#state
     return this.#change((call) => {
       checkValue(key, value)
-      const options = checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now)
+      const checked = checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now)
+      const options = withStaleWindows(checked, ttl, this.#dependencies.defaults.defaults)
       const encoded = entries.encode(key, value)
       return this.#afterSchema(key, value, () => changes.set(key, value, encoded, options, call))
     })
