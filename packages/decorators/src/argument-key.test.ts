@@ -93,6 +93,8 @@ const distinct: unknown[][] = [
   [JSON.parse('{"__proto__": 1}')],
   [JSON.parse('{"__proto__": {}}')],
   [{ constructor: 1 }],
+  [new Uint8Array(2000)],
+  [Object.assign(new Uint8Array(2000), { a: 1 })],
   [Symbol.for('a')],
   ['Symbol("a")'],
   [{ [Symbol.for('a')]: 1 }],

@@ -1,21 +1,29 @@
 /**
  * Arguments as a key: a single string as it is, else a list such as `(7,"a",[null])`. Equal keys mean equal
- * arguments, as `util.isDeepStrictEqual` compares them. Arguments that might be mistaken for others are refused.
+ * arguments, as `util.isDeepStrictEqual` compares them, with equal non-enumerable properties. Arguments that might be mistaken
+ * for others are refused.
  *
  * The order of an argument's own properties does not count. Every other order does, because `{ order: { name: 1, id: -1 } }`
  * sorts by name first.
  */
+import { quoted } from '@mtaio/core/engine'
 import { CacheKeyError } from '@mtaio/exceptions'
+import { BUILT_IN, countElements, isBareTypedArray } from './built-in-values.js'
 import { libraryValueOf } from './library-values.js'
-import { isPlainObject, mayHideState, symbolsOf } from './plain-objects.js'
+import { hiddenKeysOf, isPlainObject, mayHideState, symbolsOf } from './plain-objects.js'
 import { sha256 } from './sha256.js'
 
 /** Longer keys are replaced by `#` and their SHA-256. */
 const MAX_LENGTH = 512
-/** Ends circular structures. */
+/** Keeps the stack small. */
 const MAX_DEPTH = 100
 /** Characters written for one key, inner values counted again at each level: a small structure of shared objects can spell a huge text. */
 const MAX_WORK = 2 ** 26
+/** Values written for one key. Each takes up to 200 bytes of the heap until the key is complete. */
+const MAX_VALUES = 500_000
+
+const TOO_LARGE = 'a structure this large'
+const WAY_OUT = 'pass `key`, which returns what identifies the call, such as `key: (user) => user.id`'
 
 /** A well-formed string that cannot be mistaken for a list or a digest. */
 const PLAIN = /^[^(#\p{Surrogate}]\P{Surrogate}*$/u
@@ -33,6 +41,8 @@ export class ClassNames {
 export interface Encoding {
   /** Sorts all properties and members, as the keys of stored format 1 did. */
   readonly ignoresOrder?: boolean
+  /** Leaves out properties that are not enumerable, as the keys of release 1.0 did. */
+  readonly ignoresHidden?: boolean
   /** Receives the classes whose names are in the key. */
   readonly classes?: object[]
 }
@@ -47,19 +57,8 @@ export function argumentKey(args: readonly unknown[], names: ClassNames, encodin
 
 /** Returns the values in parentheses. No list is the beginning of another. */
 export function encodeList(values: readonly unknown[], names: ClassNames, encoding: Encoding = {}): string {
-  let depth = 0
-  let work = 0
-  const encode = (value: unknown): string => {
-    if (typeof value !== 'object' || value === null) return encodePrimitive(value)
-    if (++depth > MAX_DEPTH) throw refused(`a structure that is circular or deeper than ${MAX_DEPTH} levels`)
-    const text = encodeObject(value, encode, names, encoding, depth === 1)
-    depth--
-    work += text.length
-    if (work > MAX_WORK) throw refused('a structure this large')
-    return text
-  }
   try {
-    const text = join(values, encode)
+    const text = values.map(new Encoder(names, encoding).encode).join()
     // In a cluster, the first `{…}` of a key decides on its nodes: unless it is empty, all results for one `{"deep":true}`
     // would be on the same.
     return text.includes('{') ? `({}${text})` : `(${text})`
@@ -67,6 +66,107 @@ export function encodeList(values: readonly unknown[], names: ClassNames, encodi
     if (error instanceof CacheKeyError) throw error
     // A getter or a proxy that throws, or an object that only poses as a Date.
     throw refused('an object that cannot be read', error)
+  }
+}
+
+/** A property that is not enumerable cannot be part of a key. Unlike other such arguments, release 1.0 took these. */
+export class HiddenStateError extends CacheKeyError {}
+
+/** Writes the values of one key, within its limits. */
+class Encoder {
+  /** The objects that are being written, the outermost first. */
+  readonly #path: object[] = []
+  #values = 0
+  #work = 0
+
+  constructor(
+    private readonly classNames: ClassNames,
+    private readonly encoding: Encoding,
+  ) {}
+
+  readonly encode = (value: unknown): string => {
+    const path = this.#path
+    let text: string
+    if (typeof value !== 'object' || value === null) {
+      text = encodePrimitive(value)
+      if (path.length === 0) return text
+    } else {
+      if (path.includes(value)) throw refused('a structure that is circular')
+      if (path.push(value) > MAX_DEPTH) throw refused(`a structure that is deeper than ${MAX_DEPTH} levels`)
+      text = this.#object(value)
+      path.pop()
+    }
+    this.#work += text.length
+    if (++this.#values > MAX_VALUES || this.#work > MAX_WORK) throw refused(TOO_LARGE)
+    return text
+  }
+
+  #object(value: object): string {
+    const prototype: object | null = Object.getPrototypeOf(value)
+    const isPlain = isPlainObject(value)
+    const known = isPlain ? undefined : libraryValueOf(value, prototype!)
+    if (known !== undefined) return `${known[0]}(${known.slice(1).map(this.encode).join()})`
+    // The prototype of arrays is an array itself, that of a subclass is not. It may be one of another realm.
+    if (Array.isArray(value) && Array.isArray(prototype)) return this.#array(value)
+    if (BUILT_IN.has(prototype)) return this.#builtIn(value, prototype!)
+
+    const ofPlain = Object.hasOwn(prototype ?? {}, 'isPrototypeOf') ? '' : 'null'
+    const label = isPlain ? ofPlain : labelOf(value, prototype!, this.classNames)
+    if (!isPlain) this.encoding.classes?.push(prototype!.constructor)
+    // An `arguments` object, or a Date that was given another prototype, is more than its properties say.
+    const kind = Object.prototype.toString.call(value)
+    if (kind !== '[object Object]') throw refused(kind)
+    return label + this.#properties(value, Object.keys(value))
+  }
+
+  #array(array: readonly unknown[]): string {
+    // Listing the names would make a string of each index.
+    if (Object.hasOwn(array, MAX_VALUES)) throw refused(TOO_LARGE)
+    const names = Object.keys(array)
+    // Indices come first among the names, so that the last one tells holes and other properties.
+    const isDense = names.length === array.length && (names.at(-1) ?? '-1') === String(array.length - 1)
+    if (!isDense || symbolsOf(array).length > 0) return `Array(${array.length})${this.#properties(array, names)}`
+    return `[${Array.from(array, this.encode).join()}${this.#hidden(array)}]`
+  }
+
+  #builtIn(value: object, prototype: object): string {
+    if (((value as Partial<ArrayBuffer>).byteLength ?? 0) > MAX_WORK / 2) throw refused(TOO_LARGE)
+    const isBare = isBareTypedArray(value)
+    const elements = countElements(value)
+    if (!isBare && elements > MAX_VALUES) throw refused(TOO_LARGE)
+    const content = BUILT_IN.get(prototype)!(value as never, this.encode, this.encoding.ignoresOrder ?? false)
+    // The elements of typed arrays are the first of their properties.
+    const others = isBare ? '{}' : this.#properties(value, Object.keys(value).slice(elements))
+    return `${prototype.constructor.name}(${content})${others === '{}' ? '' : others}`
+  }
+
+  /** @param names - of the enumerable properties to write */
+  #properties(value: object, names: string[]): string {
+    const isSorted = this.#path.length === 1 || this.encoding.ignoresOrder
+    const named = (isSorted ? names.sort() : names).map((name) => this.#property(value, name))
+    const bySymbols = symbolsOf(value).map((name) => this.#property(value, name))
+    return `{${[...named, ...(isSorted ? bySymbols.sort() : bySymbols)].join()}${this.#hidden(value)}}`
+  }
+
+  /** Returns a semicolon and the properties that are not enumerable, or nothing if there are none. */
+  #hidden(value: object): string {
+    if (this.encoding.ignoresHidden) return ''
+    const builtIn = Array.isArray(value) ? 'length' : value instanceof RegExp ? 'lastIndex' : undefined
+    const names = hiddenKeysOf(value).filter((name) => name !== builtIn)
+    const texts = names.map((name) => {
+      try {
+        return this.#property(value, name)
+      } catch (cause) {
+        const text = `the non-enumerable property ${quoted(String(name))} of an argument cannot be part of a key`
+        throw new HiddenStateError(`${text}: ${WAY_OUT}`, { cause })
+      }
+    })
+    return texts.length === 0 ? '' : `;${texts.sort().join()}`
+  }
+
+  #property(value: object, name: string | symbol): string {
+    const label = typeof name === 'string' ? JSON.stringify(name) : encodeSymbol(name, 'a property named by a symbol')
+    return `${label}:${this.encode(Reflect.get(value, name))}`
   }
 }
 
@@ -83,52 +183,6 @@ function encodeSymbol(symbol: symbol, what: string): string {
   const name = Symbol.keyFor(symbol)
   if (name === undefined) throw refused(what)
   return `Symbol(${JSON.stringify(name)})`
-}
-
-type Encode = (value: unknown) => string
-
-function encodeObject(
-  value: object,
-  encode: Encode,
-  classNames: ClassNames,
-  { ignoresOrder = false, classes }: Encoding,
-  isArgument: boolean,
-): string {
-  const prototype: object | null = Object.getPrototypeOf(value)
-  const isPlain = isPlainObject(value)
-  const known = isPlain ? undefined : libraryValueOf(value, prototype!)
-  if (known !== undefined) return `${known[0]}(${join(known.slice(1), encode)})`
-
-  const names = Object.keys(value)
-  const symbols = symbolsOf(value)
-  const properties = (own: string[]): string => {
-    const held = value as Record<PropertyKey, unknown>
-    const isSorted = isArgument || ignoresOrder
-    const texts = (isSorted ? own.sort() : own).map((name) => `${JSON.stringify(name)}:${encode(held[name])}`)
-    if (symbols.length === 0) return `{${texts.join()}}`
-    const more = symbols.map((name) => `${encodeSymbol(name, 'a property named by a symbol')}:${encode(held[name])}`)
-    return `{${[...texts, ...(isSorted ? more.sort() : more)].join()}}`
-  }
-  // The prototype of arrays is an array itself, that of a subclass is not. It may be one of another realm.
-  if (Array.isArray(value) && Array.isArray(prototype)) {
-    // Indices come first among the names, so that the last one tells holes and other properties.
-    const isDense = names.length === value.length && (names.at(-1) ?? '-1') === String(value.length - 1)
-    return isDense && symbols.length === 0 ? `[${join(value, encode)}]` : `Array(${value.length})${properties(names)}`
-  }
-  const contentOf = BUILT_IN.get(prototype)
-  if (contentOf !== undefined) {
-    // The elements of typed arrays are the first of their properties.
-    const elements = ArrayBuffer.isView(value) ? ((value as Partial<Uint8Array>).length ?? 0) : 0
-    const others = names.length > elements || symbols.length > 0 ? properties(names.slice(elements)) : ''
-    return `${prototype!.constructor.name}(${contentOf(value as never, encode, ignoresOrder)})${others}`
-  }
-  const ofPlain = Object.hasOwn(prototype ?? {}, 'isPrototypeOf') ? '' : 'null'
-  const label = isPlain ? ofPlain : labelOf(value, prototype!, classNames)
-  if (!isPlain) classes?.push(prototype!.constructor)
-  // An `arguments` object, or a Date that was given another prototype, is more than its properties say.
-  const kind = Object.prototype.toString.call(value)
-  if (kind !== '[object Object]') throw refused(kind)
-  return label + properties(names)
 }
 
 /**
@@ -149,37 +203,6 @@ function labelOf(value: object, prototype: object, { of, taken }: ClassNames): s
   throw refused(`an instance of ${prototype.constructor?.name || 'an anonymous class'}`)
 }
 
-function join<V>(values: readonly V[], encode: (value: V) => string): string {
-  let text = ''
-  for (const value of values) text += text === '' ? encode(value) : `,${encode(value)}`
-  return text
-}
-
-function members(value: Iterable<unknown>, encode: Encode, ignoresOrder: boolean): string {
-  const texts = Array.from(value, encode)
-  return (ignoresOrder ? texts.sort() : texts).join()
-}
-
-const bytes = (content: Uint8Array) => Array.from(content, (byte) => byte.toString(16).padStart(2, '0')).join('')
-const bytesOfView = ({ buffer, byteOffset, byteLength }: ArrayBufferView) =>
-  bytes(new Uint8Array(buffer, byteOffset, byteLength))
-const INTEGERS = [Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array]
-// Not every runtime has a Buffer.
-const VIEWS = [...INTEGERS, Float32Array, Float64Array, BigInt64Array, BigUint64Array, globalThis.Buffer ?? DataView]
-
-/** What instances hold, by their exact prototype: those of a subclass may hold more. */
-const BUILT_IN = new Map<object | null, (value: never, encode: Encode, ignoresOrder: boolean) => string>([
-  [Date.prototype, (date: Date) => `${date.getTime()}`],
-  [RegExp.prototype, (regexp: RegExp, encode) => encode([regexp.source, regexp.flags, regexp.lastIndex])],
-  [URL.prototype, (url: URL, encode) => encode(url.href)],
-  [URLSearchParams.prototype, (parameters: URLSearchParams, encode) => encode(`${parameters}`)],
-  [Map.prototype, members],
-  [Set.prototype, members],
-  [ArrayBuffer.prototype, (buffer: ArrayBuffer) => bytes(new Uint8Array(buffer))],
-  ...[DataView, ...VIEWS].map((View) => [View.prototype, bytesOfView] as const),
-])
-
 function refused(what: string, cause?: unknown): CacheKeyError {
-  const wayOut = 'pass `key`, which returns what identifies the call, such as `key: (user) => user.id`'
-  return new CacheKeyError(`${what} cannot be part of a key: ${wayOut}`, { cause })
+  return new CacheKeyError(`${what} cannot be part of a key: ${WAY_OUT}`, { cause })
 }

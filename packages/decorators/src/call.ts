@@ -1,5 +1,5 @@
 /** What of the arguments identifies a call: those that the function can see, without the caller's signals. */
-import { isPlainObject } from './plain-objects.js'
+import { isPlainObject, withHiddenOf } from './plain-objects.js'
 import type { AnyFunction } from './types.js'
 
 /**
@@ -7,14 +7,18 @@ import type { AnyFunction } from './types.js'
  * handler; what `find(id)` cannot see is no part of its key. Rest parameters, defaults, `arguments` and functions
  * whose source is not known may see all.
  */
-export function countVisibleArguments(original: AnyFunction & { original?: unknown }): number {
-  // What another withCache has wrapped.
-  if (typeof original.original === 'function') return countVisibleArguments(original.original as AnyFunction)
+export function countVisibleArguments(given: AnyFunction): number {
+  const original = unwrapped(given)
   const source = Function.prototype.toString.call(original)
   const declaresNamesOnly = /^(async\s+)?[\w$]+\s*=>|^[^('"`[/=]*\([\w$\s,{}:]*\)/.test(source)
   return declaresNamesOnly && !/\b(arguments|eval|native code)\b/.test(source)
     ? original.length
     : Number.POSITIVE_INFINITY
+}
+
+/** Returns the function that other decorators of this package have wrapped, or else the given one. */
+export function unwrapped(given: AnyFunction & { original?: unknown }): AnyFunction {
+  return typeof given.original === 'function' ? unwrapped(given.original as AnyFunction) : given
 }
 
 /** The caller's signals: among the arguments, or as `signal` of an options object. */
@@ -29,7 +33,7 @@ export function signalsOf(args: readonly unknown[]): AbortSignal[] {
 
 /** The arguments with the caller's signals replaced by one that all callers share. */
 export function withSignal(args: readonly unknown[], signal: AbortSignal): unknown[] {
-  return args.map((arg) => (isSignal(arg) ? signal : hasSignal(arg) ? { ...arg, signal } : arg))
+  return args.map((arg) => (isSignal(arg) ? signal : hasSignal(arg) ? withHiddenOf(arg, { ...arg, signal }) : arg))
 }
 
 /** The arguments as if no signal had been passed: `find(id, { signal })` is `find(id)`, and so is `find(id, undefined)`. */
@@ -38,8 +42,9 @@ export function withoutSignals(args: readonly unknown[]): readonly unknown[] {
   const others = args.map((arg) => {
     if (isSignal(arg)) return undefined
     if (!hasSignal(arg)) return arg
-    const { signal, ...options } = arg
-    return Object.keys(options).length > 0 ? options : undefined
+    const options = withHiddenOf(arg, { ...arg, signal: undefined } as { signal?: undefined })
+    delete options.signal
+    return Reflect.ownKeys(options).length > 0 ? options : undefined
   })
   return others.slice(0, others.findLastIndex((arg) => arg !== undefined) + 1)
 }

@@ -1,7 +1,7 @@
 import { type Cache, TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConfigError, CacheConnectionError, CacheKeyError } from '@mtaio/exceptions'
-import { beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { cacheEvict, cachePut, withCache } from './index.js'
 
 interface User {
@@ -98,6 +98,29 @@ describe('cachePut', () => {
     await expect(save(user('1'))).rejects.toThrow(CacheConnectionError)
   })
 
+  const fail = (): never => {
+    throw new Error('no')
+  }
+  it.each(['ttl', 'unless', 'tags'])('removes the old result if `%s` throws', async (name) => {
+    await reader()('7')
+    await expect(writer({ [name]: fail })(user('7', 'Grace'))).rejects.toThrow('no')
+    expect(keys()).toEqual([])
+  })
+
+  it.each(['getEntry', 'set'] as const)('removes the old result if `%s` of the cache fails', async (name) => {
+    await cache.set('user:7', user('7'))
+    vi.spyOn(cache, name).mockImplementation(fail)
+    await expect(writer()(user('7', 'Grace'))).rejects.toThrow('no')
+    expect(keys()).toEqual([])
+  })
+
+  it('removes the old result if the function leaves its argument without a key', async () => {
+    await reader()('7')
+    const save = cachePut(cache, options)(async (given: User) => Object.assign(given, { id: undefined as never }))
+    await expect(save(user('7'))).rejects.toThrow(CacheKeyError)
+    expect(keys()).toEqual([])
+  })
+
   it('refuses invalid options', () => {
     const put = (given?: object) => () => cachePut(cache, given as typeof options)
     expect(put()).toThrow(/needs the `namespace` and the `key`/)
@@ -184,6 +207,23 @@ describe('cachePut keeps the tags and the TTL of the reader', () => {
   })
 })
 
+describe.each(['staleWhileRevalidate', 'staleIfError'])('cachePut keeps the %s', (name) => {
+  const window = { [name]: 60 }
+  const down = (): Promise<User> => Promise.reject(new Error('down'))
+
+  it.each(['reader', 'cache', 'entry that it replaces'])('of the %s', async (owner) => {
+    cache = new TTLCache<User>({ clock, loading: owner === 'cache' ? window : {} })
+    cache.on('error', () => undefined)
+    if (owner === 'entry that it replaces') await cache.getOrSet('user:7', () => user('7'), { ttl: 10, ...window })
+    else withCache(cache, { namespace: 'user', ttl: 10, ...(owner === 'reader' && window) })(down)
+    await cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (id: string) => user(id, 'saved'))('7')
+    clock.advance(69_000)
+    expect((await cache.getOrSet('user:7', down, { [name]: '1h' })).name).toBe('saved')
+    clock.advance(2000)
+    await expect(cache.getOrSet('user:7', down, { [name]: '1h' })).rejects.toThrow('down')
+  })
+})
+
 it('cachePut stores nothing, and removes both results, if the caller reuses the argument meanwhile', async () => {
   await cache.setMany({ 'user:1': user('1', 'old'), 'user:2': user('2', 'old') })
   const save = cachePut(cache, { namespace: 'user', key: (given: User) => given.id })(async (given: User) => ({
@@ -242,6 +282,25 @@ describe('cacheEvict', () => {
     await expect(fails()).rejects.toThrow('no')
     await cacheEvict(cache, { all: true, when: () => false })(async () => undefined)()
     expect(keys()).toEqual(['user:a'])
+  })
+
+  it.each([
+    ['delete', { namespace: 'user' }, ['user:7']],
+    ['deleteByPrefix', { namespace: 'user', all: true }, ['user:7']],
+    ['deleteByTag', { namespace: 'user' }, ['list']],
+  ] as const)('takes its other steps if %s fails, and then rejects', async (name, options, left) => {
+    await cache.set('user:7', user('7'))
+    await cache.set('list', user('7'), { tags: ['users'] })
+    vi.spyOn(cache, name).mockRejectedValue(new CacheConnectionError('down'))
+    const evict = cacheEvict(cache, { ...options, tags: () => ['users'] })(async (id: string) => id)
+    await expect(evict('7')).rejects.toThrow(CacheConnectionError)
+    expect(keys()).toEqual(left)
+  })
+
+  it('does not run the function if one of its tags is invalid', async () => {
+    const run = vi.fn(async () => undefined)
+    await expect(cacheEvict(cache, { tags: () => ['users', ''] })(run)()).rejects.toThrow(CacheConfigError)
+    expect(run).not.toHaveBeenCalled()
   })
 
   it('does not run the function if its key is invalid', async () => {

@@ -1,8 +1,8 @@
 /** `cachePut` and `cacheEvict`: keep the results of `withCache` up to date where a function writes. */
-import { isPromise } from '@mtaio/core/engine'
+import { isPromise, tagsOf } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { decorator } from './decorate.js'
-import type { Decorated } from './decorated.js'
+import { type Decorated, unlessStateIsHidden } from './decorated.js'
 import {
   evictByWholeKey,
   evictsByWholeKey,
@@ -11,6 +11,7 @@ import {
   type WholeKeyPutOptions,
 } from './deprecated.js'
 import { storingOf } from './readers.js'
+import { takeAllSteps } from './steps.js'
 import type { AndMore, CacheSource, CacheWriter, CallOptions } from './types.js'
 
 /** How `cachePut` stores results. */
@@ -23,10 +24,11 @@ export interface CachePutOptions<T = any, A extends any[] = any[], S = any> exte
 
 /**
  * Runs the function on every call and stores its result where a function with the same `namespace` and `key` reads it.
- * The result gets the reader's tags and TTL; `ttl` replaces that, and `tags` adds to them. A result that is not to be stored
- * removes the old one.
+ * The result gets the reader's tags, TTL and stale windows; `ttl` replaces that TTL, and `tags` adds to the tags. A result that
+ * is not to be stored removes the old one.
  *
- * If the function throws, the cache stays as it is. If storing fails, the call rejects although the function has run.
+ * If the function throws, the cache stays as it is. If storing fails, the old result is removed, and the call rejects
+ * although the function has run.
  *
  * @throws CacheConfigError for invalid options
  * @example
@@ -62,23 +64,29 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
   // There may be none yet: the function may give its argument an id.
   const keyBefore = decorated.keyIfAny(cache, self, args)
   const result = await decorated.original.apply(self, args)
-  const { key, fingerprint } = decorated.addressOf(cache, self, args)
-  const outdated = new Set([keyBefore ?? key, ...decorated.keysToRemove(cache, self, args)])
-  const isKnown = !decorated.isInstanceUnknown(self)
-  const storing = isKnown ? await storingOf(decorated, { cache, self, args, key, result }) : undefined
-  // If the key has changed, the caller may have reused the arguments, and nothing tells whose result this is.
-  if (storing !== undefined && (keyBefore ?? key) === key && decorated.keyIfAny(cache, self, args) === key) {
+  const outdated = new Set(keyBefore === undefined ? [] : [keyBefore])
+  const store = async (): Promise<void> => {
+    for (const each of decorated.keysToRemove(cache, self, args)) outdated.add(each)
+    const address = unlessStateIsHidden(() => decorated.addressOf(cache, self, args))
+    if (address === undefined || decorated.isInstanceUnknown(self)) return
+    const { key, fingerprint } = address
+    const storing = await storingOf(decorated, { cache, self, args, key, result })
+    // If the key has changed, the caller may have reused the arguments, and nothing tells whose result this is.
+    if (storing === undefined || (keyBefore ?? key) !== key || decorated.keyIfAny(cache, self, args) !== key) return
     await cache.set(key, result, fingerprint === undefined ? storing : { ...storing, fingerprint })
     outdated.delete(key)
   }
-  for (const each of outdated) await cache.delete(each)
+  // Whatever keeps the new result out of the cache, the old one goes.
+  const stored = store()
+  await Promise.allSettled([stored])
+  await takeAllSteps([() => stored, ...Array.from(outdated, (key) => () => cache.delete(key))])
   return result
 }
 
 /** What `cacheEvict` removes: at least one of `namespace`, `tags` and `all`. */
 export interface CacheEvictOptions<A extends any[] = any[], S = any>
   extends Omit<CallOptions<unknown, A, S>, 'ttl' | 'unless'> {
-  /** Whether all results in `namespace` are removed, or without it all of the cache. @defaultValue false */
+  /** Whether all results in `namespace` are removed, which walks over the keys, or without it all of the cache. @defaultValue false */
   all?: boolean | undefined
 }
 
@@ -86,7 +94,8 @@ export interface CacheEvictOptions<A extends any[] = any[], S = any>
  * Removes results once the function has returned: that of a function with the same `namespace` and `key`, and all that
  * carry one of `tags`. A load that began before is not stored.
  *
- * If the function throws, the cache stays as it is. If removing fails, the call rejects although the function has run.
+ * If the function throws, the cache stays as it is. If one removal fails, the others are still made or queued, and the call
+ * rejects although the function has run.
  *
  * @throws CacheConfigError for invalid options, and if they name nothing to remove
  * @example
@@ -111,11 +120,13 @@ export function cacheEvict(source: CacheSource<any, any>, options: CacheEvictOpt
       // Before the function runs, which may change its arguments.
       const keys = namespace === undefined || all ? [] : decorated.keysToRemove(cache, self, args)
       const prefix = namespace !== undefined && all ? decorated.prefixOf(cache, self) : undefined
-      const removedTags = tags?.(...args) ?? []
+      const removedTags = tagsOf(tags?.(...args) ?? [])
       const result = await decorated.original.apply(self, args)
-      for (const each of keys) await cache.delete(each)
-      if (all) await (prefix === undefined ? cache.clear() : cache.deleteByPrefix(prefix))
-      if (removedTags.length > 0) await cache.deleteByTag(removedTags)
+      await takeAllSteps([
+        ...keys.map((each) => () => cache.delete(each)),
+        () => all && (prefix === undefined ? cache.clear() : cache.deleteByPrefix(prefix)),
+        () => removedTags.length > 0 && cache.deleteByTag(removedTags),
+      ])
       return result
     },
   }))

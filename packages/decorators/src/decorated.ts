@@ -4,21 +4,25 @@
  * with the class that the method is called on.
  */
 import type { Cache, Duration } from '@mtaio/core'
-import { isPromise, quoted, warn } from '@mtaio/core/engine'
+import { isPromise, ORIGIN_MARK, quoted, warn } from '@mtaio/core/engine'
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
-import { argumentKey, ClassNames, type Encoding, encodeList } from './argument-key.js'
-import { countVisibleArguments, withoutSignals } from './call.js'
+import { argumentKey, ClassNames, type Encoding, encodeList, HiddenStateError } from './argument-key.js'
+import { countVisibleArguments, unwrapped, withoutSignals } from './call.js'
 import { Build, hasMinifiedName } from './fingerprint.js'
+import { originOf } from './origin.js'
 import { isPlainObject } from './plain-objects.js'
 import type { AnyFunction, CallOptions } from './types.js'
 
 /** The decorated members of each class, the outermost decorator first. */
 const membersOf = new WeakMap<object, Decorated[]>()
 
+/** Those of release 1.0, and of stored format 1. */
+const FORMER_ENCODINGS: readonly Encoding[] = [{ ignoresHidden: true }, { ignoresHidden: true, ignoresOrder: true }]
+
 /** Where a result is stored. */
 export interface Address {
   readonly key: string
-  /** What the result must carry, if the key has a minified name in it. */
+  /** What the result must carry, if the names in the key may stand for other code in another process. */
   readonly fingerprint: string | undefined
 }
 
@@ -34,6 +38,8 @@ export class Decorated {
   readonly #visible: number
   readonly #classNames = new ClassNames()
   readonly #build = new Build()
+  /** By the function, or by the class that the method is called on. */
+  readonly #origins = new WeakMap<object, string>()
 
   /**
    * @param source - the cache, or a function of `this` that returns it
@@ -64,7 +70,8 @@ export class Decorated {
     const named: object[] = []
     const own = this.argumentKeyOf(args, { classes })
     const key = this.prefixOf(cache, self, { classes }, named) + own
-    return { key, fingerprint: this.#fingerprintOf(cache, named, classes) }
+    const fingerprint = this.#fingerprintOf(cache, named, classes) + this.#originIn(cache, named)
+    return { key, fingerprint: fingerprint === '' ? undefined : fingerprint }
   }
 
   /** The key, or `undefined` if the call has no key. */
@@ -76,9 +83,10 @@ export class Decorated {
     }
   }
 
-  /** The key, and the one of stored format 1 if that differs: during a deployment, older processes still read that one. */
+  /** The key, and those of earlier releases if they differ: during a deployment, older processes still read these. */
   keysToRemove(cache: Cache, self: unknown, args: unknown[]): string[] {
-    return [...new Set([this.keyOf(cache, self, args), this.keyOf(cache, self, args, { ignoresOrder: true })])]
+    const keys = FORMER_ENCODINGS.map((encoding) => this.keyOf(cache, self, args, encoding))
+    return [...new Set([unlessStateIsHidden(() => this.keyOf(cache, self, args)) ?? keys[0]!, ...keys])]
   }
 
   /** The part of the key that the arguments make up. */
@@ -119,7 +127,7 @@ export class Decorated {
    * @param inNamespace - the functions and classes whose names are in the namespace
    * @param classes - those of the arguments
    */
-  #fingerprintOf(cache: Cache, inNamespace: readonly object[], classes: readonly object[]): string | undefined {
+  #fingerprintOf(cache: Cache, inNamespace: readonly object[], classes: readonly object[]): string {
     let fingerprint = ''
     for (const named of inNamespace) {
       if (!hasMinifiedName(named)) continue
@@ -130,7 +138,19 @@ export class Decorated {
     for (const named of classes.length === 0 ? classes : new Set(classes)) {
       if (hasMinifiedName(named)) fingerprint += this.#build.fingerprintOfArgument(named)
     }
-    return fingerprint === '' ? undefined : fingerprint
+    return fingerprint
+  }
+
+  /** Returns the end of the fingerprint. Within one process names are unique, and a `namespace` is meant to be shared. */
+  #originIn(cache: Cache, inNamespace: readonly object[]): string {
+    if (this.options.namespace !== undefined || 'sync' in cache) return ''
+    const home = inNamespace.find((named) => named !== this.original) ?? unwrapped(this.original)
+    let origin = this.#origins.get(home)
+    if (origin === undefined) {
+      origin = ORIGIN_MARK + originOf([home, unwrapped(this.original)], this.#build.scripts)
+      this.#origins.set(home, origin)
+    }
+    return origin
   }
 
   hasMinifiedNamespace(cache: Cache, self: unknown): boolean {
@@ -228,6 +248,17 @@ export class Decorated {
       }
     }
     return false
+  }
+}
+
+/** Returns what `derive` makes of a call, or `undefined` if a non-enumerable property leaves it without a key. Warns once if so. */
+export function unlessStateIsHidden<R>(derive: () => R): R | undefined {
+  try {
+    return derive()
+  } catch (error) {
+    if (!(error instanceof HiddenStateError)) throw error
+    warn('hidden state', `a call does not use the cache, because ${error.message}`)
+    return undefined
   }
 }
 

@@ -5,6 +5,7 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { ClassNames, argumentKey as encodeArguments } from './argument-key.js'
 import { withoutSignals } from './call.js'
 import { decorator } from './decorate.js'
+import { takeAllSteps } from './steps.js'
 import type { AnyFunction, CacheSource, CacheWriter, CallOptions } from './types.js'
 
 /** @deprecated Use `CacheWriter`. */
@@ -64,8 +65,13 @@ export function putByWholeKey(source: CacheSource<any, any>, options: WholeKeyPu
       const isUsed = when === undefined || (await when(...args))
       const result = await decorated.original.apply(self, args)
       const ttl = isUsed ? await decorated.ttlOf(result) : 0
-      if (ttl !== 0)
-        await decorated.cacheOf(self).set(key(result, ...args), result, { ttl, tags: tags?.(result, ...args) })
+      if (ttl === 0) return result
+      const [cache, wholeKey] = [decorated.cacheOf(self), key(result, ...args)]
+      try {
+        await cache.set(wholeKey, result, { ttl, tags: tags?.(result, ...args) })
+      } catch (error) {
+        await takeAllSteps([() => Promise.reject(error), () => cache.delete(wholeKey)])
+      }
       return result
     },
   }))
@@ -96,12 +102,15 @@ export function evictByWholeKey(source: CacheSource<any, any>, options: WholeKey
   if (before && unless !== undefined) {
     throw new CacheConfigError('cacheEvict with `before` has no result for `unless`: use `when`')
   }
-  const evict = async (cache: Cache, result: unknown, args: unknown[]): Promise<void> => {
-    if (all) await cache.clear()
-    if (keys !== undefined) await cache.deleteMany([keys(result, ...args)].flat())
-    const removedTags = tags?.(result, ...args) ?? []
-    if (removedTags.length > 0) await cache.deleteByTag(removedTags)
-  }
+  const evict = (cache: Cache, result: unknown, args: unknown[]): Promise<void> =>
+    takeAllSteps([
+      () => all && cache.clear(),
+      () => keys !== undefined && cache.deleteMany([keys(result, ...args)].flat()),
+      () => {
+        const removedTags = tags?.(result, ...args) ?? []
+        return removedTags.length > 0 && cache.deleteByTag(removedTags)
+      },
+    ])
   return decorator('cacheEvict', source, options as CallOptions, ['keys', 'all', 'before', 'unless'], (decorated) => ({
     async call(self, args) {
       const isUsed = when === undefined || (await when(...args))

@@ -7,21 +7,13 @@
  *
  * The fingerprint is stored beside the result and not in the key, so a deletion reaches the results of every build.
  */
+import { nodeModule } from './node-modules.js'
 import { sha256 } from './sha256.js'
 
 /** 64 bits. Only the few builds that share a cache at one time must differ. */
 const FINGERPRINT_LENGTH = 16
 /** Enough frames to get from here to the code that calls `withCache` through helpers of its own. */
 const STACK_FRAMES = 16
-
-/** The parts of `node:fs` and `node:crypto` that are used. They are not imported, so that browsers can load this module. */
-interface Files {
-  statSync(path: string | URL): { readonly ctimeMs: number }
-  readFileSync(path: string | URL): Uint8Array & { includes(text: string): boolean }
-}
-interface Crypto {
-  createHash(algorithm: string): { update(bytes: Uint8Array): { digest(encoding: 'hex'): string } }
-}
 
 export interface Fingerprint {
   readonly text: string
@@ -46,7 +38,8 @@ export function hasMinifiedName(named: object): boolean {
 
 /** The build that wraps a function. It is made when that happens, and reads the scripts when it is first asked. */
 export class Build {
-  readonly #scripts = runningScripts()
+  /** Those on the stack, the innermost first. */
+  readonly scripts = runningScripts()
   readonly #loadedAt = Date.now()
   /** By function or class. `undefined`: it is in none of the scripts. */
   readonly #digests = new WeakMap<object, string | undefined>()
@@ -71,12 +64,12 @@ export class Build {
   }
 
   #read(source: string): string | undefined {
-    const [files, crypto] = [builtIn<Files>('node:fs'), builtIn<Crypto>('node:crypto')]
+    const [files, crypto] = [nodeModule('node:fs'), nodeModule('node:crypto')]
     if (files === undefined || crypto === undefined) return undefined
     try {
       const digests: string[] = []
       let hasSource = false
-      for (const script of this.#scripts) {
+      for (const script of this.scripts) {
         const path = script.startsWith('file:') ? new URL(script) : script
         const content = files.readFileSync(path)
         const { ctimeMs } = files.statSync(path)
@@ -102,7 +95,7 @@ const sourceDigests = new WeakMap<object, string>()
 
 /** Returns the paths and file URLs of the scripts on the stack. Only V8 and Bun tell them. */
 function runningScripts(): string[] {
-  if (builtIn('node:fs') === undefined) return []
+  if (nodeModule('node:fs') === undefined) return []
   const { prepareStackTrace, stackTraceLimit } = Error
   try {
     Error.stackTraceLimit = STACK_FRAMES
@@ -116,12 +109,6 @@ function runningScripts(): string[] {
     Reflect.set(Error, 'prepareStackTrace', prepareStackTrace)
     Reflect.set(Error, 'stackTraceLimit', stackTraceLimit)
   }
-}
-
-/** Node has `getBuiltinModule` from 20.16 on. */
-function builtIn<M>(name: string): M | undefined {
-  const { process: host } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } }
-  return host?.getBuiltinModule?.(name) as M | undefined
 }
 
 let idOfProcess: string | undefined
@@ -138,10 +125,10 @@ function digestOfSource(named: object): string {
   return digest
 }
 
-function sourceOf(named: object): string {
+export function sourceOf(named: object): string {
   return Function.prototype.toString.call(named)
 }
 
-function shortDigest(text: string): string {
+export function shortDigest(text: string): string {
   return sha256(text).slice(0, FINGERPRINT_LENGTH)
 }

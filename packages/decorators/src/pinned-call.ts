@@ -21,6 +21,7 @@ export interface Outcome {
 export class PinnedCall {
   readonly key: string
   readonly fingerprint: string | undefined
+  readonly tags: readonly string[] | undefined
   /** `undefined` if nothing that the key depends on can change. */
   readonly #snapshot: Snapshot | undefined
 
@@ -31,10 +32,11 @@ export class PinnedCall {
     private readonly self: unknown,
     private readonly args: unknown[],
   ) {
-    const { key, keyThis } = decorated.options
+    const { key, keyThis, tags } = decorated.options
     const address = decorated.addressOf(cache, self, args)
     this.key = address.key
     this.fingerprint = address.fingerprint
+    this.tags = tags?.(...args)
     const counted = key === undefined ? decorated.visibleOf(args) : args
     const mayChange = keyThis !== undefined || counted.some(isObject)
     this.#snapshot = mayChange ? new Snapshot(counted, key !== undefined) : undefined

@@ -33,6 +33,19 @@ function ownClassMayHideState(prototype: object): boolean {
   return /#|\[native code|[(,]\s*this\s*[,)]/.test(others)
 }
 
+/** Returns the names and symbols of the own properties that are not enumerable. */
+export function hiddenKeysOf(value: object): (string | symbol)[] {
+  return Reflect.ownKeys(value).filter((name) => !Object.prototype.propertyIsEnumerable.call(value, name))
+}
+
+/** Gives a copy, which spreading has made, those properties of the original that are not enumerable and that it lacks. */
+export function withHiddenOf<C extends object>(original: object, copy: C): C {
+  for (const name of hiddenKeysOf(original)) {
+    if (!Object.hasOwn(copy, name)) Object.defineProperty(copy, name, Object.getOwnPropertyDescriptor(original, name)!)
+  }
+  return copy
+}
+
 /** Returns the symbols that name enumerable properties, as Sequelize's operators do. */
 export function symbolsOf(value: object): symbol[] {
   return Object.getOwnPropertySymbols(value).filter((symbol) =>

@@ -1,6 +1,6 @@
-/** How `cachePut` stores a result: as the functions that read it would have, with their tags and their TTL. */
-import type { Cache, Duration } from '@mtaio/core'
-import { parseDuration } from '@mtaio/core/engine'
+/** How `cachePut` stores a result: as the functions that read it would have, with their tags, TTL and stale windows. */
+import type { Cache, CacheEntry, Duration, LoadingOptions } from '@mtaio/core'
+import { parseDuration, STALE_WINDOWS, type WithStaleWindows } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import { countVisibleArguments } from './call.js'
 import { type Decorated, identityOf, membersAt } from './decorated.js'
@@ -32,7 +32,7 @@ export interface Put {
   readonly result: unknown
 }
 
-export interface Storing {
+export interface Storing extends WithStaleWindows {
   readonly ttl: Duration | undefined
   readonly sliding?: Duration
   readonly tags: readonly string[]
@@ -57,17 +57,25 @@ export async function storingOf(writer: Decorated, put: Put): Promise<Storing | 
   if (ttls.includes(0)) return undefined
   const [ownTtl, ...readerTtls] = ttls
   const ttl = ownTtl ?? shortestOf(readerTtls)
-  const idle = shortestOf(readers.map(({ options }) => (options as { sliding?: Duration }).sliding))
-  const sliding = idle === undefined ? {} : { sliding: idle }
+  const lifetime = lifetimeOf(readers)
   const lacksTags = readerTags.includes(undefined)
-  if (readers.length > 0 && !lacksTags) return { ttl, ...sliding, tags }
+  if (readers.length > 0 && !lacksTags) return { ttl, ...lifetime, tags }
 
   const replaced = await entryOf(put)
-  if (replaced === undefined) return lacksTags && ownTags === undefined ? undefined : { ttl, ...sliding, tags }
+  if (replaced === undefined) return lacksTags && ownTags === undefined ? undefined : { ttl, ...lifetime, tags }
   const allTags = [...new Set([...tags, ...replaced.tags])]
   if (allTags.length > Math.max(MAX_TAGS, replaced.tags.length, tags.length)) return undefined
-  const keptTtl = readers.length > 0 ? ttl : (ttl ?? replaced.ttl)
-  return keptTtl === 0 ? undefined : { ttl: keptTtl, ...sliding, tags: allTags }
+  if (readers.length > 0) return { ttl, ...lifetime, tags: allTags }
+  const keptTtl = ttl ?? replaced.ttl
+  return keptTtl === 0 ? undefined : { ttl: keptTtl, [STALE_WINDOWS]: replaced[STALE_WINDOWS] ?? [], tags: allTags }
+}
+
+/** Returns the readers' sliding expiry and stale windows. Without a reader, the windows are the defaults of the cache. */
+function lifetimeOf(readers: readonly Decorated[]): Omit<Storing, 'ttl' | 'tags'> {
+  const loading = readers.length > 0 ? readers.map(({ options }) => options as LoadingOptions) : [{}]
+  const windows = loading.map(({ staleWhileRevalidate, staleIfError }) => ({ staleWhileRevalidate, staleIfError }))
+  const sliding = shortestOf(loading.map((options) => options.sliding))
+  return { [STALE_WINDOWS]: windows, ...(sliding !== undefined && { sliding }) }
 }
 
 function readersOf(writer: Decorated, { cache, self }: Put): Decorated[] {
@@ -105,7 +113,7 @@ function shortestOf(ttls: readonly (Duration | undefined)[]): Duration | undefin
   return given.sort((one, other) => parseDuration(one, 'ttl') - parseDuration(other, 'ttl'))[0]
 }
 
-async function entryOf({ cache, key }: Put): Promise<{ ttl: number; tags: readonly string[] } | undefined> {
+async function entryOf({ cache, key }: Put): Promise<(CacheEntry<unknown> & WithStaleWindows) | undefined> {
   try {
     // A cache of the user's own may have no more than `getOrSet` and `set`.
     return await cache.getEntry?.(key)

@@ -1,26 +1,29 @@
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { sha256 } from './sha256.js'
+import { portableSha256 } from './sha256.js'
 
 const expected = (text: string) => createHash('sha256').update(text).digest('hex')
 
 describe('sha256', () => {
   it('gives the digests that FIPS 180-4 shows', () => {
-    expect(sha256('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad')
-    expect(sha256('')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855')
+    expect(portableSha256('abc')).toBe('ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad')
+    expect(portableSha256('')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855')
   })
 
   it('agrees with Node at every length around the blocks', () => {
-    for (let length = 0; length < 300; length++) expect(sha256('a'.repeat(length))).toBe(expected('a'.repeat(length)))
+    for (let length = 0; length < 300; length++)
+      expect(portableSha256('a'.repeat(length))).toBe(expected('a'.repeat(length)))
   })
 
   it('law: agrees with Node for any text', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => sha256(text) === expected(text)))
+    fc.assert(
+      fc.property(fc.string({ unit: 'binary', maxLength: 200 }), (text) => portableSha256(text) === expected(text)),
+    )
   })
 
   it('agrees with Node for a text of 4 MiB', () => {
     const long = 'ä€x'.repeat(700_000)
-    expect(sha256(long)).toBe(expected(long))
+    expect(portableSha256(long)).toBe(expected(long))
   })
 })

@@ -1,4 +1,5 @@
 /** SHA-256 (FIPS 180-4), synchronous and for every runtime: WebCrypto's is asynchronous, and a key is needed at once. */
+import { nodeModule } from './node-modules.js'
 
 // The first 32 bits of the fractional parts of the cube roots of the first 64 primes, and of the square roots of the
 // first 8. A double holds at least 17 bits more than these need, so that every engine computes the same.
@@ -13,6 +14,11 @@ for (let candidate = 2, primes: number[] = []; primes.length < 64; candidate++) 
 
 /** Returns the digest of the text's UTF-8 as 64 hexadecimal digits. */
 export function sha256(text: string): string {
+  return nodeModule('node:crypto')?.createHash('sha256').update(text).digest('hex') ?? portableSha256(text)
+}
+
+/** The same for runtimes without `node:crypto`. */
+export function portableSha256(text: string): string {
   const content = new TextEncoder().encode(text)
   // A one bit, zeros, and the length in bits fill the last block of 64 bytes.
   const padded = new Uint8Array((((content.length + 8) >> 6) + 1) << 6)

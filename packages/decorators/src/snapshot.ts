@@ -1,6 +1,6 @@
 /** Arguments as they were when a function was called, for a caller that changes them while the cache is read. */
 import { isSignal } from './call.js'
-import { isPlainObject, mayHideState, symbolsOf } from './plain-objects.js'
+import { hiddenKeysOf, isPlainObject, mayHideState } from './plain-objects.js'
 
 /** How one kind of object is taken apart, one level deep, and made again. */
 interface Kind<V = any> {
@@ -16,11 +16,16 @@ const TYPED_ARRAY: Kind<Uint8Array> = {
 const PROPERTIES: Kind<Record<PropertyKey, unknown>> = {
   partsOf(value) {
     const parts: unknown[] = []
-    for (const name of Object.keys(value)) parts.push(name, value[name])
-    for (const symbol of symbolsOf(value)) parts.push(symbol, value[symbol])
+    for (const name of Reflect.ownKeys(value)) parts.push(name, value[name])
     return parts
   },
-  rebuild: (parts, like) => Object.setPrototypeOf(Object.fromEntries(pairsOf(parts)), Object.getPrototypeOf(like)),
+  rebuild(parts, like) {
+    const copy = Object.setPrototypeOf(Object.fromEntries(pairsOf(parts)), Object.getPrototypeOf(like))
+    for (const name of hiddenKeysOf(like)) {
+      if (Object.hasOwn(copy, name)) Object.defineProperty(copy, name, { enumerable: false })
+    }
+    return copy
+  },
 }
 /** Unlike the dates of other libraries, these are changed in place. */
 const MOMENT: Kind = {

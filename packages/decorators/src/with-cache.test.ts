@@ -370,6 +370,57 @@ describe('the order within an argument', () => {
   })
 })
 
+describe('a property that is not enumerable', () => {
+  const hiding = <O extends object>(object: O, name: PropertyKey, value: unknown) =>
+    Object.defineProperty(object, name, { value, writable: true })
+  const registered = Symbol.for('user')
+  class Query {}
+  const { signal } = new AbortController()
+
+  it.each<[string, (user: string) => object, (argument: any) => string]>([
+    ['of an argument', (user) => hiding({ page: 1 }, 'user', user), (query) => query.user],
+    ['deep within', (user) => ({ of: [hiding({}, 'user', { user })] }), (query) => query.of[0].user.user],
+    ['with a getter', (user) => Object.defineProperty({}, 'user', { get: () => user }), (query) => query.user],
+    ['of an array', (user) => hiding([1], 'user', user), (ids) => ids.user],
+    ['of a Date', (user) => hiding(new Date(0), 'user', user), (date) => date.user],
+    ['named by a symbol', (user) => hiding(new Query(), registered, user), (query) => query[registered]],
+    ['beside a signal', (user) => hiding({ signal }, 'user', user), (options) => options.user],
+  ])('%s is part of the key', async (_name, make, read) => {
+    const run = vi.fn(async (argument: object) => read(argument))
+    const cached = withCache(cache, { namespace: 'n' })(run)
+    for (const user of ['ada', 'bob', 'ada', 'bob']) expect(await cached(make(user))).toBe(user)
+    expect(run).toHaveBeenCalledTimes(2)
+  })
+
+  it('is restored if the caller changes it', async () => {
+    const cached = withCache(cache)(async (query: any) => settle().then(() => query.user))
+    const query: any = hiding({}, 'user', 'ada')
+    const first = cached(query)
+    query.user = 'bob'
+    expect([await first, await cached(query), await cached(hiding({}, 'user', 'ada'))]).toEqual(['ada', 'bob', 'ada'])
+    expect(keys()).toHaveLength(2)
+  })
+
+  it('keeps the call from the cache, with a warning, if it cannot be part of a key', async () => {
+    using warned = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
+    const cached = withCache(cache)(async (query: any) => query.getUser())
+    for (const user of ['ada', 'bob']) expect(await cached(hiding({}, 'getUser', () => user))).toBe(user)
+    expect(keys()).toEqual([])
+    expect(warned.mock.calls.map(([text]) => text)).toEqual([expect.stringMatching(/'getUser' .* pass `key`/)])
+  })
+
+  it.each(['ada', () => 'ada'])('does not keep a removal from the key that release 1.0 reads: %s', async (user) => {
+    const options = { namespace: 'n', key: (query: object) => query }
+    const write = async (_query: object) => 'new'
+    const { invalidate } = withCache(cache, options)(write)
+    for (const remove of [invalidate, cacheEvict(cache, options)(write), cachePut(cache, options)(write)]) {
+      await cache.set('n:({}{"page":1})', 'old')
+      await remove(hiding({ page: 1 }, 'user', user))
+      expect(await cache.has('n:({}{"page":1})')).toBe(false)
+    }
+  })
+})
+
 describe('an instance that keyThis tells nothing about', () => {
   const tenants = ['north', 'south'].map((name) => ({ name }))
   async function owner(this: { name: string }) {
@@ -551,6 +602,18 @@ describe('tags', () => {
     expect(await result).toBe('old')
     expect(keys()).toEqual([])
   })
+})
+
+it('a call that follows the deletion of its tags does not wait for an older run', async () => {
+  const { run, resolve } = gates<string | undefined>()
+  const cached = withCache(cache, { tags: () => ['users'] })(() => run())
+  const before = cached()
+  await settle()
+  await cache.deleteByTag('users')
+  const after = cached()
+  resolve(0, undefined)
+  resolve(1, 'created')
+  expect([await before, await after]).toEqual([undefined, 'created'])
 })
 
 describe('when and unless', () => {

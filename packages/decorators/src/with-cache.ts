@@ -4,7 +4,7 @@ import { checkLoading, isPromise, quoted, warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { signalsOf, withSignal } from './call.js'
 import { decorator } from './decorate.js'
-import { type Decorated, functionsAt } from './decorated.js'
+import { type Decorated, functionsAt, unlessStateIsHidden } from './decorated.js'
 import { type Outcome, PinnedCall } from './pinned-call.js'
 import { addReader } from './readers.js'
 import type { AnyFunction, CacheControls, CacheSource, CallOptions, Fixed, WithCache } from './types.js'
@@ -85,24 +85,27 @@ async function call(decorated: Decorated, self: unknown, args: unknown[], loadin
   } else if (isUsed) pinned = pin(decorated, self, args)
   if (pinned === undefined) return original.apply(self, args)
 
-  const { cache, key, fingerprint } = pinned
+  const { cache, key, fingerprint, tags } = pinned
   const signals = signalsOf(args)
   let withheld: Outcome | undefined
   const load: Load<unknown> = async (context) => {
     addReader(cache, options.namespace ?? decorated.namespaceOf(cache, self), decorated)
-    const outcome = await pinned.run((given) => {
-      if (options.tags !== undefined) context.setTags(options.tags(...given))
-      return original.apply(self, signals.length === 0 ? given : withSignal(given, context.signal))
-    })
-    if (!outcome.isForKey) withheld = withhold(outcome, original)
-    const result = outcome.isForKey ? outcome.result : undefined
-    const ttl = await decorated.ttlOf(result)
+    const outcome = await pinned.run((given) =>
+      original.apply(self, signals.length === 0 ? given : withSignal(given, context.signal)),
+    )
+    if (!outcome.isForKey) {
+      withheld = withhold(outcome, original)
+      context.noStore()
+      return undefined
+    }
+    const ttl = await decorated.ttlOf(outcome.result)
     if (ttl !== undefined) context.setTtl(ttl)
-    return result
+    return outcome.result
   }
   // Node 20.0 to 20.2 have no `any`: there the first one counts.
   const signal = signals.length > 1 ? (AbortSignal.any?.(signals) ?? signals[0]) : signals[0]
-  const how = signal === undefined && fingerprint === undefined ? loading : { ...loading, signal, fingerprint }
+  // With the tags known from the start, a call that follows their invalidation does not join an older load.
+  const how = (signal ?? fingerprint ?? tags) === undefined ? loading : { ...loading, signal, fingerprint, tags }
   const withheldBefore = withheldResults
   const result = await cache.getOrSet(key, load, how)
   if (result !== undefined || withheldResults === withheldBefore) return result
@@ -113,7 +116,8 @@ async function call(decorated: Decorated, self: unknown, args: unknown[], loadin
 function pin(decorated: Decorated, self: unknown, args: unknown[]): PinnedCall | undefined {
   const cache = decorated.cacheOf(self)
   if (decorated.member !== undefined && decorated.isPartOfAnother(self, cache)) return undefined
-  return decorated.isInstanceUnknown(self) ? undefined : new PinnedCall(decorated, cache, self, args)
+  if (decorated.isInstanceUnknown(self)) return undefined
+  return unlessStateIsHidden(() => new PinnedCall(decorated, cache, self, args))
 }
 
 function withhold(outcome: Outcome, { name }: AnyFunction): Outcome {

@@ -1,0 +1,72 @@
+/** Arguments of any size get a key or a `CacheKeyError`, in a process with a heap of 256 MB. */
+import { execFile } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { build } from 'esbuild'
+import { beforeAll, expect, it } from 'vitest'
+import { workspaceAlias } from '../../../vitest.config.js'
+
+const PROGRAM = `
+  import { TTLCache } from '@mtaio/core'
+  import { withCache } from '@mtaio/decorators'
+  let runs = 0
+  const find = withCache(new TTLCache(), { namespace: 'n' })(async (argument) => ++runs)
+  const argument = new Function(process.argv[2])()
+  find(argument)
+    .then(() => find(argument))
+    .then(() => console.log(runs, find.keyOf(argument)), (error) => console.log(error.name, error.message))`
+
+let program: string
+beforeAll(async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'mtaio-arguments-'))
+  program = join(folder, 'program.cjs')
+  const stdin = { contents: PROGRAM, resolveDir: fileURLToPath(new URL('.', import.meta.url)) }
+  await build({ stdin, bundle: true, platform: 'node', outfile: program, alias: workspaceAlias })
+  return () => rm(folder, { recursive: true })
+})
+
+async function outcomeOf(makeArgument: string): Promise<string> {
+  const { stdout } = await promisify(execFile)(process.execPath, ['--max-old-space-size=256', program, makeArgument])
+  return stdout.trim()
+}
+
+it('a Buffer of 5 MB has the digest of its bytes as its key', async () => {
+  const digest = createHash('sha256').update(`(Buffer(${'07'.repeat(5e6)}))`)
+  expect(await outcomeOf('return Buffer.alloc(5e6, 7)')).toBe(`1 n:#${digest.digest('hex')}`)
+})
+
+it.each([
+  ['a Buffer of 5 MB in an object', 'return { file: { content: Buffer.alloc(5e6) } }'],
+  ['an ArrayBuffer of 30 MB', 'return new ArrayBuffer(30e6)'],
+  ['a Float32Array of a million', 'return new Float32Array(1e6).fill(NaN)'],
+  ['400,000 numbers', 'return Array.from({ length: 400_000 }, (_, id) => id)'],
+  ['200,000 objects', 'return Array.from({ length: 200_000 }, (_, id) => ({ id }))'],
+])('%s is hashed', async (_name, makeArgument) => {
+  expect(await outcomeOf(makeArgument)).toMatch(/^1 n:#[0-9a-f]{64}$/)
+})
+
+it.each([
+  [
+    'a cycle through a Map of 20,000',
+    "const map = new Map(Array.from({ length: 20_000 }, (_, id) => [id, { id }])); return map.set('self', map)",
+    /circular/,
+  ],
+  [
+    'a cycle through an array of 20,000',
+    'const list = Array.from({ length: 20_000 }, (_, id) => ({ id })); list.push({ list }); return list',
+    /circular/,
+  ],
+  ['a Buffer of 100 MB', 'return Buffer.alloc(100e6)', /this large/],
+  ['a Buffer of 5 MB with a property', "return Object.assign(Buffer.alloc(5e6), { name: 'a' })", /this large/],
+  ['five million numbers', 'return Array(5e6).fill(1)', /this large/],
+  ['20,000 times one list of 20,000', 'return Array(20_000).fill(Array(20_000).fill(1))', /this large/],
+  ['a thousand times one text of 5 MB', "return Array(1000).fill('x'.repeat(5e6))", /this large/],
+])('%s is refused', async (_name, makeArgument, reason) => {
+  const outcome = await outcomeOf(makeArgument)
+  expect(outcome).toMatch(/^CacheKeyError .* pass `key`/)
+  expect(outcome).toMatch(reason)
+})
