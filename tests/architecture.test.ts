@@ -35,6 +35,7 @@ describe('the packages', () => {
   it('keep the layers of distributed in their order', () => expect(rules.layers(graph)).toEqual([]))
   it('keep sockets out of the front', () => expect(rules.seam(graph)).toEqual([]))
   it('ask the transport about its topology in one place', () => expect(rules.topology(graph)).toEqual([]))
+  it('keep old formats behind RecordFormat', () => expect(rules.oldFormats(graph)).toEqual([]))
   it('keep pure modules free of clocks, randomness and timers', () => expect(rules.purity(graph)).toEqual([]))
   it('run everywhere: core, policies and exceptions use nothing of one runtime', () =>
     expect(rules.portability(graph)).toEqual([]))
@@ -184,6 +185,22 @@ describe('each rule can fail', () => {
       rules.topology,
       { 'packages/distributed/src/front/a.ts': 'store.set.layout.isSlotted' },
       /only the layout asks layout\.isSlotted/,
+    ],
+    ...['set.formats.state', 'const { generation } = set.formats', 'format.hasFormat1'].map(
+      (code): (typeof cases)[number] => [
+        `a store with ${code}`,
+        rules.oldFormats,
+        { 'packages/distributed/src/redis/store/a.ts': code },
+        /only redis\/legacy asks/,
+      ],
+    ),
+    [
+      'a store that imports an old format',
+      rules.oldFormats,
+      {
+        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/legacy/format-1-timestamps.ts'`,
+      },
+      /stay behind RecordFormat/,
     ],
     [
       'a server that chooses the real network',

@@ -46,6 +46,8 @@ const SOCKETS = /^(node:)?(net|tls|dgram|dns|http|https|http2)(\/|$)|^(ioredis|i
 const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
 /** The one file above the transport that asks it about hash slots. */
 const LAYOUT = 'packages/distributed/src/redis/server/layout.ts'
+/** The members of `FormatSource`. None of them tells which formats a cache holds. */
+const FORMAT_SOURCE = /\.(current|check|whenChecked|refresh|refreshNow|hasChangedSince|beforeJudging)$/
 /** The one file of core that knows a runtime: `#runtime` under the conditions of package.json. */
 const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 /** What may import earlier names: the hot path must not depend on them. */
@@ -140,6 +142,23 @@ export const topology: Rule = (graph) => {
     const question = isInFront(path) ? /\.(isSlotted|slotOf)$/ : /^transport\.(isSlotted|slotOf)$/
     return [...members].filter((name) => question.test(name)).map((name) => `${path}: only the layout asks ${name}`)
   })
+  return [...imports, ...questions]
+}
+
+/** Old formats stay behind `RecordFormat`. The Redis store constructs their `FormatSource`, and asks it nothing beyond that interface. */
+export const oldFormats: Rule = (graph) => {
+  const isOutside = (path: string): boolean =>
+    path.startsWith(`${DISTRIBUTED}redis/`) && roomOf(path) !== 'redis/legacy'
+  const imports = each(graph, ({ path }, imported) => {
+    if (!isOutside(path) || !imported.startsWith(`${DISTRIBUTED}redis/legacy/`)) return undefined
+    const isChoice = path.endsWith('/redis/store/redis-store.ts') && imported.endsWith('/key-space-format.ts')
+    return isChoice ? undefined : 'old formats stay behind RecordFormat'
+  })
+  const isQuestion = (name: string): boolean =>
+    /\.(hasFormat\d|isMixed)$/.test(name) || (name.startsWith('formats.') && !FORMAT_SOURCE.test(name))
+  const questions = [...graph.values()].flatMap(({ path, members }) =>
+    isOutside(path) ? [...members].filter(isQuestion).map((name) => `${path}: only redis/legacy asks ${name}`) : [],
+  )
   return [...imports, ...questions]
 }
 

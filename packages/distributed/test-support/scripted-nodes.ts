@@ -54,6 +54,8 @@ export class ScriptedNodes {
       check: nothing,
       whenChecked: async () => undefined,
       refresh: () => undefined,
+      refreshNow: async () => undefined,
+      hasChangedSince: () => false,
     }))
     for (const { restartCheck } of this.set.replicas) restartCheck.isDone = true
   }

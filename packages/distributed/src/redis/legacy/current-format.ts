@@ -1,9 +1,11 @@
 /** Format 2 in a key space without an older one. Its reads and writes notice when a client of format 1 turns up. */
+
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { Marker } from '../format/marker.js'
 import type { Applied, ApplyOptions, Incremented, IncrementRequest, Write } from '../server/format.js'
 import { Format2 } from '../server/format-2.js'
+import type { InvalidationFormat } from '../server/invalidation-format.js'
 import type { Layout } from '../server/layout.js'
 import type { RemoteNode } from '../server/remote-node.js'
 import { latestKeyOf, parseTimestampKey, presenceKeyOf } from './format-1-timestamps.js'
@@ -14,6 +16,7 @@ export interface CurrentFormatParts {
   readonly root: string
   readonly layout: Layout
   readonly oldNodes: OldNodes
+  readonly invalidations: InvalidationFormat
   /** A read or a write has found a sign of a client of format 1. */
   onOldClient(): void
   onMissingGuard(): void
@@ -22,11 +25,13 @@ export interface CurrentFormatParts {
 }
 
 export class CurrentFormat extends Format2 {
+  override readonly invalidations: InvalidationFormat
   readonly #guardKey: string
   readonly #withGuard = new WeakMap<readonly string[], readonly string[]>()
 
   constructor(private readonly parts: CurrentFormatParts) {
     super(parts.root, parts.layout, { key: presenceKeyOf(parts.root), onFound: parts.onOldClient })
+    this.invalidations = parts.invalidations
     this.#guardKey = latestKeyOf(parts.root)
   }
 

@@ -3,7 +3,7 @@
 import type { KeySpace } from '../format/keys.js'
 import { Action, NO_MARKERS } from '../format/plan.js'
 import { compareVersions, instantOf, makeVersion, NO_VERSION, timeOf, type Version } from '../format/version.js'
-import type { Call, FormatSource, ReplicaSet } from '../replicas/replica-set.js'
+import type { Call, ReplicaSet } from '../replicas/replica-set.js'
 import { readAll } from '../replicas/walk.js'
 import { writeRecord } from '../replicas/write.js'
 import type { Write } from '../server/format.js'
@@ -18,8 +18,9 @@ import {
   withOrigin,
 } from './format-1-timestamps.js'
 
-type Formats = FormatSource & {
-  readonly invalidations: { noteTimestamps(keys: readonly string[], version: Version): Origin }
+interface TimestampLog {
+  /** Returns the origin for timestamps that are about to be written. */
+  noteTimestamps(keys: readonly string[], version: Version): Origin
 }
 
 /** How often it is repeated if another client invalidates at the same time. */
@@ -32,7 +33,8 @@ const MAX_ATTEMPTS = 10
  * so each one also leaves its version under one key for all, where it must be the newest, by a millisecond at least.
  */
 export async function writeTimestamps(
-  set: ReplicaSet<Formats>,
+  set: ReplicaSet,
+  log: TimestampLog,
   space: KeySpace,
   keys: readonly string[],
   isExpiry: boolean,
@@ -43,7 +45,7 @@ export async function writeTimestamps(
     // What was deleted stays deleted.
     const standing = isExpiry ? await readTimestamps(set, keys, call) : undefined
     const drawn = time.versionAhead(AHEAD)
-    const origin = set.formats.invalidations.noteTimestamps(keys, drawn)
+    const origin = log.noteTimestamps(keys, drawn)
     const version = withOrigin(drawn, origin)
     const send = async (write: Write): Promise<boolean> => {
       const hint = (replica: Replica): void => hintTimestamp(replica, write, version)

@@ -15,12 +15,14 @@
  * An old record can have been there unnoticed while an invalidation wrote no timestamp. So a key space that becomes mixed gets a
  * *floor*: a timestamp of the whole cache at the time of its last invalidation, which concerns only old records.
  */
+
 import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { Encryption } from '../../codec/encryption.js'
 import { formatKeyOf, KeySpace } from '../format/keys.js'
 import { Action, markerStep, NO_MARKERS } from '../format/plan.js'
 import { makeVersion, NO_VERSION, newest } from '../format/version.js'
-import type { FormatSource, ReplicaSet } from '../replicas/replica-set.js'
+import type { FormatSource } from '../replicas/format-source.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
 import { applyWrites } from '../server/apply.js'
 import type { RecordFormat, Write } from '../server/format.js'
 import type { RemoteNode } from '../server/remote-node.js'
@@ -28,6 +30,7 @@ import type { Replica } from '../server/replica.js'
 import { isLuaRefusal } from '../server/script-runner.js'
 import { isTransient } from '../transport/errors.js'
 import { CurrentFormat } from './current-format.js'
+import { DualInvalidation } from './dual-invalidation.js'
 import { Format0Registers } from './format-0-registers.js'
 import { timestampWrite } from './format-1-invalidation.js'
 import { clearedKeysOf, Origin, PRESENCE_TTL, presenceKeyOf } from './format-1-timestamps.js'
@@ -95,10 +98,11 @@ export class KeySpaceFormat implements FormatSource {
     options: KeySpaceOptions,
   ) {
     const { layout } = set
-    const shared = { root: set.parts.root, layout, oldNodes: this.oldNodes }
+    this.invalidations = new InvalidationLog(set)
+    const invalidations = new DualInvalidation(set, this, this.invalidations)
+    const shared = { root: set.parts.root, layout, oldNodes: this.oldNodes, invalidations }
     const format0 = new Format0Registers(shared.root, layout)
     this.parts = { ...shared, ...options, format0, history: { floor: NO_VERSION } }
-    this.invalidations = new InvalidationLog(set)
     this.guards = new GuardKeeper(set, {
       onChange: () => this.#select(),
       onOldData: (replica) => this.becomeMixed(replica, true),

@@ -2,6 +2,7 @@
  * A key space that may hold records or timestamps of an old format. Each read also fetches the timestamps, which rule over the records
  * of all formats.
  */
+
 import { type Encryption, SOURCE_BYTES } from '../../codec/encryption.js'
 import type { StoredEntry } from '../../store/cache-store.js'
 import { hasVersion, NO_TAGS, type RecordPlace, SEAL_BYTES, type StoredRecord, VERSION_AT } from '../format/envelope.js'
@@ -20,6 +21,7 @@ import {
   type Write,
 } from '../server/format.js'
 import { Format2 } from '../server/format-2.js'
+import type { InvalidationFormat } from '../server/invalidation-format.js'
 import type { Layout } from '../server/layout.js'
 import type { RemoteNode } from '../server/remote-node.js'
 import type { Format0Registers } from './format-0-registers.js'
@@ -43,6 +45,7 @@ export interface MixedFormatParts {
   /** Whether the cache has `codec: 'json'`. */
   readonly writesJson: boolean
   readonly oldNodes: OldNodes
+  readonly invalidations: InvalidationFormat
   readonly format0: Format0Registers
   /** Old records below this version may have been invalidated without a timestamp. */
   readonly history: { floor: Version }
@@ -62,6 +65,7 @@ interface BothMarkers extends MarkerGroup {
 
 export class MixedFormat implements RecordFormat {
   readonly hasHeads = false
+  readonly invalidations: InvalidationFormat
   readonly #format2: Format2
   readonly #writer: Format2
   readonly #owner: number
@@ -75,6 +79,7 @@ export class MixedFormat implements RecordFormat {
     private readonly mode: Mode,
     writer?: Format2,
   ) {
+    this.invalidations = parts.invalidations
     this.#format2 = new Format2(parts.root, parts.layout)
     this.#writer = writer ?? this.#format2
     this.#owner = new KeySpace(parts.root).owner
@@ -167,6 +172,14 @@ export class MixedFormat implements RecordFormat {
     }
     if (this.mode === 'mixed') return timestamps
     return { ...this.#format2.markersForWrite(space, key, tags, watched), timestamps }
+  }
+
+  markersForLoad(space: KeySpace, key: string): readonly string[] {
+    return this.mode === 'mixed' ? NO_TAGS : this.#format2.markersForLoad(space, key)
+  }
+
+  canPatch(record: StoredRecord): boolean {
+    return this.mode !== 'mixed' && this.#format2.canPatch(record)
   }
 
   markersForCopy(space: KeySpace, key: string, record: StoredRecord): MarkerGroup {

@@ -1,4 +1,5 @@
 /** The nodes of a cache: which keys are on which nodes, in which order these are read, and when a failed call is repeated. */
+
 import type { Clock } from '@mtaio/core'
 import {
   CacheClosedError,
@@ -12,10 +13,10 @@ import {
 import type { StoredEntry } from '../../store/cache-store.js'
 import { keptUntil, MIN_TTL } from '../format/envelope.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
+import type { Call } from '../server/call.js'
 import { askTime, compareNodeLists } from '../server/check-in.js'
 import type { ClusterClock } from '../server/cluster-clock.js'
 import { KnownInvalidations } from '../server/fence.js'
-import type { RecordFormat } from '../server/format.js'
 import { Layout } from '../server/layout.js'
 import { PendingChanges } from '../server/pending.js'
 import type { Quorums } from '../server/quorums.js'
@@ -25,16 +26,10 @@ import { isTransient, isWriteRefusal } from '../transport/errors.js'
 import { keepAlive, release } from '../transport/keep-alive.js'
 import type { NodeAddress } from '../transport/node-address.js'
 import type { Transport } from '../transport/transport.js'
+import type { FormatSource } from './format-source.js'
 import { Placement } from './placement.js'
 
-/** The settings of one call. */
-export interface Call {
-  /** ms on the monotonic clock. */
-  readonly deadline: number
-  readonly quorums: Quorums
-  /** How long it waits for nodes that are all down, ms since they are. Pings find out when they are back. */
-  readonly patience: number
-}
+export type { Call }
 
 /** The nodes of a key. */
 export interface Route {
@@ -48,19 +43,6 @@ export interface Route {
 interface Former {
   readonly placement: Placement
   readonly until: number
-}
-
-/** Finds out which record formats the key space holds. */
-export interface FormatSource {
-  readonly current: RecordFormat
-  /** Looks at a node again. */
-  check(replica: Replica): void
-  /** Resolves when the node has been looked at, or with the error that prevents it for now. */
-  whenChecked(replica: Replica): Promise<CacheError | undefined>
-  /** Called before each call. Returns a promise if `current` may be out of date. */
-  refresh(deadline: number): Promise<void> | undefined
-  /** Called with the newest record that a read has found. Returns a promise if `current` may turn out to be wrong for it. */
-  beforeJudging?(key: string, node: Replica, record: Uint8Array, deadline: number): Promise<unknown> | undefined
 }
 
 export interface ReplicaSetParts {

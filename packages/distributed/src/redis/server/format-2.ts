@@ -9,6 +9,7 @@ import {
   FORMAT,
   GAP,
   hasVersion,
+  isWide,
   MIN_TTL,
   NO_TAGS,
   NUMBER_CODEC,
@@ -24,6 +25,7 @@ import { copyVersion, type Version } from '../format/version.js'
 import { wrongReply } from '../transport/errors.js'
 import { applyWrites, lastInvalidationIn, markersIn, planSettingsFor } from './apply.js'
 import type { Applied, ApplyOptions, Incremented, IncrementRequest, RecordFormat, Write } from './format.js'
+import { type InvalidationFormat, MARKERS_ONLY } from './invalidation-format.js'
 import type { Layout } from './layout.js'
 import type { RemoteNode } from './remote-node.js'
 
@@ -41,6 +43,7 @@ interface Shared {
 
 export class Format2 implements RecordFormat {
   readonly hasHeads = true
+  readonly invalidations: InvalidationFormat = MARKERS_ONLY
   readonly #shared = new WeakMap<KeySpace, Shared>()
 
   constructor(
@@ -101,6 +104,14 @@ export class Format2 implements RecordFormat {
       tags: layout.tagMarkersOf(space, tags),
       watched: layout.tagMarkersOf(space, watched),
     }
+  }
+
+  markersForLoad(space: KeySpace, key: string): readonly string[] {
+    return this.layout.spaceMarkersOf(space, key)
+  }
+
+  canPatch({ format, bytes }: StoredRecord): boolean {
+    return format === FORMAT && !isWide(bytes)
   }
 
   markersForCopy(space: KeySpace, key: string, { tags }: StoredRecord): MarkerGroup {

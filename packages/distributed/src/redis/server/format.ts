@@ -1,7 +1,8 @@
 /**
  * What replication needs to know of a record format: which keys are read with a record, and how a write is sent. `format-2.ts` is
- * today's. While a key space still holds records of an older format, `../formats` puts another one in its place.
+ * today's. While a key space still holds records of an older format, `../legacy` puts another one in its place.
  */
+
 import type { CacheError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../../store/cache-store.js'
 import type { RecordPlace, StoredRecord } from '../format/envelope.js'
@@ -10,6 +11,7 @@ import type { Markers } from '../format/marker.js'
 import type { MarkerGroup, Step, StepFence } from '../format/plan.js'
 import type { Instant, Version } from '../format/version.js'
 import type { SendOptions } from '../transport/transport.js'
+import type { InvalidationFormat } from './invalidation-format.js'
 import type { RemoteNode } from './remote-node.js'
 
 /** Holds a write to what a read saw. */
@@ -82,6 +84,11 @@ export type Incremented =
 export interface RecordFormat {
   /** Whether the head of a record can be read and replaced alone. */
   readonly hasHeads: boolean
+  readonly invalidations: InvalidationFormat
+  /** Whether `touch` can change the lifetime of this record in place. If not, the whole record is written again. */
+  canPatch(record: StoredRecord): boolean
+  /** The markers of namespaces that will stamp a value that is loaded now. */
+  markersForLoad(space: KeySpace, key: string): readonly string[]
   /** The keys that are read with every entry of a namespace. The same array each time, where that is possible. */
   keysToRead(space: KeySpace, key: string): readonly string[]
   tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[]

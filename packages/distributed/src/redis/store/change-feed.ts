@@ -2,9 +2,8 @@
 
 import type { ChangeFeed, ChangeListener } from '../../store/cache-store.js'
 import { parseKey } from '../format/keys.js'
-import { parseTimestampKey } from '../legacy/format-1-timestamps.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
-import type { RedisContext } from './context.js'
 import { Subscription, type SubscriptionEvents } from './subscription.js'
 
 const NEVER = Number.NEGATIVE_INFINITY
@@ -13,7 +12,7 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
   #subscriptions: ReadonlyMap<Replica, Subscription> = new Map()
 
   constructor(
-    private readonly set: RedisContext['set'],
+    private readonly set: ReplicaSet,
     private readonly listener: ChangeListener,
   ) {}
 
@@ -59,9 +58,8 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
     else if (parsed?.kind === 'clear') listener.onClear(parsed.path)
     else if (parsed !== undefined) listener.onTag(parsed.path, parsed.name)
     else {
-      // The timestamp of a client of format 1 does not name its tag.
-      const timestamp = parseTimestampKey(root, key)
-      if (timestamp !== undefined && timestamp.kind !== 'loads') listener.onClear(timestamp.path)
+      const path = this.set.formats.current.invalidations.pathInvalidatedBy(key)
+      if (path !== undefined) listener.onClear(path)
     }
   }
 }

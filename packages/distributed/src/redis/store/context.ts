@@ -1,7 +1,6 @@
 /** What all namespaces of one Redis store share. */
 
 import type { StoreCall } from '../../store/cache-store.js'
-import type { KeySpaceFormat } from '../legacy/key-space-format.js'
 import type { Counters } from '../replicas/counters.js'
 import type { Call, ReplicaSet } from '../replicas/replica-set.js'
 import type { Sweeper } from '../replicas/sweep.js'
@@ -9,7 +8,7 @@ import { quorumsFor } from '../server/quorums.js'
 import type { TagHints } from './tag-hints.js'
 
 export interface RedisContext {
-  readonly set: ReplicaSet<KeySpaceFormat>
+  readonly set: ReplicaSet
   readonly counters: Counters
   readonly sweeper: Sweeper
   readonly tagHints: TagHints

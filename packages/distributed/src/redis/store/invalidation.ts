@@ -1,29 +1,27 @@
 /** `deleteByTag`, `expireByTag` and `clear`: one write to the marker on every node, whatever the number of entries. */
+
 import type { CacheError } from '@mtaio/exceptions'
 import type { StoreCall } from '../../store/cache-store.js'
 import { NO_TAGS } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { Action, markerStep, NO_MARKERS, RESERVED_MS } from '../format/plan.js'
 import { instantOf, NO_VERSION, type Version } from '../format/version.js'
-import { timestampWrite, writeTimestamps } from '../legacy/format-1-invalidation.js'
-import { AHEAD, bucketKeyOf, clearedKeysOf } from '../legacy/format-1-timestamps.js'
-import type { Call } from '../replicas/replica-set.js'
+import type { Call, ReplicaSet } from '../replicas/replica-set.js'
 import { writeRecord } from '../replicas/write.js'
 import type { Write } from '../server/format.js'
+import type { Subject } from '../server/invalidation-format.js'
 import type { Replica } from '../server/replica.js'
+import { versionOfFailure } from '../server/version-of-failure.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
-import { isOutage, versionOfFailure } from './outage-queue.js'
+import { isOutage } from './outage-queue.js'
 import { forEachSlot, slotsOf } from './slots.js'
-
-type Nodes = RedisContext['set']
 
 /** What is invalidated. Its keys are named when they are needed: they depend on a layout that is known once a node has answered. */
 interface Target {
   readonly id: string
   marker(): string
   write(version: Version): Write
-  /** Its timestamp in format 1. */
-  readonly timestamp: () => string
+  readonly subject: Subject
 }
 
 /** Of a `clear` in a Redis Cluster. */
@@ -50,7 +48,7 @@ export async function invalidateTags(
     const step = from === 0 ? callOf(set, call) : nextStepOf(set, { ...call, signal: undefined })
     const some = targets.slice(from, from + TAGS_PER_STEP)
     try {
-      await inBothFormats(set, space, some, isExpiry, step, async (version = set.time.nextVersion()) => {
+      await invalidateWhenReady(set, space, some, isExpiry, step, async (version = set.time.nextVersion()) => {
         const results = await Promise.all(some.map((target) => invalidateMarker(set, space, target, version, step)))
         if (results.includes(true)) context.sweeper.request(space)
       })
@@ -67,7 +65,7 @@ export async function clear(context: RedisContext, space: KeySpace, storeCall: S
   const target = clearTarget(space)
   const progress: SlotProgress = { left: undefined }
   try {
-    await inBothFormats(set, space, [target], false, call, async (version) => {
+    await invalidateWhenReady(set, space, [target], false, call, async (version) => {
       if (!set.layout.isSlotted) {
         return void (await invalidateMarker(set, space, target, version ?? set.time.versionAhead(CLEAR_AHEAD), call))
       }
@@ -81,34 +79,23 @@ export async function clear(context: RedisContext, space: KeySpace, storeCall: S
   sweeper.request(space)
 }
 
-/**
- * Writes the markers, and the timestamps of format 1 where the key space has been used by it.
- *
- * @param writeMarkers - gets the version of the timestamps, if these were written first
- */
-async function inBothFormats(
-  set: Nodes,
+async function invalidateWhenReady(
+  set: ReplicaSet,
   space: KeySpace,
   targets: readonly Target[],
   isExpiry: boolean,
   call: Call,
   writeMarkers: (version?: Version) => Promise<void>,
 ): Promise<void> {
-  const { formats, layout } = set
   const ready = set.ready(call)
   if (ready !== undefined) await ready
-  const timestamps = () =>
-    writeTimestamps(set, space, [...new Set(targets.map((each) => each.timestamp()))], isExpiry, call)
-  if (formats.hasFormat1) return writeMarkers(await timestamps())
-  // In a Redis Cluster the script cannot look for clients of format 1.
-  await Promise.all([writeMarkers(), layout.isSlotted && formats.refreshNow(call.deadline)])
-  if (formats.hasFormat1) await timestamps()
-  else formats.invalidations.noteWithoutTimestamp()
+  const subjects = targets.map(({ subject }) => subject)
+  return set.formats.current.invalidations.invalidate({ space, subjects, isExpiry }, call, writeMarkers)
 }
 
 /** Returns whether it has hit records that never expire. */
 async function invalidateMarker(
-  set: Nodes,
+  set: ReplicaSet,
   space: KeySpace,
   target: Target,
   version: Version,
@@ -140,7 +127,7 @@ async function invalidateMarker(
 
 /** Deletes the namespace's marker in each slot that is left. Returns the error of one that is still left then. */
 async function clearSlots(
-  set: Nodes,
+  set: ReplicaSet,
   space: KeySpace,
   progress: SlotProgress,
   call: Call,
@@ -167,10 +154,8 @@ async function clearSlots(
 
 /** @param ahead - how far the version has to be ahead, ms */
 function queue({ set, sweeper }: RedisContext, space: KeySpace, targets: readonly Target[], ahead: number): void {
-  const version = versionOfFailure(set, ahead)
-  // Before a node has answered, it is not known in which format and layout.
-  const isKnown = set.time.isKnown
-  const timestamp = set.formats.hasFormat1 || !isKnown ? versionOfFailure(set, AHEAD) : undefined
+  const version = versionOfFailure(set.time, ahead)
+  const deferred = set.formats.current.invalidations.defer(space, version)
   for (const replica of set.replicas) {
     for (const target of targets) {
       const send = async (): Promise<CacheError | undefined> => {
@@ -178,11 +163,10 @@ function queue({ set, sweeper }: RedisContext, space: KeySpace, targets: readonl
         if ('error' in outcome) return outcome.error
         if (outcome.kind === 'format-changed') return send()
         if (outcome.kind === 'done' && outcome.isImmortal) sweeper.request(space)
-        if (!set.formats.hasFormat1) return undefined
-        return replica.store(() => timestampWrite(target.timestamp(), (timestamp ?? version)()))
+        const rest = deferred.writeAfterMarker(target.subject)
+        return rest && replica.store(rest)
       }
-      const concern = isKnown && !set.formats.hasFormat1 ? { marker: target.marker() } : { concerns: () => true }
-      replica.hints.add({ id: target.id, ...concern, send })
+      replica.hints.add({ id: target.id, ...deferred.blockedReads(target.marker), send })
     }
   }
 }
@@ -190,17 +174,15 @@ function queue({ set, sweeper }: RedisContext, space: KeySpace, targets: readonl
 function queueClear(context: RedisContext, space: KeySpace, target: Target, progress: SlotProgress): void {
   const { set } = context
   if (set.time.isKnown && !set.layout.isSlotted) return queue(context, space, [target], CLEAR_AHEAD)
-  const version = versionOfFailure(set, CLEAR_AHEAD)
-  const timestamp = set.formats.hasFormat1 || !set.time.isKnown ? versionOfFailure(set, AHEAD) : version
+  const version = versionOfFailure(set.time, CLEAR_AHEAD)
+  const deferred = set.formats.current.invalidations.defer(space, version)
   for (const replica of set.replicas) {
     const send = async (): Promise<CacheError | undefined> => {
       const error = set.layout.isSlotted
         ? await clearSlots(set, space, progress, set.call(undefined, undefined, 0))
         : await replica.store(() => target.write(version()))
-      return (
-        error ??
-        (set.formats.hasFormat1 ? replica.store(() => timestampWrite(target.timestamp(), timestamp())) : undefined)
-      )
+      const rest = deferred.writeAfterMarker(target.subject)
+      return error ?? (rest && replica.store(rest))
     }
     const concerns = (key: string): boolean =>
       space.contains(key) && (progress.left?.has(set.layout.slotOf(key)) ?? true)
@@ -208,7 +190,7 @@ function queueClear(context: RedisContext, space: KeySpace, target: Target, prog
   }
 }
 
-function tagTarget({ layout }: Nodes, space: KeySpace, tag: string, isExpiry: boolean): Target {
+function tagTarget({ layout }: ReplicaSet, space: KeySpace, tag: string, isExpiry: boolean): Target {
   const kind = isExpiry ? 'tag-expired' : 'tag-deleted'
   const marker = (): string => layout.tagMarkersOf(space, [tag])[0]!
   return {
@@ -228,7 +210,7 @@ function tagTarget({ layout }: Nodes, space: KeySpace, tag: string, isExpiry: bo
         markers,
       )
     },
-    timestamp: () => bucketKeyOf(space, tag),
+    subject: { kind: 'tag', tag },
   }
 }
 
@@ -238,6 +220,6 @@ function clearTarget(space: KeySpace): Target {
     id: space.clearSignal,
     marker: () => space.markers.at(-1)!,
     write: (version) => markerStep(Action.delete, space.clearSignal, version, markers),
-    timestamp: () => clearedKeysOf(space).at(-1)!,
+    subject: { kind: 'clear' },
   }
 }

@@ -1,16 +1,15 @@
 /** Explains a key by the reads that every call makes, without their repair: of all its replicas together, and of each node alone. */
 
 import type { InvalidatedBy, KeyReport, ReplicaReport, ReportOptions } from '../../store/key-report.js'
-import { type StoredRecord, VERSION_AT } from '../format/envelope.js'
+import { FORMAT, type StoredRecord, VERSION_AT } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { RESERVED_MS } from '../format/plan.js'
 import { PREFIX_ITEM_BYTES, PrefixLog } from '../format/prefix-log.js'
 import { compareVersions, timeOf, versionAt } from '../format/version.js'
-import { FORMAT_1 } from '../legacy/format-1-envelope.js'
-import { bucketKeyOf, clearedKeysOf } from '../legacy/format-1-timestamps.js'
 import { type ReadRequest, readRecord } from '../replicas/read.js'
 import type { Call, ReplicaSet } from '../replicas/replica-set.js'
 import type { Copy, Found } from '../server/found.js'
+import type { Cause } from '../server/invalidation-format.js'
 import type { Replica } from '../server/replica.js'
 
 type Report = KeyReport<StoredRecord>
@@ -76,18 +75,19 @@ function reportOf(set: ReplicaSet, { space, key }: ReadRequest, found: Found): R
   if (record === undefined) return { state: 'absent', remark: lastClearOf(space, found) }
   if (state === 'deleted') return { state, endedAt: Math.min(at, timeOf(record.version)) }
   if (state === 'absent') {
-    const isOld = holdersOf(found).some((copy) => copy.record![0] === FORMAT_1)
+    const isOld = holdersOf(found).some((copy) => copy.record![0] !== FORMAT)
     return { state, remark: isOld ? 'A record of an older format is stored, which no longer counts.' : undefined }
   }
   if (record.owner !== space.owner) {
     return { state: 'absent', remark: `The key holds an entry of another cache, '${key.slice(0, record.owner)}'.` }
   }
   const stored = { entry: record, format: record.format }
-  if (record.format !== FORMAT_1 && holdersOf(found).every((copy) => hasRestarted(copy, space))) {
+  if (record.format === FORMAT && holdersOf(found).every((copy) => hasRestarted(copy, space))) {
     const remark = 'The server has restarted from a snapshot, and the next client that connects discards its entries.'
     return { ...stored, state: 'invalidated', by: { kind: 'lost-marker', namespace: space.root }, remark }
   }
-  const owner = found.by === undefined ? undefined : ownerOfMarker(set, space, key, record, found.by)
+  const cause = found.by === undefined ? undefined : causeOf(set, space, key, record, found.by)
+  const owner = cause && invalidatedBy(space, cause)
   if (state === 'unvouched' || state === 'unknown') {
     if (!set.layout.isSlotted || owner?.kind !== 'clear') {
       return { ...stored, state: 'invalidated', by: { ...owner, kind: 'lost-marker' } }
@@ -99,8 +99,7 @@ function reportOf(set: ReplicaSet, { space, key }: ReadRequest, found: Found): R
   const endedAt = state === 'invalidated' ? invalidatedAt(found) : (found.staleSince ?? Math.min(at, record.expiresAt))
   // The TTL may have ended before a tag was expired.
   const by = state === 'invalidated' || endedAt < record.expiresAt ? owner : undefined
-  const isShared = by?.kind === 'tag' && found.by === bucketKeyOf(space, by.tag)
-  const remark = isShared ? 'In format 1 that may also have been another tag with the same hash.' : undefined
+  const remark = by !== undefined && cause?.kind === 'tag' ? cause.remark : undefined
   return { ...stored, state, by, endedAt, remark }
 }
 
@@ -130,20 +129,24 @@ function hasRestarted(copy: Copy, space: KeySpace): boolean {
   return run !== 0 && copy.node.run !== 0 && run !== copy.node.run
 }
 
-/** The tag or namespace that a marker, or a timestamp of format 1, stands for. */
-function ownerOfMarker(
-  { layout }: ReplicaSet,
+/** The tag or namespace that one of the record's ruling keys stands for. */
+function causeOf(
+  { layout, formats }: ReplicaSet,
   space: KeySpace,
   key: string,
   { tags }: StoredRecord,
-  marker: string,
-): InvalidatedBy {
-  const tag = tags.find((each) =>
-    [space.tagMarkerOf(each, layout.isSlotted), bucketKeyOf(space, each)].includes(marker),
-  )
+  rulingKey: string,
+): Cause {
+  const tag = tags[layout.tagMarkersOf(space, tags).indexOf(rulingKey)]
   if (tag !== undefined) return { kind: 'tag', tag }
-  const depth = Math.max(layout.spaceMarkersOf(space, key).indexOf(marker), clearedKeysOf(space).indexOf(marker))
-  return { kind: 'clear', namespace: pathAt(space, depth) }
+  const depth = layout.spaceMarkersOf(space, key).indexOf(rulingKey)
+  return formats.current.invalidations.causeOf(rulingKey, space, tags) ?? { kind: 'clear', depth }
+}
+
+function invalidatedBy(space: KeySpace, cause: Cause): InvalidatedBy {
+  return cause.kind === 'tag'
+    ? { kind: 'tag', tag: cause.tag }
+    : { kind: 'clear', namespace: pathAt(space, cause.depth) }
 }
 
 /** The last invalidation of the marker that has invalidated the record. */

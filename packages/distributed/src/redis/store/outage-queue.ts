@@ -2,34 +2,20 @@
  * A deletion or invalidation that no node could take still rejects, and is queued: each node gets it as a hint, and is not read for what
  * it concerns until then. So is a write, as a deletion, because its caller has replaced the value at the source.
  */
+
 import { CacheQuorumError } from '@mtaio/exceptions'
-import { KeySpace, spareOf } from '../format/keys.js'
-import type { Version } from '../format/version.js'
+import { KeySpace } from '../format/keys.js'
 import { deletionOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { PendingChange } from '../server/pending.js'
 import type { Replica } from '../server/replica.js'
+import { versionOfFailure } from '../server/version-of-failure.js'
 import { isTransient } from '../transport/errors.js'
 
 /** Whether a call has failed because the nodes are away, and not because they refuse it. */
 export function isOutage(error: unknown): boolean {
   // Some nodes have stored it, and the others have their hints already.
   return isTransient(error) && !(error instanceof CacheQuorumError)
-}
-
-/**
- * The version of a change that has just failed. It is newer than what was stored before the outage, whatever the clocks of other
- * clients, and older than what they store after it.
- *
- * @param ahead - ms
- */
-export function versionOfFailure({ time }: ReplicaSet, ahead = 0): () => Version {
-  if (time.isKnown) {
-    const version = ahead === 0 ? time.nextVersion() : time.versionAhead(ahead)
-    return () => version
-  }
-  const at = time.clock.now() + ahead
-  return () => time.versionAt(at)
 }
 
 /** Ends a write or deletion that has failed. */
@@ -42,7 +28,7 @@ export function queueDeletion(
 ): void {
   if (isOutage(error) && change.renew()) {
     const key = space.keyOf(name)
-    const version = versionOfFailure(set)
+    const version = versionOfFailure(set.time)
     for (const replica of set.routeOf(name).owners) {
       replica.hints.add({ id: key, send: () => replica.store(() => deletionOf(set, key, version())) })
     }
@@ -51,11 +37,11 @@ export function queueDeletion(
 }
 
 /** For a node that has missed more than can be queued: without the marker of the cache, none of its records is valid. */
-export function forgetEverythingOn(set: ReplicaSet, replica: Replica): void {
-  const { markers, clearSignal } = new KeySpace(set.parts.root)
+export function forgetEverythingOn(set: ReplicaSet, replica: Replica, evidence: readonly string[]): void {
+  const { clearSignal } = new KeySpace(set.parts.root)
   const send = async () => {
     const options = { deadline: replica.probeDeadline, background: true }
-    const { error } = await replica.request(['DEL', markers[0]!, spareOf(markers[0]!)], options)
+    const { error } = await replica.request(['DEL', ...evidence], options)
     if (error !== undefined) return error
     await replica.request(['SET', clearSignal, '', 'PX', '1000'], options)
     await replica.announcer.announce([clearSignal], options)

@@ -1,4 +1,5 @@
 /** `deleteByPrefix`: first the loads under way are fenced, on every node. Then a walk deletes the entries. */
+
 import type { CacheError } from '@mtaio/exceptions'
 import type { StoreCall } from '../../store/cache-store.js'
 import { NO_TAGS } from '../format/envelope.js'
@@ -6,14 +7,13 @@ import { type KeySpace, unusedKeyBeside } from '../format/keys.js'
 import { Action, markerStep, NO_MARKERS } from '../format/plan.js'
 import { encodePrefix } from '../format/prefix-log.js'
 import { NO_VERSION } from '../format/version.js'
-import { writeTimestamps } from '../legacy/format-1-invalidation.js'
-import { loadsKeyOf } from '../legacy/format-1-timestamps.js'
 import { deletionOf } from '../replicas/removal.js'
 import type { Call, ReplicaSet } from '../replicas/replica-set.js'
 import { scan, scanNode } from '../replicas/walk.js'
 import type { Replica } from '../server/replica.js'
+import { versionOfFailure } from '../server/version-of-failure.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
-import { isOutage, versionOfFailure } from './outage-queue.js'
+import { isOutage } from './outage-queue.js'
 import { forEachSlot, slotsOf } from './slots.js'
 
 /** So many slots are one step of a call, with the time of a call. */
@@ -30,8 +30,7 @@ export async function deleteByPrefix(
   try {
     const first = callOf(set, call)
     await set.ready(first)
-    if (set.formats.state !== 'mixed') await fenceLoads(set, space, prefix, first)
-    if (set.formats.hasFormat1) await writeTimestamps(set, space, [loadsKeyOf(space)], false, first)
+    await set.formats.current.invalidations.fenceLoads(space, first, () => fenceLoads(set, space, prefix, first))
     const seen = new Set<string>()
     for await (const { keys } of scan(set, space.patternOf(prefix), () => nextStepOf(set, call))) {
       const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
@@ -109,7 +108,7 @@ async function fenceLoadsOn(
 
 /** Each node is walked when it is back. What was written since the failure stays. */
 function queue(set: ReplicaSet, space: KeySpace, prefix: string): void {
-  const version = versionOfFailure(set)
+  const version = versionOfFailure(set.time)
   const start = space.keyOf(prefix)
   for (const replica of set.replicas) {
     const send = async (): Promise<CacheError | undefined> => {

@@ -79,10 +79,10 @@ function overtakenInvalidations(set: ReplicaSet, request: ReadRequest, found: Fo
 
 function prepareLoad(context: RedisContext, request: ReadRequest, found: Found, call: Call): Found | Promise<Found> {
   const { set } = context
-  const markers = set.layout.spaceMarkersOf(request.space, request.key)
+  const markers = set.formats.current.markersForLoad(request.space, request.key)
   const [copy] = found.copies
   const isKept = (key: string): boolean => (copy!.marker(key)?.keptUntil ?? 0) > found.at + MARKER_MARGIN
-  if (set.layout.isSlotted && set.formats.state !== 'mixed' && !markers.every(isKept)) {
+  if (set.layout.isSlotted && !markers.every(isKept)) {
     return claimMarkers(set, markers, found, call).then(() => withPrefixDeletions(set, request, found, call))
   }
   return withPrefixDeletions(set, request, found, call)

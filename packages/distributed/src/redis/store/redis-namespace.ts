@@ -11,7 +11,7 @@ import type {
   StoreNamespace,
 } from '../../store/cache-store.js'
 import type { KeyReport, ReportOptions } from '../../store/key-report.js'
-import { DELETION, encodeRecord, FORMAT, isWide, NO_TAGS } from '../format/envelope.js'
+import { DELETION, encodeRecord, NO_TAGS } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
 import { Action, Flag } from '../format/plan.js'
@@ -39,7 +39,7 @@ const HEAD_ONLY: ReadOptions = { withValue: false, purpose: 'look' }
 const SWEEP_AFTER = 10_000
 
 export class RedisNamespace implements StoreNamespace<Found> {
-  readonly #set: RedisContext['set']
+  readonly #set: ReplicaSet
   #immortalWrites = 0
 
   constructor(
@@ -210,7 +210,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
     const key = space.keyOf(name)
     const record = found.entry!
     const entry = { ...record, ...lifetime }
-    const isPatch = record.format === FORMAT && !isWide(record.bytes) && set.formats.state !== 'mixed'
+    const isPatch = set.formats.current.canPatch(record)
     if (!isPatch && !record.hasPayload) return false
     const expected = found.version
     const fence = isPatch ? undefined : new Fence(found, space, name, set.known, call.deadline)
@@ -285,7 +285,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
 
   /** A version just past all that a read has seen of a key and its markers, so that any change since then wins over it. */
   #versionAfter(found: Found, key: string, tags: readonly string[]): Version {
-    const set: ReplicaSet = this.#set
+    const set = this.#set
     const format = set.formats.current
     const shared = format.keysToRead(this.space, key)
     let seen = found.version

@@ -67,8 +67,9 @@ export class RedisStore implements CacheStore<Found> {
     const { set } = this
     const replica = set.replica(node)
     if (replica === undefined) return
-    const canForget = !set.layout.isSlotted && !set.formats.hasFormat1
-    if (canForget) forgetEverythingOn(set, replica)
+    const evidence = set.formats.current.invalidations.evidenceForAll(new KeySpace(set.parts.root))
+    const canForget = !set.layout.isSlotted && evidence !== undefined
+    if (canForget) forgetEverythingOn(set, replica, evidence)
     if (isRepeated) return
     const outcome = canForget
       ? 'so nothing that it holds will count when it is back'

@@ -3,16 +3,17 @@
  * refuses that, as the messages that writers publish (`../server/announcer.ts`). Reports and replies share the connection in
  * order, so an answered PING proves that every report sent before it has arrived.
  */
+
 import { createHash } from 'node:crypto'
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { MAX_STALENESS } from '../../store/cache-store.js'
 import { channelOf, listenersKeyOf } from '../format/keys.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
 import { NOTICE } from '../server/announcer.js'
 import { UNCERTAINTY } from '../server/fence.js'
 import type { Replica } from '../server/replica.js'
 import { type Command, type Reply, textOf } from '../transport/reply.js'
 import type { PushConnection, SendOptions } from '../transport/transport.js'
-import type { RedisContext } from './context.js'
 
 /** ms */
 const RETRY_AFTER_REFUSAL = 10_000
@@ -48,7 +49,7 @@ export class Subscription {
   #listeners = { value: '', noticedAt: NEVER }
 
   constructor(
-    private readonly set: RedisContext['set'],
+    private readonly set: ReplicaSet,
     private readonly node: Replica,
     private readonly events: SubscriptionEvents,
   ) {}
@@ -124,10 +125,8 @@ export class Subscription {
       formats.refreshNow(options.deadline),
     ])
     if (error !== undefined) throw error
-    if (formats.state === 'mixed') {
-      const text = 'clients of the earlier release publish no changes: upgrade them, and run mtaio migrate'
-      throw new CacheConfigError(text, { code: 'NEAR_REFUSED' })
-    }
+    const refusal = formats.current.invalidations.publishingRefusal()
+    if (refusal !== undefined) throw refusal
     const value = textOf(reply)
     if (value === this.#listeners.value) return
     const age = time.now() - Number.parseFloat(value) - UNCERTAINTY

@@ -1,0 +1,96 @@
+/** Invalidates in both formats: by markers, and by the timestamps of format 1 until we know that the key space holds only format 2. */
+import { CacheConfigError } from '@mtaio/exceptions'
+import type { KeySpace } from '../format/keys.js'
+import type { Version } from '../format/version.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Call } from '../server/call.js'
+import {
+  type Cause,
+  type DeferredInvalidation,
+  type InvalidationFormat,
+  type InvalidationRequest,
+  MARKERS_ONLY,
+  type Subject,
+} from '../server/invalidation-format.js'
+import { versionOfFailure } from '../server/version-of-failure.js'
+import { timestampWrite, writeTimestamps } from './format-1-invalidation.js'
+import { AHEAD, bucketKeyOf, clearedKeysOf, loadsKeyOf, parseTimestampKey } from './format-1-timestamps.js'
+import type { InvalidationLog } from './invalidation-log.js'
+import type { FormatState } from './stored-state.js'
+
+interface KeySpaceState {
+  readonly state: FormatState
+  readonly hasFormat1: boolean
+}
+
+export class DualInvalidation implements InvalidationFormat {
+  constructor(
+    private readonly set: ReplicaSet,
+    private readonly keySpace: KeySpaceState,
+    private readonly log: InvalidationLog,
+  ) {}
+
+  async invalidate(
+    { space, subjects, isExpiry }: InvalidationRequest,
+    call: Call,
+    writeMarkers: (version?: Version) => Promise<void>,
+  ): Promise<void> {
+    const { set, keySpace, log } = this
+    const timestamps = (): Promise<Version> => {
+      const keys = new Set(subjects.map((subject) => timestampKeyOf(space, subject)))
+      return writeTimestamps(set, log, space, [...keys], isExpiry, call)
+    }
+    if (keySpace.hasFormat1) return writeMarkers(await timestamps())
+    // In a Redis Cluster the script cannot look for clients of format 1.
+    await Promise.all([writeMarkers(), set.layout.isSlotted && set.formats.refreshNow(call.deadline)])
+    if (keySpace.hasFormat1) await timestamps()
+    else log.noteWithoutTimestamp()
+  }
+
+  async fenceLoads(space: KeySpace, call: Call, logPrefix: () => Promise<void>): Promise<void> {
+    if (this.keySpace.state !== 'mixed') await logPrefix()
+    if (this.keySpace.hasFormat1) await writeTimestamps(this.set, this.log, space, [loadsKeyOf(space)], false, call)
+  }
+
+  defer(space: KeySpace, version: () => Version): DeferredInvalidation {
+    const { set, keySpace } = this
+    // Until a server has answered, neither the format nor the layout is known.
+    const isMarkerEnough = set.time.isKnown && !keySpace.hasFormat1
+    const timestamp = isMarkerEnough ? version : versionOfFailure(set.time, AHEAD)
+    return {
+      blockedReads: (marker) => (isMarkerEnough ? { marker: marker() } : { concerns: () => true }),
+      writeAfterMarker: (subject) =>
+        keySpace.hasFormat1 ? () => timestampWrite(timestampKeyOf(space, subject), timestamp()) : undefined,
+    }
+  }
+
+  /** A record of format 1 is valid unless a timestamp says otherwise. */
+  evidenceForAll(cache: KeySpace): readonly string[] | undefined {
+    return this.keySpace.hasFormat1 ? undefined : MARKERS_ONLY.evidenceForAll(cache)
+  }
+
+  causeOf(rulingKey: string, space: KeySpace, tags: readonly string[]): Cause | undefined {
+    const tag = tags.find((each) => bucketKeyOf(space, each) === rulingKey)
+    if (tag !== undefined) {
+      return { kind: 'tag', tag, remark: 'In format 1 that may also have been another tag with the same hash.' }
+    }
+    const depth = clearedKeysOf(space).indexOf(rulingKey)
+    return depth < 0 ? undefined : { kind: 'clear', depth }
+  }
+
+  /** A timestamp does not name its tag, so the whole namespace has to go. */
+  pathInvalidatedBy(key: string): string | undefined {
+    const timestamp = parseTimestampKey(this.set.parts.root, key)
+    return timestamp?.kind === 'loads' ? undefined : timestamp?.path
+  }
+
+  publishingRefusal(): CacheConfigError | undefined {
+    if (this.keySpace.state !== 'mixed') return undefined
+    const text = 'clients of the earlier release publish no changes: upgrade them, and run mtaio migrate'
+    return new CacheConfigError(text, { code: 'NEAR_REFUSED' })
+  }
+}
+
+function timestampKeyOf(space: KeySpace, subject: Subject): string {
+  return subject.kind === 'tag' ? bucketKeyOf(space, subject.tag) : clearedKeysOf(space).at(-1)!
+}
