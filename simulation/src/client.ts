@@ -54,7 +54,7 @@ export class SimulatedClient {
       random: () => random.next(),
       slots: SLOTS,
     })
-    this.set = store.set
+    this.set = store.replicas
     this.near = root.state.entries.client.near
     this.cache = new Front(root) as unknown as ClusterCache<string>
     this.cache.on('error', () => undefined)

@@ -47,7 +47,7 @@ export class OpenRedis implements OpenStore {
     // What matters of these is found by `findGaps`.
     root.state.reporter.events.on('error', () => {})
     this.client = root.state.entries.client
-    this.set = store.set
+    this.set = store.replicas
     this.transport = transport
   }
 

@@ -3,18 +3,18 @@ import { type FrontDependencies, rootOf } from '../../front/front.js'
 import type { CheckedSharedOptions } from '../../front/options.js'
 import type { Counts } from '../store/hit-rate/reporter.js'
 import { ReportingStore } from '../store/hit-rate/reporting-store.js'
-import { RedisStore, type RedisStoreParts } from '../store/redis-store.js'
+import { RedisStore, type RedisStoreDependencies } from '../store/redis-store.js'
 import type { CheckedDistributedOptions } from './options.js'
 import { statsOf } from './statistics.js'
 
-export type Surroundings = Pick<RedisStoreParts, 'transport' | 'clock' | 'time' | 'random' | 'slots'>
+export type Surroundings = Pick<RedisStoreDependencies, 'transport' | 'clock' | 'time' | 'random' | 'slots'>
 
 export function assemble<T>(
   options: CheckedDistributedOptions<T>,
   surroundings: Surroundings,
 ): { readonly root: FrontDependencies<T>; readonly store: RedisStore } {
   const { nodes, namespace, quorums, operationTimeout, encryption } = options
-  const parts: RedisStoreParts = {
+  const parts: RedisStoreDependencies = {
     ...surroundings,
     nodes: nodes.map(({ id }) => id),
     root: namespace,
@@ -32,8 +32,8 @@ export function assemble<T>(
   // With a clock of its own it is under test: time jumps, and commands are counted.
   const store: RedisStore = options.clock === undefined ? new ReportingStore(parts, countsOf) : new RedisStore(parts)
   const storeStats = (): object => ({
-    nodes: Object.freeze(store.set.replicas.map(statsOf)),
-    repairs: store.set.repairs,
+    nodes: Object.freeze(store.replicas.replicas.map(statsOf)),
+    repairs: store.replicas.repairs,
   })
   const { random } = surroundings
   const root = rootOf<T>({

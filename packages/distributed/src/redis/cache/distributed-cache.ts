@@ -62,7 +62,7 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
     const network = connect(checked.nodes, given, checked.namespace)
     const { root, store } = assemble(checked, { ...network, time, random: Math.random })
     super(root)
-    this.#set = store.set
+    this.#set = store.replicas
     this.#options = options
   }
 

@@ -1,6 +1,6 @@
 /**
  * The commit of a transaction. One replica checks what was read and writes everything in one step, or nothing. So all keys of a
- * transaction must be on the same nodes, which a hash tag in their names ensures.
+ * transaction must be on the same servers, which a hash tag in their names ensures.
  */
 import { CacheTransactionError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../../store/cache-store.js'
@@ -23,12 +23,12 @@ import { spreadDecided, writeOf } from './writes.js'
 /** A step of the commit, and the name of the entry that it is for. */
 type NamedWrite = Write & { readonly name: string }
 
-/** While a server runs a commit, other clients wait. */
+/** The limit bounds how long a commit blocks the server's other clients. */
 const MAX_WRITES = 1024
-/** Without a conflict with what was read, a commit is tried again with newer versions so often. */
-const MAX_VERSIONS = 5
+/** How often a commit is tried with a newer version, if nothing that it has read has changed. */
+const MAX_VERSION_ATTEMPTS = 5
 
-/** @returns `undefined` if it was applied, else the keys that have changed */
+/** @returns `undefined` if the transaction was applied, and otherwise the keys that have changed */
 export async function commit(
   context: RedisContext,
   space: KeySpace,
@@ -36,48 +36,56 @@ export async function commit(
   writes: ReadonlyMap<string, StoredEntry | undefined>,
   call: Call,
 ): Promise<readonly string[] | undefined> {
-  const { set, tagHints } = context
+  const { replicas, lastSeenTags } = context
   const place = placeOf(reads, writes)
-  // The invalidations since these reads may be in keys that the format of today does not check.
-  const outdated = [...reads].filter(([, found]) => found.isLive && set.formats.hasChangedSince(found.at))
+  // The invalidations since these reads may be in keys that the current format does not check.
+  const outdated = [...reads].filter(([, found]) => found.isLive && replicas.formats.hasChangedSince(found.at))
   if (outdated.length > 0) return outdated.map(([name]) => name)
-  if (set.replicas.length > 1) await observeUnread(context, space, reads, writes, call)
+  if (replicas.replicas.length > 1) await observeUnread(context, space, reads, writes, call)
   const checkOf = ([name, found]: [string, Found], isWritten: boolean): NamedWrite => {
     const key = space.keyOf(name)
-    const write = writeOf(set, space, key, DELETION, found.version, {})
+    const write = writeOf(replicas, space, key, DELETION, found.version, {})
     const check = { ...write, name, action: Action.check, expected: isWritten ? undefined : found.version }
     if (!found.isLive) return { ...check, markers: NO_MARKERS }
-    const markers = set.formats.current.markersForWrite(space, key, found.entry!.tags)
-    return { ...check, markers, fence: new Fence(found, space, name, set.known, call.deadline) }
+    const markers = replicas.formats.current.markersForWrite(space, key, found.entry!.tags)
+    return { ...check, markers, fence: new Fence(found, space, name, replicas.known, call.deadline) }
   }
-  const run = async (replicas: readonly Replica[]): Promise<{ changed: readonly string[] | undefined }> => {
+  const run = async (deciders: readonly Replica[]): Promise<{ changed: readonly string[] | undefined }> => {
     for (let attempt = 1; ; attempt++) {
-      const version = set.time.nextVersion()
-      // The write of a key checks its version itself, and knows its own where it is sent twice.
+      const version = replicas.time.nextVersion()
+      // The write of a key checks the expected version itself, and recognizes its own record if it is sent twice.
       const checks = [...reads].map((read) => checkOf(read, writes.has(read[0])))
       const stores = [...writes].map(([name, entry = DELETION]): NamedWrite => {
         return {
-          ...writeOf(set, space, space.keyOf(name), entry, version, { expected: reads.get(name)?.version }),
+          ...writeOf(replicas, space, space.keyOf(name), entry, version, { expected: reads.get(name)?.version }),
           name,
         }
       })
       const steps = [...checks, ...stores]
-      const conflicts = await decide(set, { place, writes: steps, replicas }, call)
+      const conflicts = await decide(replicas, { place, writes: steps, replicas: deciders }, call)
       if (conflicts === undefined) {
-        for (const [name, entry] of writes) tagHints.note(space.keyOf(name), entry?.tags ?? [])
-        await spread(set, space, stores, call)
+        for (const [name, entry] of writes) lastSeenTags.note(space.keyOf(name), entry?.tags ?? [])
+        await spread(replicas, space, stores, call)
         return { changed: undefined }
       }
-      const changed = changedIn(set, steps, conflicts)
-      if (changed.length > 0 || attempt === MAX_VERSIONS) return { changed }
+      const changed = changedIn(replicas, steps, conflicts)
+      if (changed.length > 0 || attempt === MAX_VERSION_ATTEMPTS) return { changed }
     }
   }
   const checks = [...reads].map((read) => checkOf(read, false))
-  const outcome = await runExclusively(set, { place, lock: space.commitOf(placementKey(place)), checks }, call, run)
-  return outcome !== undefined && 'changed' in outcome ? outcome.changed : changedIn(set, checks, outcome)
+  const outcome = await runExclusively(
+    replicas,
+    { place, lock: space.commitOf(placementKey(place)), checks },
+    call,
+    run,
+  )
+  return outcome !== undefined && 'changed' in outcome ? outcome.changed : changedIn(replicas, checks, outcome)
 }
 
-/** The replica that decides may have missed what is newer: the transaction's version must be past it. */
+/**
+ * Reads the keys that are only written. The replica that decides may have missed newer records, and the commit's
+ * version must exceed theirs.
+ */
 async function observeUnread(
   context: RedisContext,
   space: KeySpace,
@@ -85,36 +93,36 @@ async function observeUnread(
   writes: ReadonlyMap<string, StoredEntry | undefined>,
   call: Call,
 ): Promise<void> {
-  const { set } = context
+  const { replicas } = context
   const observe = async ([name, entry]: [string, StoredEntry | undefined]): Promise<void> => {
     const options = { withValue: false, purpose: 'look', tags: entry?.tags } as const
     const found =
       (entry?.tags.length ? undefined : reads.get(name)) ?? (await readEntry(context, space, name, options, call))
     for (const { fetched } of found.copies) {
       for (const marker of fetched.markers.values())
-        if (marker !== null) set.time.observe(versionAt(marker.invalidated))
+        if (marker !== null) replicas.time.observe(versionAt(marker.invalidated))
     }
   }
   await Promise.all([...writes].map(observe))
 }
 
 /** The names of the entries that have changed since they were read. Other conflicts only ask for a newer version. */
-function changedIn(set: ReplicaSet, steps: readonly NamedWrite[], conflicts: Conflicts = []): string[] {
+function changedIn(replicas: ReplicaSet, steps: readonly NamedWrite[], conflicts: Conflicts = []): string[] {
   const changed = steps.filter(({ action, expected }, i) => {
     const outcome = conflicts[i]
     if (outcome === undefined || outcome.kind === 'done' || outcome.kind === 'format-changed') return false
-    if ('version' in outcome) set.time.observe(outcome.version)
+    if ('version' in outcome) replicas.time.observe(outcome.version)
     return action === Action.check || (expected !== undefined && outcome.kind === 'newer')
   })
   return [...new Set(changed.map(({ name }) => name))]
 }
 
-async function spread(set: ReplicaSet, space: KeySpace, stores: readonly NamedWrite[], call: Call): Promise<void> {
+async function spread(replicas: ReplicaSet, space: KeySpace, stores: readonly NamedWrite[], call: Call): Promise<void> {
   const { quorums } = call
-  // A majority has stored it, so that no later decision can miss it.
+  // A majority must store the writes, so that no later decision can miss them.
   const most = { ...call, quorums: { ...quorums, write: Math.max(quorums.write, majorityOf(quorums.copies)) } }
   try {
-    await Promise.all(stores.map((store) => spreadDecided(set, space, store.name, store, most)))
+    await Promise.all(stores.map((store) => spreadDecided(replicas, space, store.name, store, most)))
   } catch (cause) {
     const text =
       'the transaction was applied, but too few replicas could be reached to copy it: read the keys before you repeat it'
@@ -122,7 +130,11 @@ async function spread(set: ReplicaSet, space: KeySpace, stores: readonly NamedWr
   }
 }
 
-/** One of the keys. @throws CacheTransactionError if they are too many, or may be on different nodes */
+/**
+ * Returns the key by which the transaction is routed.
+ *
+ * @throws CacheTransactionError if the keys are too many, or may be on different servers
+ */
 function placeOf(reads: ReadonlyMap<string, unknown>, writes: ReadonlyMap<string, unknown>): string {
   if (writes.size > MAX_WRITES) {
     const text = `a transaction over a cluster writes at most ${MAX_WRITES} keys, not ${writes.size}`

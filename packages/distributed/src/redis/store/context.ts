@@ -5,17 +5,17 @@ import type { Counters } from '../replicas/counters.js'
 import type { Call, ReplicaSet } from '../replicas/replica-set.js'
 import type { Sweeper } from '../replicas/sweep.js'
 import { quorumsFor } from '../server/quorums.js'
-import type { TagHints } from './tag-hints.js'
+import type { LastSeenTags } from './last-seen-tags.js'
 
 export interface RedisContext {
-  readonly set: ReplicaSet
+  readonly replicas: ReplicaSet
   readonly counters: Counters
   readonly sweeper: Sweeper
-  readonly tagHints: TagHints
+  readonly lastSeenTags: LastSeenTags
 }
 
-export function callOf(set: ReplicaSet, { deadline, isOptional, consistency }: StoreCall): Call {
-  const { quorums, operationTimeout } = set.parts
+export function callOf(replicas: ReplicaSet, { deadline, isOptional, consistency }: StoreCall): Call {
+  const { quorums, operationTimeout } = replicas.parts
   return {
     deadline,
     quorums: consistency === undefined ? quorums : quorumsFor(quorums, consistency),
@@ -23,8 +23,11 @@ export function callOf(set: ReplicaSet, { deadline, isOptional, consistency }: S
   }
 }
 
-/** The call for the next step of a walk. @throws the reason of the call's signal */
-export function nextStepOf(set: ReplicaSet, call: StoreCall): Call {
+/**
+ * Returns the limits for the next step of a scan, which gets a timeout of its own. @throws the reason of the call's
+ * signal
+ */
+export function nextStepOf(replicas: ReplicaSet, call: StoreCall): Call {
   call.signal?.throwIfAborted()
-  return { ...callOf(set, call), deadline: set.parts.clock.now() + call.timeout }
+  return { ...callOf(replicas, call), deadline: replicas.parts.clock.now() + call.timeout }
 }

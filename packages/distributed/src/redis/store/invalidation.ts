@@ -1,4 +1,4 @@
-/** `deleteByTag`, `expireByTag` and `clear`: one write to the marker on every node, whatever the number of entries. */
+/** `deleteByTag`, `expireByTag` and `clear`: one write to the marker on every server, whatever the number of entries. */
 
 import type { CacheError } from '@mtaio/exceptions'
 import type { StoreCall } from '../../store/cache-store.js'
@@ -16,7 +16,10 @@ import { callOf, nextStepOf, type RedisContext } from './context.js'
 import { isOutage } from './outage-queue.js'
 import { forEachSlot, slotsOf } from './slots.js'
 
-/** What is invalidated. Its keys are named when they are needed: they depend on a layout that is known once a node has answered. */
+/**
+ * A tag or namespace to invalidate. Its keys are computed on demand, because the layout is unknown until a server has
+ * answered.
+ */
 interface Target {
   readonly id: string
   marker(): string
@@ -24,15 +27,15 @@ interface Target {
   readonly subject: Subject
 }
 
-/** Of a `clear` in a Redis Cluster. */
+/** How far a `clear` in a Redis Cluster has come. */
 interface SlotProgress {
-  /** The slots that are still to do, once they are known. */
+  /** The slots that are not cleared yet; `undefined` until they are known. */
   left: Set<number> | undefined
 }
 
-/** So many tags are one step of a call, with the time of a call. */
+/** The tags that are invalidated in one step. Each step gets the timeout of a call. */
 const TAGS_PER_STEP = 4096
-/** `clear` goes past the versions that markers have reserved, by clocks that differ a little. */
+/** The version of a `clear` must exceed the versions that markers have reserved, even if clocks differ a little, ms. */
 const CLEAR_AHEAD = RESERVED_MS + 100
 
 export async function invalidateTags(
@@ -42,16 +45,25 @@ export async function invalidateTags(
   isExpiry: boolean,
   call: StoreCall,
 ): Promise<void> {
-  const { set } = context
-  const targets = tags.map((tag) => tagTarget(set, space, tag, isExpiry))
+  const { replicas } = context
+  const targets = tags.map((tag) => tagTarget(replicas, space, tag, isExpiry))
   for (let from = 0; from < targets.length; from += TAGS_PER_STEP) {
-    const step = from === 0 ? callOf(set, call) : nextStepOf(set, { ...call, signal: undefined })
+    const step = from === 0 ? callOf(replicas, call) : nextStepOf(replicas, { ...call, signal: undefined })
     const some = targets.slice(from, from + TAGS_PER_STEP)
     try {
-      await invalidateWhenReady(set, space, some, isExpiry, step, async (version = set.time.nextVersion()) => {
-        const results = await Promise.all(some.map((target) => invalidateMarker(set, space, target, version, step)))
-        if (results.includes(true)) context.sweeper.request(space)
-      })
+      await invalidateWhenReady(
+        replicas,
+        space,
+        some,
+        isExpiry,
+        step,
+        async (version = replicas.time.nextVersion()) => {
+          const results = await Promise.all(
+            some.map((target) => invalidateMarker(replicas, space, target, version, step)),
+          )
+          if (results.includes(true)) context.sweeper.request(space)
+        },
+      )
     } catch (error) {
       if (isOutage(error)) queue(context, space, targets.slice(from), 0)
       throw error
@@ -60,16 +72,22 @@ export async function invalidateTags(
 }
 
 export async function clear(context: RedisContext, space: KeySpace, storeCall: StoreCall): Promise<void> {
-  const { set, sweeper } = context
-  const call = callOf(set, storeCall)
+  const { replicas, sweeper } = context
+  const call = callOf(replicas, storeCall)
   const target = clearTarget(space)
   const progress: SlotProgress = { left: undefined }
   try {
-    await invalidateWhenReady(set, space, [target], false, call, async (version) => {
-      if (!set.layout.isSlotted) {
-        return void (await invalidateMarker(set, space, target, version ?? set.time.versionAhead(CLEAR_AHEAD), call))
+    await invalidateWhenReady(replicas, space, [target], false, call, async (version) => {
+      if (!replicas.layout.isSlotted) {
+        return void (await invalidateMarker(
+          replicas,
+          space,
+          target,
+          version ?? replicas.time.versionAhead(CLEAR_AHEAD),
+          call,
+        ))
       }
-      const error = await clearSlots(set, space, progress, call)
+      const error = await clearSlots(replicas, space, progress, call)
       if (error !== undefined) throw error
     })
   } catch (error) {
@@ -80,29 +98,29 @@ export async function clear(context: RedisContext, space: KeySpace, storeCall: S
 }
 
 async function invalidateWhenReady(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   space: KeySpace,
   targets: readonly Target[],
   isExpiry: boolean,
   call: Call,
   writeMarkers: (version?: Version) => Promise<void>,
 ): Promise<void> {
-  const ready = set.ready(call)
+  const ready = replicas.ready(call)
   if (ready !== undefined) await ready
   const subjects = targets.map(({ subject }) => subject)
-  return set.formats.current.invalidations.invalidate({ space, subjects, isExpiry }, call, writeMarkers)
+  return replicas.formats.current.invalidations.invalidate({ space, subjects, isExpiry }, call, writeMarkers)
 }
 
-/** Returns whether it has hit records that never expire. */
+/** Returns true if the invalidation has hit records that never expire. */
 async function invalidateMarker(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   space: KeySpace,
   target: Target,
   version: Version,
   call: Call,
 ): Promise<boolean> {
   const marker = target.marker()
-  const change = set.pending.begin(marker, 'invalidation')
+  const change = replicas.pending.begin(marker, 'invalidation')
   const hint = (replica: Replica, missed: Version): void => {
     replica.hints.add({ id: target.id, marker, version: missed, send: () => replica.store(() => target.write(missed)) })
   }
@@ -117,31 +135,32 @@ async function invalidateMarker(
       change,
       hint,
     } as const
-    const result = await writeRecord(set, request, call)
-    set.known.learn(marker, instantOf(result.version))
+    const result = await writeRecord(replicas, request, call)
+    replicas.known.learn(marker, instantOf(result.version))
     return result.isImmortal
   } finally {
     change.end(false)
   }
 }
 
-/** Deletes the namespace's marker in each slot that is left. Returns the error of one that is still left then. */
+/** Deletes the namespace's marker in each remaining slot. If a slot fails, it returns that error. */
 async function clearSlots(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   space: KeySpace,
   progress: SlotProgress,
   call: Call,
 ): Promise<CacheError | undefined> {
-  const replica = set.replicas[0]!
-  const unsent = set.pending.all().filter(({ kind }) => kind !== 'invalidation')
-  const change = set.pending.begin(space.markers.at(-1)!, 'invalidation')
+  const replica = replicas.replicas[0]!
+  const unsent = replicas.pending.all().filter(({ kind }) => kind !== 'invalidation')
+  const change = replicas.pending.begin(space.markers.at(-1)!, 'invalidation')
   try {
-    // Earlier writes of this client must not arrive after it.
-    if (unsent.length > 0) await set.until(call.deadline, Promise.all(unsent.map((each) => each.ended())), undefined)
+    // This client's earlier writes must not arrive after the `clear`.
+    if (unsent.length > 0)
+      await replicas.until(call.deadline, Promise.all(unsent.map((each) => each.ended())), undefined)
     replica.flushWrites()
-    progress.left ??= new Set(await slotsOf(set, space, call))
+    progress.left ??= new Set(await slotsOf(replicas, space, call))
     const remove = async (slot: number) => (await replica.request(['DEL', space.markersIn(slot).at(-1)!], call)).error
-    const error = await forEachSlot(set, progress.left, call, remove)
+    const error = await forEachSlot(replicas, progress.left, call, remove)
     const signal = await replica.apply(
       markerStep(Action.delete, space.clearSignal, NO_VERSION, NO_MARKERS),
       call.deadline,
@@ -152,11 +171,11 @@ async function clearSlots(
   }
 }
 
-/** @param ahead - how far the version has to be ahead, ms */
-function queue({ set, sweeper }: RedisContext, space: KeySpace, targets: readonly Target[], ahead: number): void {
-  const version = versionOfFailure(set.time, ahead)
-  const deferred = set.formats.current.invalidations.defer(space, version)
-  for (const replica of set.replicas) {
+/** Queues invalidations that have failed for all servers. @param ahead - how far their version has to be ahead, ms */
+function queue({ replicas, sweeper }: RedisContext, space: KeySpace, targets: readonly Target[], ahead: number): void {
+  const version = versionOfFailure(replicas.time, ahead)
+  const deferred = replicas.formats.current.invalidations.defer(space, version)
+  for (const replica of replicas.replicas) {
     for (const target of targets) {
       const send = async (): Promise<CacheError | undefined> => {
         const outcome = await replica.apply(target.write(version()))
@@ -172,20 +191,20 @@ function queue({ set, sweeper }: RedisContext, space: KeySpace, targets: readonl
 }
 
 function queueClear(context: RedisContext, space: KeySpace, target: Target, progress: SlotProgress): void {
-  const { set } = context
-  if (set.time.isKnown && !set.layout.isSlotted) return queue(context, space, [target], CLEAR_AHEAD)
-  const version = versionOfFailure(set.time, CLEAR_AHEAD)
-  const deferred = set.formats.current.invalidations.defer(space, version)
-  for (const replica of set.replicas) {
+  const { replicas } = context
+  if (replicas.time.isKnown && !replicas.layout.isSlotted) return queue(context, space, [target], CLEAR_AHEAD)
+  const version = versionOfFailure(replicas.time, CLEAR_AHEAD)
+  const deferred = replicas.formats.current.invalidations.defer(space, version)
+  for (const replica of replicas.replicas) {
     const send = async (): Promise<CacheError | undefined> => {
-      const error = set.layout.isSlotted
-        ? await clearSlots(set, space, progress, set.call(undefined, undefined, 0))
+      const error = replicas.layout.isSlotted
+        ? await clearSlots(replicas, space, progress, replicas.call(undefined, undefined, 0))
         : await replica.store(() => target.write(version()))
       const rest = deferred.writeAfterMarker(target.subject)
       return error ?? (rest && replica.store(rest))
     }
     const concerns = (key: string): boolean =>
-      space.contains(key) && (progress.left?.has(set.layout.slotOf(key)) ?? true)
+      space.contains(key) && (progress.left?.has(replicas.layout.slotOf(key)) ?? true)
     replica.hints.add({ id: `${target.id} in slots`, concerns, send })
   }
 }
@@ -197,7 +216,7 @@ function tagTarget({ layout }: ReplicaSet, space: KeySpace, tag: string, isExpir
     id: space.tagSignalOf(kind, tag, false),
     marker,
     write: (version) => {
-      // The marker of the cache numbers the invalidations, where one script can use both.
+      // The marker of the cache numbers the invalidations, if one script can use both markers.
       const markers = {
         spaces: layout.isSlotted ? NO_TAGS : space.markers.slice(0, 1),
         tags: [marker()],

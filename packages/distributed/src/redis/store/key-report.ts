@@ -1,4 +1,4 @@
-/** Explains a key by the reads that every call makes, without their repair: of all its replicas together, and of each node alone. */
+/** Explains a key by ordinary reads without read repair: one of all replicas together, and one of each server alone. */
 
 import type { InvalidatedBy, KeyReport, ReplicaReport, ReportOptions } from '../../store/key-report.js'
 import { FORMAT, type StoredRecord, VERSION_AT } from '../format/envelope.js'
@@ -12,31 +12,37 @@ import type { Copy, Found } from '../server/found.js'
 import type { Cause } from '../server/invalidation-format.js'
 import type { Replica } from '../server/replica.js'
 
-type Report = KeyReport<StoredRecord>
+type RecordReport = KeyReport<StoredRecord>
 
-/** A deletion counts as that of a `deleteByPrefix` if it is at most so much later, ms: the walk takes time. */
-const PREFIX_WALK = 60_000
-/** By so much the times of two steps of one client may be out of order, ms: versions are rounded down, and clocks are corrected. */
+/**
+ * A deletion is attributed to a `deleteByPrefix` if it follows within this time, ms, because the scan takes a while.
+ */
+const MAX_PREFIX_DELETION_DELAY = 60_000
+/**
+ * The times of two steps of one client may be out of order by this much, ms: versions are rounded down, and clocks are
+ * corrected.
+ */
 const CLOCK_JITTER = 1
 
 export async function reportOnKey(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   space: KeySpace,
   name: string,
   { withValue, withReplicas }: ReportOptions,
   call: Call,
-): Promise<Report> {
+): Promise<RecordReport> {
   const key = space.keyOf(name)
   const request = { space, name, key, isHeadOnly: !withValue, mustKnow: true, skipsRepair: true }
-  // Calls take effect in their order, also if they are not awaited.
-  const earlier = set.pending.all().map((change) => change.ended())
-  if (earlier.length > 0) await set.until((set.parts.clock.now() + call.deadline) / 2, Promise.all(earlier), undefined)
-  const { replicas } = set
+  // Calls take effect in their order, even if they are not awaited.
+  const earlier = replicas.pending.all().map((change) => change.ended())
+  if (earlier.length > 0)
+    await replicas.until((replicas.parts.clock.now() + call.deadline) / 2, Promise.all(earlier), undefined)
+  const servers = replicas.replicas
   const quorums = { ...call.quorums, read: call.quorums.copies, isStrict: false }
   const alone =
-    withReplicas && replicas.length > 1 ? replicas.map((from) => readAlone(set, request, from, call)) : undefined
-  const found = await readRecord(set, request, { ...call, quorums })
-  const report = reportOf(set, request, found)
+    withReplicas && servers.length > 1 ? servers.map((from) => readAlone(replicas, request, from, call)) : undefined
+  const found = await readRecord(replicas, request, { ...call, quorums })
+  const report = reportOf(replicas, request, found)
   if (!withReplicas) return report
 
   const answers = await Promise.all(alone ?? [found])
@@ -44,32 +50,37 @@ export async function reportOnKey(
   return {
     ...report,
     ...(prefix !== undefined && { by: { kind: 'prefix', prefix }, remark: PREFIX_REMARK }),
-    replicas: answers.map((answer, i) => replicaReportOf(set, request, replicas[i]!.id, answer, found)),
+    replicas: answers.map((answer, i) => replicaReportOf(replicas, request, servers[i]!.id, answer, found)),
   }
 }
 
 const PREFIX_REMARK = 'A delete of this key shortly after that call would look the same.'
 
-async function readAlone(set: ReplicaSet, request: ReadRequest, from: Replica, call: Call): Promise<Found | Error> {
+async function readAlone(
+  replicas: ReplicaSet,
+  request: ReadRequest,
+  from: Replica,
+  call: Call,
+): Promise<Found | Error> {
   if (!from.isUp) return from.failure!
   const alone = { ...call, patience: 0, quorums: { ...call.quorums, read: 1, isStrict: false } }
-  return readRecord(set, { ...request, from }, alone).catch((error: Error) => error)
+  return readRecord(replicas, { ...request, from }, alone).catch((error: Error) => error)
 }
 
 function replicaReportOf(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   request: ReadRequest,
   node: string,
   own: Found | Error,
   newest: Found,
 ): ReplicaReport {
   if (own instanceof Error) return { node, state: 'unreachable', isBehind: false, error: own.message }
-  const { state } = reportOf(set, request, own)
+  const { state } = reportOf(replicas, request, own)
   const isBehind = state !== 'absent' && compareVersions(own.version, newest.version) < 0
   return { node, state, isBehind, error: own.error?.message }
 }
 
-function reportOf(set: ReplicaSet, { space, key }: ReadRequest, found: Found): Report {
+function reportOf(replicas: ReplicaSet, { space, key }: ReadRequest, found: Found): RecordReport {
   const { state, record, at } = found
   if (found.error !== undefined) return { state: 'unreadable', remark: found.error.message }
   if (record === undefined) return { state: 'absent', remark: lastClearOf(space, found) }
@@ -86,10 +97,10 @@ function reportOf(set: ReplicaSet, { space, key }: ReadRequest, found: Found): R
     const remark = 'The server has restarted from a snapshot, and the next client that connects discards its entries.'
     return { ...stored, state: 'invalidated', by: { kind: 'lost-marker', namespace: space.root }, remark }
   }
-  const cause = found.by === undefined ? undefined : causeOf(set, space, key, record, found.by)
+  const cause = found.by === undefined ? undefined : causeOf(replicas, space, key, record, found.by)
   const owner = cause && invalidatedBy(space, cause)
   if (state === 'unvouched' || state === 'unknown') {
-    if (!set.layout.isSlotted || owner?.kind !== 'clear') {
+    if (!replicas.layout.isSlotted || owner?.kind !== 'clear') {
       return { ...stored, state: 'invalidated', by: { ...owner, kind: 'lost-marker' } }
     }
     const remark = 'In a Redis Cluster it looks the same if the server has evicted the marker of the namespace.'
@@ -103,7 +114,7 @@ function reportOf(set: ReplicaSet, { space, key }: ReadRequest, found: Found): R
   return { ...stored, state, by, endedAt, remark }
 }
 
-/** A sweep follows `clear` at once, and leaves no record that would tell of it. */
+/** Describes the last `clear`. The sweep after a `clear` removes the records that would otherwise show it. */
 function lastClearOf(space: KeySpace, { copies, at }: Found): string | undefined {
   const instants = space.markers.map((marker) => Math.max(...copies.map((copy) => copy.marker(marker)?.deleted ?? 0)))
   const latest = Math.max(...instants)
@@ -113,17 +124,20 @@ function lastClearOf(space: KeySpace, { copies, at }: Found): string | undefined
   return `The namespace '${pathAt(space, instants.indexOf(latest))}' was cleared at ${time.toISOString()}.`
 }
 
-/** The name of the cache, and so many of the names within it. */
+/** Joins the name of the cache and the first `depth` names of the namespace. */
 function pathAt({ root, names }: KeySpace, depth: number): string {
   return [root, ...names.slice(0, depth)].join('/')
 }
 
-/** The copies that have the record which was found. */
+/** The copies that hold the record that was found. */
 function holdersOf({ copies, version }: Found): Copy[] {
   return copies.filter(({ record }) => record !== undefined && compareVersions(record, version, VERSION_AT) === 0)
 }
 
-/** Whether the restart check is still to discard the node's entries: a client that may not write cannot do that. */
+/**
+ * True if the restart check has yet to discard the server's entries, which a client without the right to write cannot
+ * do.
+ */
 function hasRestarted(copy: Copy, space: KeySpace): boolean {
   const run = copy.marker(space.markers[0]!)?.run ?? 0
   return run !== 0 && copy.node.run !== 0 && run !== copy.node.run
@@ -154,7 +168,7 @@ function invalidatedAt({ copies, by, at }: Found): number {
   return Math.min(at, Math.max(...copies.map((copy) => copy.marker(by!)?.changed ?? 0)) / 1000)
 }
 
-/** The prefix of the `deleteByPrefix` that has written a tombstone, going by their times. */
+/** Returns the prefix of the `deleteByPrefix` that has written a tombstone, judging by their times. */
 async function deletedPrefixOf({ space, name }: ReadRequest, found: Found, call: Call): Promise<string | undefined> {
   const { reply } = await holdersOf(found)[0]!.node.request(['GET', space.prefixLog], call)
   if (!(reply instanceof Uint8Array) || reply.length < PREFIX_ITEM_BYTES) return undefined
@@ -162,8 +176,8 @@ async function deletedPrefixOf({ space, name }: ReadRequest, found: Found, call:
   const log = new PrefixLog(reply, latest)
   const number = log.lastDeletionOf(name)
   const delay = timeOf(found.version) - number / 1000
-  if (number === log.lastDeletionOf('') || delay < -CLOCK_JITTER || delay > PREFIX_WALK) return undefined
-  // The log has hashes. The prefix is the shortest start of the name that this call concerns.
+  if (number === log.lastDeletionOf('') || delay < -CLOCK_JITTER || delay > MAX_PREFIX_DELETION_DELAY) return undefined
+  // The log holds only hashes. The prefix is the shortest start of the name that this deletion concerns.
   let length = 1
   while (log.lastDeletionOf(name.slice(0, length)) !== number) length++
   return name.slice(0, length)

@@ -1,6 +1,7 @@
 /**
- * A deletion or invalidation that no node could take still rejects, and is queued: each node gets it as a hint, and is not read for what
- * it concerns until then. So is a write, as a deletion, because its caller has replaced the value at the source.
+ * A deletion or invalidation that reaches no server rejects, and is also queued for each server as a missed write.
+ * Reads that it concerns skip a server until the server has it. A failed write is queued as a deletion, because its
+ * caller has replaced the value at the source.
  */
 
 import { CacheQuorumError } from '@mtaio/exceptions'
@@ -12,15 +13,15 @@ import type { Replica } from '../server/replica.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
 import { isTransient } from '../transport/errors.js'
 
-/** Whether a call has failed because the nodes are away, and not because they refuse it. */
+/** True if a call has failed because the servers are unreachable, and not because they refuse it. */
 export function isOutage(error: unknown): boolean {
-  // Some nodes have stored it, and the others have their hints already.
+  // After a quorum error some servers have stored the change, and it is already queued for the others.
   return isTransient(error) && !(error instanceof CacheQuorumError)
 }
 
-/** Ends a write or deletion that has failed. */
+/** Ends a write or deletion that has failed. In an outage it queues a deletion of the key. */
 export function queueDeletion(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   space: KeySpace,
   name: string,
   change: PendingChange,
@@ -28,17 +29,20 @@ export function queueDeletion(
 ): void {
   if (isOutage(error) && change.renew()) {
     const key = space.keyOf(name)
-    const version = versionOfFailure(set.time)
-    for (const replica of set.routeOf(name).owners) {
-      replica.hints.add({ id: key, send: () => replica.store(() => deletionOf(set, key, version())) })
+    const version = versionOfFailure(replicas.time)
+    for (const replica of replicas.routeOf(name).owners) {
+      replica.hints.add({ id: key, send: () => replica.store(() => deletionOf(replicas, key, version())) })
     }
   }
   change.end(false)
 }
 
-/** For a node that has missed more than can be queued: without the marker of the cache, none of its records is valid. */
-export function forgetEverythingOn(set: ReplicaSet, replica: Replica, evidence: readonly string[]): void {
-  const { clearSignal } = new KeySpace(set.parts.root)
+/**
+ * Invalidates all records on a server that has missed more writes than its queue holds. @param evidence - the keys that
+ * vouch for them
+ */
+export function forgetEverythingOn(replicas: ReplicaSet, replica: Replica, evidence: readonly string[]): void {
+  const { clearSignal } = new KeySpace(replicas.parts.root)
   const send = async () => {
     const options = { deadline: replica.probeDeadline, background: true }
     const { error } = await replica.request(['DEL', ...evidence], options)

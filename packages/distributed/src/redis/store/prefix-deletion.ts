@@ -1,4 +1,6 @@
-/** `deleteByPrefix`: first the loads under way are fenced, on every node. Then a walk deletes the entries. */
+/**
+ * `deleteByPrefix` first fences the loads under way on every server, and then scans for the entries and deletes them.
+ */
 
 import type { CacheError } from '@mtaio/exceptions'
 import type { StoreCall } from '../../store/cache-store.js'
@@ -16,62 +18,65 @@ import { callOf, nextStepOf, type RedisContext } from './context.js'
 import { isOutage } from './outage-queue.js'
 import { forEachSlot, slotsOf } from './slots.js'
 
-/** So many slots are one step of a call, with the time of a call. */
+/** The slots that are marked in one step. Each step gets the timeout of a call. */
 const SLOTS_PER_STEP = 1024
 
 /** @param remove - deletes one entry */
 export async function deleteByPrefix(
-  { set }: RedisContext,
+  { replicas }: RedisContext,
   space: KeySpace,
   prefix: string,
   call: StoreCall,
   remove: (name: string, call: Call) => Promise<void>,
 ): Promise<void> {
   try {
-    const first = callOf(set, call)
-    await set.ready(first)
-    await set.formats.current.invalidations.fenceLoads(space, first, () => fenceLoads(set, space, prefix, first))
+    const first = callOf(replicas, call)
+    await replicas.ready(first)
+    await replicas.formats.current.invalidations.fenceLoads(space, first, () =>
+      fenceLoads(replicas, space, prefix, first),
+    )
     const seen = new Set<string>()
-    for await (const { keys } of scan(set, space.patternOf(prefix), () => nextStepOf(set, call))) {
+    for await (const { keys } of scan(replicas, space.patternOf(prefix), () => nextStepOf(replicas, call))) {
       const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
-      // Only copies come twice so often that it pays.
-      if (set.replicas.length > 1) for (const name of names) seen.add(name)
-      const step = nextStepOf(set, call)
+      // Remembering the names pays only on independent servers, where each copy of an entry is found.
+      if (replicas.replicas.length > 1) for (const name of names) seen.add(name)
+      const step = nextStepOf(replicas, call)
       await Promise.all(names.map((name) => remove(name, step)))
     }
   } catch (error) {
-    if (isOutage(error)) queue(set, space, prefix)
+    if (isOutage(error)) queue(replicas, space, prefix)
     throw error
   }
 }
 
-/** Needs as many nodes as any invalidation does. The others get it later. */
-async function fenceLoads(set: ReplicaSet, space: KeySpace, prefix: string, call: Call): Promise<void> {
+/** Logs the prefix on as many servers as any invalidation needs. The other servers get it when they are back. */
+async function fenceLoads(replicas: ReplicaSet, space: KeySpace, prefix: string, call: Call): Promise<void> {
   const { read, write, isStrict } = call.quorums
-  const needed = isStrict ? set.replicas.length - Math.min(read, write) + 1 : 1
+  const needed = isStrict ? replicas.replicas.length - Math.min(read, write) + 1 : 1
   const errors = new Map<string, CacheError>()
-  // The same on all nodes, so that a load that has seen it on one knows it on the others.
-  const number = set.time.now() * 1000
+  // The number is the same on all servers, so a load that has seen it on one recognizes it on the others.
+  const number = replicas.time.now() * 1000
   const fence = async (replica: Replica): Promise<void> => {
     try {
-      if (!replica.isUp && needed === 1 && set.replicas.some(({ isUp }) => isUp)) throw replica.failure
-      const patience = set.replicas.length > needed ? 0 : call.patience
-      await set.firstAnswer([replica], { ...call, patience }, () =>
-        fenceLoadsOn(set, replica, space, prefix, number, call),
+      if (!replica.isUp && needed === 1 && replicas.replicas.some(({ isUp }) => isUp)) throw replica.failure
+      const patience = replicas.replicas.length > needed ? 0 : call.patience
+      await replicas.firstAnswer([replica], { ...call, patience }, () =>
+        fenceLoadsOn(replicas, replica, space, prefix, number, call),
       )
     } catch (error) {
       errors.set(replica.id, error as CacheError)
-      const send = () => fenceLoadsOn(set, replica, space, prefix, number, set.call())
+      const send = () => fenceLoadsOn(replicas, replica, space, prefix, number, replicas.call())
       replica.hints.add({ id: `${space.prefixLog}:${prefix}`, send })
     }
   }
-  await Promise.all(set.replicas.map(fence))
-  const done = set.replicas.length - errors.size
-  if (done < needed) throw set.tooFew(`${done} of ${needed} nodes have taken note of the prefix`, needed, done, errors)
+  await Promise.all(replicas.replicas.map(fence))
+  const done = replicas.replicas.length - errors.size
+  if (done < needed)
+    throw replicas.tooFew(`${done} of ${needed} nodes have taken note of the prefix`, needed, done, errors)
 }
 
 async function fenceLoadsOn(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   replica: Replica,
   space: KeySpace,
   prefix: string,
@@ -87,7 +92,7 @@ async function fenceLoadsOn(
   }
   const logged = await replica.apply(entry, call.deadline)
   if ('error' in logged) return logged.error
-  // A client of format 1 has turned up, and its timestamp follows.
+  // The format has changed, and the new one fences the loads in its own way.
   if (logged.kind !== 'done' || logged.number === undefined) return undefined
   const mark = async (markers: readonly string[], { deadline }: Call): Promise<CacheError | undefined> => {
     const group = { spaces: [markers[0]!, markers.at(-1)!], tags: NO_TAGS, watched: NO_TAGS }
@@ -95,30 +100,30 @@ async function fenceLoadsOn(
     const outcome = await replica.apply(step, deadline)
     return 'error' in outcome ? outcome.error : undefined
   }
-  if (!set.layout.isSlotted) return mark(space.markers, call)
-  const slots = await slotsOf(set, space, call)
+  if (!replicas.layout.isSlotted) return mark(space.markers, call)
+  const slots = await slotsOf(replicas, space, call)
   for (let from = 0; from < slots.length; from += SLOTS_PER_STEP) {
-    const step = from === 0 ? call : { ...call, deadline: set.call().deadline }
+    const step = from === 0 ? call : { ...call, deadline: replicas.call().deadline }
     const some = new Set(slots.slice(from, from + SLOTS_PER_STEP))
-    const error = await forEachSlot(set, some, step, (slot) => mark(space.markersIn(slot), step))
+    const error = await forEachSlot(replicas, some, step, (slot) => mark(space.markersIn(slot), step))
     if (error !== undefined) return error
   }
   return undefined
 }
 
-/** Each node is walked when it is back. What was written since the failure stays. */
-function queue(set: ReplicaSet, space: KeySpace, prefix: string): void {
-  const version = versionOfFailure(set.time)
+/** Queues the deletion: each server is scanned when it is back. Entries that were written since the failure stay. */
+function queue(replicas: ReplicaSet, space: KeySpace, prefix: string): void {
+  const version = versionOfFailure(replicas.time)
   const start = space.keyOf(prefix)
-  for (const replica of set.replicas) {
+  for (const replica of replicas.replicas) {
     const send = async (): Promise<CacheError | undefined> => {
-      const number = set.time.now() * 1000
-      const callNow = (): Call => set.call(undefined, undefined, 0)
+      const number = replicas.time.now() * 1000
+      const callNow = (): Call => replicas.call(undefined, undefined, 0)
       try {
-        const unfenced = await fenceLoadsOn(set, replica, space, prefix, number, callNow())
+        const unfenced = await fenceLoadsOn(replicas, replica, space, prefix, number, callNow())
         if (unfenced !== undefined) return unfenced
-        for await (const keys of scanNode(set, replica, space.patternOf(prefix), callNow)) {
-          const errors = await Promise.all(keys.map((key) => replica.store(() => deletionOf(set, key, version()))))
+        for await (const keys of scanNode(replicas, replica, space.patternOf(prefix), callNow)) {
+          const errors = await Promise.all(keys.map((key) => replica.store(() => deletionOf(replicas, key, version()))))
           if (errors.some((error) => error !== undefined)) return errors.find((error) => error !== undefined)
         }
         return undefined

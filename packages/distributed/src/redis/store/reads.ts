@@ -1,4 +1,7 @@
-/** Reads for the calls of a cache: in the order of this client's changes, and with what a load needs afterwards. */
+/**
+ * Reads entries. A read reflects this client's earlier changes, and collects what a load needs to store its value
+ * afterwards.
+ */
 
 import type { ReadOptions } from '../../store/cache-store.js'
 import { NO_TAGS } from '../format/envelope.js'
@@ -15,8 +18,8 @@ import type { RemoteNode } from '../server/remote-node.js'
 import type { Replica } from '../server/replica.js'
 import type { RedisContext } from './context.js'
 
-/** In a Redis Cluster a load begins only if the markers of its slot are kept for so long, ms. */
-const MARKER_MARGIN = 30_000
+/** In a Redis Cluster a load begins only if the markers of its slot will last at least this long, ms. */
+const MIN_MARKER_LIFE = 30_000
 
 export function readEntry(
   context: RedisContext,
@@ -25,15 +28,15 @@ export function readEntry(
   { withValue, purpose, tags }: ReadOptions,
   call: Call,
 ): Promise<Found> {
-  const { set, tagHints } = context
-  const { pending } = set
+  const { replicas, lastSeenTags } = context
+  const { pending } = replicas
   const key = space.keyOf(name)
-  const hinted = tagHints.of(key)
+  const lastSeen = lastSeenTags.of(key)
   const request = {
     space,
     name,
     key,
-    tags: tags === undefined || tags.length === 0 ? hinted : tags,
+    tags: tags === undefined || tags.length === 0 ? lastSeen : tags,
     isHeadOnly: !withValue,
     mustKnow: purpose === 'change',
   }
@@ -41,36 +44,44 @@ export function readEntry(
   const { order } = pending
   const finish = (found: Found): Found | Promise<Found> => {
     // After a deletion the key is likely to get the same tags again.
-    if (found.record?.isTombstone === false) tagHints.note(key, found.record.tags)
+    if (found.record?.isTombstone === false) lastSeenTags.note(key, found.record.tags)
     found.tags = tags ?? NO_TAGS
-    found.learned = set.known.learned
+    found.learned = replicas.known.learned
     return purpose === 'load' && !found.isLive ? prepareLoad(context, request, found, call) : found
   }
-  if (earlier === undefined && !pending.hasInvalidations) return readRecord(set, request, call, finish)
-  return readRecord(set, request, call, (found) => {
-    const overtaken = [...overtakenWrite(set, found, earlier), ...overtakenInvalidations(set, request, found, order)]
+  if (earlier === undefined && !pending.hasInvalidations) return readRecord(replicas, request, call, finish)
+  return readRecord(replicas, request, call, (found) => {
+    const overtaken = [
+      ...overtakenWrite(replicas, found, earlier),
+      ...overtakenInvalidations(replicas, request, found, order),
+    ]
     if (overtaken.length === 0) return finish(found)
     const ended = Promise.all(overtaken.map((change) => change.ended()))
-    return set.until(call.deadline, ended, undefined).then(() => readRecord(set, request, call, finish))
+    return replicas.until(call.deadline, ended, undefined).then(() => readRecord(replicas, request, call, finish))
   })
 }
 
-/** The earlier write of this client, if the read may not show it. */
-function overtakenWrite(set: ReplicaSet, found: Found, earlier: PendingChange | undefined): PendingChange[] {
+/** Returns this client's earlier write of the key, if the read may have overtaken it. */
+function overtakenWrite(replicas: ReplicaSet, found: Found, earlier: PendingChange | undefined): PendingChange[] {
   if (earlier === undefined) return []
   const order = earlier.version === undefined ? -1 : compareVersions(found.version, earlier.version)
   // A record that is invalid as soon as it is stored may be sent again with a newer version.
-  const isShown = order === 0 ? found.by === undefined : order > 0 && writerOf(found.version) === set.time.writer
+  const isShown = order === 0 ? found.by === undefined : order > 0 && writerOf(found.version) === replicas.time.writer
   return isShown ? [] : [earlier]
 }
 
-/** The earlier invalidations of this client that concern the entry, and that the read does not show. */
-function overtakenInvalidations(set: ReplicaSet, request: ReadRequest, found: Found, order: number): PendingChange[] {
+/** Returns this client's earlier invalidations of the entry that the read has overtaken. */
+function overtakenInvalidations(
+  replicas: ReplicaSet,
+  request: ReadRequest,
+  found: Found,
+  order: number,
+): PendingChange[] {
   const { space, key } = request
   if (found.entry === undefined) return []
-  const keys = new Set([...space.markers, ...set.formats.current.rulingKeys(space, key, found.entry)])
+  const keys = new Set([...space.markers, ...replicas.formats.current.rulingKeys(space, key, found.entry)])
   return [...keys].flatMap((marker) => {
-    const change = set.pending.of(marker)
+    const change = replicas.pending.of(marker)
     if (change === undefined || change.order > order) return []
     const instant = change.version === undefined ? Number.POSITIVE_INFINITY : instantOf(change.version)
     return found.copies.some((copy) => (copy.marker(marker)?.invalidated ?? 0) >= instant) ? [] : change
@@ -78,39 +89,51 @@ function overtakenInvalidations(set: ReplicaSet, request: ReadRequest, found: Fo
 }
 
 function prepareLoad(context: RedisContext, request: ReadRequest, found: Found, call: Call): Found | Promise<Found> {
-  const { set } = context
-  const markers = set.formats.current.markersForLoad(request.space, request.key)
+  const { replicas } = context
+  const markers = replicas.formats.current.markersForLoad(request.space, request.key)
   const [copy] = found.copies
-  const isKept = (key: string): boolean => (copy!.marker(key)?.keptUntil ?? 0) > found.at + MARKER_MARGIN
-  if (set.layout.isSlotted && !markers.every(isKept)) {
-    return claimMarkers(set, markers, found, call).then(() => withPrefixDeletions(set, request, found, call))
+  const isKept = (key: string): boolean => (copy!.marker(key)?.keptUntil ?? 0) > found.at + MIN_MARKER_LIFE
+  if (replicas.layout.isSlotted && !markers.every(isKept)) {
+    return claimMarkers(replicas, markers, found, call).then(() => withPrefixDeletions(replicas, request, found, call))
   }
-  return withPrefixDeletions(set, request, found, call)
+  return withPrefixDeletions(replicas, request, found, call)
 }
 
-/** In a Redis Cluster `clear` deletes the markers that exist. A load can only notice that if its own ones did. */
-async function claimMarkers(set: ReplicaSet, spaces: readonly string[], found: Found, call: Call): Promise<void> {
+/**
+ * In a Redis Cluster `clear` deletes the markers that exist. A load notices the `clear` only if its markers existed
+ * before it.
+ */
+async function claimMarkers(replicas: ReplicaSet, spaces: readonly string[], found: Found, call: Call): Promise<void> {
   const [copy] = found.copies
   const markers = { spaces, tags: NO_TAGS, watched: NO_TAGS }
-  const claim = markerStep(Action.claim, unusedKeyBeside(spaces[0]!), set.time.nextVersion(), markers, INVALIDATION_TTL)
+  const claim = markerStep(
+    Action.claim,
+    unusedKeyBeside(spaces[0]!),
+    replicas.time.nextVersion(),
+    markers,
+    INVALIDATION_TTL,
+  )
   const outcome = await (copy!.node as Replica).apply(claim, call.deadline)
   if ('error' in outcome) throw outcome.error
   if (outcome.kind === 'done' && outcome.markers !== undefined) copy!.add(outcome.markers)
 }
 
-/** Notes the last `deleteByPrefix` of the key, if there was any recently: a caller must not share a load from before it. */
+/**
+ * Notes the last recent `deleteByPrefix` of the key, because a caller must not share a load that began before that
+ * deletion.
+ */
 function withPrefixDeletions(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   { space, name, key }: ReadRequest,
   found: Found,
   call: Call,
 ): Found | Promise<Found> {
-  const marker = set.layout.spaceMarkersOf(space, key).at(-1)!
+  const marker = replicas.layout.spaceMarkersOf(space, key).at(-1)!
   const since = (found.at - INVALIDATION_TTL) * 1000
   const copies = found.copies.filter((copy) => (copy.marker(marker)?.prefixed ?? 0) > since)
   if (copies.length === 0) return found
   const deletions = copies.map(async (copy): Promise<[RemoteNode, number]> => {
-    const log = await set.known.prefixLogOn(copy.node, space, copy.marker(marker)!.prefixed, call.deadline)
+    const log = await replicas.known.prefixLogOn(copy.node, space, copy.marker(marker)!.prefixed, call.deadline)
     return [copy.node, log.lastDeletionOf(name)]
   })
   return Promise.all(deletions).then((pairs) => {
@@ -119,13 +142,13 @@ function withPrefixDeletions(
   })
 }
 
-/** Whether the later read shows that the key was written, deleted or invalidated since the earlier one. */
-export function hasChanged(set: ReplicaSet, space: KeySpace, name: string, earlier: Found, later: Found): boolean {
+/** True if the later read shows that the key was written, deleted or invalidated since the earlier read. */
+export function hasChanged(replicas: ReplicaSet, space: KeySpace, name: string, earlier: Found, later: Found): boolean {
   if (compareVersions(later.version, earlier.version) > 0) return true
   const key = space.keyOf(name)
-  const fence = new Fence(earlier, space, name, set.known, 0)
-  const own = set.layout.spaceMarkersOf(space, key).at(-1)!
-  const { spaces, ...tags } = set.formats.current.markersForWrite(
+  const fence = new Fence(earlier, space, name, replicas.known, 0)
+  const own = replicas.layout.spaceMarkersOf(space, key).at(-1)!
+  const { spaces, ...tags } = replicas.formats.current.markersForWrite(
     space,
     key,
     later.tags,
@@ -137,7 +160,7 @@ export function hasChanged(set: ReplicaSet, space: KeySpace, name: string, earli
     if ((later.prefixDeleted?.get(node) ?? 0) > fence.prefixedOn(node, own)) return true
     return keys.some((marker) => {
       const now = copy.marker(marker)
-      const first = set.layout.isSlotted && !spaces.includes(marker) ? marker : spaces[0]!
+      const first = replicas.layout.isSlotted && !spaces.includes(marker) ? marker : spaces[0]!
       return now !== undefined && fence.isBrokenBy(node, first, marker, now)
     })
   })

@@ -1,23 +1,31 @@
-/** Does something in every slot of a Redis Cluster, where each one has its own markers of namespaces. */
+/** Runs a command in each slot of a Redis Cluster, because each slot has its own markers of namespaces. */
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { Call, ReplicaSet } from '../replicas/replica-set.js'
 import { scanNode } from '../replicas/walk.js'
 
-/** A walk that takes more pages costs more than a command for every slot. */
-const SHORT_WALK = { pages: 24, count: 4000 }
+/** A longer scan costs more than one command per slot. */
+const MAX_SCAN = { pages: 24, count: 4000 }
 
-/** The slots in which the namespace may have a marker: all, unless a short walk over the Cluster finds out. Never rejects. */
-export async function slotsOf(set: ReplicaSet, space: KeySpace, call: Call): Promise<readonly number[]> {
-  const { layout, parts } = set
+/**
+ * Returns the slots in which the namespace may have a marker: all slots, unless a short scan finds them. Never rejects.
+ */
+export async function slotsOf(replicas: ReplicaSet, space: KeySpace, call: Call): Promise<readonly number[]> {
+  const { layout, parts } = replicas
   const slots = new Set<number>()
   // A shard that is down must leave time for the others.
   const brief = { ...call, deadline: parts.clock.now() + (call.deadline - parts.clock.now()) / 4, patience: 0 }
   let pages = 0
   try {
-    for await (const keys of scanNode(set, set.replicas[0]!, space.slotMarkerPattern, () => brief, SHORT_WALK.count)) {
+    for await (const keys of scanNode(
+      replicas,
+      replicas.replicas[0]!,
+      space.slotMarkerPattern,
+      () => brief,
+      MAX_SCAN.count,
+    )) {
       for (const key of keys) slots.add(layout.slotOf(key))
-      if (++pages > SHORT_WALK.pages) return layout.slots
+      if (++pages > MAX_SCAN.pages) return layout.slots
     }
   } catch {
     return layout.slots
@@ -32,7 +40,7 @@ export async function slotsOf(set: ReplicaSet, space: KeySpace, call: Call): Pro
  * @returns the error of one that is left
  */
 export async function forEachSlot(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   left: Set<number>,
   call: Call,
   send: (slot: number) => Promise<CacheError | undefined>,
@@ -46,7 +54,7 @@ export async function forEachSlot(
     }
     await Promise.all([...left].map(sendOne))
     if (failure === undefined) return undefined
-    const pause = set.retry(new Map([[set.replicas[0]!.id, failure]]), call, round, false)
+    const pause = replicas.retry(new Map([[replicas.replicas[0]!.id, failure]]), call, round, false)
     if (pause === undefined) return failure
     await pause
   }

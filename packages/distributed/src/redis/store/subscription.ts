@@ -1,7 +1,8 @@
 /**
- * One more connection to a node, on which it reports changes: by client tracking (`CLIENT TRACKING ON BCAST`, RESP3), or, where it
- * refuses that, as the messages that writers publish (`../server/announcer.ts`). Reports and replies share the connection in
- * order, so an answered PING proves that every report sent before it has arrived.
+ * A second connection to a server, on which the server reports changes by client tracking (`CLIENT TRACKING ON BCAST`,
+ * RESP3). If the server refuses that, the connection receives the messages that writers publish
+ * (`../server/announcer.ts`). Reports and replies share the connection in order, so an answered PING proves that every
+ * earlier report has arrived.
  */
 
 import { createHash } from 'node:crypto'
@@ -15,15 +16,16 @@ import type { Replica } from '../server/replica.js'
 import { type Command, type Reply, textOf } from '../transport/reply.js'
 import type { PushConnection, SendOptions } from '../transport/transport.js'
 
+const LONG_AGO = Number.NEGATIVE_INFINITY
+
 /** ms */
 const RETRY_AFTER_REFUSAL = 10_000
 /** How long writers go on publishing after the last near cache has stopped listening, ms. */
 const LISTENERS_TTL = 10_000
-/** Errors of servers that lack a command, or forbid it. Others pass, or are those of every call. */
+/** The error codes of servers that lack a command or forbid it. Other errors are transient, or hit every call. */
 const REFUSALS = new Set(['ERR', 'UNKNOWN_COMMAND', 'NOPERM', 'NOPROTO', 'NEAR_REFUSED'])
-const NEVER = Number.NEGATIVE_INFINITY
 
-/** Keeps the key of the listeners, and returns its value: when it was created, and a random number. */
+/** Creates or renews the listeners' key, and returns its value: the time of its creation, and a random number. */
 const LISTEN_TEXT = `local value = redis.call('GET', KEYS[1]) or ARGV[1]
 redis.call('SET', KEYS[1], value, 'PX', ARGV[2])
 return value`
@@ -38,18 +40,18 @@ export interface SubscriptionEvents {
 }
 
 export class Subscription {
-  /** Until when no report can be missing, ms on the machine's monotonic clock; `-Infinity` if that is not known. */
-  completeUntil = NEVER
+  /** No report is missing up to this time, ms on the machine's monotonic clock; `-Infinity` if that is not known. */
+  completeUntil = LONG_AGO
   refusal: CacheConfigError | undefined
-  /** Why it listens to the writers instead. */
+  /** Why the server has refused client tracking. If set, the subscription listens to the writers instead. */
   #trackingRefusal: CacheError | undefined
   #connection: PushConnection | undefined
-  #retryAt = NEVER
-  /** The value of the listeners' key, and from when on all writers know of it. */
-  #listeners = { value: '', noticedAt: NEVER }
+  #retryAt = LONG_AGO
+  /** The value of the listeners' key, and the time from which all writers know of that key. */
+  #listeners = { value: '', noticedAt: LONG_AGO }
 
   constructor(
-    private readonly set: ReplicaSet,
+    private readonly replicas: ReplicaSet,
     private readonly node: Replica,
     private readonly events: SubscriptionEvents,
   ) {}
@@ -62,14 +64,14 @@ export class Subscription {
   }
 
   async #check(): Promise<void> {
-    const { clock } = this.set.time
+    const { clock } = this.replicas.time
     const sentAt = clock.now()
     if (sentAt < this.#retryAt) return
     let connection = this.#connection
     try {
       const commands = connection === undefined ? this.#subscribing() : []
       connection ??= this.#open()
-      const options = { deadline: this.set.parts.clock.now() + MAX_STALENESS, background: true }
+      const options = { deadline: this.replicas.parts.clock.now() + MAX_STALENESS, background: true }
       const ask = (command: Command): Promise<Reply> =>
         new Promise((onReply, onError) => connection!.send(command, options, { onReply, onError }))
       await Promise.all([...commands, ['PING']].map(ask))
@@ -77,7 +79,7 @@ export class Subscription {
       if (this.#connection !== connection) return
       const left = this.#listeners.noticedAt - sentAt
       if (left <= 0) return this.#verified(sentAt)
-      await new Promise<void>((resolve) => void this.set.parts.clock.setTimer(resolve, left))
+      await new Promise<void>((resolve) => void this.replicas.parts.clock.setTimer(resolve, left))
       if (this.#connection === connection) await this.#check()
     } catch (error) {
       this.#lost(connection, error as CacheError)
@@ -91,7 +93,7 @@ export class Subscription {
   }
 
   #subscribing(): Command[] {
-    const { root } = this.set.parts
+    const { root } = this.replicas.parts
     if (this.#trackingRefusal !== undefined) return [['SUBSCRIBE', channelOf(root)]]
     return [
       ['HELLO', '3'],
@@ -100,7 +102,7 @@ export class Subscription {
   }
 
   #open(): PushConnection {
-    const connection = this.set.parts.transport.openPushes(this.node.id, {
+    const connection = this.replicas.parts.transport.openPushes(this.node.id, {
       onPush: (push) => this.#received(push),
       onClosed: (error) => this.#lost(connection, error),
     })
@@ -114,11 +116,11 @@ export class Subscription {
     else if (textOf(kind) === 'message') this.events.onChanged(keysIn(textOf(second)))
   }
 
-  /** Keeps the key by which writers know that they have to publish. @throws CacheError */
+  /** Keeps the key alive that tells writers to publish their changes. @throws CacheError */
   async #tellWriters(options: SendOptions): Promise<void> {
-    const { set, node } = this
-    const { time, formats, parts } = set
-    await set.ready({ ...set.call(), deadline: options.deadline, patience: 0 })
+    const { replicas, node } = this
+    const { time, formats, parts } = replicas
+    await replicas.ready({ ...replicas.call(), deadline: options.deadline, patience: 0 })
     const fresh = `${Math.ceil(time.now())} ${parts.random()}`
     const [{ reply, error }] = await Promise.all([
       node.runScript(LISTEN, [listenersKeyOf(parts.root)], [fresh, String(LISTENERS_TTL)], options),
@@ -130,20 +132,20 @@ export class Subscription {
     const value = textOf(reply)
     if (value === this.#listeners.value) return
     const age = time.now() - Number.parseFloat(value) - UNCERTAINTY
-    this.#listeners = { value, noticedAt: age > NOTICE ? NEVER : time.clock.now() + NOTICE }
+    this.#listeners = { value, noticedAt: age > NOTICE ? LONG_AGO : time.clock.now() + NOTICE }
     this.#gap()
   }
 
   #verified(at: number): void {
-    const isNew = this.completeUntil === NEVER
+    const isNew = this.completeUntil === LONG_AGO
     this.completeUntil = Math.max(this.completeUntil, at + MAX_STALENESS)
     this.refusal = undefined
     this.events.onVerified(isNew)
   }
 
   #gap(): void {
-    const wasComplete = this.completeUntil > NEVER
-    this.completeUntil = NEVER
+    const wasComplete = this.completeUntil > LONG_AGO
+    this.completeUntil = LONG_AGO
     if (wasComplete) this.events.onVerified(true)
   }
 
@@ -156,15 +158,15 @@ export class Subscription {
     const tracking = this.#trackingRefusal
     this.#trackingRefusal = tracking === undefined ? error : undefined
     if (tracking === undefined) return
-    this.#retryAt = this.set.time.clock.now() + RETRY_AFTER_REFUSAL
-    this.#listeners = { value: '', noticedAt: NEVER }
+    this.#retryAt = this.replicas.time.clock.now() + RETRY_AFTER_REFUSAL
+    this.#listeners = { value: '', noticedAt: LONG_AGO }
     const isFirst = this.refusal === undefined
-    this.refusal = refusalOf(this.node.id, this.set.parts.root, tracking, error)
+    this.refusal = refusalOf(this.node.id, this.replicas.parts.root, tracking, error)
     if (isFirst) this.events.onRefused(this.refusal)
   }
 }
 
-/** `undefined` for a message that is no list of keys. */
+/** Returns `undefined` if the message is not a list of keys. */
 function keysIn(message: string): readonly string[] | undefined {
   try {
     const keys: unknown = JSON.parse(message)
@@ -176,7 +178,7 @@ function keysIn(message: string): readonly string[] | undefined {
 
 function refusalOf(node: string, root: string, tracking: CacheError, messages: CacheError): CacheConfigError {
   const facts = { node, code: 'NEAR_REFUSED', cause: tracking }
-  // The node cannot be connected to a second time at all.
+  // This code means that a second connection to the server cannot be opened at all.
   if (tracking.code === 'NEAR_REFUSED') return new CacheConfigError(tracking.message, facts)
   const text = `nearCache needs CLIENT TRACKING or SUBSCRIBE, and ${node} gives neither (${tracking.message}; ${messages.message}): allow its user +hello +client|tracking, or +subscribe +publish &${root}*, or leave nearCache out`
   return new CacheConfigError(text, facts)

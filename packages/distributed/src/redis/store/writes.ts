@@ -1,4 +1,4 @@
-/** Entries as writes, in the format that the key space has at the moment. */
+/** Encodes entries as writes, in the current record format. */
 
 import type { StoredEntry } from '../../store/cache-store.js'
 import { DELETION, VERSION_AT } from '../format/envelope.js'
@@ -12,7 +12,7 @@ import type { Write } from '../server/format.js'
 
 /** @param watched - for a loaded value: the tags that fence it besides its own */
 export function writeOf(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   space: KeySpace,
   key: string,
   entry: StoredEntry,
@@ -20,13 +20,13 @@ export function writeOf(
   { expected, fence, flags }: Pick<Write, 'expected' | 'fence' | 'flags'>,
   watched?: readonly string[],
 ): Write {
-  const format = set.formats.current
+  const format = replicas.formats.current
   const isDeletion = entry === DELETION
   return {
     action: Action.store,
     key,
     envelope: format.encode(entry, version, space.placeOf(key)),
-    ttl: isDeletion ? INVALIDATION_TTL : set.ttlOf(entry),
+    ttl: isDeletion ? INVALIDATION_TTL : replicas.ttlOf(entry),
     markers: isDeletion ? NO_MARKERS : format.markersForWrite(space, key, entry.tags, watched),
     expected,
     fence,
@@ -34,16 +34,16 @@ export function writeOf(
   }
 }
 
-/** Sends a record that one replica has decided on to the others, as any write. */
+/** Sends a record that one replica has accepted to the other replicas, like any write. */
 export async function spreadDecided(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   space: KeySpace,
   name: string,
   write: Write,
   call: Call,
 ): Promise<void> {
-  if (set.replicas.length === 1) return
+  if (replicas.replicas.length === 1) return
   const version = copyVersion(write.envelope, VERSION_AT)
   const copy = { ...write, expected: undefined, fence: undefined, flags: Flag.REPLACES_ANYWAY, isCopy: true }
-  await writeRecord(set, { kind: 'copy', space, name, version, make: () => copy }, call)
+  await writeRecord(replicas, { kind: 'copy', space, name, version, make: () => copy }, call)
 }

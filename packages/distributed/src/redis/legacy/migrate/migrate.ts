@@ -73,7 +73,7 @@ const ADVICE: Readonly<Record<Obstacle, string>> = {
  */
 export async function migrate(cache: object, options: MigrateOptions = {}): Promise<MigrationReport> {
   const { store } = stateOf(cache, 'migrate').entries.client.dependencies
-  const { set } = store as { set?: ReplicaSet<KeySpaceFormat> }
+  const { replicas: set } = store as { replicas?: ReplicaSet<KeySpaceFormat> }
   if (set === undefined)
     throw new CacheConfigError('migrate needs a DistributedCache: other stores have no old formats')
   return migrateNodes(set, options)

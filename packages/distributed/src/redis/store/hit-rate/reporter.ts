@@ -1,4 +1,7 @@
-/** Leaves a client's hits and misses on a server (`reports.ts`). It has no timer: the cache's calls set it off, so it is silent while idle. */
+/**
+ * Stores a client's hits and misses on a server (`reports.ts`). The cache's calls trigger it instead of a timer, so an
+ * idle client sends nothing.
+ */
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { isTransient } from '../../transport/errors.js'
 import { textOf } from '../../transport/reply.js'
@@ -11,7 +14,7 @@ export interface Counts {
   readonly misses: number
 }
 
-/** The least time between two reports, ms. */
+/** The minimum time between two reports, ms. */
 export const REPORT_INTERVAL = 2000
 const JITTER = 500
 /** With fewer reads than this, a report waits for `SLOW_INTERVAL`: its two commands should be a small part of the traffic. */
@@ -30,7 +33,7 @@ export class HitReporter {
 
   /** @param countsOf - returns the counters of all namespaces */
   constructor(
-    private readonly set: ReplicaSet,
+    private readonly replicas: ReplicaSet,
     private readonly countsOf: () => Iterable<Counts>,
   ) {}
 
@@ -41,16 +44,16 @@ export class HitReporter {
 
   #reportIfWorthIt(now: number): void {
     // Of two clients that always report at the same moment, one would always be overwritten.
-    this.#dueAt = now + REPORT_INTERVAL + JITTER * this.set.parts.random()
+    this.#dueAt = now + REPORT_INTERVAL + JITTER * this.replicas.parts.random()
     this.#gather()
     const { since, hits, misses } = this.#open
     const duration = now - since
     if (hits + misses > 0 && hits + misses < MIN_READS && duration < SLOW_INTERVAL) return
     this.#open = { since: now, hits: 0, misses: 0 }
     if (hits + misses === 0 || duration > MAX_DURATION) return
-    const { time } = this.set
-    void this.#send({ client: time.writer, at: time.now(), duration, hits, misses }).then((isWelcome) => {
-      if (!isWelcome) this.#dueAt = now + SLOW_INTERVAL
+    const { time } = this.replicas
+    void this.#send({ client: time.writer, at: time.now(), duration, hits, misses }).then((isAccepted) => {
+      if (!isAccepted) this.#dueAt = now + SLOW_INTERVAL
     })
   }
 
@@ -64,10 +67,13 @@ export class HitReporter {
     }
   }
 
-  /** Bypasses the replica, whose errors and latency are about entries. Resolves with `false` if the next one would be refused, too. */
+  /**
+   * Bypasses the `Replica`, whose errors and latency are about entries. Resolves with `false` if the next report would
+   * be refused, too.
+   */
   async #send(report: HitReport): Promise<boolean> {
-    const { transport, root } = this.set.parts
-    const node = this.set.replicas.find(({ isUp }) => isUp)
+    const { transport, root } = this.replicas.parts
+    const node = this.replicas.replicas.find(({ isUp }) => isUp)
     if (node === undefined) return true
     const key = reportsKeyOf(root)
     const options = { deadline: node.probeDeadline, background: true }

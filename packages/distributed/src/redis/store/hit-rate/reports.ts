@@ -9,7 +9,7 @@
 /** What one client has counted since its last report. */
 export interface HitReport {
   readonly client: number
-  /** The end of that time, ms since the epoch by the servers' clock. */
+  /** When the counted period ended, ms since the epoch by the servers' clock. */
   readonly at: number
   /** ms */
   readonly duration: number
@@ -17,9 +17,9 @@ export interface HitReport {
   readonly misses: number
 }
 
-/** So many clients report. With more, the hit rate is that of a sample. */
+/** The maximum number of clients that report. With more clients, the hit rate is that of a sample. */
 export const MAX_REPORTS = 64
-/** How long a report counts, ms. Between these limits, until the next one is overdue. */
+/** A report counts until the next one is overdue, within these limits, ms. */
 export const REPORT_LIFE = { min: 10_000, max: 90_000 }
 
 export function reportsKeyOf(root: string): string {

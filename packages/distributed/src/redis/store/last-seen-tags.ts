@@ -1,15 +1,15 @@
 /**
- * The tags that this client has last seen under each key, so that the next read fetches their markers with the record. A wrong or
- * missing hint costs a second round trip and nothing else.
+ * The tags that this client has last seen under each key, so that the next read fetches their markers with the record.
+ * If the tags are wrong or missing, the read takes a second round trip.
  */
 import { RecentMap } from '../server/recent-map.js'
 
-/** About the bytes that all hints take: enough for 50,000 to 100,000 keys with a short tag each. */
+/** The approximate memory limit: enough for 50,000 to 100,000 keys with one short tag each. */
 const MAX_BYTES = 24 * 1024 * 1024
 const ENTRY_BYTES = 160
 const TAG_BYTES = 32
 
-export class TagHints {
+export class LastSeenTags {
   readonly #tags = new RecentMap<readonly string[]>(MAX_BYTES)
 
   of(key: string): readonly string[] | undefined {
