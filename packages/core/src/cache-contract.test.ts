@@ -41,7 +41,7 @@ for (const Type of [TTLCache, TTLLRUCache, TTLLFUCache, TTLFIFOCache, Hooked, Ob
       const clock = new ManualClock()
       return { cache: new Type({ ...options, clock }), advance: (ms: number) => clock.advance(ms) }
     }
-    for (const { name, run } of cacheContract({ create })) it(name, run)
+    for (const { name, run } of cacheContract({ create, supports: { callOrder: Type !== Hooked } })) it(name, run)
 
     if (Type === Hooked) return
     const createSync = (options: TTLCacheOptions) => {

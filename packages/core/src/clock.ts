@@ -81,7 +81,7 @@ export const systemClock: Required<Clock> = { now: readClock, setTimer: setBackg
 
 /** Calls `fire` after `delay` ms for a caller that waits: the process stays alive meanwhile. */
 export function setWaitingTimer(clock: Required<Clock>, fire: () => void, delay: number): CancelTimer {
-  if (clock !== systemClock) return clock.setTimer(fire, delay)
+  if (clock.setTimer !== setBackgroundTimer) return clock.setTimer(fire, delay)
   const timer = setTimeout(fire, Math.min(delay, MAX_DELAY))
   return () => clearTimeout(timer)
 }

@@ -11,6 +11,7 @@ import { abortedLoads, defaultLoaders, fencedLoads, loading, loadingMany, staleV
 import { loadsAndTags } from './contract/loads-and-tags.js'
 import { batches, iteration } from './contract/many.js'
 import { events, exactItems, lifecycle, statistics, unknownItems } from './contract/observing.js'
+import { order } from './contract/order.js'
 import { schemas } from './contract/schemas.js'
 import { exactSliding, sliding } from './contract/sliding.js'
 import { takeAndExpire } from './contract/take-and-expire.js'
@@ -45,6 +46,8 @@ export interface ContractSupport {
   readonly richValues?: boolean
   /** The constructor takes `load`, `loadMany` and `loading`. */
   readonly defaultLoaders?: boolean
+  /** Calls that are not awaited take effect in their order. `false` for a `TTLCache` with asynchronous hooks. */
+  readonly callOrder?: boolean
   /** @deprecated Has no effect: every cache keeps stale values. */
   readonly staleValues?: boolean
   /** @deprecated Has no effect: no cache keeps a record of removals. */
@@ -70,7 +73,8 @@ export interface ContractCase {
  * for (const { name, run } of cases) test(name, run)
  */
 export function cacheContract(subject: CacheContractSubject): ContractCase[] {
-  const supports = { exactItems: true, exactTime: true, richValues: true, defaultLoaders: true, ...subject.supports }
+  const all = { exactItems: true, exactTime: true, richValues: true, defaultLoaders: true, callOrder: true }
+  const supports = { ...all, ...subject.supports }
   const themes: Readonly<Record<string, Checks>> = {
     reading,
     writing,
@@ -94,6 +98,7 @@ export function cacheContract(subject: CacheContractSubject): ContractCase[] {
     fingerprints,
     transactions,
     conflicts,
+    'the order of calls': supports.callOrder ? order : {},
     'two clients': twoClients,
     'earlier names': earlierNames,
     'a disabled cache': disabled,

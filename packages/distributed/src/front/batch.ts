@@ -1,27 +1,63 @@
-/** Calls for many keys, each of which may fail by itself. */
+/** Calls for many keys, each of which may fail by itself. A large call runs in windows, so that its memory is bounded. */
 import { type MaybePromise, quoted } from '@mtaio/core/engine'
-import { CacheBatchError } from '@mtaio/exceptions'
+import { CacheBatchError, CacheConnectionError } from '@mtaio/exceptions'
+import type { StoreCall } from '../store/cache-store.js'
+import type { Client } from './client.js'
 
-/**
- * Runs a call for many keys at once.
- *
- * @throws CacheBatchError naming the keys that failed and those that did not; if there was only one key, that key's error
- */
+/** This many keys of one call are with the store at a time. Each takes a few kilobytes meanwhile. */
+export const WINDOW_SIZE = 2048
+
+export function windowsOf(keys: readonly string[]): (readonly string[])[] {
+  const windows: (readonly string[])[] = []
+  for (let from = 0; from < keys.length; from += WINDOW_SIZE) windows.push(keys.slice(from, from + WINDOW_SIZE))
+  return windows
+}
+
+/** The results of one call for many keys, window by window. */
+export class Batch<R> {
+  readonly #results = new Map<string, R>()
+  readonly #failures = new Map<string, unknown>()
+
+  /** @param call - the limits of the next window */
+  constructor(
+    private readonly client: Client,
+    public call: StoreCall,
+  ) {}
+
+  /** Takes the results of a window. The next window has the time of a call again, unless the store has answered for no key. */
+  add(keys: readonly string[], results: readonly PromiseSettledResult<R>[]): void {
+    for (const [index, key] of keys.entries()) {
+      const result = results[index]!
+      if (result.status === 'fulfilled') this.#results.set(key, result.value)
+      else this.#failures.set(key, result.reason)
+    }
+    if (results.every((each) => each.status === 'rejected' && each.reason instanceof CacheConnectionError)) return
+    this.call = { ...this.call, deadline: this.client.store.clock.now() + this.call.timeout }
+  }
+
+  /** @throws CacheBatchError naming the keys that failed and those that did not; if there was only one key, that key's error */
+  finish(operation: string): Map<string, R> {
+    const [results, failed] = [this.#results, this.#failures]
+    const [first] = failed
+    if (first === undefined) return results
+    const [key, cause] = first
+    const count = results.size + failed.size
+    if (count === 1) throw cause
+    const text = `${operation}: ${failed.size} of ${count} keys failed, the first was ${quoted(key)}: ${(cause as Error)?.message}`
+    throw new CacheBatchError(text, { succeeded: [...results.keys()], failed, cause })
+  }
+}
+
+/** Calls `run` for each key: at once for the first window, and for each further one when the one before has ended. */
 export async function inBatch<R>(
   operation: string,
   keys: readonly string[],
-  run: (key: string) => MaybePromise<R>,
+  batch: Batch<R>,
+  run: (key: string, call: StoreCall) => MaybePromise<R>,
 ): Promise<Map<string, R>> {
-  const results = new Map<string, R>()
-  const failed = new Map<string, unknown>()
-  const outcomes = await Promise.allSettled(keys.map(run))
-  for (const [i, outcome] of outcomes.entries()) {
-    if (outcome.status === 'fulfilled') results.set(keys[i]!, outcome.value)
-    else failed.set(keys[i]!, outcome.reason)
+  for (const window of windowsOf(keys)) {
+    batch.call.signal?.throwIfAborted()
+    batch.add(window, await Promise.allSettled(window.map((key) => run(key, batch.call))))
   }
-  if (failed.size === 0) return results
-  const [key, cause] = failed.entries().next().value!
-  if (keys.length === 1) throw cause
-  const text = `${operation}: ${failed.size} of ${keys.length} keys failed, the first was ${quoted(key)}: ${(cause as Error)?.message}`
-  throw new CacheBatchError(text, { succeeded: [...results.keys()], failed, cause })
+  return batch.finish(operation)
 }

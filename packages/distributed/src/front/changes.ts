@@ -1,60 +1,55 @@
-/** The calls that change one key, with their statistics and events. Arguments have been checked. */
-import { type CheckedSetOptions, type Fences, sumOf } from '@mtaio/core/engine'
+/** The calls that change one key depending on what it holds, with their statistics and events. Arguments have been checked. */
+import { sumOf } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
-import type { Counter, EncodedValue, StoreCall } from '../store/cache-store.js'
+import type { Counter, StoreCall } from '../store/cache-store.js'
 import type { Entries } from './entries.js'
 import { entryOf, expired, expiryAfter, touched } from './lifetime.js'
 import type { Reporter } from './reporter.js'
-import { type KeyDraft, liveEntryOf, replaceEntry, Updates } from './updates.js'
+import { Rounds, type Step, type StepResults } from './rounds.js'
+import { type KeyDraft, liveEntryOf, replaceEntry, type Update, Updates } from './updates.js'
+import type { NewValue } from './writes.js'
+
+interface Increment extends Step {
+  readonly by: number
+  /** Of a counter that does not exist yet. */
+  readonly ttlMs: number
+}
 
 export class Changes<T> {
   readonly #updates: Updates<T>
+  readonly #updateRounds: Rounds<Update<unknown>>
+  readonly #incrementRounds: Rounds<Increment>
 
-  /** @param loads - broken by `set` and `delete` at once: a store that is away cannot tell a load that it is out of date */
   constructor(
     private readonly entries: Entries<T>,
     private readonly reporter: Reporter<T>,
-    private readonly loads: Fences,
   ) {
     this.#updates = new Updates(entries)
+    this.#updateRounds = new Rounds(entries, (key, updates, call) => this.#updates.apply(key, updates, call))
+    this.#incrementRounds = new Rounds(entries, (key, increments, call) => this.#incrementAll(key, increments, call))
   }
 
-  set(key: string, value: T, encoded: EncodedValue, options: CheckedSetOptions, call: StoreCall): Promise<void> {
-    if (options.ttlMs <= 0) return this.delete(key, call).then(() => undefined)
-    if (this.loads.size !== 0) this.loads.breakKey(key)
-    return this.entries.write(key, encoded, options, call).then(() => this.reporter.stored(key, value))
-  }
-
-  async delete(key: string, call: StoreCall): Promise<boolean> {
-    if (this.loads.size !== 0) this.loads.breakKey(key)
-    const wasThere = await this.entries.remove(key, call)
-    if (wasThere) this.reporter.deleted(key)
-    return wasThere
-  }
-
-  async add(
-    key: string,
-    value: T,
-    encoded: EncodedValue,
-    options: CheckedSetOptions,
-    call: StoreCall,
-  ): Promise<boolean> {
-    if (options.ttlMs <= 0) return false
+  /** @param validation - an asynchronous schema's check of the value */
+  async add(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<boolean> {
     const { entries } = this
+    const { value, encoded, options } = next
+    if (options.ttlMs <= 0) {
+      await validation
+      return false
+    }
     const compressed = entries.client.options.codec.compress(encoded)
     const apply = async (draft: KeyDraft): Promise<boolean> => {
       if (liveEntryOf(draft) !== undefined) return false
       replaceEntry(draft, entryOf((await compressed) ?? encoded, options, entries.now()))
       return true
     }
-    const isStored = await this.#updates.run(key, { needsValue: false, adds: { tags: options.tags }, apply }, call)
+    const isStored = await this.#update(key, { needsValue: false, tags: options.tags, validation, apply }, call)
     if (isStored) this.reporter.stored(key, value)
     return isStored
   }
 
-  /** Gives a live entry a fixed TTL; 0 or less deletes it. */
+  /** Gives a live entry a fixed TTL above 0. */
   touch(key: string, ttlMs: number, call: StoreCall): Promise<boolean> {
-    if (ttlMs <= 0) return this.delete(key, call)
     const apply = (draft: KeyDraft): boolean => {
       const entry = liveEntryOf(draft)
       if (entry === undefined) return false
@@ -62,7 +57,7 @@ export class Changes<T> {
       if (draft.changed === 'nothing') draft.changed = 'lifetime'
       return true
     }
-    return this.#updates.run(key, { needsValue: false, apply }, call)
+    return this.#update(key, { needsValue: false, apply }, call)
   }
 
   /** Deletes a key and returns its value. */
@@ -74,7 +69,9 @@ export class Changes<T> {
       replaceEntry(draft, undefined)
       return value
     }
-    const value = await this.#updates.run(key, { needsValue: true, apply }, call)
+    // A value that this client cannot decode is left for a client that can.
+    const removesOn = (error: unknown): boolean => error instanceof CacheConnectionError
+    const value = await this.#update(key, { needsValue: true, removesOn, apply }, call)
     this.reporter.count(key, value)
     if (value !== undefined) this.reporter.deleted(key)
     return value
@@ -89,26 +86,39 @@ export class Changes<T> {
       replaceEntry(draft, stale, stale?.expiresAt)
       return wasLive
     }
-    return this.#updates.run(key, { needsValue: true, apply }, call).catch((error: unknown) => {
-      if (error instanceof CacheConnectionError) return entries.discard(key, call, error)
-      throw error
-    })
+    return this.#update(key, { needsValue: true, removesOn: () => true, apply }, call)
   }
 
   /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */
-  async increment(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
-    const { entries } = this
-    const { store } = entries
-    const addInStore = (): Promise<Counter | undefined> =>
-      store.increment!(key, by, expiryAfter(ttlMs, entries.now()), call)
-    const added = store.increment && (await entries.changing(key, () => entries.inTurn(key, call, addInStore)))
-    const counter = added ?? (await this.#addHere(key, by, ttlMs, call))
-    this.reporter.stored(key, counter.value as T)
-    return counter
+  increment(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
+    return this.#incrementRounds.run(key, { by, ttlMs, usesEntry: true }, call, (counter: Counter) => {
+      this.reporter.stored(key, counter.value as T)
+      return counter
+    })
   }
 
-  /** Adds in this process, for numbers that the store cannot add to: tagged and encrypted ones. */
-  #addHere(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
+  #update<R>(key: string, update: Update<R>, call: StoreCall): Promise<R> {
+    this.entries.checkKey(key)
+    return this.#updateRounds.run(key, { ...update, usesEntry: true }, call, (result: R) => result)
+  }
+
+  /** The store adds where it can. The other increments are applied here, as for tagged and encrypted numbers. */
+  async #incrementAll(key: string, increments: readonly Increment[], call: StoreCall): Promise<StepResults> {
+    const { store, now } = this.entries
+    const results = await Promise.allSettled(
+      increments.map(({ by, ttlMs }) => store.increment?.(key, by, expiryAfter(ttlMs, now()), call)),
+    )
+    const isLeft = (result: (typeof results)[number]): boolean => result.status === 'fulfilled' && !result.value
+    if (!results.some(isLeft)) return results
+    const updates = increments.filter((_, index) => isLeft(results[index]!)).map((each) => this.#addition(key, each))
+    const added = await this.#updates
+      .apply(key, updates, call)
+      .catch((reason: unknown) => updates.map(() => ({ status: 'rejected', reason }) as const))
+    let next = 0
+    return results.map((result) => (isLeft(result) ? added[next++]! : result))
+  }
+
+  #addition(key: string, { by, ttlMs }: Increment): Update<Counter> {
     const { entries } = this
     const { codec } = entries.client.options
     const apply = async (draft: KeyDraft): Promise<Counter> => {
@@ -119,6 +129,6 @@ export class Changes<T> {
       replaceEntry(draft, entry)
       return { value, expiresAt: entry.expiresAt }
     }
-    return this.#updates.run(key, { needsValue: true, apply }, call)
+    return { needsValue: true, apply }
   }
 }

@@ -4,9 +4,10 @@ import { FOREVER, HandleCollector, systemClock, withTimeout } from '@mtaio/core/
 import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { CacheStore, StoreCall } from '../store/cache-store.js'
 import { EMPTY_STORE } from './empty-store.js'
-import { KeyOrder } from './key-order.js'
+import { type KeepAlive, NO_KEEP_ALIVE, PROCESS } from './keep-alive.js'
 import { NearCache } from './near/near-cache.js'
 import type { CheckedSharedOptions } from './options.js'
+import { KeyOrder } from './order/key-order.js'
 
 /** Options of single calls, from `cache.with`. */
 export interface CallSettings {
@@ -42,6 +43,7 @@ export class Client {
   /** The number of changes under way (see `track`), and the calls of `close` that wait for them. */
   #changes = 0
   readonly #waiting: (() => void)[] = []
+  readonly #keepAlive: KeepAlive
   #closing: Promise<void> | undefined
 
   /** @throws CacheConfigError for a near cache over a store that reports no changes */
@@ -54,7 +56,8 @@ export class Client {
     this.store = store
     this.options = options
     this.clock = options.clock ?? systemClock
-    this.order = new KeyOrder(store)
+    this.order = new KeyOrder({ store, track: (work) => this.track(work) })
+    this.#keepAlive = this.clock.setTimer === systemClock.setTimer ? PROCESS : NO_KEEP_ALIVE
     if (options.nearCache === undefined || !options.isEnabled) return
     if (store.watch === undefined) throw new CacheConfigError('this store reports no changes: leave nearCache out')
     this.near = new NearCache(store as Required<CacheStore>, this.clock, options.nearCache, onError)
@@ -82,16 +85,23 @@ export class Client {
     return withTimeout(this.store.clock, result, timeout, late, signal)
   }
 
-  /** Counts a change as under way until `result` settles: `close` waits for such changes. */
+  /** Keeps the process alive until `result` settles. Every wait for the store goes through this method or through `track`. */
+  keepAlive<R>(result: Promise<R>): Promise<R> {
+    this.#keepAlive.hold()
+    result.then(this.#keepAlive.release, this.#keepAlive.release)
+    return result
+  }
+
+  /** Counts a change as under way until `result` settles: `close` waits for such changes, and the process stays alive. */
   track<R>(result: Promise<R>): Promise<R> {
-    this.#changes++
+    if (this.#changes++ === 0) this.#keepAlive.hold()
     return result.then(this.#succeeded, this.#failed)
   }
 
   /** Closes the store once the changes under way have ended. */
   close(): Promise<void> {
     this.isClosed = true
-    this.#closing ??= this.#close()
+    this.#closing ??= this.keepAlive(this.#close())
     return this.#closing
   }
 
@@ -104,7 +114,9 @@ export class Client {
   }
 
   readonly #succeeded = <R>(value: R): R => {
-    if (--this.#changes === 0 && this.isClosed) for (const resolve of this.#waiting.splice(0)) resolve()
+    if (--this.#changes > 0) return value
+    this.#keepAlive.release()
+    if (this.isClosed) for (const resolve of this.#waiting.splice(0)) resolve()
     return value
   }
 

@@ -3,7 +3,7 @@
  * and the near cache drops what this client changes. No statistics, events or loads.
  */
 import { checkKey, type MaybePromise } from '@mtaio/core/engine'
-import { CacheKeyError } from '@mtaio/exceptions'
+import { CacheConnectionError, CacheKeyError } from '@mtaio/exceptions'
 import { NUMBER } from '../codec/encoded.js'
 import { isWellFormed } from '../codec/utf8.js'
 import type {
@@ -19,16 +19,20 @@ import type {
 import type { Client } from './client.js'
 import { type EntryOptions, entryOf } from './lifetime.js'
 import type { NearNamespace } from './near/near-namespace.js'
+import type { ChangeTurn, Footprint, Scope } from './order/key-order.js'
 
+export { HEAD } from './order/key-order.js'
 export const WHOLE: ReadOptions = { withValue: true, purpose: 'look' }
-export const HEAD: ReadOptions = { withValue: false, purpose: 'look' }
 
-export class Entries<T> {
+/** Returns the keys whose old values must go, after a change has failed with `error`. */
+export type KeysToDiscard = (error: unknown) => readonly string[]
+
+export class Entries<T> implements Scope {
   readonly store: StoreNamespace
   readonly near: NearNamespace<T> | undefined
   /** The names of the namespace, joined by `/`. */
   readonly path: string
-  readonly #prefix: string
+  readonly keyPrefix: string
 
   constructor(
     readonly client: Client,
@@ -37,7 +41,7 @@ export class Entries<T> {
     this.store = client.store.namespace(names)
     this.path = names.join('/')
     this.near = client.near?.namespace<T>(this.path)
-    this.#prefix = `${[client.options.namespace, ...names].join('/')}:`
+    this.keyPrefix = `${[client.options.namespace, ...names].join('/')}:`
   }
 
   /** ms since the epoch. */
@@ -45,7 +49,7 @@ export class Entries<T> {
 
   /** The key with the names of the cache and the namespace. */
   fullKeyOf(key: string): string {
-    return this.#prefix + key
+    return this.keyPrefix + key
   }
 
   /** @throws CacheKeyError if it is no valid key */
@@ -55,16 +59,10 @@ export class Entries<T> {
     throw new CacheKeyError('a key must be well-formed Unicode: it has half of a surrogate pair', { key })
   }
 
-  /** Runs `run` once the store is ready and the earlier calls for the key have reached it. */
-  inTurn<R>(key: string, call: StoreCall, run: () => Promise<R>): Promise<R> {
-    const wait = this.client.order.before(this.fullKeyOf(key), call)
-    // Without a needless pause: what is called next must come after this.
-    return wait === undefined ? run() : wait.then(run)
-  }
-
+  /** Reads a key after this client's earlier changes of the key. */
   read(key: string, options: ReadOptions, call: StoreCall): Promise<Lookup> {
     this.checkKey(key)
-    return this.inTurn(key, call, () => this.store.read(key, options, call))
+    return this.client.keepAlive(this.client.order.read(this, key, options, call))
   }
 
   /**
@@ -103,102 +101,96 @@ export class Entries<T> {
     return this.client.options.codec.encode(key, value)
   }
 
-  /** Gives the entry that was found the lifetime of `changed`. */
-  touch(key: string, changed: StoredEntry, found: Lookup, call: StoreCall): Promise<boolean> {
-    const { expiresAt, staleFor, sliding } = changed
-    const seal = this.client.options.encryption.reseal(this.fullKeyOf(key), found.entry!, changed)
-    return this.changing(key, () => this.store.touch(key, { expiresAt, staleFor, sliding, seal }, found, call))
-  }
-
-  write(key: string, encoded: EncodedValue, options: EntryOptions, call: StoreCall): Promise<void> {
-    const write = (entry: StoredEntry): Promise<void> => this.store.write(key, entry, call)
-    return this.withEntry(key, encoded, options, call, write, true)
-  }
-
-  /** Stores a loaded value, unless the key has changed since `found` was read. */
-  fill(key: string, encoded: EncodedValue, options: EntryOptions, found: Lookup, call: StoreCall): Promise<FillResult> {
-    const fill = (entry: StoredEntry): Promise<FillResult> => this.store.fill(key, entry, found, call)
-    return this.withEntry(key, encoded, options, call, fill, false)
-  }
-
-  /** Deletes a key, unless it has changed since `found` was read. */
-  removeIfUnchanged(key: string, found: Lookup, call: StoreCall): Promise<boolean> {
-    const remove = (): Promise<boolean> => this.store.replace(key, undefined, found, call)
-    const removal = this.changing(key, () => this.inTurn(key, call, remove))
-    this.client.order.hold(this.fullKeyOf(key), removal, false)
-    return removal
-  }
-
-  /**
-   * Passes an entry to `use` as soon as it is compressed and it is the call's turn.
-   *
-   * @param replaces - whether the older value has to go also if the store is away
-   */
+  /** Passes the entry of a value to `use`: at once, or when the value is compressed. */
   withEntry<R>(
     key: string,
     encoded: EncodedValue,
     options: EntryOptions,
-    call: StoreCall,
     use: (entry: StoredEntry) => Promise<R>,
-    replaces: boolean,
   ): Promise<R> {
-    const { order, options: own } = this.client
     const run = (value: EncodedValue): Promise<R> => use(this.encrypt(key, entryOf(value, options, this.now())))
-    return this.changing(key, () => {
-      const compressed = own.codec.compress(encoded)
-      const wait = order.before(this.fullKeyOf(key), call)
-      if (compressed === undefined && wait === undefined) return run(encoded)
-      const turn =
-        compressed === undefined ? wait!.then(() => encoded) : Promise.all([compressed, wait]).then(([value]) => value)
-      const result = turn.then(run, (error: unknown) =>
-        replaces ? this.discard(key, call, error) : Promise.reject(error),
-      )
-      order.hold(this.fullKeyOf(key), turn, true)
-      return result
-    })
+    return this.client.options.codec.compress(encoded)?.then(run) ?? run(encoded)
   }
 
-  /** Deletes a key; whether there was a live value. */
+  // Changes. The near cache drops a key before its change, and afterwards drops what was read in between.
+
+  /** Gives a change its place in the order of calls. `run` has to follow. */
+  reserve(keys: readonly string[], footprint: Footprint): ChangeTurn {
+    this.#dropNear(keys)
+    return this.client.order.reserve(this, keys, footprint)
+  }
+
+  /** Adds a change to a turn that has not begun. Returns `false` if the change needs a turn of its own. */
+  join(turn: ChangeTurn, footprint: Footprint): boolean {
+    this.#dropNear(turn.keys)
+    return this.client.order.join(turn, footprint)
+  }
+
+  /** Calls `change` in its turn. If the change fails or never begins, the keys that `toDiscard` names are deleted in the same turn. */
+  run<R>(turn: ChangeTurn, call: StoreCall, change: () => Promise<R>, toDiscard?: KeysToDiscard): Promise<R> {
+    const giveUp = toDiscard && ((error: unknown) => this.discard(toDiscard(error), call, error))
+    const result = this.client.order.run(turn, call, change, giveUp)
+    return this.near === undefined ? result : result.finally(() => this.#dropNear(turn.keys))
+  }
+
+  /** Stores a loaded value, unless the key has changed since `found` was read. The store refuses it if its tags were invalidated. */
+  fill(key: string, encoded: EncodedValue, options: EntryOptions, found: Lookup, call: StoreCall): Promise<FillResult> {
+    const fill = (entry: StoredEntry): Promise<FillResult> => this.store.fill(key, entry, found, call)
+    return this.run(this.reserve([key], {}), call, () => this.withEntry(key, encoded, options, fill))
+  }
+
+  /** Deletes a key, unless it has changed since `found` was read. */
+  removeIfUnchanged(key: string, found: Lookup, call: StoreCall): Promise<boolean> {
+    return this.run(this.reserve([key], {}), call, () => this.store.replace(key, undefined, found, call))
+  }
+
+  /** Deletes a key, and returns whether it had a live value. */
   remove(key: string, call: StoreCall): Promise<boolean> {
     this.checkKey(key)
-    return this.changing(key, () => {
-      const wait = this.client.order.before(this.fullKeyOf(key), call)
-      const remove = (): Promise<boolean> => this.store.remove(key, call)
-      return wait === undefined ? remove() : wait.then(remove, (error: unknown) => this.discard(key, call, error))
-    })
+    const remove = (): Promise<boolean> => this.store.remove(key, call)
+    return this.client.track(this.run(this.reserve([key], { usesEntry: true }), call, remove, () => [key]))
   }
 
-  /** For a call that has failed, and whose caller wants the key's value gone: lets the store queue its deletion. */
-  async discard(key: string, call: StoreCall, error: unknown): Promise<never> {
-    await this.store.remove(key, this.#over(call)).catch(() => undefined)
-    throw error
+  /** Gives the entry that was found the lifetime of `changed`. Needs no turn: the store refuses it after any other change. */
+  touch(key: string, changed: StoredEntry, found: Lookup, call: StoreCall): Promise<boolean> {
+    const { near } = this
+    const { expiresAt, staleFor, sliding } = changed
+    const seal = this.client.options.encryption.reseal(this.fullKeyOf(key), found.entry!, changed)
+    near?.drop(key)
+    const result = this.store.touch(key, { expiresAt, staleFor, sliding, seal }, found, call)
+    return near === undefined ? result : result.finally(() => near.drop(key))
+  }
+
+  /**
+   * Deletes the old values after a change has failed, because its caller has replaced them at their source. To be called within the
+   * change's turn. Never rejects: a store that cannot be reached queues the deletions.
+   */
+  async discard(keys: readonly string[], failed: StoreCall, error: unknown): Promise<void> {
+    const call = this.#callAfter(failed, error)
+    await Promise.allSettled(keys.map(async (key) => this.store.remove(key, call)))
   }
 
   async invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
     const { near, order } = this.client
     near?.invalidate(this.path, invalidation)
-    const queue = async (error: unknown): Promise<never> => {
-      await this.store.invalidate(invalidation, this.#over(call)).catch(() => undefined)
-      throw error
-    }
-    const run = (): Promise<void> => this.store.invalidate(invalidation, call)
+    // The store has to hear of an invalidation even if the call's time is over, so that it can queue the invalidation.
+    const queue = (error: unknown): Promise<void> => this.store.invalidate(invalidation, this.#callAfter(call, error))
     try {
-      await (order.beforeInvalidation(call)?.then(run, queue) ?? run())
+      await this.client.track(order.invalidate(this, invalidation, call, queue))
     } finally {
       near?.invalidate(this.path, invalidation)
     }
   }
 
-  /** Runs a change of a key. The near cache drops it before, and afterwards what was read meanwhile. */
-  changing<R>(key: string, run: () => Promise<R>): Promise<R> {
+  #dropNear(keys: readonly string[]): void {
     const { near } = this
-    if (near === undefined) return run()
-    near.drop(key)
-    return run().finally(() => near.drop(key))
+    if (near !== undefined) for (const key of keys) near.drop(key)
   }
 
-  #over(call: StoreCall): StoreCall {
-    return { ...call, deadline: this.client.store.clock.now(), isOptional: true }
+  /** The limits for cleaning up after a failed call. If the store could not be reached, the caller does not wait for it again. */
+  #callAfter(failed: StoreCall, error: unknown): StoreCall {
+    const deadline = error instanceof CacheConnectionError ? this.client.store.clock.now() : failed.deadline
+    return { ...failed, deadline, isOptional: true, signal: undefined }
   }
 }
 

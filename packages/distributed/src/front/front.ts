@@ -38,6 +38,7 @@ import {
   DefaultLoading,
   FOREVER,
   Handle,
+  isPromise,
   keysOf,
   type MaybePromise,
   parseStored,
@@ -53,8 +54,8 @@ import {
   withStaleWindows,
 } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
-import type { Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
-import { inBatch } from './batch.js'
+import type { EncodedValue, Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
+import { Batch, inBatch } from './batch.js'
 import { type CallSettings, Client, type ClientDependencies } from './client.js'
 import { HEAD, WHOLE } from './entries.js'
 import type { LoadCall } from './loading/found.js'
@@ -64,6 +65,7 @@ import { checkTimeout } from './options.js'
 import type { Events, Reporter } from './reporter.js'
 import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
+import type { NewValue } from './writes.js'
 
 /** What one handle is made of. */
 export interface FrontDependencies<T> {
@@ -163,8 +165,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   getMany(keys: Iterable<string>, fallback?: unknown): Promise<Map<string, any>> {
-    return this.#call((call) =>
-      inBatch('getMany', this.#distinct(keys), (key) =>
+    return this.#call((first) =>
+      inBatch('getMany', this.#distinct(keys), new Batch(this.#client, first), (key, call) =>
         this.#value(key, call, true, (value) => this.#counted(key, value, fallback)),
       ),
     )
@@ -253,13 +255,20 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   // Writing.
 
   set(key: string, value: T, ttl?: Duration | SetOptions): Promise<void> {
-    const { entries, changes } = this.#state
+    const { entries, writes } = this.#state
     return this.#change((call) => {
       checkValue(key, value)
       const checked = checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now)
       const options = withStaleWindows(checked, ttl, this.#dependencies.defaults.defaults)
-      const encoded = entries.encode(key, value)
-      return this.#afterSchema(key, value, () => changes.set(key, value, encoded, options, call))
+      entries.checkKey(key)
+      let encoded: EncodedValue
+      try {
+        encoded = entries.encode(key, value)
+      } catch (error) {
+        return writes.refuse([key], call, error)
+      }
+      const next = { value, encoded, options }
+      return writes.set(key, next, call, this.#validate([[key, next]]))
     })
   }
 
@@ -268,24 +277,27 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.#change((call) => {
       checkValue(key, value)
       const encoded = entries.encode(key, value)
-      const options = checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now)
-      return this.#afterSchema(key, value, () => changes.add(key, value, encoded, options, call))
+      const next = { value, encoded, options: checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now) }
+      return changes.add(key, next, call, this.#validate([[key, next]]))
     })
   }
 
   setMany(given: GivenEntries<T>, ttl?: Duration | SetOptions): Promise<void> {
-    const { entries, changes } = this.#state
-    const schema = this.#schema
-    return this.#change(async (call) => {
+    const { entries, writes } = this.#state
+    return this.#change((call) => {
       const checked = checkEntries(given, ttl, this.#client.options.defaultTtl, entries.now)
-      const writes = new Map<string, () => Promise<void>>()
+      const keys = this.#distinct(checked.map(({ key }) => key))
       // All values are encoded and validated before one is sent: if one is invalid, nothing is stored.
-      for (const { key, value, options } of checked) {
-        const encoded = entries.encode(key, value)
-        writes.set(key, () => changes.set(key, value, encoded, options, call))
+      let values: (readonly [string, NewValue<T>])[]
+      try {
+        values = checked.map(({ key, value, options }) => [
+          key,
+          { value, encoded: entries.encode(key, value), options },
+        ])
+      } catch (error) {
+        return writes.refuse(keys, call, error)
       }
-      const validated = schema && allOf(checked.map(({ key, value }) => parseValue(schema, key, value)))
-      await andThen(validated, () => inBatch('setMany', [...writes.keys()], (key) => writes.get(key)!()))
+      return writes.setMany(new Map(values), call, this.#validate(values))
     })
   }
 
@@ -301,10 +313,11 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   touch(key: string, ttl?: Expiry): Promise<boolean> {
-    const { entries, changes } = this.#state
-    return this.#change((call) =>
-      changes.touch(key, checkExpiry(ttl, this.#client.options.defaultTtl, entries.now), call),
-    )
+    const { entries, writes, changes } = this.#state
+    return this.#change((call) => {
+      const ttlMs = checkExpiry(ttl, this.#client.options.defaultTtl, entries.now)
+      return ttlMs > 0 ? changes.touch(key, ttlMs, call) : writes.delete(key, call)
+    })
   }
 
   take(key: string): Promise<T | undefined> {
@@ -316,19 +329,23 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   delete(key: string): Promise<boolean> {
-    return this.#change((call) => this.#state.changes.delete(key, call))
+    return this.#change((call) => this.#state.writes.delete(key, call))
   }
 
   deleteMany(keys: Iterable<string>, options: { each?: boolean | undefined } = {}): Promise<any> {
     return this.#change(async (call) => {
       checkKnownOptions(options, ['each'], 'deleteMany')
-      const deleted = await inBatch('deleteMany', this.#distinct(keys), (key) => this.#state.changes.delete(key, call))
+      const deleted = await this.#state.writes.deleteMany(this.#distinct(keys), call)
       return options.each ? deleted : [...deleted.values()].filter(Boolean).length
     })
   }
 
-  #afterSchema<R>(key: string, value: T, run: () => Promise<R>): Promise<R> {
-    return this.#schema === undefined ? run() : Promise.resolve(andThen(parseValue(this.#schema, key, value), run))
+  /** Checks values against the handle's schema. Returns a promise only for an asynchronous schema. @throws CacheValueError */
+  #validate(values: readonly (readonly [string, NewValue<T>])[]): Promise<unknown> | undefined {
+    const schema = this.#schema
+    if (schema === undefined) return undefined
+    const checked = allOf(values.map(([key, { value }]) => parseValue(schema, key, value)))
+    return isPromise(checked) ? checked : undefined
   }
 
   // Invalidating. This client's loads are fenced at once, even if the store cannot be reached.
@@ -410,20 +427,20 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     this.#checkOpen()
     const prefix = prefixOf(options)
     const first = client.call(settings)
-    await client.limit(Promise.resolve(client.order.beforeInvalidation(first)), settings.signal)
+    await client.limit(client.keepAlive(client.order.beforeListing(entries, prefix, first)), settings.signal)
     const pages = entries.store.scan(prefix, first)[Symbol.asyncIterator]()
     const seen = new Set<string>()
     for (;;) {
-      const page = await client.limit(pages.next(), settings.signal)
+      const page = await client.limit(client.keepAlive(pages.next()), settings.signal)
       if (page.done) return
       const keys = page.value.filter((key) => key !== '' && !seen.has(key) && seen.add(key))
-      const call = client.call(settings)
-      const readOne = (key: string): Promise<R | undefined> =>
+      const batch = new Batch<R | undefined>(client, client.call(settings))
+      const readOne = (key: string, call: StoreCall): Promise<R | undefined> =>
         entries
           .read(key, reading, call)
           .then((found) => take(key, found, call))
           .catch(skip)
-      for (const [key, value] of await client.limit(inBatch('entries', keys, readOne), settings.signal)) {
+      for (const [key, value] of await client.limit(inBatch('entries', keys, batch, readOne), settings.signal)) {
         this.#checkOpen()
         settings.signal?.throwIfAborted()
         if (value !== undefined) yield [key, value]
@@ -497,14 +514,12 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   start(): Promise<void> {
-    const { store, near, clock } = this.#client
-    return this.#call(async (call) => {
-      await store.start(call)
-      // The subscription keeps no process alive by itself.
-      const cancel = setWaitingTimer(clock, () => undefined, call.timeout)
-      await near?.start().finally(cancel)
-      cancel()
-    })
+    const client = this.#client
+    const start = async (call: StoreCall): Promise<void> => {
+      await client.store.start(call)
+      await client.near?.start()
+    }
+    return this.#call((call) => client.keepAlive(start(call)))
   }
 
   async stop(): Promise<void> {

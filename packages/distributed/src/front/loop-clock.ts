@@ -7,7 +7,7 @@ import { setBackgroundTimer, systemClock } from '@mtaio/core/engine'
 
 /** While the clock is in use, a timer (the beat) checks at this interval whether the event loop was blocked, ms. */
 const BEAT_INTERVAL = 50
-/** KeyOrder of up to so many ms count: garbage collection, or a machine that is busy. */
+/** A beat that is late by no more than this is normal, as after garbage collection or on a busy machine, ms. */
 const NORMAL_LAG = 50
 
 export class LoopClock implements Required<Clock> {

@@ -6,6 +6,7 @@ import { Entries } from './entries.js'
 import { Loads } from './loading/loads.js'
 import { Reads } from './reads.js'
 import { Reporter } from './reporter.js'
+import { Writes } from './writes.js'
 
 /** This many namespaces without an open handle keep their statistics, near entries and background loads. Each takes about 4 KB. */
 const MAX_IDLE_NAMESPACES = 1000
@@ -14,6 +15,7 @@ export class NamespaceState<T> {
   readonly entries: Entries<T>
   readonly reporter: Reporter<T>
   readonly reads: Reads<T>
+  readonly writes: Writes<T>
   readonly changes: Changes<T>
   readonly loads: Loads<T>
   /** Of the whole cache: the number of its namespaces, and the idle ones, the longest idle first. */
@@ -32,7 +34,8 @@ export class NamespaceState<T> {
     this.reporter = new Reporter(client, parent?.reporter)
     this.reads = new Reads(this.entries, this.reporter)
     this.loads = new Loads(this.entries, this.reads, this.reporter)
-    this.changes = new Changes(this.entries, this.reporter, this.loads.fences)
+    this.writes = new Writes(this.entries, this.reporter, this.loads.fences)
+    this.changes = new Changes(this.entries, this.reporter)
   }
 
   /** Returns the child namespace of this name, and counts one more user of the child. */

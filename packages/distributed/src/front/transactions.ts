@@ -9,8 +9,10 @@ import {
   type TransactionChanges,
   type TransactionWrite,
 } from '@mtaio/core/engine'
+import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import type { CallSettings } from './client.js'
+import type { Entries } from './entries.js'
 import { entryOf, touched } from './lifetime.js'
 import type { NamespaceState } from './namespace-state.js'
 
@@ -47,21 +49,36 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
     async commit(changes) {
       if (changes.reads.size + changes.writes.size === 0) return
       const call = client.call(settings)
-      await client.track(client.limit(commit(state, changes, call), settings.signal))
+      await client.limit(client.track(commit(state, changes, call)), settings.signal)
       await report(state, changes, call)
     },
   }
 }
 
-async function commit<T>(
-  { entries }: NamespaceState<T>,
-  { reads, writes }: Changes<T>,
-  call: StoreCall,
-): Promise<void> {
-  const { client, near } = entries
-  const { codec } = client.options
+/** Takes one turn for all keys of the transaction. */
+function commit<T>({ entries }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
+  const { reads, writes } = changes
   const keys = [...new Set([...reads.keys(), ...writes.keys()])]
-  await Promise.all(keys.map((key) => client.order.before(entries.fullKeyOf(key), call)))
+  const tags = new Set([
+    ...[...reads.values()].flatMap(({ token }) => token.entry?.tags ?? []),
+    ...[...writes.values()].flatMap((write) => (write.kind === 'set' ? (write.options.tags ?? []) : [])),
+  ])
+  const replaced = [...writes].filter(([, { kind }]) => kind !== 'touch').map(([key]) => key)
+  const toDiscard = (error: unknown): string[] => (mayBeLost(error) ? replaced : [])
+  return entries.run(entries.reserve(keys, { tags: [...tags] }), call, () => apply(entries, changes, call), toDiscard)
+}
+
+/**
+ * True if the commit may not have reached the store. The values that it replaces must not stay then. A commit that the store has
+ * refused, as for a conflict or for lack of a majority, changes nothing.
+ */
+function mayBeLost(error: unknown): boolean {
+  if (error instanceof CacheTransactionError) return error.code === 'UNKNOWN_OUTCOME'
+  return error instanceof CacheConnectionError && !(error instanceof CacheQuorumError)
+}
+
+async function apply<T>(entries: Entries<T>, { reads, writes }: Changes<T>, call: StoreCall): Promise<void> {
+  const { codec } = entries.client.options
   const now = entries.now()
   const hasExpired = ([, { value, token }]: [string, { value: T | undefined; token: Lookup }]): boolean =>
     value !== undefined && token.entry!.expiresAt <= now
@@ -77,11 +94,7 @@ async function commit<T>(
   }
   const stored = await Promise.all([...writes].map(async ([key, write]) => [key, await toEntry(key, write)] as const))
   const lookups = new Map([...reads].map(([key, { token }]) => [key, token]))
-  const dropNear = (): void => {
-    for (const key of writes.keys()) near?.drop(key)
-  }
-  dropNear()
-  const changed = await entries.store.commit(lookups, new Map(stored), call).finally(dropNear)
+  const changed = await entries.store.commit(lookups, new Map(stored), call)
   if (changed !== undefined) throw conflictError(changed)
 }
 

@@ -9,6 +9,7 @@ import type {
   Counter,
   FillResult,
   Invalidation,
+  InvalidationProgress,
   Lifetime,
   ReadOptions,
   StoreCall,
@@ -180,7 +181,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     return queue.write({ keys: rows.map(({ key }) => key), deadline, run })
   }
 
-  async invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
+  async invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void> {
     const { queue, backlog, clock, now } = this.context
     const [kind, names] = this.#targetOf(invalidation)
     const onDeleted = invalidation.kind === 'prefix' ? invalidation.onDeleted : undefined
@@ -191,7 +192,8 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       run: (database) => invalidate(database, kind, names, now(), listsKeys),
       onFailure: () => backlog.add(kind, names),
     })
-    // It has taken effect. The remaining steps free the room, and what half of the call's time is not enough for is left to housekeeping.
+    progress?.tookEffect()
+    // The remaining steps free the room, and what half of the call's time is not enough for is left to housekeeping.
     const end = listsKeys ? Number.POSITIVE_INFINITY : call.deadline - call.timeout / 2
     for (;;) {
       for (const key of step.deleted) onDeleted?.(this.names.given(key))

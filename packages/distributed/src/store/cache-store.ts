@@ -93,14 +93,25 @@ export type Invalidation =
   /** @param onDeleted - called for each live entry that was deleted */
   | { readonly kind: 'prefix'; readonly prefix: string; onDeleted(key: string): void }
 
+/** Lets a store tell the cache that later calls need not wait for the end of a long invalidation. */
+export interface InvalidationProgress {
+  /** Says that reads and writes see the invalidation. What remains only frees space. */
+  tookEffect(): void
+  /**
+   * For a prefix: says that the loads under way are fenced, and that the keys are now deleted one by one. Each deletion has to go
+   * through the returned function, which skips a key that this client has deleted ahead of the walk, and may have written since.
+   */
+  beginWalk(): (key: string, remove: () => Promise<void>) => Promise<void>
+}
+
 export interface Counter {
   readonly value: number
   readonly expiresAt: number
 }
 
 /**
- * The entries of one namespace. Calls for one key take effect in the order in which they were made, also if they are not awaited,
- * and so does an invalidation among them. Only a read may be overtaken, and show a change that was made after it.
+ * The entries of one namespace. A store need not keep calls in order: the cache makes a call only after the store has answered the
+ * earlier changes that concern the same entries. The exception is `increment`: concurrent increments of a key count in their order.
  *
  * Failures are `CacheError`s; a store that cannot be reached fails with `CacheConnectionError`.
  */
@@ -148,7 +159,7 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
     writes: ReadonlyMap<string, StoredEntry | undefined>,
     call: StoreCall,
   ): Promise<readonly string[] | undefined>
-  invalidate(invalidation: Invalidation, call: StoreCall): Promise<void>
+  invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void>
   /** The keys that start with `prefix`, in batches. It may name a key twice, and keys that hold no live entry. */
   scan(prefix: string, call: StoreCall): AsyncIterable<readonly string[]>
   /** Takes the right to load a key for at most `ttl`. Returns what gives it back, or `undefined` while another client has it. */

@@ -92,21 +92,6 @@ export const entryChecks: StoreChecks = {
     equal([await liveKeys(a, ''), (await a.read('p stale')).entry], [['other'], undefined])
   },
 
-  'calls for one key take effect in their order, also if they are not awaited': async (a) => {
-    const [, wasLive, removed] = await Promise.all([a.write('k', 'first'), a.remove('k'), a.get('k')])
-    const [, , , last] = await Promise.all([a.write('k', 'second'), a.remove('k'), a.write('k', 'third'), a.get('k')])
-    equal([wasLive, removed, last], [true, undefined, 'third'])
-  },
-
-  'an invalidation comes after earlier writes and before later ones, also if it is not awaited': async (a) => {
-    const tagged = { tags: ['t'] }
-    for (const invalidate of [() => a.clear(), () => a.deleteTag('t'), () => a.expireTag('t')]) {
-      const calls = [a.write('old', 'value', tagged), invalidate(), a.get('old'), a.write('new', 'value', tagged)]
-      const [, , read] = await Promise.all(calls)
-      equal([read, await a.get('old'), await a.get('new')], [undefined, undefined, 'value'], `${invalidate}`)
-    }
-  },
-
   'increment, if the store has it, adds to a number and keeps its expiry': async (a, b) => {
     if (a.space.increment === undefined) return
     const expiresAt = a.after(TTL)

@@ -40,15 +40,17 @@ export function reportOn(
   options: ReportOptions,
   call: StoreCall,
 ): Promise<KeyReport<StoredEntry>> {
-  const { store } = entries
+  const { store, client } = entries
   entries.checkKey(key)
-  return entries.inTurn(key, call, async () => {
+  const report = async (): Promise<KeyReport<StoredEntry>> => {
+    await client.order.beforeReport(entries, key, call)
     if (store.explain !== undefined) return store.explain(key, options, call)
     const { entry, staleSince, error } = await store.read(key, { withValue: options.withValue, purpose: 'look' }, call)
     if (error !== undefined) return { state: 'unreadable', remark: error.message }
     if (entry === undefined) return { state: 'absent' }
     return { state: staleSince === undefined ? 'live' : 'stale', entry, endedAt: staleSince }
-  })
+  }
+  return client.keepAlive(report())
 }
 
 /** Returns the report, changed to `'unreadable'` if a read would return a value that `decode` refuses. */

@@ -3,7 +3,7 @@
  */
 
 import type { CacheError } from '@mtaio/exceptions'
-import type { StoreCall } from '../../store/cache-store.js'
+import type { InvalidationProgress, StoreCall } from '../../store/cache-store.js'
 import { NO_TAGS } from '../format/envelope.js'
 import { type KeySpace, unusedKeyBeside } from '../format/keys.js'
 import { Action, markerStep, NO_MARKERS } from '../format/plan.js'
@@ -27,6 +27,7 @@ export async function deleteByPrefix(
   space: KeySpace,
   prefix: string,
   call: StoreCall,
+  progress: InvalidationProgress | undefined,
   remove: (name: string, call: Call) => Promise<void>,
 ): Promise<void> {
   try {
@@ -35,13 +36,14 @@ export async function deleteByPrefix(
     await replicas.formats.current.invalidations.fenceLoads(space, first, () =>
       fenceLoads(replicas, space, prefix, first),
     )
+    const visit = progress?.beginWalk() ?? ((_name, run) => run())
     const seen = new Set<string>()
     for await (const { keys } of scan(replicas, space.patternOf(prefix), () => nextStepOf(replicas, call))) {
       const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
       // Remembering the names pays only on independent servers, where each copy of an entry is found.
       if (replicas.replicas.length > 1) for (const name of names) seen.add(name)
       const step = nextStepOf(replicas, call)
-      await Promise.all(names.map((name) => remove(name, step)))
+      await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
     }
   } catch (error) {
     if (isOutage(error)) queue(replicas, space, prefix)

@@ -7,6 +7,7 @@ import type {
   Counter,
   FillResult,
   Invalidation,
+  InvalidationProgress,
   Lifetime,
   ReadOptions,
   StoreCall,
@@ -258,7 +259,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
     return commit(this.context, this.space, reads, writes, callOf(this.#replicas, call))
   }
 
-  invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
+  invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void> {
     const { context, space } = this
     if (invalidation.kind === 'clear') return clear(context, space, call)
     if (invalidation.kind !== 'prefix') {
@@ -267,7 +268,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
     // Keys that hold no value need no tombstone: the log of prefixes keeps loads out.
     const isOurs = ({ record, error }: Found): boolean =>
       error !== undefined || (record !== undefined && !record.isTombstone && record.owner === space.owner)
-    return deleteByPrefix(context, space, invalidation.prefix, call, async (name, step) => {
+    return deleteByPrefix(context, space, invalidation.prefix, call, progress, async (name, step) => {
       if (await this.#remove(name, step, isOurs)) invalidation.onDeleted(name)
     })
   }

@@ -1,0 +1,202 @@
+// @vitest-environment-options { "needsSqlite": true }
+import { TTLCache } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
+import { CacheConnectionError, CacheSerializationError, CacheTimeoutError, CacheValueError } from '@mtaio/exceptions'
+import { describe, expect, it } from 'vitest'
+import { openGatedCache, turnsOfTheLoop } from '../../../test-support/gated-store.js'
+
+const TAGGED = { tags: ['t'] }
+const never = () => new Promise<never>(() => undefined)
+
+async function keysOf(cache: { keys(): AsyncIterable<string> }) {
+  const keys: string[] = []
+  for await (const key of cache.keys()) keys.push(key)
+  return keys
+}
+
+function gate() {
+  let open!: () => void
+  const opened = new Promise<void>((resolve) => {
+    open = resolve
+  })
+  return { open, opened }
+}
+
+describe('over a store that reorders its calls', () => {
+  // biome-ignore format: a table
+  const calls: ((cache: any, key: string, tag: string, value: number) => Promise<unknown>)[] = [
+    (cache, key, _, value) => cache.set(key, value),
+    (cache, key, tag, value) => cache.set(key, value, { tags: [tag] }),
+    (cache, key, tag, value) => cache.setMany({ [key]: value, b1: value }, { tags: [tag] }),
+    (cache, key, tag, value) => cache.add(key, value, { tags: [tag] }),
+    (cache, key) => cache.delete(key),
+    (cache, key) => cache.take(key),
+    (cache, key) => cache.expire(key),
+    (cache, key) => cache.touch(key, 600),
+    (cache, key) => cache.increment(key),
+    (cache, _, tag) => cache.deleteByTag(tag),
+    (cache, _, tag) => cache.expireByTag(tag),
+    (cache, key) => cache.deleteByPrefix(key[0]),
+    (cache) => cache.clear(),
+  ]
+  const keys = ['a1', 'a2', 'b1']
+
+  it.each([1, 2, 3, 4])('changes that are not awaited end as in a local cache: seed %i', async (seed) => {
+    let state = seed
+    const random = (bound: number) => {
+      state = (Math.imul(state, 1103515245) + 12345) >>> 0
+      return (state >>> 16) % bound
+    }
+    const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
+    const local = new TTLCache()
+    for (let burst = 0; burst < 60; burst++) {
+      const steps = Array.from({ length: 2 + random(6) }, () => ({
+        call: calls[random(calls.length)]!,
+        key: keys[random(keys.length)]!,
+        tag: `t${random(2)}`,
+        value: random(1000),
+      }))
+      const run = async (each: TTLCache | typeof cache) => {
+        const answers = steps.map(({ call, key, tag, value }) => call(each, key, tag, value))
+        return [await each.getMany(keys), await Promise.all(answers)]
+      }
+      const story = steps.map(({ call, key, tag }) => `${call} ${key} ${tag}`).join('\n')
+      expect(await run(cache), story).toEqual(await run(local))
+    }
+  })
+
+  it('a write keeps its place while an asynchronous schema checks it, and drops out if that refuses', async () => {
+    const { cache } = openGatedCache()
+    const validate = async (value: any) => {
+      await turnsOfTheLoop(3)
+      return value > 0 ? { value } : { issues: [{ message: 'not positive' }] }
+    }
+    const slow = { '~standard': { version: 1, validate } } as const
+    const checked = cache.namespace('n', { schema: slow })
+    await Promise.all([checked.set('a', 1), checked.setMany({ b: 1 }), checked.add('c', 1), checked.clear()])
+    expect([...(await checked.getMany(['a', 'b', 'c'])).values()]).toEqual([undefined, undefined, undefined])
+    const results = await Promise.allSettled([1, 2, -1].map((value) => checked.set('a', value)))
+    expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected'])
+    await expect(checked.setMany({ a: 3, b: -1 })).rejects.toThrow(CacheValueError)
+    expect(await checked.get('a')).toBe(2)
+  })
+})
+
+describe('queues stay short:', () => {
+  it('a thousand writes and reads of one key share a few turns', async () => {
+    const { cache, calls } = openGatedCache()
+    await Promise.all(
+      Array.from({ length: 1000 }, (_, i) => [cache.delete('k'), cache.set('k', i), cache.get('k')]).flat(),
+    )
+    expect(await cache.get('k')).toBe(999)
+    expect(calls.filter(({ method }) => method !== 'read').length).toBeLessThan(20)
+  })
+
+  it.each([
+    ['deleteByTag', 't'],
+    ['deleteByPrefix', 'k'],
+  ] as const)('writes that alternate with %s do not wait for each other', async (invalidate, name) => {
+    let roundTrips = 0
+    let next: Promise<void> | undefined
+    const { cache } = openGatedCache(() => {
+      next ??= turnsOfTheLoop(5).then(() => {
+        roundTrips++
+        next = undefined
+      })
+      return next
+    })
+    await Promise.all(
+      Array.from({ length: 200 }, (_, i) => [cache[invalidate](name), cache.set(`k${i}`, i, TAGGED)]).flat(),
+    )
+    expect(roundTrips).toBeLessThan(40)
+    expect(await keysOf(cache)).toEqual(['k199'])
+  })
+
+  it('a slow tag invalidation holds up only the entries with its tag', async () => {
+    const { open, opened } = gate()
+    const { cache } = openGatedCache(({ method }) => (method === 'invalidate' ? opened : undefined))
+    await cache.setMany([
+      ['tagged', 1, TAGGED],
+      ['other', 1, { tags: ['u'] }],
+    ])
+    const [invalidation, read] = [cache.deleteByTag('t'), cache.get('tagged')]
+    expect([await cache.get('other'), await cache.increment('other'), await cache.delete('other')]).toEqual([
+      1,
+      2,
+      true,
+    ])
+    open()
+    expect(await Promise.all([invalidation, read])).toEqual([undefined, undefined])
+  })
+
+  it('a tag invalidation does not wait out a stuck change of an entry that it only may concern', async () => {
+    const clock = new ManualClock()
+    const { open, opened } = gate()
+    const { cache } = openGatedCache(({ method }) => (method === 'remove' ? opened : undefined), { clock })
+    await cache.set('k', 1, TAGGED)
+    const [stuck, invalidation] = [cache.delete('elsewhere'), cache.deleteByTag('t')]
+    await clock.advance(500)
+    await invalidation
+    expect(await cache.get('k')).toBeUndefined()
+    open()
+    await stuck
+  })
+})
+
+describe('a change that fails', () => {
+  const down = new CacheConnectionError('down')
+
+  it('because its turn comes too late removes the old value, after the earlier change', async () => {
+    const clock = new ManualClock()
+    const { open, opened } = gate()
+    const { cache } = openGatedCache(({ method }) => (method === 'write' ? opened : undefined), { clock })
+    const first = cache.set('k', 'first')
+    const late = cache
+      .with({ timeout: '100ms' })
+      .set('k', 'late')
+      .catch((error) => error)
+    await clock.advance(100)
+    expect(await late).toBeInstanceOf(CacheTimeoutError)
+    open()
+    await first
+    expect(await cache.get('k')).toBeUndefined()
+  })
+
+  const commit = (cache: any) => cache.transaction(async (txn: any) => txn.set('k', await txn.get('read')))
+  it.each([
+    ['set', 'write', (cache: any) => cache.set('k', 'new')],
+    ['setMany', 'write', (cache: any) => cache.setMany({ k: 'new' })],
+    ['commit', 'commit', commit],
+    ['expire', 'replace', (cache: any) => cache.expire('k')],
+    ['take', 'replace', (cache: any) => cache.take('k')],
+  ])('removes the old value: %s', async (_, failing, change) => {
+    let isDown = false
+    const { cache } = openGatedCache(({ method }) => (isDown && method === failing ? Promise.reject(down) : undefined))
+    await cache.setMany({ k: 'old', read: 'kept' })
+    isDown = true
+    await expect(change(cache)).rejects.toBe(down)
+    expect([await cache.get('k'), await cache.get('read')]).toEqual([undefined, 'kept'])
+  })
+
+  it('removes the old value if the codec or the store refuses the new one', async () => {
+    const { cache } = openGatedCache(undefined, { maxBytes: '1mb' })
+    await cache.setMany({ a: 'old', b: 'old', c: 'old', d: 'old', e: 'old' })
+    await expect(cache.set('a', never)).rejects.toThrow(CacheSerializationError)
+    await expect(cache.setMany({ b: 'new', c: never })).rejects.toThrow(CacheSerializationError)
+    await expect(cache.set('d', 'x'.repeat(2 ** 21))).rejects.toThrow(CacheValueError)
+    const writes = await Promise.allSettled(['one', 'two', 'x'.repeat(2 ** 21)].map((value) => cache.set('e', value)))
+    expect(writes.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected'])
+    expect(await keysOf(cache)).toEqual([])
+  })
+
+  it('keeps the value if the call would not have replaced it, or its arguments are invalid', async () => {
+    const { cache } = openGatedCache(({ method }) =>
+      /touch|increment/.test(method) ? Promise.reject(down) : undefined,
+    )
+    await cache.set('k', 1)
+    const failures = [cache.touch('k', 5), cache.increment('k'), cache.add('k', never), cache.set('k', never, 'soon')]
+    for (const { status } of await Promise.allSettled([...failures, cache.set('k', undefined)]))
+      expect(status).toBe('rejected')
+    expect(await cache.get('k')).toBe(1)
+  })
+})

@@ -1,0 +1,35 @@
+/**
+ * A `deleteByPrefix` that the store carries out key by key. Such a walk can take minutes, so later calls do not wait for its end.
+ * Instead a call for a key with the prefix has that key deleted ahead of the walk, and the walk then leaves the key alone.
+ */
+export class PrefixWalk {
+  /** The deletions that later calls have asked for. Kept to the end, because the walk can meet a key at any time, and twice. */
+  readonly #early = new Map<string, Promise<void>>()
+  /** The walk's own deletions that are under way. */
+  readonly #running = new Map<string, Promise<void>>()
+
+  /**
+   * @param fullPrefix - the prefix with the names of the cache and the namespace
+   * @param remove - deletes one key of the namespace
+   */
+  constructor(
+    readonly fullPrefix: string,
+    private readonly remove: (key: string) => Promise<void>,
+  ) {}
+
+  /** Resolves when the walk is done with the key. Never rejects: the store queues a deletion that fails. */
+  deleteNow(key: string): Promise<void> {
+    const deletion = this.#early.get(key) ?? this.#running.get(key) ?? this.remove(key)
+    this.#early.set(key, deletion)
+    return deletion.catch(() => undefined)
+  }
+
+  /** For the store: runs `remove`, unless the key is dealt with already. */
+  readonly visit = (key: string, remove: () => Promise<void>): Promise<void> => {
+    const known = this.#early.get(key) ?? this.#running.get(key)
+    if (known !== undefined) return known
+    const deletion = remove().finally(() => this.#running.delete(key))
+    this.#running.set(key, deletion)
+    return deletion
+  }
+}
