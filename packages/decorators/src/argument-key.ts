@@ -10,6 +10,7 @@ import { quoted } from '@mtaio/core/engine'
 import { CacheKeyError } from '@mtaio/exceptions'
 import { BUILT_IN, countElements, isBareTypedArray } from './built-in-values.js'
 import { libraryValueOf } from './library-values.js'
+import { type Copy, encodePlainList } from './plain-key.js'
 import { hiddenKeysOf, isPlainObject, mayHideState, symbolsOf } from './plain-objects.js'
 import { sha256 } from './sha256.js'
 
@@ -43,13 +44,15 @@ export interface Encoding {
   readonly ignoresOrder?: boolean
   /** Leaves out properties that are not enumerable, as the keys of release 1.0 did. */
   readonly ignoresHidden?: boolean
+  /** Receives copies of all objects among the values if these are plain data, and else none. */
+  readonly copies?: Copy[]
   /** Receives the classes whose names are in the key. */
   readonly classes?: object[]
 }
 
 /** @throws CacheKeyError for functions, unregistered symbols, instances of classes that may hide something, and circular structures */
 export function argumentKey(args: readonly unknown[], names: ClassNames, encoding?: Encoding): string {
-  const [only] = args
+  const only = args[0]
   const isPlain = args.length === 1 && typeof only === 'string' && PLAIN.test(only)
   const key = isPlain ? only : encodeList(args, names, encoding)
   return key.length <= MAX_LENGTH ? key : `#${sha256(key)}`
@@ -58,7 +61,12 @@ export function argumentKey(args: readonly unknown[], names: ClassNames, encodin
 /** Returns the values in parentheses. No list is the beginning of another. */
 export function encodeList(values: readonly unknown[], names: ClassNames, encoding: Encoding = {}): string {
   try {
-    const text = values.map(new Encoder(names, encoding).encode).join()
+    const { copies = [], ignoresOrder, ignoresHidden } = encoding
+    let text = ignoresOrder || ignoresHidden ? undefined : encodePlainList(values, copies)
+    if (text === undefined) {
+      copies.length = 0
+      text = values.map(new Encoder(names, encoding).encode).join()
+    }
     // In a cluster, the first `{…}` of a key decides on its nodes: unless it is empty, all results for one `{"deep":true}`
     // would be on the same.
     return text.includes('{') ? `({}${text})` : `(${text})`
@@ -73,7 +81,7 @@ export function encodeList(values: readonly unknown[], names: ClassNames, encodi
 export class HiddenStateError extends CacheKeyError {}
 
 /** Writes the values of one key, within its limits. */
-class Encoder {
+export class Encoder {
   /** The objects that are being written, the outermost first. */
   readonly #path: object[] = []
   #values = 0

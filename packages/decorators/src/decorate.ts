@@ -83,8 +83,15 @@ function wrapperOf({ original, member }: Decorated, { call, ...controls }: { cal
   if (/Generator/.test(Object.prototype.toString.call(original))) {
     throw new CacheConfigError(`${original.name}() is a generator, whose items can be read only once: return an array`)
   }
-  const wrapper = async function (this: unknown, ...args: unknown[]): Promise<unknown> {
-    return call(this, args)
+  // An async function would wrap the promise of each hit in another one. A method, like an async function, is no constructor.
+  const { wrapper } = {
+    wrapper(this: unknown, ...args: unknown[]): Promise<unknown> {
+      try {
+        return Promise.resolve(call(this, args))
+      } catch (error) {
+        return Promise.reject(error)
+      }
+    },
   }
   carryOver(original, wrapper)
   const define = (name: string, value: unknown) => Object.defineProperty(wrapper, name, { value, configurable: true })

@@ -10,6 +10,7 @@ import { argumentKey, ClassNames, type Encoding, encodeList, HiddenStateError } 
 import { countVisibleArguments, unwrapped, withoutSignals } from './call.js'
 import { Build, hasMinifiedName } from './fingerprint.js'
 import { originOf } from './origin.js'
+import type { Copy } from './plain-key.js'
 import { isPlainObject } from './plain-objects.js'
 import type { AnyFunction, CallOptions } from './types.js'
 
@@ -40,6 +41,8 @@ export class Decorated {
   readonly #build = new Build()
   /** By the function, or by the class that the method is called on. */
   readonly #origins = new WeakMap<object, string>()
+  /** The beginning of every address of a plain function, in the cache that it used last. */
+  #fixed: { readonly cache: Cache; readonly prefix: Address } | undefined
 
   /**
    * @param source - the cache, or a function of `this` that returns it
@@ -65,11 +68,20 @@ export class Decorated {
     return this.prefixOf(cache, self, encoding) + own
   }
 
-  addressOf(cache: Cache, self: unknown, args: unknown[]): Address {
+  /** @param copies - receives copies of all objects among the arguments, if the key is made of these and they are plain data */
+  addressOf(cache: Cache, self: unknown, args: unknown[], copies: Copy[] = []): Address {
     const classes: object[] = []
+    const own = this.argumentKeyOf(args, { classes, copies })
+    const isFixed = self === undefined && this.member === undefined && this.options.keyThis === undefined
+    if (!isFixed || classes.length > 0) return withSuffix(this.#addressOfPrefix(cache, self, classes), own)
+    if (this.#fixed?.cache !== cache) this.#fixed = { cache, prefix: this.#addressOfPrefix(cache, self, classes) }
+    return withSuffix(this.#fixed.prefix, own)
+  }
+
+  /** @param classes - those of the arguments */
+  #addressOfPrefix(cache: Cache, self: unknown, classes: object[]): Address {
     const named: object[] = []
-    const own = this.argumentKeyOf(args, { classes })
-    const key = this.prefixOf(cache, self, { classes }, named) + own
+    const key = this.prefixOf(cache, self, { classes }, named)
     const fingerprint = this.#fingerprintOf(cache, named, classes) + this.#originIn(cache, named)
     return { key, fingerprint: fingerprint === '' ? undefined : fingerprint }
   }
@@ -92,12 +104,14 @@ export class Decorated {
   /** The part of the key that the arguments make up. */
   argumentKeyOf(args: unknown[], encoding?: Encoding): string {
     const { key } = this.options
-    const identity = key === undefined ? withoutSignals(this.visibleOf(args)) : [key(...args)]
-    const [own] = identity
+    const visible = this.visibleOf(args)
+    const identity = key === undefined ? withoutSignals(visible) : [key(...args)]
+    const own = identity[0]
     if (key !== undefined && (own === undefined || isPromise(own))) {
       throw new CacheKeyError(`\`key\` of ${this.original.name}() returned ${quoted(own)}, which identifies no call`)
     }
-    return argumentKey(identity, this.#classNames, encoding)
+    // Copies of other objects than the arguments cannot restore these.
+    return argumentKey(identity, this.#classNames, identity === visible ? encoding : { ...encoding, copies: [] })
   }
 
   visibleOf(args: unknown[]): unknown[] {
@@ -249,6 +263,10 @@ export class Decorated {
     }
     return false
   }
+}
+
+function withSuffix({ key, fingerprint }: Address, suffix: string): Address {
+  return { key: key + suffix, fingerprint }
 }
 
 /** Returns what `derive` makes of a call, or `undefined` if a non-enumerable property leaves it without a key. Warns once if so. */

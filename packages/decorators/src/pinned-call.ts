@@ -10,6 +10,7 @@
  */
 import type { Cache } from '@mtaio/core'
 import type { Decorated } from './decorated.js'
+import type { Copy } from './plain-key.js'
 import { isObject, Snapshot } from './snapshot.js'
 
 /** What a run returned, and whether that belongs to the call's key. If not, it is for this caller alone. */
@@ -22,35 +23,39 @@ export class PinnedCall {
   readonly key: string
   readonly fingerprint: string | undefined
   readonly tags: readonly string[] | undefined
-  /** `undefined` if nothing that the key depends on can change. */
+  /** Whether anything that the key depends on can change. */
+  readonly #mayChange: boolean
+  /** What deriving the key has copied. Only a call that must restore its arguments makes a snapshot of that. */
+  readonly #copies: Copy[] = []
   readonly #snapshot: Snapshot | undefined
 
   /** @throws CacheKeyError if the call has no key */
   constructor(
-    private readonly decorated: Decorated,
+    readonly decorated: Decorated,
     readonly cache: Cache,
-    private readonly self: unknown,
-    private readonly args: unknown[],
+    readonly self: unknown,
+    readonly args: unknown[],
   ) {
     const { key, keyThis, tags } = decorated.options
-    const address = decorated.addressOf(cache, self, args)
+    const address = decorated.addressOf(cache, self, args, this.#copies)
     this.key = address.key
     this.fingerprint = address.fingerprint
     this.tags = tags?.(...args)
     const counted = key === undefined ? decorated.visibleOf(args) : args
-    const mayChange = keyThis !== undefined || counted.some(isObject)
-    this.#snapshot = mayChange ? new Snapshot(counted, key !== undefined) : undefined
+    const hasObjects = counted.some(isObject)
+    this.#mayChange = hasObjects || keyThis !== undefined
+    this.#snapshot = hasObjects && this.#copies.length === 0 ? Snapshot.take(counted, key !== undefined) : undefined
   }
 
   /** Returns the arguments as they were, as far as they can be restored. */
   originalArguments(): unknown[] {
-    return this.#snapshot === undefined || this.#keyOf(this.args) === this.key ? this.args : this.#restore()
+    return !this.#mayChange || this.#keyOf(this.args) === this.key ? this.args : this.#restore()
   }
 
   /** Runs the function: once, or twice if the arguments change while it runs. */
   async run(invoke: (args: unknown[]) => unknown): Promise<Outcome> {
     const { decorated } = this
-    if (this.#snapshot === undefined) return { result: await invoke(this.args), isForKey: true }
+    if (!this.#mayChange) return { result: await invoke(this.args), isForKey: true }
     const args = decorated.changesArguments ? this.#restore() : this.originalArguments()
     if (this.#keyOf(args) !== this.key) return { result: await invoke(args), isForKey: false }
     const first = await this.#watch(invoke, args)
@@ -77,7 +82,8 @@ export class PinnedCall {
   }
 
   #restore(): unknown[] {
-    return this.#snapshot?.restore(this.args, this.decorated.changesArguments) ?? this.args
+    const snapshot = this.#snapshot ?? Snapshot.ofCopies(this.#copies)
+    return snapshot.restore(this.args, this.decorated.changesArguments)
   }
 
   #keyOf(args: unknown[]): string | undefined {

@@ -1,5 +1,6 @@
 /** Arguments as they were when a function was called, for a caller that changes them while the cache is read. */
 import { isSignal } from './call.js'
+import type { Copy } from './plain-key.js'
 import { hiddenKeysOf, isPlainObject, mayHideState } from './plain-objects.js'
 
 /** How one kind of object is taken apart, one level deep, and made again. */
@@ -53,19 +54,31 @@ export class Snapshot {
    *
    * @param areForeign - whether they may hold anything, such as connections. Then only data is saved, and no getter runs.
    */
-  constructor(args: readonly unknown[], areForeign: boolean) {
+  static take(args: readonly unknown[], areForeign: boolean): Snapshot {
+    const snapshot = new Snapshot()
     let room = areForeign ? MAX_FOREIGN_PARTS : MAX_PARTS
     const queue = args.filter(isObject)
     for (const value of queue) {
-      if (this.#saved.has(value)) continue
+      if (snapshot.#saved.has(value)) continue
       const kind = kindOf(value, areForeign, room)
       if (kind === undefined) continue
       const parts = kind.partsOf(value)
       room -= parts.length
-      if (room < 0) return
-      this.#saved.set(value, { kind, parts })
+      if (room < 0) break
+      snapshot.#saved.set(value, { kind, parts })
       for (const part of parts) if (isObject(part)) queue.push(part)
     }
+    return snapshot
+  }
+
+  /** Returns the snapshot of the moment at which the copies were made. */
+  static ofCopies(copies: readonly Copy[]): Snapshot {
+    const snapshot = new Snapshot()
+    for (const [original, copy] of copies) {
+      const kind: Kind = Array.isArray(copy) ? LIST : PROPERTIES
+      snapshot.#saved.set(original, { kind, parts: kind.partsOf(copy) })
+    }
+    return snapshot
   }
 
   /**

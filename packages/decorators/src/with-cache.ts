@@ -56,7 +56,7 @@ export function withCache(source: CacheSource<any, any>, options: WithCacheOptio
     }
     return {
       call: (self, args) => call(decorated, self, args, loading),
-      refresh: (self, args) => call(decorated, self, args, { ...loading, force: true }),
+      refresh: async (self, args) => call(decorated, self, args, { ...loading, force: true }),
       invalidate: (self, args) => invalidate(decorated, self, args),
       keyOf: (self, args) => decorated.keyOf(decorated.cacheOf(self), self, args),
     }
@@ -69,22 +69,38 @@ export function withCache(source: CacheSource<any, any>, options: WithCacheOptio
   return decorate
 }
 
-async function call(decorated: Decorated, self: unknown, args: unknown[], loading?: GetOrSetOptions): Promise<unknown> {
-  const { original, options } = decorated
-  const isUsed = options.when === undefined || options.when(...args)
-  let pinned: PinnedCall | undefined
-  if (isPromise(isUsed)) {
-    // The arguments may change while `when` decides.
-    try {
-      pinned = pin(decorated, self, args)
-    } catch (error) {
-      // A call that `when` keeps from the cache needs no key.
-      if (await isUsed) throw error
-    }
-    if (!(await isUsed)) return original.apply(self, pinned?.originalArguments() ?? args)
-  } else if (isUsed) pinned = pin(decorated, self, args)
-  if (pinned === undefined) return original.apply(self, args)
+/** Neither this nor `readOrRun` is an async function, whose promises would cost more than a hit in memory does. */
+function call(decorated: Decorated, self: unknown, args: unknown[], loading?: GetOrSetOptions): unknown {
+  const { when } = decorated.options
+  const isUsed = when === undefined || when(...args)
+  if (isPromise(isUsed)) return callOnceDecided(decorated, self, args, loading, isUsed)
+  const pinned = isUsed ? pin(decorated, self, args) : undefined
+  return pinned === undefined ? decorated.original.apply(self, args) : readOrRun(pinned, loading)
+}
 
+async function callOnceDecided(
+  decorated: Decorated,
+  self: unknown,
+  args: unknown[],
+  loading: GetOrSetOptions | undefined,
+  isUsed: Promise<boolean>,
+): Promise<unknown> {
+  let pinned: PinnedCall | undefined
+  // The arguments may change while `when` decides.
+  try {
+    pinned = pin(decorated, self, args)
+  } catch (error) {
+    // A call that `when` keeps from the cache needs no key.
+    if (await isUsed) throw error
+  }
+  if ((await isUsed) && pinned !== undefined) return readOrRun(pinned, loading)
+  return decorated.original.apply(self, pinned?.originalArguments() ?? args)
+}
+
+/** Every call goes through `getOrSet`, where the cache passes on tags, minds database transactions and verifies hits. */
+function readOrRun(pinned: PinnedCall, loading: GetOrSetOptions | undefined): Promise<unknown> {
+  const { decorated, self, args } = pinned
+  const { original, options } = decorated
   const { cache, key, fingerprint, tags } = pinned
   const signals = signalsOf(args)
   let withheld: Outcome | undefined
@@ -107,9 +123,10 @@ async function call(decorated: Decorated, self: unknown, args: unknown[], loadin
   // With the tags known from the start, a call that follows their invalidation does not join an older load.
   const how = (signal ?? fingerprint ?? tags) === undefined ? loading : { ...loading, signal, fingerprint, tags }
   const withheldBefore = withheldResults
-  const result = await cache.getOrSet(key, load, how)
-  if (result !== undefined || withheldResults === withheldBefore) return result
-  return withheld === undefined ? original.apply(self, pinned.originalArguments()) : withheld.result
+  return Promise.resolve(cache.getOrSet(key, load, how)).then((result) => {
+    if (result !== undefined || withheldResults === withheldBefore) return result
+    return withheld === undefined ? original.apply(self, pinned.originalArguments()) : withheld.result
+  })
 }
 
 /** Returns the call with its key, or `undefined` if it does not use the cache. */

@@ -1,0 +1,85 @@
+/**
+ * The fast path of `argument-key.ts`, for what most calls pass: small trees of object literals, arrays and primitives. It writes
+ * the same text as the general encoder, and gives up on everything else, such as symbols, holes and hidden properties.
+ */
+
+/** An object or array among the arguments, and a shallow copy of it. */
+export type Copy = readonly [original: object, copy: object]
+
+/** Far below the limits of the general encoder, which so decides on all that is large or circular. */
+const MAX_OBJECTS = 64
+const MAX_WIDTH = 64
+const MAX_STRING_LENGTH = 512
+
+/** What `JSON.stringify` may escape. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: JSON escapes them
+const ESCAPED = /["\\\x00-\x1f\ud800-\udfff]/
+
+/**
+ * Returns the values separated by commas, or `undefined` if the general encoder is needed.
+ *
+ * @param copies - receives the objects as they are now, which spares a `Snapshot` its own walk
+ */
+export function encodePlainList(values: readonly unknown[], copies: Copy[], areArguments = true): string | undefined {
+  let text = ''
+  for (let index = 0; index < values.length; index++) {
+    const item = encodeValue(values[index], copies, areArguments)
+    if (item === undefined) return undefined
+    text = index === 0 ? item : `${text},${item}`
+  }
+  return text
+}
+
+function encodeValue(value: unknown, copies: Copy[], isArgument: boolean): string | undefined {
+  if (typeof value === 'string') return value.length > MAX_STRING_LENGTH ? undefined : quote(value)
+  if (typeof value === 'number') return Object.is(value, -0) ? '-0' : `${value}`
+  if (typeof value === 'boolean' || value === null || value === undefined) return `${value}`
+  if (typeof value !== 'object' || copies.length === MAX_OBJECTS) return undefined
+  const prototype: unknown = Object.getPrototypeOf(value)
+  if (Array.isArray(value)) return prototype === Array.prototype ? encodeArray(value, copies) : undefined
+  return prototype === Object.prototype ? encodeObject(value, copies, isArgument) : undefined
+}
+
+function encodeArray(array: readonly unknown[], copies: Copy[]): string | undefined {
+  // Its keys are the indices and `length`. Another key could make up for a hole, so each index is asked for.
+  if (array.length > MAX_WIDTH || Reflect.ownKeys(array).length !== array.length + 1) return undefined
+  for (let index = 0; index < array.length; index++) {
+    if (!Object.prototype.propertyIsEnumerable.call(array, index)) return undefined
+  }
+  const copy = array.slice()
+  copies.push([array, copy])
+  const text = encodePlainList(copy, copies, false)
+  return text === undefined ? undefined : `[${text}]`
+}
+
+function encodeObject(object: object, copies: Copy[], isArgument: boolean): string | undefined {
+  const names = Object.keys(object)
+  // Together these two are faster than `Reflect.ownKeys`.
+  if (names.length > MAX_WIDTH || Object.getOwnPropertyNames(object).length !== names.length) return undefined
+  if (Object.getOwnPropertySymbols(object).length > 0) return undefined
+  if (Object.prototype.toString.call(object) !== '[object Object]') return undefined
+  const copy: Record<string, unknown> = { ...object }
+  copies.push([object, copy])
+  if (isArgument) insertionSort(names)
+  let text = ''
+  for (const name of names) {
+    const value = encodeValue(copy[name], copies, false)
+    if (value === undefined) return undefined
+    text += `${text === '' ? '' : ','}${quote(name)}:${value}`
+  }
+  return `{${text}}`
+}
+
+function quote(text: string): string {
+  return ESCAPED.test(text) ? JSON.stringify(text) : `"${text}"`
+}
+
+/** For a few names, `Array.prototype.sort` takes several times as long. */
+function insertionSort(names: string[]): void {
+  for (let next = 1; next < names.length; next++) {
+    const name = names[next]!
+    let at = next
+    for (; at > 0 && names[at - 1]! > name; at--) names[at] = names[at - 1]!
+    names[at] = name
+  }
+}
