@@ -7,6 +7,7 @@ packages:
 onlyBuiltDependencies:
   - esbuild
 ignoredBuiltDependencies:
+  - es5-ext
   - msgpackr-extract
 # The root manifest is also read by npm, which does not know `workspace:`. See scripts/git-install/build.mjs.
 overrides:

@@ -45,6 +45,7 @@ export interface Contender {
 
 /** All ratios are to this one. */
 export const REFERENCE = 'lru-cache'
+export const EXACT_REFERENCE = 'lru-cache exact'
 
 const TTL_SECONDS = DEFAULT_WORKLOAD.ttlSeconds
 const TTL_MS = TTL_SECONDS * 1000
@@ -53,29 +54,12 @@ export const CONTENDERS: Readonly<Record<string, Contender>> = {
   mtaio: mtaio('LRU'),
   'mtaio LFU': mtaio('LFU'),
   'mtaio FIFO': mtaio('FIFO'),
-  [REFERENCE]: {
-    package: 'lru-cache',
-    eviction: 'LRU',
-    note: 'asynchronous `get` by an `async` function around it, `getOrSet` by `fetch`, expiry by `ttlAutopurge`',
-    async load() {
-      const { LRUCache } = await import('lru-cache')
-      return {
-        sync: (max, seconds) => new LRUCache<string, Value>({ max, ttl: seconds * 1000 }),
-        async(max) {
-          const cache = new LRUCache<string, Value>({ max, ttl: TTL_MS })
-          return { get: async (key) => cache.get(key), set: async (key, value) => cache.set(key, value) }
-        },
-        loading(max, load) {
-          const cache = new LRUCache<string, Value>({ max, ttl: TTL_MS, fetchMethod: load })
-          return (key) => cache.fetch(key) as Promise<Value>
-        },
-        expiring(max, seconds) {
-          const cache = new LRUCache<string, Value>({ max, ttl: seconds * 1000, ttlAutopurge: true })
-          return withEntries(cache, () => cache.size)
-        },
-      }
-    },
-  },
+  [REFERENCE]: lruCache(
+    'asynchronous `get` by an `async` function around it, `getOrSet` by `fetch`, expiry by `ttlAutopurge`',
+  ),
+  [EXACT_REFERENCE]: lruCache('`ttlResolution: 0`: each hit reads the clock, as an awaited hit of mtaio does', {
+    ttlResolution: 0,
+  }),
   '@isaacs/ttlcache': {
     package: '@isaacs/ttlcache',
     eviction: 'soonest to expire',
@@ -215,6 +199,32 @@ function mtaio(eviction: 'LRU' | 'LFU' | 'FIFO'): Contender {
         expiring(maxSize, defaultTtl) {
           const { sync } = new TTLCache<Value>({ maxSize, defaultTtl, evictionPolicy, cleanupInterval: 1 })
           return withEntries(sync, () => sync.getStats().items)
+        },
+      }
+    },
+  }
+}
+
+function lruCache(note: string, options: { ttlResolution?: number } = {}): Contender {
+  return {
+    package: 'lru-cache',
+    eviction: 'LRU',
+    note,
+    async load() {
+      const { LRUCache } = await import('lru-cache')
+      return {
+        sync: (max, seconds) => new LRUCache<string, Value>({ ...options, max, ttl: seconds * 1000 }),
+        async(max) {
+          const cache = new LRUCache<string, Value>({ ...options, max, ttl: TTL_MS })
+          return { get: async (key) => cache.get(key), set: async (key, value) => cache.set(key, value) }
+        },
+        loading(max, load) {
+          const cache = new LRUCache<string, Value>({ ...options, max, ttl: TTL_MS, fetchMethod: load })
+          return (key) => cache.fetch(key) as Promise<Value>
+        },
+        expiring(max, seconds) {
+          const cache = new LRUCache<string, Value>({ ...options, max, ttl: seconds * 1000, ttlAutopurge: true })
+          return withEntries(cache, () => cache.size)
         },
       }
     },

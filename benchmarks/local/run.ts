@@ -11,7 +11,7 @@ import { seededRandom, shuffled } from '../measure/random.js'
 import { measureByTurns } from '../measure/turns.js'
 import { CELL_NAMES } from './cells.js'
 import { chartOf } from './chart.js'
-import { CONTENDERS, REFERENCE } from './contenders.js'
+import { CONTENDERS, EXACT_REFERENCE, REFERENCE } from './contenders.js'
 import { type Cell, cellOf, type Results, reportOf, rounded } from './results.js'
 import type { Job } from './worker.js'
 import { DEFAULT_WORKLOAD, DEFAULT_WORKLOAD_NAME, WORKLOADS, type Workload } from './workload.js'
@@ -133,8 +133,8 @@ function compare(rounds: readonly Round[]): Record<string, Record<string, Cell>>
 /** One round only, because it takes long. */
 async function measureMillion(node: string, names: readonly string[]): Promise<Round> {
   process.stderr.write('a million entries\n')
-  // mtaio's other policies cost a few bytes more and pause alike.
-  const libraries = names.filter((name) => !name.startsWith('mtaio '))
+  // Other settings of a library cost a few bytes more at most, and pause alike.
+  const libraries = names.filter((name) => !name.startsWith('mtaio ') && name !== EXACT_REFERENCE)
   const round = await runTrials(node, libraries, ['growth', 'expiry'], { ...DEFAULT_WORKLOAD, entries: 1_000_000 }, 1)
   const rows = Object.entries(round).filter(([, numbers]) => Object.keys(numbers).length > 0)
   for (const [, numbers] of rows) for (const name in numbers) numbers[name] = rounded(numbers[name])

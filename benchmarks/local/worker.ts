@@ -1,10 +1,10 @@
 /** The measuring process: one contender in one setting. Takes a `Job`, and sends its numbers. */
 import { seededRandom, shuffled } from '../measure/random.js'
 import { finish, nextTurn } from '../measure/turns.js'
-import { ASYNC_CELLS, CALLS, checksum, EVICTING, type Pass, requestsFor, type Setting, SYNC_CELLS } from './cells.js'
+import { ASYNC_CELLS, checksum, EVICTING, type Setting, SYNC_CELLS } from './cells.js'
 import { CONTENDERS, type SyncCache } from './contenders.js'
 import { expiry, growth } from './million.js'
-import { fasterQuarter } from './results.js'
+import { nsOf, TURNS } from './timing.js'
 import { buildKey, KEY_FORMS, type Workload } from './workload.js'
 
 export interface Job extends Workload {
@@ -14,9 +14,6 @@ export interface Job extends Workload {
   /** Time spent on each cell, after as much to warm it up. */
   readonly ms: number
 }
-
-/** In each cell. */
-const TURNS = 4
 
 async function numbersOf(job: Job): Promise<Record<string, number>> {
   const { eviction, load } = CONTENDERS[job.contender]
@@ -36,35 +33,6 @@ async function numbersOf(job: Job): Promise<Record<string, number>> {
     times[name] = await nsOf(await cells[name](setting), job)
   }
   return times
-}
-
-/**
- * Nanoseconds for a call, in the faster quarter of many short stretches: what else runs on the machine only adds time. So garbage
- * collection counts where it is frequent.
- */
-async function nsOf(pass: Pass, { entries, ms }: Job): Promise<number> {
-  const round = requestsFor(entries)
-  let at = 0
-  const times: number[] = []
-  const run = async (duration: number) => {
-    const end = performance.now() + duration
-    for (let start = performance.now(); start < end; start = performance.now()) {
-      for (let each = 0; each < 2; each++) {
-        const pending = pass(at)
-        if (pending) await pending
-        at = (at + CALLS) % round
-      }
-      times.push(((performance.now() - start) * 1e6) / (2 * CALLS))
-    }
-  }
-  await run(ms)
-  times.length = 0
-  await globalThis.gc!()
-  for (let turn = 0; turn < TURNS; turn++) {
-    await nextTurn()
-    await run(ms / TURNS)
-  }
-  return fasterQuarter(times)
 }
 
 /**
