@@ -1,11 +1,11 @@
 /**
- * Finds out what answers at an address, in one round trip that changes nothing and needs no right beyond EVAL and EVALSHA:
+ * Finds out what answers at an address, by commands that change nothing and need no right beyond EVAL and EVALSHA:
  *
  * - EVAL of an empty script with keys of many slots. CROSSSLOT means that slots are enforced. MGET would not show it: Redis
  *   Enterprise allows that across slots.
- * - EVALSHA of the same script with each key. MOVED means that there are other masters. NOSCRIPT means that the key has led to
- *   another server than the first did, as behind a proxy.
- * - CLUSTER SLOTS, for the servers of a Redis Cluster.
+ * - CLUSTER SLOTS, for the servers of a Redis Cluster. A plain server refuses it in known words, which ends the probe.
+ * - Otherwise, in a second round trip, EVALSHA of the same script with single keys. MOVED means that there are other masters. NOSCRIPT
+ *   means that the key has led to another server than the first did, as behind a proxy.
  *
  * Only Sentinels and proxies take further round trips, and only a proxy is written to.
  */
@@ -40,6 +40,9 @@ const INCONCLUSIVE = new Set(['NOAUTH', 'WRONGPASS', 'DENIED', 'CERTIFICATE', 'T
 /** Passing errors that a server gives although it has looked at the keys. */
 const CONCLUSIVE = new Set(['CLUSTERDOWN', 'TRYAGAIN', 'READONLY', 'NOREPLICAS'])
 
+/** What Redis, Valkey and Kvrocks answer to CLUSTER without cluster mode. */
+const NO_CLUSTER = /cluster support disabled|cluster mode is not enabled/i
+
 export class Probe {
   constructor(
     private readonly server: Pick<Server, 'name' | 'dispatch'>,
@@ -57,18 +60,22 @@ export class Probe {
     const together = keys.slice(0, KEYS_TOGETHER)
     // Each namespace has a script of its own, which is only ever sent to the server of its first key.
     const script = `return 1 -- ${sha1Of(this.namespace)}`
-    const [evaluated, slots, ...routed] = await Promise.all([
+    const [evaluated, slots] = await Promise.all([
       this.ask(['EVAL', script, String(together.length), ...together]),
       host === undefined ? null : this.ask(['CLUSTER', 'SLOTS']),
-      ...keys.slice(1).map((key) => this.ask(['EVALSHA', sha1Of(script), '1', key])),
     ])
     // Proxies refuse CLUSTER in words of their own. A lost connection also fails the commands behind it.
-    for (const outcome of [evaluated, ...routed]) if (isInconclusive(outcome)) throw outcome
-    const codes = new Set([evaluated, ...routed].map(codeOf))
+    if (isInconclusive(evaluated)) throw evaluated
+    if (isPlainServer(evaluated, slots)) return { kind: 'server' }
     const map = slots instanceof CacheError ? undefined : parseSlotMap(slots, host ?? '')
     // Some servers answer CLUSTER SLOTS for the sake of Cluster clients, and enforce nothing.
     const crossesSlots = codeOf(evaluated) === undefined && new Set(together.map(slotOf)).size > 1
-    if (map !== undefined && !crossesSlots) return this.clusterOrProxy(map, keys, routed, codes.has('MOVED'))
+    const isCluster = map !== undefined && !crossesSlots
+    const routedKeys = isCluster ? keysOfTwoMasters(map, keys) : keys.slice(1)
+    const routed = await Promise.all(routedKeys.map((key) => this.ask(['EVALSHA', sha1Of(script), '1', key])))
+    for (const outcome of routed) if (isInconclusive(outcome)) throw outcome
+    const codes = new Set([evaluated, ...routed].map(codeOf))
+    if (isCluster) return this.clusterOrProxy(map, routed, codes.has('MOVED'))
     if (codes.has('MOVED')) throw hiddenClusterError(this.server.name, slots)
     if (codes.has('CLUSTERDOWN')) throw [evaluated, ...routed].find((outcome) => codeOf(outcome) === 'CLUSTERDOWN')
     if (codes.has('CROSSSLOT')) return { kind: 'slotted' }
@@ -79,14 +86,9 @@ export class Probe {
   }
 
   /** An endpoint that takes the keys of several masters routes by itself, and those may be out of reach. */
-  private clusterOrProxy(
-    map: SlotMap,
-    keys: readonly string[],
-    routed: readonly Outcome[],
-    isRedirected: boolean,
-  ): Finding {
+  private clusterOrProxy(map: SlotMap, routed: readonly Outcome[], isRedirected: boolean): Finding {
     const isAccepted = routed.every((outcome) => codeOf(outcome) === undefined || codeOf(outcome) === 'NOSCRIPT')
-    if (isAccepted && new Set(keys.slice(1).map((key) => map.ownerOf(slotOf(key)))).size > 1) return { kind: 'slotted' }
+    if (isAccepted && routed.length > 1) return { kind: 'slotted' }
     return { kind: 'cluster', map, isOnlyMaster: map.masters.length === 1 && !isRedirected }
   }
 
@@ -146,6 +148,17 @@ function hiddenClusterError(node: string, slots: Outcome): CacheConfigError {
       ? `allow its user +cluster|slots +cluster|nodes +asking (${slots.message})`
       : 'pass its address or a Cluster client, not a client for one server'
   return new CacheConfigError(`${node} belongs to a Redis Cluster: ${way}`, { node, code: 'MOVED' })
+}
+
+/** True if the script has run, and a server itself has refused CLUSTER SLOTS. No single key could then show anything new. */
+function isPlainServer(evaluated: Outcome, slots: Outcome): boolean {
+  if (evaluated instanceof CacheError || !(slots instanceof CacheError)) return false
+  return slots.code === 'NOPERM' || NO_CLUSTER.test(slots.message)
+}
+
+/** One key of each of two masters, of which a server of a Cluster must redirect at least one. One key if a master has them all. */
+function keysOfTwoMasters(map: SlotMap, keys: readonly string[]): string[] {
+  return [...new Map(keys.map((key) => [map.ownerOf(slotOf(key)), key])).values()].slice(0, 2)
 }
 
 function codeOf(outcome: Outcome): string | undefined {
