@@ -48,8 +48,8 @@ export const MUTATIONS: readonly Mutation[] = [
     name: 'trust an empty replica',
     says: 'a read asks no other replica where one has nothing',
     client: ({ set }) => {
-      const readersOf = set.readersOf.bind(set)
-      set.readersOf = (...args) => readersOf(...args).slice(0, set.parts.quorums.read)
+      const readersOf = set.routing.readersOf.bind(set.routing)
+      set.routing.readersOf = (...args) => readersOf(...args).slice(0, set.deps.quorums.read)
     },
   },
   {
@@ -108,12 +108,12 @@ export const MUTATIONS: readonly Mutation[] = [
     name: 'read before hints',
     says: 'a node that is back is read before it has received what it missed',
     client: ({ set }) => {
-      for (const replica of set.replicas) {
-        const { hints } = replica
+      for (const replica of set.all) {
+        const { missedWrites } = replica
         replica.refusalOf = () => undefined
         replica.canRead = () => replica.isUp
-        const deliver = hints.deliver.bind(hints)
-        hints.deliver = () => void set.parts.clock.setTimer(deliver, 3000)
+        const deliver = missedWrites.deliver.bind(missedWrites)
+        missedWrites.deliver = () => void set.deps.clock.setTimer(deliver, 3000)
       }
     },
   },
@@ -121,14 +121,14 @@ export const MUTATIONS: readonly Mutation[] = [
     name: 'forget what nodes missed',
     says: 'there are no hints',
     client: ({ set }) => {
-      for (const { hints } of set.replicas) hints.add = () => undefined
+      for (const { missedWrites } of set.all) missedWrites.add = () => undefined
     },
   },
   {
     name: 'take silence for success',
     says: 'a replica that does not answer in time counts as one that has stored',
     client: ({ set }) => {
-      for (const replica of set.replicas) {
+      for (const replica of set.all) {
         const write = replica.write.bind(replica)
         replica.write = (handler) => {
           const onWriteError = handler.onWriteError.bind(handler)
@@ -145,7 +145,7 @@ export const MUTATIONS: readonly Mutation[] = [
     name: 'wait for ever',
     says: 'a call may take a minute longer than its timeout',
     client: ({ set }) => {
-      const { transport } = set.parts
+      const { transport } = set.deps
       const send = transport.send
       transport.send = (node, command, options, handler) =>
         send(node, command, { ...options, deadline: options.deadline + 240_000 }, handler)

@@ -27,6 +27,7 @@ const LAYERS = [
   'redis/cache',
   'redis/store',
   'redis/legacy',
+  'redis/layouts',
   'redis/replicas',
   'redis/server',
   'redis/transport',

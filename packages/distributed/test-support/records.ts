@@ -1,4 +1,5 @@
 /** Entries, versions, markers and plans of record format 2, for tests below the cache. */
+
 import { checksumSeed, DELETION, encodeRecord, NUMBER_CODEC } from '../src/redis/format/envelope.js'
 import type { Marker } from '../src/redis/format/marker.js'
 import {
@@ -7,6 +8,7 @@ import {
   NO_MARKERS,
   type PlanSettings,
   planOf,
+  RESERVED_MS,
   type Step,
   type StepExtras,
 } from '../src/redis/format/plan.js'
@@ -18,10 +20,14 @@ import type { StoredEntry } from '../src/store/cache-store.js'
 /** ms since the epoch. */
 export const NOW = 1_700_000_000_000
 export const FOREVER = Number.POSITIVE_INFINITY
+/** The rules of plans with hash slots, and without. */
+export function rulesOf(isSlotted: boolean): Pick<PlanSettings, 'hasSpares' | 'reservedMs'> {
+  return { hasSpares: !isSlotted, reservedMs: isSlotted ? FOREVER : RESERVED_MS }
+}
 export const SETTINGS: PlanSettings = {
   isAtomic: false,
   watchedKey: undefined,
-  isSlotted: false,
+  ...rulesOf(false),
   now: NOW,
   stamp: 1,
   run: 0,

@@ -1,5 +1,7 @@
 /** A `ReplicaSet` whose nodes are the test: it sees each command, and answers it when and how it likes. */
+
 import { ManualClock } from '@mtaio/core/testing'
+import { chooseLayout } from '../src/redis/layouts/choose-layout.js'
 import { ReplicaSet } from '../src/redis/replicas/replica-set.js'
 import { ClusterClock } from '../src/redis/server/cluster-clock.js'
 import { Format2 } from '../src/redis/server/format-2.js'
@@ -16,7 +18,7 @@ export interface Sent extends ReplyHandler {
 
 export class ScriptedNodes {
   readonly clock = new ManualClock()
-  readonly set: ReplicaSet
+  readonly replicas: ReplicaSet
   /** The commands that the test has not taken. */
   readonly sent: Sent[] = []
   /** For each write before the end of a tick: how many commands had been sent. */
@@ -49,15 +51,15 @@ export class ScriptedNodes {
       operationTimeout: 1000,
       events: { onDown: nothing, onUp: nothing, onOverflow: nothing, onError: nothing },
     }
-    this.set = new ReplicaSet(parts, ({ layout }) => ({
-      current: new Format2('c', layout),
+    this.replicas = new ReplicaSet(parts, chooseLayout, ({ layouts }) => ({
+      current: new Format2('c', layouts),
       check: nothing,
       whenChecked: async () => undefined,
       refresh: () => undefined,
       refreshNow: async () => undefined,
       hasChangedSince: () => false,
     }))
-    for (const { restartCheck } of this.set.replicas) restartCheck.isDone = true
+    for (const { restartCheck } of this.replicas.all) restartCheck.isDone = true
   }
 
   /** Ends the tick, and takes the commands of this name that were sent. */

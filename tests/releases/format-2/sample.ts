@@ -1,6 +1,7 @@
 /** One of each kind of key that format 2 keeps on a server, written and read by the working tree. */
+
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
-import { KeySpace } from '../../../packages/distributed/src/redis/format/keys.js'
+import { hashTagForTag, KeySpace } from '../../../packages/distributed/src/redis/format/keys.js'
 import type { StoredKey } from '../recorded.js'
 import { CENTURY, rawClient } from '../stored/case.js'
 
@@ -111,7 +112,11 @@ export function record(): Promise<Recording> {
     const slotted = [0, 1, 8191, 16_383].flatMap((slot) => space.markersIn(slot))
     return {
       keys,
-      slotted: [...slotted, space.tagMarkerOf('größe', true), space.tagSignalOf('tag-deleted', 'a', true)],
+      slotted: [
+        ...slotted,
+        space.tagMarkerOf('größe', hashTagForTag('größe')),
+        space.tagSignalOf('tag-deleted', 'a', hashTagForTag('a')),
+      ],
     }
   })
 }

@@ -2,7 +2,7 @@
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
-import { RemoteNode } from '../../../packages/distributed/src/redis/server/remote-node.js'
+import { RemoteServer } from '../../../packages/distributed/src/redis/server/remote-server.js'
 import { useCommand } from '../../../packages/distributed/test-support/run-command.js'
 import { oldBuild } from '../old-build.js'
 import { rawClient } from '../stored/case.js'
@@ -41,7 +41,7 @@ function rawClientOf(node: { port: number }) {
 
 /** Returns a function that takes the digests and texts that today's clients have sent since its last call. */
 function watchScripts() {
-  const send = vi.spyOn(RemoteNode.prototype, 'send')
+  const send = vi.spyOn(RemoteServer.prototype, 'send')
   onTestFinished(() => send.mockRestore())
   return () => {
     const scripts = send.mock.calls.flatMap(([[name, script]]) => (String(name).startsWith('EVAL') ? [script] : []))

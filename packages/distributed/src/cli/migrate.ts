@@ -69,7 +69,7 @@ async function migrateAt(connection: Connection, options: MigrateOptions): Promi
   if (connection.isFile) return NOTHING
   const store = new OpenRedis(connection, 'write')
   try {
-    return await migrateNodes(store.set, options)
+    return await migrateNodes(store.replicas, options)
   } finally {
     await store.close()
   }

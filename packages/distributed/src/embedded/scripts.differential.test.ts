@@ -1,4 +1,5 @@
 /** Random plans through the Lua scripts on a real server and through their native twins: the same replies, keys and TTLs. */
+
 import fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
@@ -10,6 +11,7 @@ import {
   incrementCommand,
   markerWith,
   NOW,
+  rulesOf,
   storeStep,
 } from '../../test-support/records.js'
 import { type RedisServer, requireRedis, startRedisServer } from '../../test-support/redis-server.js'
@@ -120,7 +122,7 @@ type Commands = (isSlotted: boolean) => Command[]
 
 const planOf = (steps: fc.Arbitrary<Step[]>, isAtomic = false): fc.Arbitrary<Commands> =>
   fc.tuple(steps, settings, some(fence, 3)).map(([own, rest, fences]) => (isSlotted) => [
-    applyCommand(own, { ...rest, isAtomic, isSlotted }, { fences }),
+    applyCommand(own, { ...rest, isAtomic, ...rulesOf(isSlotted) }, { fences }),
   ])
 
 /** A new head for a record that is mostly written just before. */
@@ -136,7 +138,7 @@ const patch = fc
     const envelope = encodeRecord({ ...record, expiresAt }, version, place, record)
     const step = { action: Action.patch, key, envelope, ttl, markers, expected: record.version }
     const plans = isRepeated ? [[step], [step]] : [[written], [step]]
-    return (isSlotted) => plans.map((steps) => applyCommand(steps, { ...rest, isSlotted }))
+    return (isSlotted) => plans.map((steps) => applyCommand(steps, { ...rest, ...rulesOf(isSlotted) }))
   })
 /** The deletion of a tag whose record never expires, which chance seldom draws. */
 const immortalDeletion = fc.tuple(version, settings).map(([written, rest]): Commands => {
@@ -145,7 +147,7 @@ const immortalDeletion = fc.tuple(version, settings).map(([written, rest]): Comm
     storeStep('tagged', entryWith({ tags: markers.tags }), written, markers),
     markerStep(Action.delete, 'signal', makeVersion(timeOf(written) + 1, 0, 7), markers),
   ]
-  return (isSlotted) => [applyCommand(steps, { ...rest, isSlotted })]
+  return (isSlotted) => [applyCommand(steps, { ...rest, ...rulesOf(isSlotted) })]
 })
 const increment = fc
   .record({
@@ -158,7 +160,7 @@ const increment = fc
     rest: settings,
   })
   .map(({ rest, ...own }): Commands => {
-    return (isSlotted) => [incrementCommand({ ...own, markers: GROUPS[own.key]! }, { ...rest, isSlotted })]
+    return (isSlotted) => [incrementCommand({ ...own, markers: GROUPS[own.key]! }, { ...rest, ...rulesOf(isSlotted) })]
   })
 
 /** What others do to the keys: eviction, other applications, older formats and damage. */
@@ -213,7 +215,7 @@ const plainStores = fc.constantFrom('plain', 'nested').chain((name) => {
   })
   const stores = fc.tuple(some(step, 2), fence).map(([steps, seen]): Commands => {
     const fences = steps.map(({ expected }) => expected && seen)
-    return (isSlotted) => [applyCommand(steps, { isSlotted, stamp: 1 }, { fences })]
+    return (isSlotted) => [applyCommand(steps, { ...rulesOf(isSlotted), stamp: 1 }, { fences })]
   })
   const between = fc.tuple(fc.constantFrom(Action.delete, Action.markPrefix, Action.beginSweep, Action.check), version)
   const other = planOf(between.map(([action, version]) => [markerStep(action, 'unused', version, markers, 5)]))
@@ -222,7 +224,7 @@ const plainStores = fc.constantFrom('plain', 'nested').chain((name) => {
 
 /** One plan for each step. */
 const oneByOne = (steps: Step[]): Commands[] =>
-  steps.map((step) => (isSlotted) => [applyCommand([step], { isSlotted })])
+  steps.map((step) => (isSlotted) => [applyCommand([step], { ...rulesOf(isSlotted) })])
 
 /** Two clients begin and end sweeps of a marker that never expires. Chance seldom gets one to end the sweep of the other. */
 const rivalSweeps = group.chain((markers) => {

@@ -24,15 +24,15 @@ export interface RecordFacts {
 
 const MAX_RECORDS = 1000
 
-export async function sampleRecords({ servers, set }: OpenRedis): Promise<RecordFacts> {
-  const { root } = set.parts
+export async function sampleRecords({ servers, replicas }: OpenRedis): Promise<RecordFacts> {
+  const { root } = replicas.deps
   const { keys, isComplete } = await sampleKeys(servers, new KeySpace(root).patternBelow)
   const entries = [...keys].filter(([key]) => parseKey(root, key)?.kind === 'entry').slice(0, MAX_RECORDS)
   const heads = await Promise.all(entries.map(([key, node]) => readHead(servers, node, key)))
   const presence = servers.nodes.map((node) => ask(servers, node, ['GET', presenceKeyOf(root)]).catch(() => null))
   return {
     hasOldClients: (await Promise.all(presence)).some((reply) => reply !== null),
-    state: set.formats.state,
+    state: replicas.formats.state,
     isComplete,
     sampled: heads.filter((head) => head !== undefined).length,
     old: heads.filter((head) => head?.format === FORMAT_1).length,

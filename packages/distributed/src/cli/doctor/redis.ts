@@ -54,10 +54,10 @@ async function checkNodes(nodes: readonly NodeFacts[], store: OpenRedis, connect
 
 async function judgeNamespace(store: OpenRedis, connection: Connection, sampled: number): Promise<Verdict[]> {
   try {
-    store.set.layout.check(new KeySpace(connection.options.namespace))
+    store.replicas.layout.check(new KeySpace(connection.options.namespace))
   } catch (error) {
     return [problem(describeError(error), 'change the option namespace of the application')]
   }
-  const hint = sampled === 0 ? await namespaceHint(store, connection) : undefined
-  return hint === undefined ? [] : [note(hint, "if the cache is not new, use the application's URL and namespace")]
+  const queue = sampled === 0 ? await namespaceHint(store, connection) : undefined
+  return queue === undefined ? [] : [note(queue, "if the cache is not new, use the application's URL and namespace")]
 }

@@ -2,6 +2,7 @@
  * A cache on Redis, opened by a command. The command does not know the application's `replicationFactor`, and may spell the hosts
  * in another way, which places keys elsewhere. So here every node counts as a replica of every key.
  */
+
 import { randomInt } from 'node:crypto'
 import { systemClock } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
@@ -10,8 +11,9 @@ import { assemble } from '../../redis/cache/assemble.js'
 import { checkDistributedOptions } from '../../redis/cache/options.js'
 import { KeySpace, nodeListKeyOf, parseKey } from '../../redis/format/keys.js'
 import type { KeySpaceFormat } from '../../redis/legacy/key-space-format.js'
-import type { Call, ReplicaSet } from '../../redis/replicas/replica-set.js'
-import { scanNode } from '../../redis/replicas/walk.js'
+import type { ReplicaSet } from '../../redis/replicas/replica-set.js'
+import { scanServer } from '../../redis/replicas/walk.js'
+import type { Call } from '../../redis/server/call.js'
 import { ClusterClock } from '../../redis/server/cluster-clock.js'
 import type { Replica } from '../../redis/server/replica.js'
 import { connect } from '../../redis/transport/connect.js'
@@ -28,7 +30,7 @@ const SCAN_PAGE = 1000
 
 export class OpenRedis implements OpenStore {
   readonly client: Client
-  readonly set: ReplicaSet<KeySpaceFormat>
+  readonly replicas: ReplicaSet<KeySpaceFormat>
   readonly transport: NetworkTransport
   /** The nodes whose keys a scan has missed. */
   readonly #unscanned = new Map<Replica, CacheError>()
@@ -47,32 +49,32 @@ export class OpenRedis implements OpenStore {
     // What matters of these is found by `findGaps`.
     root.state.reporter.events.on('error', () => {})
     this.client = root.state.entries.client
-    this.set = store.replicas
+    this.replicas = store.replicas
     this.transport = transport
   }
 
   /** The nodes that answer. */
   get servers(): Servers {
-    const { clock, operationTimeout } = this.set.parts
-    const nodes = this.set.replicas.filter(({ isUp }) => isUp).map(({ id }) => id)
+    const { clock, operationTimeout } = this.replicas.deps
+    const nodes = this.replicas.all.filter(({ isUp }) => isUp).map(({ id }) => id)
     return { transport: this.transport, clock, nodes, timeout: operationTimeout }
   }
 
   /** @throws CacheConnectionError if no node can be walked */
   async *scan(names: readonly string[]): AsyncGenerator<readonly StoredKey[]> {
-    const { set } = this
-    const { root } = set.parts
+    const { replicas } = this
+    const { root } = replicas.deps
     const pattern = new KeySpace(root, names).patternBelow
-    for (const replica of set.replicas) {
-      const callOf = (): Call => ({ ...set.call(), ...(set.replicas.length > 1 && { patience: 0 }) })
+    for (const replica of replicas.all) {
+      const callOf = (): Call => ({ ...replicas.call(), ...(replicas.all.length > 1 && { maxWaitWhileDown: 0 }) })
       try {
-        for await (const keys of scanNode(set, replica, pattern, callOf, SCAN_PAGE)) {
+        for await (const keys of scanServer(replicas, replica, pattern, callOf, SCAN_PAGE)) {
           const entries = keys.flatMap((key) => parseKey(root, key) ?? []).filter(({ kind }) => kind === 'entry')
           yield entries.map(({ path, name }) => ({ names: path === '' ? [] : path.split('/'), key: name }))
         }
       } catch (error) {
         this.#unscanned.set(replica, error as CacheError)
-        if (this.#unscanned.size === set.replicas.length) throw error
+        if (this.#unscanned.size === replicas.all.length) throw error
       }
     }
   }
@@ -83,7 +85,7 @@ export class OpenRedis implements OpenStore {
   }
 
   async findGaps(): Promise<string[]> {
-    const { replicas } = this.set
+    const replicas = this.replicas.all
     const [used, ...failures] = await Promise.all([
       this.nodesOfApplication(),
       ...replicas.map((replica) => this.#failureOf(replica)),
@@ -101,22 +103,22 @@ export class OpenRedis implements OpenStore {
 
   /** The nodes as clients that were active in the last two minutes name them. */
   async nodesOfApplication(): Promise<string[] | undefined> {
-    const { set } = this
-    const command = ['GET', nodeListKeyOf(set.parts.root)]
-    const up = set.replicas.filter(({ isUp }) => isUp)
-    const answers = await Promise.all(up.map((replica) => replica.request(command, set.call())))
+    const { replicas } = this
+    const command = ['GET', nodeListKeyOf(replicas.deps.root)]
+    const up = replicas.all.filter(({ isUp }) => isUp)
+    const answers = await Promise.all(up.map((replica) => replica.request(command, replicas.call())))
     const lists = answers.flatMap(({ reply }) => (reply instanceof Uint8Array ? [textOf(reply).split(' ')] : []))
     return lists.sort((a, b) => b.length - a.length)[0]
   }
 
   async #failureOf(replica: Replica): Promise<Error | undefined> {
-    if (this.set.replicas.length === 1) return undefined
+    if (this.replicas.all.length === 1) return undefined
     if (!replica.isUp) return replica.failure
     // It is answered after all earlier commands.
-    const { error } = await replica.request(['PING'], this.set.call())
-    if (error !== undefined || replica.hints.size === 0) return error ?? this.#unscanned.get(replica)
+    const { error } = await replica.request(['PING'], this.replicas.call())
+    if (error !== undefined || replica.missedWrites.size === 0) return error ?? this.#unscanned.get(replica)
     // The hints end with this process.
-    return replica.hints.failure ?? new Error('it has refused the change: mtaio doctor may tell why')
+    return replica.missedWrites.failure ?? new Error('it has refused the change: mtaio doctor may tell why')
   }
 }
 

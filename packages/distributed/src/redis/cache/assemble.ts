@@ -32,7 +32,7 @@ export function assemble<T>(
   // With a clock of its own it is under test: time jumps, and commands are counted.
   const store: RedisStore = options.clock === undefined ? new ReportingStore(parts, countsOf) : new RedisStore(parts)
   const storeStats = (): object => ({
-    nodes: Object.freeze(store.replicas.replicas.map(statsOf)),
+    nodes: Object.freeze(store.replicas.all.map(statsOf)),
     repairs: store.replicas.repairs,
   })
   const { random } = surroundings

@@ -52,7 +52,7 @@ const ClusterCacheBase = Front as unknown as new <T>(root: object) => ClusterCac
  * @throws CacheConfigError that names an invalid option
  */
 export class DistributedCache<T = any> extends ClusterCacheBase<T> {
-  readonly #set: ReplicaSet
+  readonly #replicas: ReplicaSet
   readonly #options: DistributedCacheOptions<T>
 
   constructor(options: DistributedCacheOptions<T>) {
@@ -62,13 +62,13 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
     const network = connect(checked.nodes, given, checked.namespace)
     const { root, store } = assemble(checked, { ...network, time, random: Math.random })
     super(root)
-    this.#set = store.replicas
+    this.#replicas = store.replicas
     this.#options = options
   }
 
   /** The nodes, as `host:port` or by the names that they were given. */
   get nodes(): readonly string[] {
-    return this.#set.replicas.map(({ id }) => id)
+    return this.#replicas.all.map(({ id }) => id)
   }
 
   /**
@@ -79,10 +79,10 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
    */
   addNode(node: NodeInput): void {
     const address = parseNode(node, this.#options)
-    if (this.#set.replica(address.id) !== undefined) {
+    if (this.#replicas.byId(address.id) !== undefined) {
       throw new CacheConfigError(`${address.id} is a node of this cache already`, { node: address.id })
     }
-    this.#set.addNode(address)
+    this.#replicas.addNode(address)
   }
 
   /**
@@ -93,14 +93,15 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
    */
   removeNode(node: NodeInput): void {
     const { id } = parseNode(node, this.#options)
-    const { replicas, parts } = this.#set
-    if (this.#set.replica(id) === undefined) throw new CacheConfigError(`${id} is no node of this cache`, { node: id })
-    if (replicas.length <= parts.quorums.copies) {
+    const { all, deps } = this.#replicas
+    if (this.#replicas.byId(id) === undefined)
+      throw new CacheConfigError(`${id} is no node of this cache`, { node: id })
+    if (all.length <= deps.quorums.copies) {
       throw new CacheConfigError(
-        `${id} is needed: entries have ${parts.quorums.copies} copies, and there are no more nodes`,
+        `${id} is needed: entries have ${deps.quorums.copies} copies, and there are no more nodes`,
       )
     }
-    this.#set.removeNode(id)
+    this.#replicas.removeNode(id)
   }
 
   /**
@@ -108,7 +109,7 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
    * entries. Call it after nodes were added, removed or lost; reads repair single entries without it.
    */
   repair({ signal }: { signal?: AbortSignal | undefined } = {}): Promise<RepairReport> {
-    return this.#set.keptAlive(() => repair(this.#set, signal))
+    return this.#replicas.timers.keptAlive(() => repair(this.#replicas, signal))
   }
 
   /** @deprecated Use `nodes`. */

@@ -34,7 +34,7 @@ export interface DistributedCacheStats extends SharedCacheStats {
 }
 
 export function statsOf(replica: Replica): NodeStats {
-  const { id, isUp, inFlight, errors, timeouts, hints, latency } = replica
+  const { id, isUp, inFlight, errors, timeouts, missedWrites, latency } = replica
   const [p50, p95, p99] = [0.5, 0.95, 0.99].map((part) => latency.quantile(part)!)
   return Object.freeze({
     node: id,
@@ -42,7 +42,7 @@ export function statsOf(replica: Replica): NodeStats {
     inFlight,
     errors,
     timeouts,
-    hints: hints.size,
+    hints: missedWrites.size,
     latency: p50 === undefined ? undefined : Object.freeze({ p50, p95: p95!, p99: p99! }),
   })
 }

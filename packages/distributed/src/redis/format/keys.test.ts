@@ -4,6 +4,7 @@ import { at } from '../../../test-support/records.js'
 import { matchesGlob } from '../../embedded/glob.js'
 import {
   formatKeyOf,
+  hashTagForTag,
   isSpare,
   KeySpace,
   nodeListKeyOf,
@@ -44,11 +45,11 @@ function keysFor(space: KeySpace, name: string): Record<string, string> {
     lease: space.leaseOf(name),
     commit: space.commitOf(name),
     waiting: waitingKeyOf(space.root, space.keyOf(name), at(0)),
-    tag: space.tagMarkerOf(name, false),
-    tagInSlot: space.tagMarkerOf(name, true),
-    deleted: space.tagSignalOf('tag-deleted', name, false),
-    expired: space.tagSignalOf('tag-expired', name, false),
-    deletedInSlot: space.tagSignalOf('tag-deleted', name, true),
+    tag: space.tagMarkerOf(name),
+    tagInSlot: space.tagMarkerOf(name, hashTagForTag(name)),
+    deleted: space.tagSignalOf('tag-deleted', name),
+    expired: space.tagSignalOf('tag-expired', name),
+    deletedInSlot: space.tagSignalOf('tag-deleted', name, hashTagForTag(name)),
   }
 }
 
@@ -197,8 +198,10 @@ describe('in a Redis Cluster', () => {
         const slotsOf = (...keys: string[]) => new Set(keys.map((key) => slotOf(key))).size
         const markers = space.markersIn(slotOf(space.keyOf(name)))
         expect(slotsOf(space.keyOf(name), ...markers, unusedKeyBeside(markers[0]!))).toBe(1)
-        const tag = space.tagMarkerOf(name, true)
-        const signals = (['tag-deleted', 'tag-expired'] as const).map((kind) => space.tagSignalOf(kind, name, true))
+        const tag = space.tagMarkerOf(name, hashTagForTag(name))
+        const signals = (['tag-deleted', 'tag-expired'] as const).map((kind) =>
+          space.tagSignalOf(kind, name, hashTagForTag(name)),
+        )
         expect(slotsOf(tag, unusedKeyBeside(tag), ...signals)).toBe(1)
       }),
       { numRuns: 1000 },
@@ -208,7 +211,8 @@ describe('in a Redis Cluster', () => {
   it('the markers of tags are spread over the shards, also where the tags share a hash tag', () => {
     const shards = [0, 0, 0, 0]
     const space = new KeySpace('c')
-    for (let i = 0; i < 1000; i++) shards[slotOf(space.tagMarkerOf(`{user}:${i}`, true)) >> 12]!++
+    for (let i = 0; i < 1000; i++)
+      shards[slotOf(space.tagMarkerOf(`{user}:${i}`, hashTagForTag(`{user}:${i}`))) >> 12]!++
     expect(Math.min(...shards)).toBeGreaterThan(200)
   })
 })

@@ -88,12 +88,13 @@ export class KeySpace {
     return this.#suffixes.map((suffix) => `${this.root}#//{${hashTagOf(slot)}}space${suffix}`)
   }
 
-  tagMarkerOf(tag: string, isSlotted: boolean): string {
-    return `${this.root}#//${hashTagFor(tag, isSlotted)}tag${this.#suffix}:${tag}`
+  /** @param hashTag - in a Redis Cluster: `hashTagForTag(tag)` */
+  tagMarkerOf(tag: string, hashTag = ''): string {
+    return `${this.root}#//${hashTag}tag${this.#suffix}:${tag}`
   }
 
-  tagSignalOf(kind: SignalKind, tag: string, isSlotted: boolean): string {
-    return `${this.root}//${hashTagFor(tag, isSlotted)}${kind}${this.#suffix}:${tag}`
+  tagSignalOf(kind: SignalKind, tag: string, hashTag = ''): string {
+    return `${this.root}//${hashTag}${kind}${this.#suffix}:${tag}`
   }
 
   get clearSignal(): string {
@@ -204,8 +205,9 @@ export function escapeGlob(text: string): string {
   return text.replace(/[\\*?[\]^-]/g, '\\$&')
 }
 
-function hashTagFor(tag: string, isSlotted: boolean): string {
-  return isSlotted ? `{${(murmur3(tag, TAG_SEED) >>> 12).toString(36)}}` : ''
+/** The hash tag that puts the marker and the signals of a tag into one slot. */
+export function hashTagForTag(tag: string): string {
+  return `{${(murmur3(tag, TAG_SEED) >>> 12).toString(36)}}`
 }
 
 let hashTags: readonly string[] | undefined

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { at, entryWith, NOW, SETTINGS, storeStep } from '../../../test-support/records.js'
+import { at, entryWith, NOW, rulesOf, SETTINGS, storeStep } from '../../../test-support/records.js'
 import { DELETION } from './envelope.js'
 import { KeySpace } from './keys.js'
 import { Action, Flag, type MarkerGroup, markerStep, planOf, RESERVED_MS, type Step } from './plan.js'
@@ -29,7 +29,7 @@ describe('a plan', () => {
   })
 
   it('names no spares in a Redis Cluster, where they would be in another slot', () => {
-    expect(planOf([small('a')], { ...SETTINGS, isSlotted: true }).keys).toEqual([ROOT, 'a'])
+    expect(planOf([small('a')], { ...SETTINGS, ...rulesOf(true) }).keys).toEqual([ROOT, 'a'])
   })
 
   it('packs head, groups and steps as its format states, and a shared group once', () => {

@@ -114,12 +114,19 @@ export function markerStep(action: Action, key: string, version: Version, marker
   return { action, key, envelope: encodeRecord(DELETION, version, { key, owner: 0, depth: 0 }), ttl, markers }
 }
 
-export interface PlanSettings {
-  /** Whether all steps are done, or none. */
-  readonly isAtomic: boolean
+/** What the layout of the servers decides. */
+export interface PlanRules {
   /** Nothing is done if this key exists. */
   readonly watchedKey: string | undefined
-  readonly isSlotted: boolean
+  /** Whether each marker of a namespace has a spare. */
+  readonly hasSpares: boolean
+  /** For how many ms the marker of a namespace reserves versions; `Infinity` reserves all. */
+  readonly reservedMs: number
+}
+
+export interface PlanSettings extends PlanRules {
+  /** Whether all steps are done, or none. */
+  readonly isAtomic: boolean
   /** ms since the epoch. */
   readonly now: number
   /** Random, and not 0. */
@@ -145,11 +152,9 @@ const HEAD_BYTES = 43
 const STEP_BYTES = 14
 /** Up to this size one MGET of the old records costs less than a GETRANGE for each: they are probably small, too. */
 const SMALL_RECORD = 1024
-/** In a Redis Cluster `clear` deletes the markers, so they need not know of any version. */
-const RESERVES_ALL = Number.POSITIVE_INFINITY
 
 export function planOf(steps: readonly Step[], settings: PlanSettings, { fences, waitingKeys }: StepExtras = {}): Plan {
-  const { isAtomic, watchedKey, isSlotted, now } = settings
+  const { isAtomic, watchedKey, hasSpares, reservedMs, now } = settings
   const groups = new Map<MarkerGroup, number>()
   let length = HEAD_BYTES
   let readsWhole = waitingKeys === undefined
@@ -165,18 +170,18 @@ export function planOf(steps: readonly Step[], settings: PlanSettings, { fences,
   const { indexes, spaces } = indexMarkers(groups)
   const markers = [...indexes.keys()]
   const keys = watchedKey === undefined ? [...markers] : [watchedKey, ...markers]
-  if (!isSlotted) for (let i = 0; i < spaces; i++) keys.push(spareOf(markers[i]!))
+  if (hasSpares) for (let i = 0; i < spaces; i++) keys.push(spareOf(markers[i]!))
 
   const out = new PlanWriter(length)
   out.u8(Number(isAtomic))
   out.u8(Number(readsWhole))
   out.u8(watchedKey === undefined ? 0 : 1)
   out.u32(spaces)
-  out.u32(isSlotted ? 0 : spaces)
+  out.u32(hasSpares ? spaces : 0)
   out.u32(markers.length)
   out.u32(groups.size)
   out.f64(now)
-  out.f64(isSlotted ? RESERVES_ALL : instantOf(makeVersion(Math.floor(now) + RESERVED_MS, 0, 0)))
+  out.f64(Number.isFinite(reservedMs) ? instantOf(makeVersion(Math.floor(now) + reservedMs, 0, 0)) : reservedMs)
   out.u32(settings.stamp)
   out.u32(settings.run)
   for (const group of groups.keys()) {

@@ -1,4 +1,5 @@
 /** What the Lua scripts do on a real server. `embedded/scripts.differential.test.ts` holds their native twins to the same. */
+
 import { createHash } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import {
@@ -11,6 +12,7 @@ import {
   incrementCommand,
   LOAD_SCRIPTS,
   NOW,
+  rulesOf,
   storeStep,
 } from '../../../test-support/records.js'
 import { refusalOfRedis60 } from '../../../test-support/redis-6.0.js'
@@ -215,7 +217,7 @@ describe.runIf(requireRedis())('on a real server', () => {
     it('leaves that of a namespace alone for writes within a second, and for all in a Redis Cluster', async () => {
       const changesIt = async (ms: number, isSlotted: boolean) => {
         const before = await markerOf(ROOT)
-        await apply([value('k', at(ms))], { now: NOW + ms, isSlotted })
+        await apply([value('k', at(ms))], { now: NOW + ms, ...rulesOf(isSlotted) })
         return (await markerOf(ROOT))!.newest !== before?.newest
       }
       expect([await changesIt(0, false), await changesIt(900, false), await changesIt(1100, false)]).toEqual([

@@ -6,22 +6,22 @@ import type { Marker } from '../format/marker.js'
 import type { Applied, ApplyOptions, Incremented, IncrementRequest, Write } from '../server/format.js'
 import { Format2 } from '../server/format-2.js'
 import type { InvalidationFormat } from '../server/invalidation-format.js'
-import type { Layout } from '../server/layout.js'
-import type { RemoteNode } from '../server/remote-node.js'
+import type { LayoutChoice } from '../server/layout.js'
+import type { RemoteServer } from '../server/remote-server.js'
 import { latestKeyOf, parseTimestampKey, presenceKeyOf } from './format-1-timestamps.js'
 import { applyFormat1, type OldNodes } from './format-1-writes.js'
 import { guardIn } from './stored-state.js'
 
 export interface CurrentFormatParts {
   readonly root: string
-  readonly layout: Layout
+  readonly layouts: LayoutChoice
   readonly oldNodes: OldNodes
   readonly invalidations: InvalidationFormat
   /** A read or a write has found a sign of a client of format 1. */
   onOldClient(): void
   onMissingGuard(): void
   /** Resolves when such a sign has been followed up, or with the error that prevents it. */
-  followUp(node: RemoteNode, deadline: number): Promise<CacheError | undefined>
+  followUp(node: RemoteServer, deadline: number): Promise<CacheError | undefined>
 }
 
 export class CurrentFormat extends Format2 {
@@ -30,7 +30,7 @@ export class CurrentFormat extends Format2 {
   readonly #withGuard = new WeakMap<readonly string[], readonly string[]>()
 
   constructor(private readonly parts: CurrentFormatParts) {
-    super(parts.root, parts.layout, { key: presenceKeyOf(parts.root), onFound: parts.onOldClient })
+    super(parts.root, parts.layouts, { key: presenceKeyOf(parts.root), onFound: parts.onOldClient })
     this.invalidations = parts.invalidations
     this.#guardKey = latestKeyOf(parts.root)
   }
@@ -38,7 +38,7 @@ export class CurrentFormat extends Format2 {
   /** In a Redis Cluster the guard has a slot of its own, and is read with the state. */
   override keysToRead(space: KeySpace, key: string): readonly string[] {
     const keys = super.keysToRead(space, key)
-    if (this.parts.layout.isSlotted) return keys
+    if (this.parts.layouts.current.kind === 'slotted') return keys
     let all = this.#withGuard.get(keys)
     if (all === undefined) {
       all = [this.#guardKey, ...keys]
@@ -54,7 +54,7 @@ export class CurrentFormat extends Format2 {
     return super.decodeMarkers(keys, values)
   }
 
-  override async apply(node: RemoteNode, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
+  override async apply(node: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
     const applied = await super.apply(node, writes, options)
     if (applied.error !== undefined || applied.outcomes[0]!.kind !== 'format-changed') return applied
     const { root, oldNodes } = this.parts
@@ -66,7 +66,7 @@ export class CurrentFormat extends Format2 {
   }
 
   override async increment(
-    node: RemoteNode,
+    node: RemoteServer,
     request: IncrementRequest,
     deadline: number,
     mayStart: boolean,

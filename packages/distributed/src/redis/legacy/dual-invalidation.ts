@@ -25,7 +25,7 @@ interface KeySpaceState {
 
 export class DualInvalidation implements InvalidationFormat {
   constructor(
-    private readonly set: ReplicaSet,
+    private readonly replicas: ReplicaSet,
     private readonly keySpace: KeySpaceState,
     private readonly log: InvalidationLog,
   ) {}
@@ -35,28 +35,32 @@ export class DualInvalidation implements InvalidationFormat {
     call: Call,
     writeMarkers: (version?: Version) => Promise<void>,
   ): Promise<void> {
-    const { set, keySpace, log } = this
+    const { replicas, keySpace, log } = this
     const timestamps = (): Promise<Version> => {
       const keys = new Set(subjects.map((subject) => timestampKeyOf(space, subject)))
-      return writeTimestamps(set, log, space, [...keys], isExpiry, call)
+      return writeTimestamps(replicas, log, space, [...keys], isExpiry, call)
     }
     if (keySpace.hasFormat1) return writeMarkers(await timestamps())
     // In a Redis Cluster the script cannot look for clients of format 1.
-    await Promise.all([writeMarkers(), set.layout.isSlotted && set.formats.refreshNow(call.deadline)])
+    await Promise.all([
+      writeMarkers(),
+      replicas.layout.kind === 'slotted' && replicas.formats.refreshNow(call.deadline),
+    ])
     if (keySpace.hasFormat1) await timestamps()
     else log.noteWithoutTimestamp()
   }
 
   async fenceLoads(space: KeySpace, call: Call, logPrefix: () => Promise<void>): Promise<void> {
     if (this.keySpace.state !== 'mixed') await logPrefix()
-    if (this.keySpace.hasFormat1) await writeTimestamps(this.set, this.log, space, [loadsKeyOf(space)], false, call)
+    if (this.keySpace.hasFormat1)
+      await writeTimestamps(this.replicas, this.log, space, [loadsKeyOf(space)], false, call)
   }
 
   defer(space: KeySpace, version: () => Version): DeferredInvalidation {
-    const { set, keySpace } = this
+    const { replicas, keySpace } = this
     // Until a server has answered, neither the format nor the layout is known.
-    const isMarkerEnough = set.time.isKnown && !keySpace.hasFormat1
-    const timestamp = isMarkerEnough ? version : versionOfFailure(set.time, AHEAD)
+    const isMarkerEnough = replicas.time.isKnown && !keySpace.hasFormat1
+    const timestamp = isMarkerEnough ? version : versionOfFailure(replicas.time, AHEAD)
     return {
       blockedReads: (marker) => (isMarkerEnough ? { marker: marker() } : { concerns: () => true }),
       writeAfterMarker: (subject) =>
@@ -80,7 +84,7 @@ export class DualInvalidation implements InvalidationFormat {
 
   /** A timestamp does not name its tag, so the whole namespace has to go. */
   pathInvalidatedBy(key: string): string | undefined {
-    const timestamp = parseTimestampKey(this.set.parts.root, key)
+    const timestamp = parseTimestampKey(this.replicas.deps.root, key)
     return timestamp?.kind === 'loads' ? undefined : timestamp?.path
   }
 

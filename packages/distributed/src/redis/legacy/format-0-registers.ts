@@ -17,9 +17,9 @@ import { murmur3 } from '../format/hash.js'
 import { escapeGlob, type KeySpace } from '../format/keys.js'
 import type { Marker } from '../format/marker.js'
 import { compareVersions, copyVersion, NO_VERSION, newest, VERSION_BYTES, type Version } from '../format/version.js'
-import type { Layout } from '../server/layout.js'
+import type { LayoutChoice } from '../server/layout.js'
 import { RecentMap } from '../server/recent-map.js'
-import type { RemoteNode } from '../server/remote-node.js'
+import type { RemoteServer } from '../server/remote-server.js'
 import { isTransient } from '../transport/errors.js'
 import { decodeEnvelope, isEnvelope } from './format-1-envelope.js'
 import { bucketOf, markerOf, pathsOf } from './format-1-timestamps.js'
@@ -58,17 +58,17 @@ export function isFormat0Key(root: string, key: string): boolean {
 export class Format0Registers {
   /** Whether format 0 has left a key of its own. Only then are registers read. */
   isPresent = false
-  readonly #probed = new WeakSet<RemoteNode>()
+  readonly #probed = new WeakSet<RemoteServer>()
   /** By the path of the namespace. */
   readonly #known = new RecentMap<Cleared>(MAX_KNOWN)
 
   constructor(
     private readonly root: string,
-    private readonly layout: Layout,
+    private readonly layouts: LayoutChoice,
   ) {}
 
   /** Looks for format 0 on a node, once. */
-  async probe(node: RemoteNode): Promise<void> {
+  async probe(node: RemoteServer): Promise<void> {
     if (this.#probed.has(node)) return
     const keys = [this.#keyOf('newest', this.root), this.#keyOf('cleared', this.root), `!whole:${this.root}`]
     const answers = await Promise.all(keys.map((key) => sendInBackground(node, ['GET', key])))
@@ -76,7 +76,7 @@ export class Format0Registers {
       if (!(reply instanceof Uint8Array)) continue
       this.isPresent = true
       // Registers are a minute ahead, and what is written now has to be newer.
-      if (hasVersion(reply)) node.parts.time.observe(reply, VERSION_AT)
+      if (hasVersion(reply)) node.deps.time.observe(reply, VERSION_AT)
     }
     if (!answers.some(({ error }) => isTransient(error))) this.#probed.add(node)
   }
@@ -159,7 +159,7 @@ export class Format0Registers {
 
   /** A register and its list are read from the same copy. */
   #keyOf(kind: string, rest: string): string {
-    const copy = this.layout.isSlotted ? `{${(murmur3(rest, 0) >>> 0) % COPIES}}` : ''
+    const copy = this.layouts.current.kind === 'slotted' ? `{${(murmur3(rest, 0) >>> 0) % COPIES}}` : ''
     return `${copy}!${kind}:${rest}`
   }
 }

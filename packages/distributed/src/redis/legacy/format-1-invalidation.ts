@@ -3,9 +3,10 @@
 import type { KeySpace } from '../format/keys.js'
 import { Action, NO_MARKERS } from '../format/plan.js'
 import { compareVersions, instantOf, makeVersion, NO_VERSION, timeOf, type Version } from '../format/version.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
 import { readAll } from '../replicas/walk.js'
 import { writeRecord } from '../replicas/write.js'
+import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
 import {
@@ -33,32 +34,32 @@ const MAX_ATTEMPTS = 10
  * so each one also leaves its version under one key for all, where it must be the newest, by a millisecond at least.
  */
 export async function writeTimestamps(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   log: TimestampLog,
   space: KeySpace,
   keys: readonly string[],
   isExpiry: boolean,
   call: Call,
 ): Promise<Version> {
-  const { time } = set
+  const { time } = replicas
   for (let attempt = 1; ; attempt++) {
     // What was deleted stays deleted.
-    const standing = isExpiry ? await readTimestamps(set, keys, call) : undefined
+    const standing = isExpiry ? await readTimestamps(replicas, keys, call) : undefined
     const drawn = time.versionAhead(AHEAD)
     const origin = log.noteTimestamps(keys, drawn)
     const version = withOrigin(drawn, origin)
     const send = async (write: Write): Promise<boolean> => {
-      const hint = (replica: Replica): void => hintTimestamp(replica, write, version)
+      const queue = (replica: Replica): void => hintTimestamp(replica, write, version)
       const request = {
         kind: 'change',
-        isForAllNodes: true,
+        isForAllServers: true,
         space,
         name: '',
         version,
         make: () => write,
-        hint,
+        queue,
       } as const
-      return (await writeRecord(set, request, call)).kind === 'stored'
+      return (await writeRecord(replicas, request, call)).kind === 'stored'
     }
     const latest = {
       ...timestampWrite(latestKeyOf(space.root), version, origin),
@@ -74,7 +75,7 @@ export async function writeTimestamps(
     // Sent in one tick, they arrive together. The key of the newest one may still get the guard.
     const stored = await Promise.all((origin === Origin.provisional ? writes : [latest, ...writes]).map(send))
     if (attempt < MAX_ATTEMPTS && stored.includes(false)) continue
-    for (const key of keys) set.known.learn(key, instantOf(version))
+    for (const key of keys) replicas.known.learn(key, instantOf(version))
     return version
   }
 }
@@ -87,15 +88,19 @@ export function timestampWrite(key: string, version: Version, origin: Origin = O
 
 function hintTimestamp(replica: Replica, write: Write, version: Version): void {
   const send = () => replica.store(() => ({ ...write, expected: undefined }))
-  replica.hints.add({ id: write.key, marker: write.key, version, send })
+  replica.missedWrites.add({ id: write.key, marker: write.key, version, send })
 }
 
 /** The newest that any node has which can be reached. */
-async function readTimestamps(set: ReplicaSet, keys: readonly string[], call: Call): Promise<Map<string, Timestamp>> {
-  const living = set.replicas.filter(({ isUp }) => isUp)
-  const asked = living.length > 0 ? living : set.replicas
-  const impatient = asked.length > 1 ? { ...call, patience: 0 } : call
-  const answers = await Promise.allSettled(asked.map((replica) => readAll(set, replica, keys, impatient)))
+async function readTimestamps(
+  replicas: ReplicaSet,
+  keys: readonly string[],
+  call: Call,
+): Promise<Map<string, Timestamp>> {
+  const living = replicas.all.filter(({ isUp }) => isUp)
+  const asked = living.length > 0 ? living : replicas.all
+  const impatient = asked.length > 1 ? { ...call, maxWaitWhileDown: 0 } : call
+  const answers = await Promise.allSettled(asked.map((replica) => readAll(replicas, replica, keys, impatient)))
   if (answers.every(({ status }) => status === 'rejected')) throw (answers[0] as PromiseRejectedResult).reason
   const newest = new Map<string, Timestamp>()
   for (const answer of answers) {

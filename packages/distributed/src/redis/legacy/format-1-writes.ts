@@ -20,10 +20,10 @@ import {
   type Failure,
   type Incremented,
   type IncrementRequest,
-  type Outcome,
   type Write,
+  type WriteOutcome,
 } from '../server/format.js'
-import type { Answer, RemoteNode } from '../server/remote-node.js'
+import type { Answer, RemoteServer } from '../server/remote-server.js'
 import { isLuaRefusal } from '../server/script-runner.js'
 import { wrongReply } from '../transport/errors.js'
 import type { Reply } from '../transport/reply.js'
@@ -41,16 +41,16 @@ import { AHEAD, clearedKeysOf } from './format-1-timestamps.js'
 type Condition = ConditionalWrite & { readonly key: string; readonly index: number; readonly isTimestamp?: true }
 
 /** Embedded nodes that know only the scripts of format 1. */
-export type OldNodes = WeakSet<RemoteNode>
+export type OldNodes = WeakSet<RemoteServer>
 
 export function applyFormat1(
-  node: RemoteNode,
+  node: RemoteServer,
   writes: readonly Write[],
   options: ApplyOptions,
   oldNodes: OldNodes,
 ): Promise<Applied> {
   const run = (some: readonly Write[]): Promise<Applied> => runScript(node, some, options, oldNodes)
-  return node.parts.layout.isSlotted ? withTimestamps(node, writes, options, run, timestampsOf) : run(writes)
+  return node.layout.kind === 'slotted' ? withTimestamps(node, writes, options, run, timestampsOf) : run(writes)
 }
 
 /**
@@ -58,7 +58,7 @@ export function applyFormat1(
  * value needs both: once it is stored, it can be read, and is in the way of its own next version.
  */
 export async function withTimestamps(
-  node: RemoteNode,
+  node: RemoteServer,
   writes: readonly Write[],
   options: ApplyOptions,
   run: (writes: readonly Write[]) => Promise<Applied>,
@@ -86,7 +86,7 @@ export async function withTimestamps(
 }
 
 /** A write that has replaced the older record is not repeated after a later invalidation by its own client. */
-function withWriter(outcome: Outcome): Outcome {
+function withWriter(outcome: WriteOutcome): WriteOutcome {
   return outcome.kind === 'older' ? { ...outcome, writer: writerOf(outcome.version) } : outcome
 }
 
@@ -96,12 +96,12 @@ function withdrawalOf({ key, envelope }: Write): Write {
 }
 
 async function runScript(
-  node: RemoteNode,
+  node: RemoteServer,
   writes: readonly Write[],
   options: ApplyOptions,
   oldNodes: OldNodes,
 ): Promise<Applied> {
-  const readsTimestamps = !node.parts.layout.isSlotted
+  const readsTimestamps = node.layout.kind === 'single'
   const stores = writes.filter(({ action }) => action !== Action.check)
   const timestamps = readsTimestamps ? [...new Set(stores.flatMap(timestampsOf))] : []
   const conditions = writes.flatMap((write, index) => conditionsOf(write, index, readsTimestamps))
@@ -153,21 +153,21 @@ function conditionsOf(write: Write, index: number, readsTimestamps: boolean): Co
 }
 
 /** The outcome of a write that is older than a timestamp. A fenced one may go past it only if it was written before the read. */
-function olderThan({ fence }: Write, keys: readonly string[], version: Version): Outcome {
+function olderThan({ fence }: Write, keys: readonly string[], version: Version): WriteOutcome {
   const isBefore =
     fence === undefined || instantOf(version) <= fence.knownOf(keys) || timeOf(version) - AHEAD < fence.at - UNCERTAINTY
   return isBefore ? { kind: 'older', version } : { kind: 'invalidated' }
 }
 
 async function compareTimestamps(
-  node: RemoteNode,
+  node: RemoteServer,
   writes: readonly Write[],
   options: SendOptions,
   keysFor: (write: Write) => readonly string[],
 ): Promise<Applied> {
   const answers = new Map<string, Promise<Answer>>()
   const found = await Promise.all(writes.map((write) => newestTimestamp(node, keysFor(write), options, answers)))
-  const outcomes: Outcome[] = []
+  const outcomes: WriteOutcome[] = []
   for (const [i, timestamp] of found.entries()) {
     if (timestamp !== undefined && 'error' in timestamp) return timestamp
     const isOlder = timestamp !== undefined && compareVersions(timestamp, writes[i]!.envelope, 0, VERSION_AT) > 0
@@ -178,7 +178,7 @@ async function compareTimestamps(
 
 /** @param answers - those that other calls have asked for at the same moment */
 export async function newestTimestamp(
-  node: RemoteNode,
+  node: RemoteServer,
   keys: readonly string[],
   { deadline }: Pick<SendOptions, 'deadline'>,
   answers = new Map<string, Promise<Answer>>(),
@@ -193,7 +193,7 @@ export async function newestTimestamp(
 }
 
 export async function incrementFormat1(
-  node: RemoteNode,
+  node: RemoteServer,
   { space, key, by, expiresAt }: IncrementRequest,
   options: {
     readonly deadline: number
@@ -203,16 +203,17 @@ export async function incrementFormat1(
     decode(bytes: Uint8Array): StoredRecord
   },
 ): Promise<Incremented> {
-  const { time, layout } = node.parts
+  const { time } = node.deps
+  const { layout } = node
   const { deadline, mayStart } = options
   const timestamps = clearedKeysOf(space)
-  const dead = layout.isSlotted ? await newestTimestamp(node, timestamps, { deadline }) : undefined
+  const dead = layout.kind === 'slotted' ? await newestTimestamp(node, timestamps, { deadline }) : undefined
   if (dead !== undefined && 'error' in dead) return { kind: 'failed', ...dead }
   const now = Math.floor(time.now())
   const [expiry, ttl] = Number.isFinite(expiresAt) ? [expiresAt, Math.max(MIN_TTL, expiresAt - now)] : [0, 0]
   const numbers = [by, now, expiry, ttl, checksumSeed(key)].map(String)
   const args = [time.nextVersion(), ...numbers, newest(dead, options.deleted) ?? '', mayStart ? '' : 'existing']
-  const keys = layout.isSlotted ? [key] : [key, ...timestamps]
+  const keys = layout.kind === 'slotted' ? [key] : [key, ...timestamps]
   const answer = await node.runScript(INCREMENT_FORMAT_1, keys, args, { deadline, once: true })
   if (answer.error !== undefined) return { kind: 'failed', ...answer }
   const { reply } = answer

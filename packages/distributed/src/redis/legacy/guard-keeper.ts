@@ -29,7 +29,7 @@ export class GuardKeeper {
   readonly #retryAt = new WeakMap<Replica, number>()
 
   constructor(
-    private readonly set: ReplicaSet,
+    private readonly replicas: ReplicaSet,
     private readonly events: GuardEvents,
   ) {}
 
@@ -64,17 +64,17 @@ export class GuardKeeper {
       this.#clear.add(replica)
       this.#refusing.delete(replica)
     } else if (isCovered || this.#refusing.has(replica)) void this.#plant(replica, isCovered)
-    else if (!this.#surveys.has(replica) && this.set.parts.clock.now() >= (this.#retryAt.get(replica) ?? 0)) {
+    else if (!this.#surveys.has(replica) && this.replicas.deps.clock.now() >= (this.#retryAt.get(replica) ?? 0)) {
       this.#clear.delete(replica)
       this.#surveys.set(replica, new Promise((resolve) => void this.#survey(replica, resolve)))
     }
   }
 
   async #survey(replica: Replica, endQuickPart: () => void): Promise<void> {
-    const { set, events } = this
+    const { replicas, events } = this
     const isNeeded = async (): Promise<boolean> => (await events.isNeeded(replica)) && !this.isClear(replica)
     try {
-      const hasOldData = await survey(set, replica, { onLong: endQuickPart, isNeeded }).catch((error: unknown) => {
+      const hasOldData = await survey(replicas, replica, { onLong: endQuickPart, isNeeded }).catch((error: unknown) => {
         if (isTransient(error)) throw error
         // SCAN is forbidden. Old records are found when they are read.
         return false
@@ -86,7 +86,7 @@ export class GuardKeeper {
         void this.#plant(replica, false)
       }
     } catch {
-      if (set.layout.isSlotted) this.#retryAt.set(replica, set.parts.clock.now() + RETRY)
+      if (replicas.layout.kind === 'slotted') this.#retryAt.set(replica, replicas.deps.clock.now() + RETRY)
     }
     this.#surveys.delete(replica)
     events.onChange()
@@ -94,7 +94,7 @@ export class GuardKeeper {
   }
 
   async #plant(replica: Replica, replaces: boolean): Promise<void> {
-    const lastInvalidation = this.events.isDecided() ? this.set.time.now() : 0
+    const lastInvalidation = this.events.isDecided() ? this.replicas.time.now() : 0
     const [, error] = await Promise.all([
       writeLastInvalidation(replica, lastInvalidation, false),
       writeGuard(replica, replaces),

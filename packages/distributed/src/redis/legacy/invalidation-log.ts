@@ -24,15 +24,15 @@ export class InvalidationLog {
   /** `undefined` once the state is known. */
   #provisional: Map<string, Version> | undefined = new Map()
 
-  constructor(private readonly set: ReplicaSet) {}
+  constructor(private readonly replicas: ReplicaSet) {}
 
   /** For an invalidation that has written no timestamp. */
   noteWithoutTimestamp(): void {
-    const now = this.set.time.now()
+    const now = this.replicas.time.now()
     this.#lastAt = now
     if (now < this.#notedAt + NOTE_EVERY) return
     this.#notedAt = now
-    for (const replica of this.set.replicas) if (replica.isUp) void writeLastInvalidation(replica, now, true)
+    for (const replica of this.replicas.all) if (replica.isUp) void writeLastInvalidation(replica, now, true)
   }
 
   /** Returns the origin for timestamps that are about to be written. */
@@ -49,11 +49,11 @@ export class InvalidationLog {
     this.#provisional = undefined
     if (!isCurrent || !provisional?.size) return
     this.noteWithoutTimestamp()
-    this.set.parts.clock.setTimer(() => {
+    this.replicas.deps.clock.setTimer(() => {
       for (const [key, version] of provisional) {
         // One that another client has written since stays.
         const removal = () => ({ ...timestampWrite(key, version, Origin.provisional), action: Action.remove })
-        for (const replica of this.set.replicas) if (replica.isUp) void replica.store(removal)
+        for (const replica of this.replicas.all) if (replica.isUp) void replica.store(removal)
       }
     }, REMOVE_AFTER)
   }
@@ -63,13 +63,13 @@ export class InvalidationLog {
    *
    * @param patience - how long other nodes than `first` are waited for, ms
    */
-  async readLast(first: Replica, patience: number): Promise<number | undefined> {
-    const { set } = this
-    const others = set.replicas.filter((replica) => replica !== first && replica.isUp)
-    const deadline = set.parts.clock.now() + patience
+  async readLast(first: Replica, maxWaitWhileDown: number): Promise<number | undefined> {
+    const { replicas } = this
+    const others = replicas.all.filter((replica) => replica !== first && replica.isUp)
+    const deadline = replicas.deps.clock.now() + maxWaitWhileDown
     const times = await Promise.all([
       readLastInvalidation(first),
-      ...others.map((replica) => set.until(deadline, readLastInvalidation(replica), undefined)),
+      ...others.map((replica) => replicas.timers.until(deadline, readLastInvalidation(replica), undefined)),
     ])
     const known = [...times, this.#lastAt].filter((time) => time !== undefined)
     return known.length === 0 ? undefined : Math.max(...known)

@@ -23,9 +23,8 @@ import { Action, markerStep, NO_MARKERS } from '../format/plan.js'
 import { makeVersion, NO_VERSION, newest } from '../format/version.js'
 import type { FormatSource } from '../replicas/format-source.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { applyWrites } from '../server/apply.js'
 import type { RecordFormat, Write } from '../server/format.js'
-import type { RemoteNode } from '../server/remote-node.js'
+import type { RemoteServer } from '../server/remote-server.js'
 import type { Replica } from '../server/replica.js'
 import { isLuaRefusal } from '../server/script-runner.js'
 import { isTransient } from '../transport/errors.js'
@@ -83,7 +82,7 @@ export class KeySpaceFormat implements FormatSource {
   #generation = UNDECIDED
   readonly #formats: Readonly<Record<FormatState | 'doubted', RecordFormat>>
   readonly #checks = new WeakMap<Replica, Promise<CacheError | undefined>>()
-  readonly #followUps = new Map<RemoteNode, Promise<CacheError | undefined>>()
+  readonly #followUps = new Map<RemoteServer, Promise<CacheError | undefined>>()
   /** ms on the machine's monotonic clock. */
   #checkedAt = NEVER
   #changedAt = NEVER
@@ -94,16 +93,16 @@ export class KeySpaceFormat implements FormatSource {
   #waiting: Promise<void> | undefined
 
   constructor(
-    private readonly set: ReplicaSet,
+    private readonly replicas: ReplicaSet,
     options: KeySpaceOptions,
   ) {
-    const { layout } = set
-    this.invalidations = new InvalidationLog(set)
-    const invalidations = new DualInvalidation(set, this, this.invalidations)
-    const shared = { root: set.parts.root, layout, oldNodes: this.oldNodes, invalidations }
-    const format0 = new Format0Registers(shared.root, layout)
+    const { layouts } = replicas
+    this.invalidations = new InvalidationLog(replicas)
+    const invalidations = new DualInvalidation(replicas, this, this.invalidations)
+    const shared = { root: replicas.deps.root, layouts, oldNodes: this.oldNodes, invalidations }
+    const format0 = new Format0Registers(shared.root, layouts)
     this.parts = { ...shared, ...options, format0, history: { floor: NO_VERSION } }
-    this.guards = new GuardKeeper(set, {
+    this.guards = new GuardKeeper(replicas, {
       onChange: () => this.#select(),
       onOldData: (replica) => this.becomeMixed(replica, true),
       isDecided: () => this.#generation !== UNDECIDED,
@@ -138,7 +137,7 @@ export class KeySpaceFormat implements FormatSource {
 
   /** Whether the state has changed since this time, ms since the epoch. A read from before has not fetched what fences a write now. */
   hasChangedSince(at: number): boolean {
-    const { time } = this.set
+    const { time } = this.replicas
     return this.#changedAt !== NEVER && time.now() - at > time.clock.now() - this.#changedAt
   }
 
@@ -155,17 +154,17 @@ export class KeySpaceFormat implements FormatSource {
   }
 
   refresh(deadline: number): Promise<void> | undefined {
-    const { set } = this
-    const age = set.time.clock.now() - this.#checkedAt
-    const isWatched = this.current === this.#formats.current && !this.hasFormat1 && !set.layout.isSlotted
+    const { replicas } = this
+    const age = replicas.time.clock.now() - this.#checkedAt
+    const isWatched = this.current === this.#formats.current && !this.hasFormat1 && replicas.layout.kind === 'single'
     if (this.#waiting === undefined) {
       if (age < (isWatched ? MAX_CURRENT_AGE * 0.75 : MAX_STATE_AGE / 2)) return undefined
       if (age < (this.state === 'current' ? MAX_CURRENT_AGE : MAX_STATE_AGE)) return void this.#readEverywhere()
     }
-    if (deadline < set.parts.clock.now() + STATE_PATIENCE) return this.refreshNow(deadline)
+    if (deadline < replicas.deps.clock.now() + STATE_PATIENCE) return this.refreshNow(deadline)
     // One promise for all calls keeps them in their order.
     this.#waiting ??= this.refreshNow(deadline).finally(() => {
-      this.#checkedAt = Math.max(this.#checkedAt, set.time.clock.now() - MAX_STATE_AGE / 2)
+      this.#checkedAt = Math.max(this.#checkedAt, replicas.time.clock.now() - MAX_STATE_AGE / 2)
       this.#waiting = undefined
     })
     return this.#waiting
@@ -173,22 +172,26 @@ export class KeySpaceFormat implements FormatSource {
 
   /** Reads the state again. Does not wait long for a node that hangs, and never rejects. */
   refreshNow(deadline: number): Promise<void> {
-    const { set } = this
-    return set.until(Math.min(deadline, set.parts.clock.now() + STATE_PATIENCE), this.#readEverywhere(), undefined)
+    const { replicas } = this
+    return replicas.timers.until(
+      Math.min(deadline, replicas.deps.clock.now() + STATE_PATIENCE),
+      this.#readEverywhere(),
+      undefined,
+    )
   }
 
   beforeJudging(key: string, node: Replica, record: Uint8Array, deadline: number): Promise<unknown> | undefined {
     if (this.state !== 'current') return undefined
-    const { set } = this
-    if (beginsAsOldValue(record)) return set.until(deadline, this.#metOldRecord(node, key), undefined)
+    const { replicas } = this
+    if (beginsAsOldValue(record)) return replicas.timers.until(deadline, this.#metOldRecord(node, key), undefined)
     // After a pause. The state is on its way already, beside the record.
-    const isOutdated = set.layout.isSlotted && set.time.clock.now() - this.#checkedAt > MAX_STATE_AGE
+    const isOutdated = replicas.layout.kind === 'slotted' && replicas.time.clock.now() - this.#checkedAt > MAX_STATE_AGE
     return isOutdated && this.#reading !== undefined ? this.#waitOnce(deadline) : undefined
   }
 
   async #waitOnce(deadline: number): Promise<void> {
     await this.refreshNow(deadline)
-    this.#checkedAt = Math.max(this.#checkedAt, this.set.time.clock.now() - MAX_STATE_AGE / 2)
+    this.#checkedAt = Math.max(this.#checkedAt, this.replicas.time.clock.now() - MAX_STATE_AGE / 2)
   }
 
   async #metOldRecord(replica: Replica, key: string): Promise<void> {
@@ -207,7 +210,7 @@ export class KeySpaceFormat implements FormatSource {
    * @param hasOldData - does so in any case if it is current
    */
   async becomeMixed(replica: Replica, hasOldData: boolean): Promise<CacheError | undefined> {
-    const { set } = this
+    const { replicas } = this
     // Read once more: `migrate` deletes the signs of old clients before it changes the state, and the first reading may have had
     // the signs from before and the state from after.
     const [found, lastInvalidation] = await Promise.all([
@@ -221,24 +224,28 @@ export class KeySpaceFormat implements FormatSource {
     if (this.state === 'mixed') return undefined
     if (!hasOldClient && !(hasOldData && wasCurrent)) return found.error
     // A node of a current key space has that time, unless it has lost it.
-    const floor = wasCurrent ? (lastInvalidation ?? (found.stored === undefined ? 0 : set.time.now())) : 0
+    const floor = wasCurrent ? (lastInvalidation ?? (found.stored === undefined ? 0 : replicas.time.now())) : 0
     const version = makeVersion(Math.floor(floor), 0, 0)
     if (floor > 0) this.parts.history.floor = newest(this.parts.history.floor, version)!
     const mayBeBelieved = wasCurrent && (this.#generation !== UNDECIDED || found.guard !== 'missing')
     this.#adopt({ state: 'mixed', generation: this.#nextGeneration() })
-    const { root } = set.parts
+    const { root } = replicas.deps
     const prepare = async (each: Replica): Promise<void> => {
       const [cleared] = clearedKeysOf(new KeySpace(root))
       const write = (): Write => timestampWrite(cleared!, version, Origin.floor)
-      if (!each.isUp) return floor > 0 ? each.hint(write) : undefined
+      if (!each.isUp) return floor > 0 ? each.queue(write) : undefined
       if (floor > 0) await each.store(write)
       // Clients that believe in the old state look for this key with each write.
-      const nodes = set.replicas.map(({ id }) => id).join(' ')
+      const nodes = replicas.all.map(({ id }) => id).join(' ')
       if (mayBeBelieved)
         await sendInBackground(each, ['SET', presenceKeyOf(root), nodes, 'PX', `${PRESENCE_TTL}`, 'NX'])
       await this.#writeState(each, true)
     }
-    await set.until(set.parts.clock.now() + STATE_PATIENCE, Promise.all(set.replicas.map(prepare)), undefined)
+    await replicas.timers.until(
+      replicas.deps.clock.now() + STATE_PATIENCE,
+      Promise.all(replicas.all.map(prepare)),
+      undefined,
+    )
     return undefined
   }
 
@@ -259,13 +266,13 @@ export class KeySpaceFormat implements FormatSource {
       this.#followUps.get(replica) ?? this.readState(replica).finally(() => this.#followUps.delete(replica))
     this.#followUps.set(replica, reading)
     const late = new CacheTimeoutError(`${replica.id} did not answer in time`, { node: replica.id })
-    return this.set.until(deadline, reading, late)
+    return this.replicas.timers.until(deadline, reading, late)
   }
 
   #readEverywhere(): Promise<void> {
-    const { set } = this
-    const began = set.time.clock.now()
-    this.#reading ??= Promise.all(set.replicas.map((replica) => replica.isUp && this.readState(replica))).then(() => {
+    const { replicas } = this
+    const began = replicas.time.clock.now()
+    this.#reading ??= Promise.all(replicas.all.map((replica) => replica.isUp && this.readState(replica))).then(() => {
       this.#checkedAt = Math.max(this.#checkedAt, began)
       this.#reading = undefined
     })
@@ -273,20 +280,20 @@ export class KeySpaceFormat implements FormatSource {
   }
 
   async #writeEverywhere(): Promise<CacheError | undefined> {
-    const errors = await Promise.all(this.set.replicas.map((replica) => this.#writeState(replica, true)))
+    const errors = await Promise.all(this.replicas.all.map((replica) => this.#writeState(replica, true)))
     return errors.find((error) => error !== undefined)
   }
 
   /** By the time, so that a change still counts where the nodes have lost the state that some clients remember. */
   #nextGeneration(): number {
-    return Math.max(this.#generation + 1, Math.floor(this.set.time.now()))
+    return Math.max(this.#generation + 1, Math.floor(this.replicas.time.now()))
   }
 
   #adopt({ state, generation }: VersionedState): void {
     // Of two changes at the same time, that to `'mixed'` counts.
     if (generation < this.#generation || (generation === this.#generation && state !== 'mixed')) return
     if (this.#generation === UNDECIDED) this.invalidations.decided(state === 'current')
-    if (state !== this.state) this.#changedAt = this.set.time.clock.now()
+    if (state !== this.state) this.#changedAt = this.replicas.time.clock.now()
     this.#generation = generation
     this.state = state
     this.#select()
@@ -295,24 +302,27 @@ export class KeySpaceFormat implements FormatSource {
   #select(): void {
     const isDoubted = this.state === 'current' && (this.#isSuspicious || this.guards.isSurveying)
     this.current = this.#formats[isDoubted ? 'doubted' : this.state]
-    const isAllClear = this.set.replicas.every((replica) => !replica.isUp || this.guards.isClear(replica))
-    if (this.#generation !== UNDECIDED || !isAllClear || !this.set.replicas.some(({ isUp }) => isUp)) return
+    const isAllClear = this.replicas.all.every((replica) => !replica.isUp || this.guards.isClear(replica))
+    if (this.#generation !== UNDECIDED || !isAllClear || !this.replicas.all.some(({ isUp }) => isUp)) return
     this.#adopt({ state: 'current', generation: 0 })
-    for (const replica of this.set.replicas) if (replica.isUp) void this.#writeState(replica, false)
+    for (const replica of this.replicas.all) if (replica.isUp) void this.#writeState(replica, false)
   }
 
   async #checkNode(replica: Replica): Promise<CacheError | undefined> {
-    const began = this.set.time.clock.now()
+    const began = this.replicas.time.clock.now()
     const [stateError, scriptError] = await Promise.all([this.readState(replica), this.#probeScripts(replica)])
     await this.guards.quickPartOf(replica)
     this.#checkedAt = Math.max(this.#checkedAt, began)
     // In a Redis Cluster that shard may be down, and the others work all the same.
-    return this.set.layout.isSlotted ? undefined : (stateError ?? scriptError)
+    return this.replicas.layout.kind === 'slotted' ? undefined : (stateError ?? scriptError)
   }
 
   async #probeScripts(replica: Replica): Promise<CacheError | undefined> {
-    const probe = markerStep(Action.check, formatKeyOf(this.set.parts.root), NO_VERSION, NO_MARKERS)
-    const { error } = await applyWrites(replica, [probe], { deadline: replica.probeDeadline, background: true })
+    const probe = markerStep(Action.check, formatKeyOf(this.replicas.deps.root), NO_VERSION, NO_MARKERS)
+    const { error } = await replica.layout.apply(replica, [probe], {
+      deadline: replica.probeDeadline,
+      background: true,
+    })
     if (error !== undefined && isTransient(error)) return error
     if (!isLuaRefusal(error)) return void this.oldNodes.delete(replica)
     this.oldNodes.add(replica)
@@ -342,7 +352,7 @@ export class KeySpaceFormat implements FormatSource {
     const isBehind = (stored?.generation ?? UNDECIDED) < this.#generation || stored?.state !== this.state
     const mayHaveIt = this.state !== 'current' || this.guards.isClear(replica)
     if (isBehind && mayHaveIt && this.#generation !== UNDECIDED) void this.#writeState(replica, stored !== undefined)
-    const now = this.set.time.clock.now()
+    const now = this.replicas.time.clock.now()
     if (stored === undefined || now < (this.#renewedAt.get(replica) ?? NEVER) + RENEW_EVERY) return
     this.#renewedAt.set(replica, now)
     renewNodeState(replica, guard)

@@ -22,8 +22,8 @@ import {
 } from '../server/format.js'
 import { Format2 } from '../server/format-2.js'
 import type { InvalidationFormat } from '../server/invalidation-format.js'
-import type { Layout } from '../server/layout.js'
-import type { RemoteNode } from '../server/remote-node.js'
+import type { LayoutChoice } from '../server/layout.js'
+import type { RemoteServer } from '../server/remote-server.js'
 import type { Format0Registers } from './format-0-registers.js'
 import { decodeOldRecord, encodeFormat1, type OldRecord } from './format-1-entries.js'
 import { FORMAT_1 } from './format-1-envelope.js'
@@ -40,7 +40,7 @@ import { applyFormat1, incrementFormat1, newestTimestamp, type OldNodes, withTim
 
 export interface MixedFormatParts {
   readonly root: string
-  readonly layout: Layout
+  readonly layouts: LayoutChoice
   readonly encryption: Encryption
   /** Whether the cache has `codec: 'json'`. */
   readonly writesJson: boolean
@@ -80,19 +80,20 @@ export class MixedFormat implements RecordFormat {
     writer?: Format2,
   ) {
     this.invalidations = parts.invalidations
-    this.#format2 = new Format2(parts.root, parts.layout)
+    this.#format2 = new Format2(parts.root, parts.layouts)
     this.#writer = writer ?? this.#format2
     this.#owner = new KeySpace(parts.root).owner
   }
 
   keysToRead(space: KeySpace, key: string): readonly string[] {
-    const { layout, format0 } = this.parts
+    const { format0 } = this.parts
+    const layout = this.parts.layouts.current
     const keys = this.#keysToRead.get(space) ?? [
       ...this.#format2.keysToRead(space, key),
       ...clearedKeysOf(space),
       loadsKeyOf(space),
     ]
-    if (!layout.isSlotted) this.#keysToRead.set(space, keys)
+    if (layout.kind === 'single') this.#keysToRead.set(space, keys)
     return format0.isPresent ? [...keys, ...format0.keysToRead(space)] : keys
   }
 
@@ -186,7 +187,7 @@ export class MixedFormat implements RecordFormat {
     return record.format === FORMAT_1 ? NO_MARKERS : this.#format2.markersForCopy(space, key, record)
   }
 
-  async apply(node: RemoteNode, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
+  async apply(node: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
     const { oldNodes } = this.parts
     if (writes[0]!.envelope[0] === FORMAT_1) return applyFormat1(node, writes, options, oldNodes)
     if (this.mode === 'mixed' && oldNodes.has(node)) {
@@ -199,7 +200,7 @@ export class MixedFormat implements RecordFormat {
   }
 
   async increment(
-    node: RemoteNode,
+    node: RemoteServer,
     request: IncrementRequest,
     deadline: number,
     mayStart: boolean,
@@ -216,21 +217,21 @@ export class MixedFormat implements RecordFormat {
   }
 
   /** The script of format 2 would add to a counter that only a timestamp has cleared. The caller replaces that one instead. */
-  async #refusalOf(node: RemoteNode, request: IncrementRequest, deadline: number): Promise<Incremented | undefined> {
+  async #refusalOf(node: RemoteServer, request: IncrementRequest, deadline: number): Promise<Incremented | undefined> {
     const [cleared, head] = await Promise.all([
       newestTimestamp(node, clearedKeysOf(request.space), { deadline }),
       node.request(['GETRANGE', request.key, '0', '15'], { deadline }),
     ])
     if (cleared === undefined) return undefined
     if ('error' in cleared) return { kind: 'failed', ...cleared }
-    node.parts.time.observe(cleared)
+    node.deps.time.observe(cleared)
     const { reply, error } = head
     const isOlder = reply instanceof Uint8Array && hasVersion(reply) && compareVersions(reply, cleared, VERSION_AT) < 0
     return isOlder || error !== undefined ? { kind: 'not-a-number' } : undefined
   }
 
   async #deletedByFormat0(
-    node: RemoteNode,
+    node: RemoteServer,
     { space, name }: IncrementRequest,
     deadline: number,
   ): Promise<Version | undefined | Failure> {

@@ -8,7 +8,7 @@
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { formatKeyOf } from '../format/keys.js'
-import type { Answer, RemoteNode } from '../server/remote-node.js'
+import type { Answer, RemoteServer } from '../server/remote-server.js'
 import { type Command, type Reply, textOf } from '../transport/reply.js'
 import { decodeTimestamp, latestKeyOf, Origin, originOf, presenceKeyOf } from './format-1-timestamps.js'
 
@@ -36,8 +36,8 @@ const DAY = 86_400_000
 /** Clients renew these keys. The time of the last invalidation also has to outlast a long rollback. */
 const TTL = { state: DAY, guard: DAY, invalidated: 30 * DAY }
 
-export async function readNodeState(node: RemoteNode): Promise<NodeState> {
-  const { root } = node.parts
+export async function readNodeState(node: RemoteServer): Promise<NodeState> {
+  const { root } = node.deps
   const [state, presence, latest] = await Promise.all([
     sendInBackground(node, ['GET', formatKeyOf(root)]),
     sendInBackground(node, ['GET', presenceKeyOf(root)]),
@@ -63,45 +63,45 @@ export function guardIn(root: string, value: Reply | undefined): Guard {
 
 /** @param replaces - whether it also takes the place of a state that the node has */
 export function writeState(
-  node: RemoteNode,
+  node: RemoteServer,
   { state, generation }: VersionedState,
   replaces: boolean,
 ): Promise<CacheError | undefined> {
-  return set(node, formatKeyOf(node.parts.root), `${state} ${generation}`, TTL.state, replaces)
+  return replicas(node, formatKeyOf(node.deps.root), `${state} ${generation}`, TTL.state, replaces)
 }
 
-export function writeGuard(node: RemoteNode, replaces: boolean): Promise<CacheError | undefined> {
-  return set(node, latestKeyOf(node.parts.root), GUARD_TEXT, TTL.guard, replaces)
+export function writeGuard(node: RemoteServer, replaces: boolean): Promise<CacheError | undefined> {
+  return replicas(node, latestKeyOf(node.deps.root), GUARD_TEXT, TTL.guard, replaces)
 }
 
-export async function removeGuard(node: RemoteNode): Promise<CacheError | undefined> {
-  return (await sendInBackground(node, ['DEL', latestKeyOf(node.parts.root)])).error
+export async function removeGuard(node: RemoteServer): Promise<CacheError | undefined> {
+  return (await sendInBackground(node, ['DEL', latestKeyOf(node.deps.root)])).error
 }
 
 /** Returns `undefined` if the node does not know. */
-export async function readLastInvalidation(node: RemoteNode): Promise<number | undefined> {
-  const text = textOf((await sendInBackground(node, ['GET', invalidatedKeyOf(node.parts.root)])).reply)
+export async function readLastInvalidation(node: RemoteServer): Promise<number | undefined> {
+  const text = textOf((await sendInBackground(node, ['GET', invalidatedKeyOf(node.deps.root)])).reply)
   return /^\d+$/.test(text) ? Number(text) : undefined
 }
 
 export function writeLastInvalidation(
-  node: RemoteNode,
+  node: RemoteServer,
   at: number,
   replaces: boolean,
 ): Promise<CacheError | undefined> {
-  return set(node, invalidatedKeyOf(node.parts.root), String(Math.floor(at)), TTL.invalidated, replaces)
+  return replicas(node, invalidatedKeyOf(node.deps.root), String(Math.floor(at)), TTL.invalidated, replaces)
 }
 
 /** Starts the TTLs again, in the background. */
-export function renewNodeState(node: RemoteNode, guard: Guard): void {
-  const { root } = node.parts
+export function renewNodeState(node: RemoteServer, guard: Guard): void {
+  const { root } = node.deps
   void sendInBackground(node, ['PEXPIRE', formatKeyOf(root), String(TTL.state)])
   void sendInBackground(node, ['PEXPIRE', invalidatedKeyOf(root), String(TTL.invalidated)])
   if (guard === 'intact') void sendInBackground(node, ['PEXPIRE', latestKeyOf(root), String(TTL.guard)])
 }
 
 /** Sends a command that keeps no process alive. */
-export function sendInBackground(node: RemoteNode, command: Command): Promise<Answer> {
+export function sendInBackground(node: RemoteServer, command: Command): Promise<Answer> {
   return node.request(command, { deadline: node.probeDeadline, background: true })
 }
 
@@ -109,8 +109,8 @@ function invalidatedKeyOf(root: string): string {
   return `${root}#//invalidated`
 }
 
-async function set(
-  node: RemoteNode,
+async function replicas(
+  node: RemoteServer,
   key: string,
   text: string,
   ttl: number,

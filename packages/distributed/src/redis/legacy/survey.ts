@@ -1,9 +1,11 @@
 /** Looks through the keys of a node for what an old format has left, where nothing says that there is none. */
+
 import { isTombstone } from '../format/envelope.js'
 import { KeySpace, parseKey } from '../format/keys.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
-import { readAll, scanNode } from '../replicas/walk.js'
-import type { RemoteNode } from '../server/remote-node.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import { readAll, scanServer } from '../replicas/walk.js'
+import type { Call } from '../server/call.js'
+import type { RemoteServer } from '../server/remote-server.js'
 import type { Replica } from '../server/replica.js'
 import { isTransient } from '../transport/errors.js'
 import { type Command, type Reply, textOf } from '../transport/reply.js'
@@ -35,44 +37,44 @@ export interface SurveyListener {
  * @throws CacheError if the node fails, or forbids SCAN
  */
 export async function survey(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   replica: Replica,
   listener: SurveyListener,
 ): Promise<boolean | undefined> {
-  const { root, clock } = set.parts
+  const { root, clock } = replicas.deps
   const quickUntil = clock.now() + QUICK.ms
   const callOf = (): Call & { background: true } => ({
-    ...set.call(),
+    ...replicas.call(),
     deadline: replica.probeDeadline,
-    patience: 0,
+    maxWaitWhileDown: 0,
     background: true,
   })
   let pages = 0
   let entriesLeft = MAX_ENTRIES
   let turnUntil = Number.NEGATIVE_INFINITY
-  for await (const keys of scanNode(set, replica, new KeySpace(root).patternBelow, callOf, PAGE)) {
+  for await (const keys of scanServer(replicas, replica, new KeySpace(root).patternBelow, callOf, PAGE)) {
     const entries = keys.filter((key) => parseKey(root, key)?.kind === 'entry').slice(0, entriesLeft)
     entriesLeft -= entries.length
     const timestamps = keys.filter((key) => parseTimestampKey(root, key) !== undefined)
-    for (const [key, bytes] of await readAll(set, replica, timestamps, callOf())) {
+    for (const [key, bytes] of await readAll(replicas, replica, timestamps, callOf())) {
       const timestamp = decodeTimestamp(key, bytes)
       if (timestamp !== undefined && originOf(timestamp.version) !== Origin.provisional) return true
     }
     if (await hasOldValue(replica, entries)) return true
     if (++pages < QUICK.pages && (pages === 1 || clock.now() < quickUntil)) continue
     listener.onLong()
-    await sleep(set, PAUSE)
+    await sleep(replicas, PAUSE)
     while (clock.now() > turnUntil) {
-      if (set.isClosed || !(await listener.isNeeded())) return undefined
+      if (replicas.isClosed || !(await listener.isNeeded())) return undefined
       if (await takeTurn(replica)) turnUntil = clock.now() + TURN / 4
-      else await sleep(set, TURN / 10)
+      else await sleep(replicas, TURN / 10)
     }
   }
   return false
 }
 
 /** Whether one of the keys holds a value of format 0 or 1. @throws CacheConnectionError */
-export async function hasOldValue(node: RemoteNode, keys: readonly string[]): Promise<boolean> {
+export async function hasOldValue(node: RemoteServer, keys: readonly string[]): Promise<boolean> {
   const heads = await Promise.all(keys.map((key) => read(node, ['GETRANGE', key, '0', '1'])))
   for (const [i, head] of heads.entries()) {
     if (!(head instanceof Uint8Array) || !beginsAsOldValue(head)) continue
@@ -87,16 +89,16 @@ export function beginsAsOldValue(bytes: Uint8Array): boolean {
   return bytes[0] === FORMAT_1 && !isTombstone(bytes)
 }
 
-async function read(node: RemoteNode, command: Command): Promise<Reply | undefined> {
+async function read(node: RemoteServer, command: Command): Promise<Reply | undefined> {
   const { reply, error } = await sendInBackground(node, command)
   if (error !== undefined && isTransient(error)) throw error
   return reply
 }
 
 /** Takes or renews the right to survey the node. Where that cannot be stored, every client has it. */
-async function takeTurn(node: RemoteNode): Promise<boolean> {
-  const key = `${node.parts.root}#//survey`
-  const own = String(node.parts.time.writer)
+async function takeTurn(node: RemoteServer): Promise<boolean> {
+  const key = `${node.deps.root}#//survey`
+  const own = String(node.deps.time.writer)
   const holder = await read(node, ['GET', key])
   const isHeld = holder instanceof Uint8Array
   if (isHeld && textOf(holder) !== own) return false
@@ -105,6 +107,6 @@ async function takeTurn(node: RemoteNode): Promise<boolean> {
 }
 
 /** Keeps no process alive. */
-function sleep(set: ReplicaSet, ms: number): Promise<void> {
-  return new Promise((resolve) => void set.parts.clock.setTimer(resolve, ms))
+function sleep(replicas: ReplicaSet, ms: number): Promise<void> {
+  return new Promise((resolve) => void replicas.deps.clock.setTimer(resolve, ms))
 }

@@ -2,16 +2,19 @@
  * `increment`: one script adds on the first replica that can be reached; the sum is then copied to the others. An
  * increment that may have run is never sent again.
  */
+
 import { KeyMap } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { Counter } from '../../store/cache-store.js'
 import type { StoredRecord } from '../format/envelope.js'
+import type { Call } from '../server/call.js'
 import type { IncrementRequest } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
 import { compareCopies } from './read.js'
 import { copyOf } from './read-repair.js'
-import type { Call, ReplicaSet } from './replica-set.js'
-import { hintMissed } from './write.js'
+import type { ReplicaSet } from './replica-set.js'
+import { firstAnswer } from './retry.js'
+import { queueMissed } from './write.js'
 
 interface Caller {
   readonly request: IncrementRequest
@@ -20,8 +23,8 @@ interface Caller {
   reject(error: unknown): void
 }
 
-/** How long callers wait for a command under way, ms. A node may have stalled, and later callers have more time. */
-const MOST_WAIT = 100
+/** How long callers wait for a command under way, ms. A server may have stalled, and later callers have more time. */
+const MAX_SHARED_WAIT = 100
 /** How often one replica is asked, each time with a version past the invalidation that it has named. */
 const MAX_ATTEMPTS = 10
 
@@ -29,7 +32,7 @@ export class Counters {
   /** The callers of a key that wait for the latest command under way, and until when they do. */
   readonly #waiting = new KeyMap<{ readonly callers: Caller[]; readonly until: number }>()
 
-  constructor(private readonly set: ReplicaSet) {}
+  constructor(private readonly replicas: ReplicaSet) {}
 
   /**
    * Callers of one key share a command: while one is under way, the next increments are added up, and each caller gets the
@@ -42,19 +45,19 @@ export class Counters {
     const { callers, until } = this.#waiting.get(key) ?? { callers: [], until: 0 }
     const [first = { call }] = callers
     // A shared command ends with the time of the caller that has least.
-    if (Math.abs(call.deadline - first.call.deadline) > MOST_WAIT) {
+    if (Math.abs(call.deadline - first.call.deadline) > MAX_SHARED_WAIT) {
       void this.#sendTogether(key, callers.splice(0))
       return this.increment(request, call)
     }
     return new Promise((resolve, reject) => {
       callers.push({ request, call, resolve, reject })
-      if (this.set.parts.clock.now() >= until) void this.#sendTogether(key, callers.splice(0))
+      if (this.replicas.deps.clock.now() >= until) void this.#sendTogether(key, callers.splice(0))
     })
   }
 
   async #sendTogether(key: string, callers: readonly Caller[]): Promise<void> {
     const [first] = callers as [Caller]
-    const waiting = { callers: [] as Caller[], until: this.set.parts.clock.now() + MOST_WAIT }
+    const waiting = { callers: [] as Caller[], until: this.replicas.deps.clock.now() + MAX_SHARED_WAIT }
     this.#waiting.set(key, waiting)
     const by = callers.reduce((sum, { request }) => sum + request.by, 0)
     // None may wait for longer than its own time.
@@ -75,14 +78,14 @@ export class Counters {
 
   /** @returns `undefined` where the value is not a plain number, and nothing was changed */
   #send(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
-    const { set } = this
+    const { replicas } = this
     const { space, key, name } = request
     const { quorums } = call
-    const replicas = set.readersOf(set.routeOf(name), name, key, quorums.isStrict)
-    return set.firstAnswer(replicas, call, async (replica) => {
+    const readers = replicas.routing.readersOf(replicas.routing.routeOf(name), name, key, quorums.isStrict)
+    return firstAnswer(replicas, readers, call, async (replica) => {
       let mayStart = quorums.copies === 1
       for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-        const format = set.formats.current
+        const format = replicas.formats.current
         const refusal = replica.refusalOf(key, format.keysToRead(space, key))
         if (refusal !== undefined) return refusal
         replica.flushWrites()
@@ -97,7 +100,7 @@ export class Counters {
         }
         if (answer.kind !== 'missing') continue
         // It may have lost a number that others have. Reading all copies restores that.
-        await compareCopies(set, space, name, call)
+        await compareCopies(replicas, space, name, call)
         mayStart = true
       }
       return undefined
@@ -106,14 +109,14 @@ export class Counters {
 
   /** Copies the sum to the other replicas, in the background. */
   #spread(record: StoredRecord, from: Replica, request: IncrementRequest): Counter {
-    const { set } = this
+    const { replicas } = this
     const { version, payload, expiresAt } = record
-    set.time.observe(version)
+    replicas.time.observe(version)
     const copyTo = async (replica: Replica): Promise<void> => {
-      const isMissed = !replica.isUp || (await replica.store(() => copyOf(set, request, record))) !== undefined
-      if (isMissed) hintMissed(set, replica, request, version, [], false)
+      const isMissed = !replica.isUp || (await replica.store(() => copyOf(replicas, request, record))) !== undefined
+      if (isMissed) queueMissed(replicas, replica, request, version, [], false)
     }
-    for (const replica of set.routeOf(request.name).owners) if (replica !== from) void copyTo(replica)
+    for (const replica of replicas.routing.routeOf(request.name).owners) if (replica !== from) void copyTo(replica)
     return { value: new DataView(payload.buffer, payload.byteOffset).getFloat64(0), expiresAt }
   }
 }

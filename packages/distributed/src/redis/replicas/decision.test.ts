@@ -11,9 +11,9 @@ const lose = ({ onError }: Sent) => onError(new CacheTimeoutError('lost'), true)
 
 it('says once that an outcome is unknown, where a conflict follows an answer that was lost', async () => {
   const nodes = new ScriptedNodes(['a', 'b'])
-  const { set } = nodes
-  const writes = [deletionOf(set, 'k', at(1), NO_VERSION)]
-  const outcome = decide(set, { place: 'p', writes }, set.call()).catch((error) => error)
+  const { replicas } = nodes
+  const writes = [deletionOf(replicas, 'k', at(1), NO_VERSION)]
+  const outcome = decide(replicas, { place: 'p', writes }, replicas.call()).catch((error) => error)
   lose((await nodes.take('EVALSHA'))[0]!)
   const [second] = await nodes.take('EVALSHA')
   second!.onReply([at(2)])
@@ -23,11 +23,11 @@ it('says once that an outcome is unknown, where a conflict follows an answer tha
 
 it('takes each lock anew, so that a release that arrives late leaves it', async () => {
   const nodes = new ScriptedNodes(['a', 'b', 'c'], { replicationFactor: 3 })
-  const { set } = nodes
+  const { replicas } = nodes
   const versionIn = ({ command }: Sent) => copyVersion(command.at(-1) as Uint8Array, VERSION_AT).join()
   const [locked, released]: [string[], string[]] = [[], []]
   let isHeld: boolean | undefined
-  void runExclusively(set, { place: 'p', lock: 'l', checks: [] }, set.call(), async () => {
+  void runExclusively(replicas, { place: 'p', key: 'p', lock: 'l', checks: [] }, replicas.call(), async () => {
     isHeld = !released.includes(locked.at(-1)!)
   })
   for (let ticks = 0; isHeld === undefined && ticks < 100; ticks++) {

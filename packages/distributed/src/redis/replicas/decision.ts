@@ -2,35 +2,39 @@
  * Conditional writes: `add`, leases and transactions. The first replica that can be reached decides, in one script that
  * checks all versions and writes all records or none. The others receive the records afterwards.
  */
+
 import { type CacheError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import { NO_VERSION } from '../format/version.js'
-import type { Applied, Outcome, Write } from '../server/format.js'
+import type { Call } from '../server/call.js'
+import type { Applied, Write, WriteOutcome } from '../server/format.js'
 import { majorityOf } from '../server/quorums.js'
 import { preferUp, type Replica } from '../server/replica.js'
 import { deletionOf, removalOf } from './removal.js'
-import type { Call, ReplicaSet } from './replica-set.js'
+import type { ReplicaSet } from './replica-set.js'
+import { firstAnswer, pauseBeforeRetry } from './retry.js'
 
 export interface DecisionRequest {
-  /** The part of the keys that decides on which nodes they are. */
+  /** The part of the keys that decides on which servers they are. */
   readonly place: string
   /** Checks first, then records. */
   readonly writes: readonly Write[]
   /** Those that may decide, best first. @defaultValue any that can be read */
-  readonly replicas?: readonly Replica[] | undefined
+  readonly deciders?: readonly Replica[] | undefined
 }
 
 /** The outcome of each write, if one of them is in conflict; `undefined` where everything was written. */
-export type Conflicts = readonly Outcome[] | undefined
+export type Conflicts = readonly WriteOutcome[] | undefined
 
 /** @throws CacheTransactionError `'UNKNOWN_OUTCOME'` if the answer was lost and no replica shows the outcome */
-export async function decide(set: ReplicaSet, request: DecisionRequest, call: Call): Promise<Conflicts> {
+export async function decide(replicas: ReplicaSet, request: DecisionRequest, call: Call): Promise<Conflicts> {
   const { place, writes } = request
   const { isStrict } = call.quorums
-  const replicas = request.replicas ?? set.readersOf(set.routeOf(place), place, writes[0]!.key, isStrict)
+  const deciders =
+    request.deciders ?? replicas.routing.readersOf(replicas.routing.routeOf(place), place, writes[0]!.key, isStrict)
   let isUncertain = false
   let cause: unknown
   try {
-    const conflicts = await set.firstAnswer(replicas, call, async (replica) => {
+    const conflicts = await firstAnswer(replicas, deciders, call, async (replica) => {
       const outcome = await ask(replica, writes, call)
       isUncertain ||= outcome.mayHaveRun === true
       return outcome.error ?? outcome.conflicts
@@ -61,29 +65,32 @@ const LOCK_PAUSE = 10
  * @throws CacheQuorumError when too few replicas can be reached
  */
 export async function runExclusively<R>(
-  set: ReplicaSet,
-  { place, lock, checks }: { place: string; lock: string; checks: readonly Write[] },
+  replicas: ReplicaSet,
+  { place, key, lock, checks }: { place: string; key: string; lock: string; checks: readonly Write[] },
   call: Call,
-  run: (replicas: readonly Replica[]) => Promise<R>,
+  run: (deciders: readonly Replica[]) => Promise<R>,
 ): Promise<R | Conflicts> {
   const { copies } = call.quorums
-  const { owners } = set.routeOf(place)
+  const { owners } = replicas.routing.routeOf(place)
   const majority = majorityOf(copies)
-  // Where all replicas are needed, or their scripts take keys of one slot only, the first one decides.
-  const isSimple = majority === copies || set.layout.isSlotted
+  // If all replicas are needed, or no script can have the lock together with the keys, the first replica decides.
+  const isSimple = majority === copies || replicas.layout.groupsOf([lock, key]).length > 1
   if (isSimple && owners.every(({ isUp }) => isUp)) return run(owners.slice(0, 1))
   for (let round = 0; ; round++) {
     // A new one each time: a release of the last round's lock may arrive late.
-    const version = set.time.nextVersion()
-    const left = call.deadline - set.parts.clock.now()
+    const version = replicas.time.nextVersion()
+    const left = call.deadline - replicas.deps.clock.now()
     // Another client's lock stays, whatever its version.
-    const writes = [...checks, { ...deletionOf(set, lock, version, NO_VERSION), ttl: Math.ceil(left) + LOCK_MARGIN }]
+    const writes = [
+      ...checks,
+      { ...deletionOf(replicas, lock, version, NO_VERSION), ttl: Math.ceil(left) + LOCK_MARGIN },
+    ]
     const asked: Replica[] = []
     const locked: Replica[] = []
     const errors = new Map<string, CacheError>()
     let conflicts: Conflicts
     try {
-      // All clients ask in the same order, so that one of them gets the majority. Nodes that seem to be down come last.
+      // All clients ask in the same order, so that one of them gets the majority. Servers that seem to be down come last.
       for (const replica of preferUp(owners)) {
         asked.push(replica)
         const { error, conflicts: found } = await ask(replica, writes, call)
@@ -98,10 +105,10 @@ export async function runExclusively<R>(
       }
     } finally {
       // Also where the answer was lost, or is on its way. The lock of another client stays.
-      for (const replica of asked) void replica.storeOrHint(() => removalOf(set, lock, version, NO_VERSION))
+      for (const replica of asked) void replica.storeOrQueue(() => removalOf(replicas, lock, version, NO_VERSION))
     }
     if (conflicts === undefined) {
-      const pause = set.retry(errors, call, round, true)
+      const pause = pauseBeforeRetry(replicas, errors, call, round, true)
       if (pause !== undefined) {
         await pause
         continue
@@ -110,13 +117,13 @@ export async function runExclusively<R>(
       throw new CacheQuorumError(text, { required: majority, acknowledged: locked.length, causes: errors })
     }
     const isChanged = conflicts.slice(0, -1).some(({ kind }) => kind !== 'done')
-    if (isChanged || call.deadline - set.parts.clock.now() <= 2 * LOCK_PAUSE) return conflicts
-    await set.pause(LOCK_PAUSE * set.parts.random())
+    if (isChanged || call.deadline - replicas.deps.clock.now() <= 2 * LOCK_PAUSE) return conflicts
+    await replicas.timers.pause(LOCK_PAUSE * replicas.deps.random())
   }
 }
 
 /** The time of an attempt, ms: answers over slow lines take so long. */
-const LEAST_ATTEMPT = 500
+const MIN_ATTEMPT_TIME = 500
 
 interface Decided {
   readonly conflicts?: Conflicts
@@ -126,10 +133,10 @@ interface Decided {
 
 /** Runs the script on one replica. */
 async function ask(replica: Replica, writes: readonly Write[], { deadline }: Call): Promise<Decided> {
-  const { clock, formats } = replica.parts
+  const { clock, formats } = replica.deps
   // Not sent again by the transport: the outcome would be that of the last attempt only.
   const now = clock.now()
-  const options = { deadline: Math.min(deadline, now + Math.max(LEAST_ATTEMPT, (deadline - now) / 4)), once: true }
+  const options = { deadline: Math.min(deadline, now + Math.max(MIN_ATTEMPT_TIME, (deadline - now) / 4)), once: true }
   replica.flushWrites()
   const applied: Applied = await replica.untilDown((onSlow) =>
     formats.current.apply(replica, writes, { ...options, isAtomic: true, onSlow }),

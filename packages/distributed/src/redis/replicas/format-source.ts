@@ -20,5 +20,5 @@ export interface FormatSource {
    */
   hasChangedSince(at: number): boolean
   /** Called with the newest record that a read has found. Returns a promise if `current` may turn out to be wrong for the record. */
-  beforeJudging?(key: string, node: Replica, record: Uint8Array, deadline: number): Promise<unknown> | undefined
+  beforeJudging?(key: string, server: Replica, record: Uint8Array, deadline: number): Promise<unknown> | undefined
 }

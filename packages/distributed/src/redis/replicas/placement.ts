@@ -1,13 +1,13 @@
 /**
- * Rendezvous hashing, highest random weight: the nodes of a cluster in their order of preference for each key.
+ * Rendezvous hashing, highest random weight: the servers of a cluster in their order of preference for each key.
  *
- * Every node draws a number for the key, a hash of both. The highest holds the first copy, the second highest the second, and
- * so on. Clients that name the same nodes therefore place alike: there is no ring and no table to agree upon.
+ * Every server draws a number for the key, a hash of both. The highest holds the first copy, the second highest the second, and
+ * so on. Clients that name the same servers therefore place alike: there is no ring and no table to agree upon.
  *
- * Invariant: a node's number depends on that node and the key alone. When a node comes or goes, the order of the others stays:
- * a new node takes keys from all, the keys of a lost one go to the next in their order. That is the least movement possible.
+ * Invariant: a server's number depends on that server and the key alone. When a server comes or goes, the order of the others stays:
+ * a new server takes keys from all, the keys of a lost one go to the next in their order. That is the least movement possible.
  *
- * The key is hashed once. Per node, `finalise((hash ^ a) · b)` with `a` and an odd `b` hashed from the node's id: two nodes
+ * The key is hashed once. Per server, `finalise((hash ^ a) · b)` with `a` and an odd `b` hashed from the server's id: two servers
  * that agree in one of them still draw independently. Of equal numbers, the lower id wins.
  *
  * D. Thaler, C. Ravishankar: Using name-based mappings to increase hit rates. IEEE/ACM Transactions on Networking 6(1), 1998.
@@ -23,7 +23,7 @@ const MAX_CHOICES = 4096
 
 /**
  * The part of `key` that decides where it lies, as in Redis Cluster: what stands between the first `{` and the next `}`
- * if that is not empty, else the whole key. Keys with the same part lie on the same nodes.
+ * if that is not empty, else the whole key. Keys with the same part lie on the same servers.
  */
 export function placementKey(key: string): string {
   const open = key.indexOf('{')
@@ -31,16 +31,16 @@ export function placementKey(key: string): string {
   return close > open + 1 ? key.slice(open + 1, close) : key
 }
 
-/** Fixed for a set of nodes: another set is another placement. */
+/** Fixed for a set of servers: another set is another placement. */
 export class Placement {
-  /** Sorted: clients may name the nodes in any order. */
+  /** Sorted: clients may name the servers in any order. */
   readonly ids: readonly string[]
   readonly #xors: Int32Array
   readonly #factors: Int32Array
   readonly #scores: Float64Array
   readonly #winners: Int32Array
 
-  /** @param ids - of the nodes, each once */
+  /** @param ids - of the servers, each once */
   constructor(ids: readonly string[]) {
     this.ids = [...ids].sort()
     this.#xors = Int32Array.from(this.ids, (id) => murmur3(id, XOR_SEED))
@@ -49,9 +49,9 @@ export class Placement {
     this.#winners = new Int32Array(ids.length)
   }
 
-  /** The `count` nodes that hold `key`, best first; by default all, the replicas before their fallbacks. O(nodes · count). */
+  /** The `count` servers that hold `key`, best first; by default all, the replicas before their fallbacks. O(servers · count). */
   order(key: string, count: number = this.ids.length): string[] {
-    return Array.from(this.#winners.subarray(0, this.#rank(key, count)), (node) => this.ids[node]!)
+    return Array.from(this.#winners.subarray(0, this.#rank(key, count)), (server) => this.ids[server]!)
   }
 
   /** A number for what `order` returns: small enough to index an array, or −1 if it is too large for that. */
@@ -62,22 +62,22 @@ export class Placement {
     return choice < MAX_CHOICES ? choice : -1
   }
 
-  /** Writes the best nodes into `#winners`. Returns how many they are. */
+  /** Writes the best servers into `#winners`. Returns how many they are. */
   #rank(key: string, count: number): number {
     const hash = murmur3(placementKey(key), KEY_SEED)
     const scores = this.#scores
     const winners = this.#winners
     const wanted = Math.min(count, scores.length)
     let found = 0
-    for (let node = 0; node < scores.length; node++) {
-      const score = finalise(Math.imul(hash ^ this.#xors[node]!, this.#factors[node]!))
-      scores[node] = score
+    for (let server = 0; server < scores.length; server++) {
+      const score = finalise(Math.imul(hash ^ this.#xors[server]!, this.#factors[server]!))
+      scores[server] = score
       let rank = found
       while (rank > 0 && scores[winners[rank - 1]!]! < score) rank--
       if (rank >= wanted) continue
       if (found < wanted) found++
       for (let i = found - 1; i > rank; i--) winners[i] = winners[i - 1]!
-      winners[rank] = node
+      winners[rank] = server
     }
     return found
   }

@@ -18,7 +18,7 @@ interface Entry {
 }
 
 export function repairCopies(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   entry: Entry,
   found: Found,
   copies: readonly Copy<Replica>[],
@@ -28,61 +28,63 @@ export function repairCopies(
   if (record === undefined) return
   const { key } = entry
   for (const copy of copies) {
-    const { node } = copy
+    const { server } = copy
     const order = copy.record === undefined ? -1 : compareVersions(copy.record, record.version, VERSION_AT)
-    if (order < 0 && !owners.includes(node)) {
-      if (copy.record !== undefined) void node.storeOrHint(() => removalOf(set, key, record.version))
-    } else if (order < 0) replaceOlder(set, entry, found, copy)
-    else if (!record.isTombstone) repairSame(set, entry, found, copy)
+    if (order < 0 && !owners.includes(server)) {
+      if (copy.record !== undefined) void server.storeOrQueue(() => removalOf(replicas, key, record.version))
+    } else if (order < 0) replaceOlder(replicas, entry, found, copy)
+    else if (!record.isTombstone) repairSame(replicas, entry, found, copy)
   }
 }
 
-function replaceOlder(set: ReplicaSet, entry: Entry, found: Found, copy: Copy<Replica>): void {
+function replaceOlder(replicas: ReplicaSet, entry: Entry, found: Found, copy: Copy<Replica>): void {
   const { key } = entry
-  const { node, record: old } = copy
+  const { server, record: old } = copy
   const record = found.record!
   if (record.isTombstone && !isGap(record.bytes)) {
-    set.repairs++
-    void node.storeOrHint(() => deletionOf(set, key, record.version))
+    replicas.repairs++
+    void server.storeOrQueue(() => deletionOf(replicas, key, record.version))
   } else if (canCopy(found)) {
     // Where there was no value, one may have been loaded and taken back since.
     const isEmpty = old === undefined || isTombstone(old)
-    sendCopy(set, entry, found, node, isEmpty ? (old ? copyVersion(old, VERSION_AT) : NO_VERSION) : undefined)
+    sendCopy(replicas, entry, found, server, isEmpty ? (old ? copyVersion(old, VERSION_AT) : NO_VERSION) : undefined)
   } else if (old !== undefined && !isTombstone(old)) {
     // The newest record cannot be copied, but the older one must not be read.
-    void node.storeOrHint(() => gapOf(set, key, record.isTombstone ? record.version : predecessorOf(record.version)))
+    void server.storeOrQueue(() =>
+      gapOf(replicas, key, record.isTombstone ? record.version : predecessorOf(record.version)),
+    )
   }
 }
 
-/** For a node that has the newest record: it may have lost a marker, or missed an invalidation. */
-function repairSame(set: ReplicaSet, entry: Entry, found: Found, copy: Copy<Replica>): void {
+/** For a server that has the newest record: it may have lost a marker, or missed an invalidation. */
+function repairSame(replicas: ReplicaSet, entry: Entry, found: Found, copy: Copy<Replica>): void {
   const { space, key } = entry
   const record = found.record!
-  const format = set.formats.current
+  const format = replicas.formats.current
   if (found.by !== undefined && found.state !== 'unvouched') {
     const own = invalidationOf(record.version, format.rulingKeys(space, key, record), [copy])
     const isBehind = own === undefined || (found.state === 'invalidated' && own.staleSince !== undefined)
-    if (isBehind) void copy.node.storeOrHint(() => removalOf(set, key, record.version))
+    if (isBehind) void copy.server.storeOrQueue(() => removalOf(replicas, key, record.version))
   } else if (canCopy(found) && firstUnvouched(copy.record!, format.stampingKeys(space, key, record), copy)) {
-    sendCopy(set, entry, found, copy.node, undefined)
+    sendCopy(replicas, entry, found, copy.server, undefined)
   }
 }
 
-/** Only what a node vouches for, and no node has invalidated: another one may lack the markers that say so. */
+/** Only what a server vouches for, and no server has invalidated: another one may lack the markers that say so. */
 function canCopy({ entry, by }: Found): boolean {
   return entry?.hasPayload === true && by === undefined
 }
 
-function sendCopy(set: ReplicaSet, entry: Entry, found: Found, to: Replica, expected: Write['expected']): void {
-  set.repairs++
-  const fence = new Fence(found, entry.space, entry.name, set.known, to.probeDeadline)
-  const write = { ...copyOf(set, entry, found.record!, fence), expected }
+function sendCopy(replicas: ReplicaSet, entry: Entry, found: Found, to: Replica, expected: Write['expected']): void {
+  replicas.repairs++
+  const fence = new Fence(found, entry.space, entry.name, replicas.known, to.probeDeadline)
+  const write = { ...copyOf(replicas, entry, found.record!, fence), expected }
   void to.store(() => write)
 }
 
-/** The write of a record as it was read. The node that stores it fills in its own stamps. */
-export function copyOf(set: ReplicaSet, { space, key }: Entry, record: StoredRecord, fence?: WriteFence): Write {
-  const markers = set.formats.current.markersForCopy(space, key, record)
+/** The write of a record as it was read. The server that stores it fills in its own stamps. */
+export function copyOf(replicas: ReplicaSet, { space, key }: Entry, record: StoredRecord, fence?: WriteFence): Write {
+  const markers = replicas.formats.current.markersForCopy(space, key, record)
   const envelope = record.bytes.slice()
-  return { action: Action.store, flags: Flag.RESTAMPS, key, envelope, ttl: set.ttlOf(record), markers, fence }
+  return { action: Action.store, flags: Flag.RESTAMPS, key, envelope, ttl: replicas.ttlOf(record), markers, fence }
 }

@@ -9,10 +9,10 @@ import { instantOf, putWord } from '../format/version.js'
 import { readRecord } from './read.js'
 
 const space = new KeySpace('c')
-const [ROOT, TAG, KEY] = [space.markers[0]!, space.tagMarkerOf('t', false), space.keyOf('k')]
+const [ROOT, TAG, KEY] = [space.markers[0]!, space.tagMarkerOf('t'), space.keyOf('k')]
 
-function read({ set }: ScriptedNodes, name = 'k') {
-  return readRecord(set, { space, name, key: space.keyOf(name) }, set.call())
+function read({ replicas }: ScriptedNodes, name = 'k') {
+  return readRecord(replicas, { space, name, key: space.keyOf(name) }, replicas.call())
 }
 
 /** Answers an MGET as a node that holds these keys. */

@@ -3,9 +3,10 @@
  * that came with them.
  *
  * A replica without a value may have restarted empty, and one that fails or is slow may have the newest version: for each of these,
- * the read also asks the next node. So a key is known to be absent only when as many nodes have answered as there are copies. The same
+ * the read also asks the next server. So a key is known to be absent only when as many servers have answered as there are copies. The same
  * goes for a replica that has lost a marker of the record. If all have failed, the read starts again until its time is over.
  */
+
 import type { CacheError, CacheSerializationError } from '@mtaio/exceptions'
 import {
   decodeHead,
@@ -13,27 +14,29 @@ import {
   hasVersion,
   isGap,
   isTombstone,
-  keptUntil,
   NO_TAGS,
   notARecord,
   type StoredRecord,
   VERSION_AT,
 } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
-import { firstUnvouched, invalidationOf } from '../format/verdict.js'
-import { compareVersions, copyVersion, NO_VERSION, type Version } from '../format/version.js'
+import { firstUnvouched, hasRead, holds, newestOf, type RecordMarkers, verdictOn } from '../format/verdict.js'
+import { copyVersion, NO_VERSION, type Version } from '../format/version.js'
+import type { Call } from '../server/call.js'
 import type { Fetch, Fetched } from '../server/fetch.js'
 import type { RecordFormat } from '../server/format.js'
-import { Copy, Found, type KeyState } from '../server/found.js'
-import type { RemoteNode } from '../server/remote-node.js'
+import { Copy, Found } from '../server/found.js'
+import type { RemoteServer } from '../server/remote-server.js'
 import type { Replica } from '../server/replica.js'
+import { tooFew } from './failures.js'
 import { repairCopies } from './read-repair.js'
-import type { Call, ReplicaSet } from './replica-set.js'
+import type { ReplicaSet } from './replica-set.js'
+import { pauseBeforeRetry } from './retry.js'
 
 export interface ReadRequest {
   readonly space: KeySpace
   readonly name: string
-  /** The key on the nodes. */
+  /** The key on the servers. */
   readonly key: string
   /** Tags whose markers are read with the record. Those of its other tags take a second round trip. */
   readonly tags?: readonly string[] | undefined
@@ -41,7 +44,7 @@ export interface ReadRequest {
   readonly isHeadOnly?: boolean | undefined
   /** Fails where a marker cannot be reached, instead of finding no entry. */
   readonly mustKnow?: boolean | undefined
-  /** Asks this node alone. */
+  /** Asks this server alone. */
   readonly from?: Replica | undefined
   /** Leaves replicas that are behind as they are. */
   readonly skipsRepair?: boolean | undefined
@@ -50,23 +53,29 @@ export interface ReadRequest {
 /** What is read of a record at first to get its head, and by what factor more is read if that is too little. */
 const HEAD_BYTES = 256
 const HEAD_GROWTH = 16
+const NO_RECORD_MARKERS: RecordMarkers = { ruling: NO_TAGS, stamping: NO_TAGS }
 
 /** @param finish - gets the result first, which saves a promise. Must not throw */
 export function readRecord(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   request: ReadRequest,
   call: Call,
   finish?: (found: Found) => Found | Promise<Found>,
 ): Promise<Found> {
   return new Promise((resolve, reject) => {
-    new QuorumRead(set, request, call, finish ? (found) => resolve(finish(found)) : resolve, reject).start()
+    new QuorumRead(replicas, request, call, finish ? (found) => resolve(finish(found)) : resolve, reject).start()
   })
 }
 
 /** Reads a key from all its replicas, which brings those up to date that are behind. */
-export function compareCopies(set: ReplicaSet, space: KeySpace, name: string, call = set.call()): Promise<Found> {
+export function compareCopies(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  call = replicas.call(),
+): Promise<Found> {
   const quorums = { ...call.quorums, read: call.quorums.copies, isStrict: false }
-  return readRecord(set, { space, name, key: space.keyOf(name) }, { ...call, quorums })
+  return readRecord(replicas, { space, name, key: space.keyOf(name) }, { ...call, quorums })
 }
 
 class QuorumRead implements Fetch {
@@ -87,13 +96,13 @@ class QuorumRead implements Fetch {
   #headBytes = HEAD_BYTES
   /** A marker is missing somewhere, so every replica is asked. */
   #needsAll = false
-  /** It has waited for the format of the key space. */
+  /** True once the read has waited for the format of the key space. */
   #hasPaused = false
   /** `'completing'`: markers are being read in a second step. */
   #state: 'open' | 'completing' | 'over' = 'open'
 
   constructor(
-    private readonly set: ReplicaSet,
+    private readonly replicas: ReplicaSet,
     private readonly request: ReadRequest,
     private readonly call: Call,
     private readonly resolve: (found: Found) => void,
@@ -104,16 +113,17 @@ class QuorumRead implements Fetch {
   }
 
   start(): void {
-    const { set, key, call } = this
+    const { replicas, key, call } = this
     const { space, name, tags, isHeadOnly, from } = this.request
-    const format = set.formats.current
+    const format = replicas.formats.current
     this.#format = format
     this.headBytes = isHeadOnly && format.hasHeads ? this.#headBytes : 0
     this.markerKeys = format.keysToRead(space, key)
     if (tags !== undefined && tags.length > 0) this.moreKeys = format.tagKeysToRead(space, tags)
-    const route = set.routeOf(name)
+    const route = replicas.routing.routeOf(name)
     this.#owners = from === undefined ? route.owners : [from]
-    this.#candidates = from === undefined ? set.readersOf(route, name, key, call.quorums.isStrict) : this.#owners
+    this.#candidates =
+      from === undefined ? replicas.routing.readersOf(route, name, key, call.quorums.isStrict) : this.#owners
     this.#next = this.#pending = 0
     if (this.#candidates.length > 1) this.#preferGathering()
     for (let i = 0; i < call.quorums.read; i++) this.#askNext()
@@ -130,22 +140,22 @@ class QuorumRead implements Fetch {
       this.#candidates = [...gathering, ...candidates.filter((each) => !gathering.includes(each))]
   }
 
-  onFetched(node: RemoteNode, fetched: Fetched): void {
+  onFetched(server: RemoteServer, fetched: Fetched): void {
     if (this.#state === 'over') return
     this.#pending--
     const { bytes } = fetched
-    const copy = new Copy(node as Replica, fetched, bytes !== null && hasVersion(bytes) ? bytes : undefined)
+    const copy = new Copy(server as Replica, fetched, bytes !== null && hasVersion(bytes) ? bytes : undefined)
     this.#copies.push(copy)
     if (this.#hasEnough()) return this.#judge(false)
     // A fallback may have an older record than a replica that was not asked yet.
-    if (this.#needsAll || !showsRecord(copy) || !this.#owners.includes(copy.node)) this.#askNext()
+    if (this.#needsAll || !showsRecord(copy) || !this.#owners.includes(copy.server)) this.#askNext()
     this.#checkExhausted()
   }
 
-  onReadError(node: RemoteNode, error: CacheError): void {
+  onReadError(server: RemoteServer, error: CacheError): void {
     if (this.#state === 'over') return
     this.#pending--
-    this.#failed(node, error)
+    this.#failed(server, error)
   }
 
   onSlow(): void {
@@ -154,9 +164,9 @@ class QuorumRead implements Fetch {
     this.#checkExhausted()
   }
 
-  #failed(node: RemoteNode, error: CacheError): void {
+  #failed(server: RemoteServer, error: CacheError): void {
     this.#errors ??= new Map()
-    this.#errors.set(node.id, error)
+    this.#errors.set(server.id, error)
     this.#askNext()
     this.#checkExhausted()
   }
@@ -168,10 +178,10 @@ class QuorumRead implements Fetch {
     for (const copy of this.#copies) {
       if (this.#needsAll || !showsRecord(copy)) continue
       shown++
-      if (this.#owners.includes(copy.node)) shownByOwners++
+      if (this.#owners.includes(copy.server)) shownByOwners++
     }
     if (shownByOwners >= read) return true
-    return (shown >= read || this.#copies.length >= this.set.mostAnswers) && this.#haveOwnersSpoken()
+    return (shown >= read || this.#copies.length >= this.replicas.maxAnswers) && this.#haveOwnersSpoken()
   }
 
   /** Whether no further answer can come from the replicas of the key: their fallbacks may lack records. */
@@ -180,7 +190,7 @@ class QuorumRead implements Fetch {
   }
 
   #hasAnswered(replica: Replica): boolean {
-    return this.#copies.some(({ node }) => node === replica)
+    return this.#copies.some(({ server }) => server === replica)
   }
 
   #askNext(): void {
@@ -189,7 +199,7 @@ class QuorumRead implements Fetch {
     this.#next++
     this.#pending++
     // A read finds what was written before it, also if that was not awaited.
-    const { pending } = this.set
+    const { pending } = this.replicas
     if (!pending.isEmpty && (pending.hasInvalidations || pending.of(this.key))) replica.flushWrites()
     replica.read(this)
   }
@@ -212,19 +222,19 @@ class QuorumRead implements Fetch {
     const isSettled = isCatchingUp ? isShown && answers >= quorums.read : isShown || this.#rounds > 0
     if (isEnough && (this.#errors === undefined || isSettled)) return this.#judge(true)
     const errors = this.#errors ?? new Map<string, CacheError>()
-    const pause = this.set.retry(errors, this.call, this.#rounds, isEnough)
+    const pause = pauseBeforeRetry(this.replicas, errors, this.call, this.#rounds, isEnough)
     if (pause !== undefined) return this.#again(this.#rounds + 1, pause)
     if (isEnough) return this.#judge(true)
     this.#state = 'over'
     this.reject(
-      this.set.tooFew(`${answers} of ${quorums.read} replicas answered a read`, quorums.read, answers, errors),
+      tooFew(this.replicas, `${answers} of ${quorums.read} replicas answered a read`, quorums.read, answers, errors),
     )
   }
 
   /** Leaves the rest to a new read, which no late answer to this one reaches. */
   #again(rounds: number, pause?: Promise<void>): void {
     this.#state = 'over'
-    const read = new QuorumRead(this.set, this.request, this.call, this.resolve, this.reject)
+    const read = new QuorumRead(this.replicas, this.request, this.call, this.resolve, this.reject)
     read.#rounds = rounds
     read.#headBytes = this.#headBytes
     if (pause === undefined) read.start()
@@ -234,20 +244,20 @@ class QuorumRead implements Fetch {
   /** @param isFinal - no further replica can be asked */
   #judge(isFinal: boolean): void {
     if (this.#state !== 'open') return
-    if (this.#format !== this.set.formats.current) return this.#again(this.#rounds)
+    if (this.#format !== this.replicas.formats.current) return this.#again(this.#rounds)
     const newest = newestOf(this.#copies)
     if (newest === undefined) return this.#endWithoutRecord()
     const bytes = newest.record!
     const pause = this.#hasPaused
       ? undefined
-      : this.set.formats.beforeJudging?.(this.key, newest.node, bytes, this.deadline)
+      : this.replicas.formats.beforeJudging?.(this.key, newest.server, bytes, this.deadline)
     if (pause !== undefined) return void this.#judgeAfter(pause, isFinal)
     let record: StoredRecord | undefined
     try {
       const isHead = this.headBytes > 0 && bytes[0] === FORMAT && bytes.length >= this.headBytes
       record = isHead
-        ? decodeHead(bytes, this.key, newest.node.id)
-        : this.#format.decode(bytes, this.key, newest.node.id)
+        ? decodeHead(bytes, this.key, newest.server.id)
+        : this.#format.decode(bytes, this.key, newest.server.id)
     } catch (error) {
       return this.#endUnreadable(copyVersion(bytes, VERSION_AT), error as CacheSerializationError)
     }
@@ -255,8 +265,7 @@ class QuorumRead implements Fetch {
       this.#headBytes *= HEAD_GROWTH
       return this.#again(this.#rounds)
     }
-    this.set.time.observe(record.version)
-    if (record.isTombstone) return this.#end(this.#found(isGap(record.bytes) ? 'absent' : 'deleted', record))
+    this.replicas.time.observe(record.version)
     this.#judgeRecord(record, isFinal)
   }
 
@@ -269,50 +278,33 @@ class QuorumRead implements Fetch {
   }
 
   #judgeRecord(record: StoredRecord, isFinal: boolean): void {
-    const { space, mustKnow } = this.request
+    const { request, key } = this
     const copies = this.#copies
-    const ruling = this.#format.rulingKeys(space, this.key, record)
-    const stamping = this.#format.stampingKeys(space, this.key, record)
-    if (copies.some((copy) => isIncomplete(copy, record, ruling, stamping))) return void this.#complete(record, ruling)
-    const invalidated = invalidationOf(record.version, ruling, copies)
-    if (invalidated !== undefined && invalidated.staleSince === undefined) {
-      return this.#end(this.#found('invalidated', record, invalidated.by))
-    }
-    let isVouched = false
-    let doubt: string | undefined
-    for (const copy of copies) {
-      const lost = holds(copy, record)
-        ? firstUnvouched(copy.record!, stamping, copy)
-        : stamping.find((key) => !copy.marker(key))
-      isVouched ||= lost === undefined && holds(copy, record)
-      doubt ??= lost
-    }
-    // A node that has lost a marker may have lost an invalidation, or others may still vouch for the record.
-    if (doubt !== undefined && !isFinal && this.#askAll()) return
-    const failure = copies.find(({ fetched }) => fetched.failure)?.fetched.failure
-    if (failure !== undefined && ruling.some((key) => copies.some((copy) => copy.marker(key) === undefined))) {
-      if (!mustKnow) return this.#end(this.#found('unknown', record))
+    const markers = record.isTombstone
+      ? NO_RECORD_MARKERS
+      : {
+          ruling: this.#format.rulingKeys(request.space, key, record),
+          stamping: this.#format.stampingKeys(request.space, key, record),
+        }
+    if (copies.some((copy) => isIncomplete(copy, record, markers))) return void this.#complete(record, markers)
+    const now = this.replicas.time.now()
+    const { state, by, staleSince, isInDoubt } = verdictOn(record, markers, copies, now)
+    if (isInDoubt && !isFinal && this.#askAll()) return
+    if (state === 'unknown' && request.mustKnow) {
       this.#state = 'over'
-      return this.reject(failure)
+      return this.reject(copies.find(({ fetched }) => fetched.failure)!.fetched.failure)
     }
-    if (!isVouched) return this.#end(this.#found('unvouched', record, doubt))
-    const now = this.set.time.now()
-    const isLive = invalidated === undefined && now < record.expiresAt
-    // Nodes keep all records for a while.
-    const found = this.#found(
-      isLive ? 'live' : now < keptUntil(record) ? 'stale' : 'expired',
-      record,
-      invalidated?.by,
-      now,
-    )
-    if (found.state !== 'expired') found.entry = record
-    if (found.state === 'stale') found.staleSince = Math.min(invalidated?.staleSince ?? now, record.expiresAt, now)
+    const found = new Found(state, record.version, record, copies, now)
+    found.by = by
+    found.staleSince = staleSince
+    if (state === 'live' || state === 'stale') found.entry = record
     this.#end(found)
   }
 
   /** Asks the remaining replicas, too. Returns `false` if there are none. */
   #askAll(): boolean {
-    if (this.#needsAll || this.request.from !== undefined || this.#copies.length >= this.set.mostAnswers) return false
+    if (this.#needsAll || this.request.from !== undefined || this.#copies.length >= this.replicas.maxAnswers)
+      return false
     this.#needsAll = true
     if (this.#pending === 0) this.#askNext()
     this.#checkExhausted()
@@ -320,11 +312,10 @@ class QuorumRead implements Fetch {
   }
 
   /** Reads the markers that the first step could not know of. */
-  async #complete(record: StoredRecord, ruling: readonly string[]): Promise<void> {
+  async #complete(record: StoredRecord, markers: RecordMarkers): Promise<void> {
     this.#state = 'completing'
-    const stamping = this.#format.stampingKeys(this.request.space, this.key, record)
-    const incomplete = this.#copies.filter((copy) => isIncomplete(copy, record, ruling, stamping))
-    const answers = await Promise.all(incomplete.map((copy) => fetchMarkers(copy, ruling, this.deadline)))
+    const incomplete = this.#copies.filter((copy) => isIncomplete(copy, record, markers))
+    const answers = await Promise.all(incomplete.map((copy) => fetchMarkers(copy, markers.ruling, this.deadline)))
     this.#state = 'open'
     for (const [i, answer] of answers.entries()) {
       const copy = incomplete[i]!
@@ -332,11 +323,11 @@ class QuorumRead implements Fetch {
       if (!(answer instanceof Error)) copy.add(answer.markers)
       if (error === undefined) continue
       this.#copies = this.#copies.filter((each) => each !== copy)
-      if (this.set.layout.isSlotted) {
-        // The other shard may be down for long. The record's own one has answered.
-        this.#copies.push(new Copy(copy.node, { ...copy.fetched, failure: error }, copy.record))
+      const rest = this.replicas.layout.afterFailedCompletion(copy.fetched, error)
+      if (rest !== undefined) {
+        this.#copies.push(new Copy(copy.server, rest, copy.record))
       } else {
-        this.#errors = new Map(this.#errors).set(copy.node.id, error)
+        this.#errors = new Map(this.#errors).set(copy.server.id, error)
         this.#askNext()
       }
     }
@@ -347,71 +338,45 @@ class QuorumRead implements Fetch {
   #endWithoutRecord(): void {
     const foreign = this.#copies.find(({ fetched }) => fetched.bytes !== null)
     if (foreign !== undefined) {
-      return this.#endUnreadable(NO_VERSION, notARecord(foreign.fetched.bytes!, this.key, foreign.node.id))
+      return this.#endUnreadable(NO_VERSION, notARecord(foreign.fetched.bytes!, this.key, foreign.server.id))
     }
-    this.#end(new Found('absent', NO_VERSION, undefined, this.#copies, this.set.time.now()))
+    this.#end(new Found('absent', NO_VERSION, undefined, this.#copies, this.replicas.time.now()))
   }
 
   #endUnreadable(version: Version, error: CacheSerializationError): void {
-    const found = new Found('unreadable', version, undefined, this.#copies, this.set.time.now())
+    const found = new Found('unreadable', version, undefined, this.#copies, this.replicas.time.now())
     found.error = error
     this.#end(found)
-  }
-
-  #found(state: KeyState, record: StoredRecord, by?: string, now = this.set.time.now()): Found {
-    const found = new Found(state, record.version, record, this.#copies, now)
-    found.by = by
-    return found
   }
 
   #end(found: Found): void {
     this.#state = 'over'
     const mayRepair = this.#copies.length > 1 && !this.request.skipsRepair
-    if (mayRepair) repairCopies(this.set, this.request, found, this.#copies, this.#owners)
+    if (mayRepair) repairCopies(this.replicas, this.request, found, this.#copies, this.#owners)
     this.resolve(found)
   }
 }
 
-/** Whether the node has a word on the key. A gap only says that others know better. */
+/** True if the server holds a value or a real tombstone. A gap marks a missed write. */
 function showsRecord({ record }: Copy): boolean {
   return record !== undefined && !(isTombstone(record) && isGap(record))
 }
 
-function holds(copy: Copy, { bytes, version }: StoredRecord): boolean {
-  return copy.record === bytes || (copy.record !== undefined && compareVersions(copy.record, version, VERSION_AT) === 0)
-}
-
-function newestOf(copies: readonly Copy<Replica>[]): Copy<Replica> | undefined {
-  let newest: Copy<Replica> | undefined
-  for (const copy of copies) {
-    if (copy.record === undefined) continue
-    if (newest === undefined || compareVersions(copy.record, newest.record!, VERSION_AT, VERSION_AT) > 0) newest = copy
-  }
-  return newest
-}
-
-/** Whether a marker of the record was not read from this node, or may have been read before it was created. */
-function isIncomplete(
-  copy: Copy,
-  record: StoredRecord,
-  ruling: readonly string[],
-  stamping: readonly string[],
-): boolean {
+/** Whether a marker of the record was not read from this server, or may have been read before it was created. */
+function isIncomplete(copy: Copy, record: StoredRecord, { ruling, stamping }: RecordMarkers): boolean {
   if (copy.fetched.failure !== undefined) return false
-  for (const key of ruling) if (copy.marker(key) === undefined) return true
+  if (!hasRead(copy, ruling)) return true
   if (copy.fetched.isAtomic || copy.hasSecondStep || !holds(copy, record)) return false
   return firstUnvouched(copy.record!, stamping, copy) !== undefined
 }
 
-/** A node that hangs is not waited for, once it is found to be down. */
+/** A server that hangs is not waited for, once it is found to be down. */
 function fetchMarkers(copy: Copy<Replica>, keys: readonly string[], deadline: number): Promise<Fetched | CacheError> {
-  const { node, fetched } = copy
-  // A marker of a namespace was read with its spare, and is not read again without it.
-  const isWanted = (key: string): boolean => copy.marker(key) === undefined || (!fetched.isAtomic && !copy.marker(key))
-  const moreKeys = node.parts.layout.isSlotted ? keys : keys.filter(isWanted)
+  const { server, fetched } = copy
+  const moreKeys = server.layout.markersToComplete(copy, keys)
   if (moreKeys.length === 0) return Promise.resolve(fetched)
   return new Promise((resolve) => {
-    node.read({
+    server.read({
       key: undefined,
       headBytes: 0,
       markerKeys: NO_TAGS,
@@ -420,7 +385,7 @@ function fetchMarkers(copy: Copy<Replica>, keys: readonly string[], deadline: nu
       onFetched: (_, markers) => resolve(markers),
       onReadError: (_, error) => resolve(error),
       onSlow: () => {
-        if (!node.isUp) resolve(node.failure!)
+        if (!server.isUp) resolve(server.failure!)
       },
     })
   })

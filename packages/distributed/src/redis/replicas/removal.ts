@@ -9,28 +9,28 @@ import type { Write } from '../server/format.js'
 import type { ReplicaSet } from './replica-set.js'
 
 /** A tombstone, which replaces all older records and keeps late ones out. */
-export function deletionOf(set: ReplicaSet, key: string, version: Version, expected?: Version): Write {
-  return tombstone(set, Action.store, DELETION, key, version, expected)
+export function deletionOf(replicas: ReplicaSet, key: string, version: Version, expected?: Version): Write {
+  return tombstone(replicas, Action.store, DELETION, key, version, expected)
 }
 
 /** The same, but a read goes on to ask the other replicas. */
-export function gapOf(set: ReplicaSet, key: string, version: Version): Write {
-  return tombstone(set, Action.store, GAP, key, version, undefined)
+export function gapOf(replicas: ReplicaSet, key: string, version: Version): Write {
+  return tombstone(replicas, Action.store, GAP, key, version, undefined)
 }
 
 /** Leaves nothing, unless there is a newer record than `expected` that is not of this version. */
-export function removalOf(set: ReplicaSet, key: string, version: Version, expected?: Version): Write {
-  return tombstone(set, Action.remove, DELETION, key, version, expected)
+export function removalOf(replicas: ReplicaSet, key: string, version: Version, expected?: Version): Write {
+  return tombstone(replicas, Action.remove, DELETION, key, version, expected)
 }
 
 function tombstone(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   action: Action,
   entry: StoredEntry,
   key: string,
   version: Version,
   expected: Version | undefined,
 ): Write {
-  const envelope = set.formats.current.encode(entry, version, { key, owner: 0, depth: 0 })
+  const envelope = replicas.formats.current.encode(entry, version, { key, owner: 0, depth: 0 })
   return { action, key, envelope, ttl: INVALIDATION_TTL, markers: NO_MARKERS, expected }
 }

@@ -1,4 +1,4 @@
-/** `repair()`: compares all copies of a cache, sends the missing ones, and removes entries from nodes where they do not belong. */
+/** `repair()`: compares all copies of a cache, sends the missing ones, and removes entries from servers where they do not belong. */
 import { isGap } from '../format/envelope.js'
 import { KeySpace, parseKey, spaceAt } from '../format/keys.js'
 import type { Replica } from '../server/replica.js'
@@ -14,47 +14,47 @@ export interface RepairReport {
   readonly compared: number
   /** Copies that were missing or out of date and were sent. */
   readonly copied: number
-  /** Entries that were removed from nodes where they no longer belong. */
+  /** Entries that were removed from servers where they no longer belong. */
   readonly removed: number
 }
 
-export async function repair(set: ReplicaSet, signal?: AbortSignal): Promise<RepairReport> {
-  await set.ready(set.call())
-  const before = set.repairs
-  const { root } = set.parts
+export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promise<RepairReport> {
+  await replicas.readiness.wait(replicas.call())
+  const before = replicas.repairs
+  const { root } = replicas.deps
   const seen = new Set<string>()
   let removed = 0
   const repairKey = async (replica: Replica, key: string): Promise<void> => {
     const parsed = parseKey(root, key)
     if (parsed?.kind !== 'entry') return
     const space = spaceAt(root, parsed.path)
-    const isMisplaced = !set.routeOf(parsed.name).owners.includes(replica)
-    if (isMisplaced && (await moveHome(set, replica, space, parsed.name))) removed++
+    const isMisplaced = !replicas.routing.routeOf(parsed.name).owners.includes(replica)
+    if (isMisplaced && (await moveHome(replicas, replica, space, parsed.name))) removed++
     if (seen.has(key)) return
     seen.add(key)
-    await compareCopies(set, space, parsed.name)
+    await compareCopies(replicas, space, parsed.name)
   }
-  for await (const { replica, keys } of scan(set, new KeySpace(root).patternBelow, () => set.call())) {
+  for await (const { replica, keys } of scan(replicas, new KeySpace(root).patternBelow, () => replicas.call())) {
     signal?.throwIfAborted()
     await Promise.all(keys.map((key) => repairKey(replica, key)))
-    await pauseAfter(set, keys.length)
+    await pauseAfter(replicas, keys.length)
   }
-  await Promise.all(set.replicas.map((replica) => replica.isUp && afterWrites(set, replica)))
-  return { compared: seen.size, copied: set.repairs - before, removed }
+  await Promise.all(replicas.all.map((replica) => replica.isUp && afterWrites(replicas, replica)))
+  return { compared: seen.size, copied: replicas.repairs - before, removed }
 }
 
-/** Comparisons send their copies in the background. A node answers a ping after it has applied them. */
-function afterWrites(set: ReplicaSet, replica: Replica): Promise<unknown> {
+/** Comparisons send their copies in the background. A server answers a ping after it has applied them. */
+function afterWrites(replicas: ReplicaSet, replica: Replica): Promise<unknown> {
   replica.flushWrites()
-  return replica.request(['PING'], set.call())
+  return replica.request(['PING'], replicas.call())
 }
 
 /** Moves an entry to its owners, unless they have a newer one. Returns whether it is gone from where it was. */
-async function moveHome(set: ReplicaSet, from: Replica, space: KeySpace, name: string): Promise<boolean> {
+async function moveHome(replicas: ReplicaSet, from: Replica, space: KeySpace, name: string): Promise<boolean> {
   const key = space.keyOf(name)
-  const call = set.call()
+  const call = replicas.call()
   const alone = { ...call, quorums: { ...call.quorums, read: 1 } }
-  const found = await readRecord(set, { space, name, key, from }, alone)
+  const found = await readRecord(replicas, { space, name, key, from }, alone)
   const { record, version } = found
   if (record === undefined && found.copies[0]?.record === undefined) return false
   if (record !== undefined && !record.isTombstone && record.owner !== space.owner) return false
@@ -63,12 +63,12 @@ async function moveHome(set: ReplicaSet, from: Replica, space: KeySpace, name: s
   const isDeletion = record?.isTombstone === true && !isGap(record.bytes)
   if (isKept || isDeletion) {
     const make = () =>
-      isKept ? { ...copyOf(set, { space, name, key }, record!), flags: 0 } : deletionOf(set, key, version)
+      isKept ? { ...copyOf(replicas, { space, name, key }, record!), flags: 0 } : deletionOf(replicas, key, version)
     const errors = await Promise.all(
-      set.routeOf(name).owners.map((owner) => (owner.isUp ? owner.store(make) : owner.failure)),
+      replicas.routing.routeOf(name).owners.map((owner) => (owner.isUp ? owner.store(make) : owner.failure)),
     )
     // Where an owner has not received it, this may be the only copy.
     if (errors.some((error) => error !== undefined)) return false
   }
-  return (await from.store(() => removalOf(set, key, version))) === undefined
+  return (await from.store(() => removalOf(replicas, key, version))) === undefined
 }

@@ -5,28 +5,28 @@ import { ScriptedNodes } from '../../../test-support/scripted-nodes.js'
 const twoNodes = () => new ScriptedNodes(['a', 'b'], { replicationFactor: 1 })
 
 it('leaves no timer behind once it is closed, also of nodes that were removed while they were down', () => {
-  const { set, sent, clock } = twoNodes()
-  void set.replica('b')!.request(['PING'], { deadline: 1000 })
+  const { replicas, sent, clock } = twoNodes()
+  void replicas.byId('b')!.request(['PING'], { deadline: 1000 })
   sent[0]!.onError(new CacheConnectionError('refused'), false)
-  set.removeNode('b')
+  replicas.removeNode('b')
   expect(clock.pendingTimers).toBeGreaterThan(0)
-  set.close()
+  replicas.close()
   expect(clock.pendingTimers).toBe(0)
 })
 
 it('no longer counts the clock of a node that was removed', () => {
-  const { set, clock } = twoNodes()
-  set.time.measured('a', 1_000_000, 0)
-  set.time.measured('b', 5_000_000, 0)
-  set.removeNode('a')
+  const { replicas, clock } = twoNodes()
+  replicas.time.measured('a', 1_000_000, 0)
+  replicas.time.measured('b', 5_000_000, 0)
+  replicas.removeNode('a')
   clock.advance(60_001)
-  set.time.measured('b', 5_060_001, clock.now())
-  expect(set.time.now()).toBe(5_060_001)
+  replicas.time.measured('b', 5_060_001, clock.now())
+  expect(replicas.time.now()).toBe(5_060_001)
 })
 
 it('asks for the time once for calls that begin together, and in half of the time that short ones have', async () => {
   const nodes = twoNodes()
-  const ready = () => nodes.set.ready(nodes.set.call(20, undefined, 20))
+  const ready = () => nodes.replicas.readiness.wait(nodes.replicas.call(20, undefined, 20))
   const waits = Array.from({ length: 1000 }, ready)
   expect(new Set(waits).size).toBe(1)
   // The first answer may include the time to connect, so each node is asked twice.
@@ -36,5 +36,5 @@ it('asks for the time once for calls that begin together, and in half of the tim
     for (const { onReply } of questions) onReply(['1000', '0'])
   }
   await Promise.all(waits)
-  expect([ready(), nodes.set.time.now()]).toEqual([undefined, 1_000_000])
+  expect([ready(), nodes.replicas.time.now()]).toEqual([undefined, 1_000_000])
 })

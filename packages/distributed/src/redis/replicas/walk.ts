@@ -1,53 +1,57 @@
-/** Walks over the keys of the nodes with SCAN. */
+/** Walks over the keys of the servers with SCAN. */
+
 import type { CacheError } from '@mtaio/exceptions'
+import type { Call } from '../server/call.js'
 import type { Replica } from '../server/replica.js'
 import { wrongReply } from '../transport/errors.js'
 import { type Command, type Reply, stringsOf, textOf } from '../transport/reply.js'
-import type { Call, ReplicaSet } from './replica-set.js'
+import { unreachable } from './failures.js'
+import type { ReplicaSet } from './replica-set.js'
+import { firstAnswer } from './retry.js'
 
 /** Keys of one SCAN. */
 const PAGE = 256
 /** Work in the background handles so many keys a second at most, for other clients are served meanwhile. */
 const BACKGROUND_RATE = 5000
 
-/** Keys on one node. */
+/** Keys on one server. */
 export interface Page {
   readonly replica: Replica
   readonly keys: readonly string[]
 }
 
 /**
- * The keys that match, page by page, node by node. Copies on several nodes come several times.
+ * The keys that match, page by page, server by server. Copies on several servers come several times.
  *
- * @throws CacheConnectionError when so many nodes fail that keys would be missing
+ * @throws CacheConnectionError when so many servers fail that keys would be missing
  */
-export async function* scan(set: ReplicaSet, pattern: string, callOf: () => Call): AsyncGenerator<Page> {
+export async function* scan(replicas: ReplicaSet, pattern: string, callOf: () => Call): AsyncGenerator<Page> {
   const errors = new Map<string, CacheError>()
-  const { copies, write, isStrict } = set.parts.quorums
+  const { copies, write, isStrict } = replicas.deps.quorums
   // The others have copies of what is there.
-  const mostErrors = (isStrict ? write : copies) - 1
-  for (const replica of set.sources) {
-    const isNeeded = errors.size >= mostErrors
+  const maxErrors = (isStrict ? write : copies) - 1
+  for (const replica of replicas.sources) {
+    const isNeeded = errors.size >= maxErrors
     if (!replica.isUp && !isNeeded) {
       errors.set(replica.id, replica.failure!)
       continue
     }
     try {
-      const calls = isNeeded ? callOf : () => ({ ...callOf(), patience: 0 })
-      for await (const keys of scanNode(set, replica, pattern, calls)) yield { replica, keys }
+      const calls = isNeeded ? callOf : () => ({ ...callOf(), maxWaitWhileDown: 0 })
+      for await (const keys of scanServer(replicas, replica, pattern, calls)) yield { replica, keys }
     } catch (error) {
-      // Throws the reason of a signal, which is no failure of the node.
+      // Throws the reason of a signal, which is no failure of the server.
       callOf()
-      // A node that was removed has to have nothing.
-      if (set.replicas.includes(replica)) errors.set(replica.id, error as CacheError)
-      if (errors.size > mostErrors) throw set.unreachable(errors)
+      // A server that was removed has to have nothing.
+      if (replicas.all.includes(replica)) errors.set(replica.id, error as CacheError)
+      if (errors.size > maxErrors) throw unreachable(replicas, errors)
     }
   }
 }
 
-/** The keys of one node that match, page by page. @param count - how many keys the node looks at for each */
-export async function* scanNode(
-  set: ReplicaSet,
+/** The keys of one server that match, page by page. @param count - how many keys the server looks at for each */
+export async function* scanServer(
+  replicas: ReplicaSet,
   replica: Replica,
   pattern: string,
   callOf: () => Call,
@@ -56,7 +60,7 @@ export async function* scanNode(
   let cursor = '0'
   do {
     const command = ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(count)]
-    const { next, keys } = await ask(set, replica, command, callOf(), pageIn)
+    const { next, keys } = await ask(replicas, replica, command, callOf(), pageIn)
     cursor = next
     yield keys
   } while (cursor !== '0')
@@ -68,31 +72,31 @@ function pageIn(reply: Reply) {
   return { next: textOf(next), keys: stringsOf(keys).map(textOf) }
 }
 
-/** The values of keys on one node, as they are. */
+/** The values of keys on one server, as they are. */
 export async function readAll(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   replica: Replica,
   keys: readonly string[],
-  call = set.call(),
+  call = replicas.call(),
 ): Promise<Map<string, Uint8Array | null>> {
   const values = new Map<string, Uint8Array | null>()
   const readGroup = async (group: readonly string[]): Promise<void> => {
-    const found = await ask(set, replica, ['MGET', ...group], call, (reply) => stringsOf(reply, group.length))
+    const found = await ask(replicas, replica, ['MGET', ...group], call, (reply) => stringsOf(reply, group.length))
     for (const [i, key] of group.entries()) values.set(key, found[i]!)
   }
-  await Promise.all(set.layout.groupsOf(keys).map(readGroup))
+  await Promise.all(replicas.layout.groupsOf(keys).map(readGroup))
   return values
 }
 
-/** One command to one node, sent again after passing failures. @param read - throws where the reply is none to the command */
+/** One command to one server, sent again after passing failures. @param read - throws where the reply is none to the command */
 export function ask<R>(
-  set: ReplicaSet,
+  replicas: ReplicaSet,
   replica: Replica,
   command: Command,
   call: Call,
   read: (reply: Reply) => R,
 ): Promise<R> {
-  return set.firstAnswer([replica], call, async () => {
+  return firstAnswer(replicas, [replica], call, async () => {
     const { reply, error } = await replica.untilDown((onSlow) => replica.request(command, call, onSlow))
     if (error !== undefined) return error
     try {
@@ -104,6 +108,6 @@ export function ask<R>(
 }
 
 /** Slows work in the background down after it has handled so many keys. Keeps no process alive. */
-export function pauseAfter(set: ReplicaSet, keys: number): Promise<void> {
-  return new Promise((resolve) => set.parts.clock.setTimer(resolve, (keys / BACKGROUND_RATE) * 1000))
+export function pauseAfter(replicas: ReplicaSet, keys: number): Promise<void> {
+  return new Promise((resolve) => replicas.deps.clock.setTimer(resolve, (keys / BACKGROUND_RATE) * 1000))
 }

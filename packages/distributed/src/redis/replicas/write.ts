@@ -1,13 +1,14 @@
 /**
  * One write: a record goes to the replicas of its key, each of which stores it only if it has no newer one. So it can be sent again
- * after any failure. An invalidation goes to all nodes in the same way.
+ * after any failure. An invalidation goes to all servers in the same way.
  *
  * - There is a newer record, or a marker with a newer invalidation: clocks differ, or another client writes at the same time. The
  *   record gets a version past that one and is sent again, unless the write is conditional.
  * - A loaded value is refused by one replica: others that lack the reason, such as one that restarted empty, have stored it. It is
  *   removed there.
- * - A replica is down or slow: another node takes its place (`'sloppy'`), and this client keeps a hint for it.
+ * - A replica is down or slow: another server takes its place (`'sloppy'`), and this client keeps a hint for it.
  */
+
 import type { CacheError } from '@mtaio/exceptions'
 import { isTombstone } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
@@ -19,12 +20,15 @@ import {
   successorOf,
   type Version,
 } from '../format/version.js'
-import type { Outcome, Write } from '../server/format.js'
+import type { Call } from '../server/call.js'
+import type { Write, WriteOutcome } from '../server/format.js'
 import type { PendingChange } from '../server/pending.js'
 import { preferUp, type Replica, type WriteHandler } from '../server/replica.js'
+import { tooFew } from './failures.js'
 import { compareCopies } from './read.js'
 import { deletionOf, gapOf, removalOf } from './removal.js'
-import type { Call, ReplicaSet } from './replica-set.js'
+import type { ReplicaSet } from './replica-set.js'
+import { pauseBeforeRetry } from './retry.js'
 
 export interface WriteRequest {
   /**
@@ -32,13 +36,13 @@ export interface WriteRequest {
    * - `'change'` has an expected version, and fails on any conflict.
    * - `'fill'` is the same for a loaded value, which is taken back where it was stored if one replica refuses it.
    * - `'copy'` spreads a record that one replica has stored. A newer record or invalidation counts as stored.
-   * - `'invalidation'` goes past the newest record that each node has stamped.
+   * - `'invalidation'` goes past the newest record that each server has stamped.
    */
   readonly kind: 'set' | 'change' | 'fill' | 'copy' | 'invalidation'
   readonly space: KeySpace
-  /** Decides on which nodes it is, unless it is for all. */
+  /** Decides on which servers it is, unless it is for all. */
   readonly name: string
-  readonly isForAllNodes?: boolean | undefined
+  readonly isForAllServers?: boolean | undefined
   /** That of the first attempt. */
   readonly version: Version
   /** Called for each attempt, in the format of that moment. */
@@ -46,8 +50,8 @@ export interface WriteRequest {
   readonly change?: PendingChange | undefined
   /** For a fill: there was no value before, so that others which follow the same version were loaded, too. */
   readonly isNew?: boolean | undefined
-  /** For all nodes: keeps it for a node that has missed it. */
-  readonly hint?: ((replica: Replica, version: Version) => void) | undefined
+  /** For all servers: keeps it for a server that has missed it. */
+  readonly queue?: ((replica: Replica, version: Version) => void) | undefined
 }
 
 export interface WriteResult {
@@ -65,8 +69,10 @@ export interface WriteResult {
 const MAX_VERSIONS = 5
 const NO_ERRORS: ReadonlyMap<string, CacheError> = new Map()
 
-export function writeRecord(set: ReplicaSet, request: WriteRequest, call: Call): Promise<WriteResult> {
-  return new Promise((resolve, reject) => new QuorumWrite(set, request, call, resolve, reject, request.version).start())
+export function writeRecord(replicas: ReplicaSet, request: WriteRequest, call: Call): Promise<WriteResult> {
+  return new Promise((resolve, reject) =>
+    new QuorumWrite(replicas, request, call, resolve, reject, request.version).start(),
+  )
 }
 
 /** A record of one version on its way to all its replicas. */
@@ -75,7 +81,7 @@ class QuorumWrite implements WriteHandler {
   readonly deadline: number
   readonly #needed: number
   readonly #owners: readonly Replica[]
-  /** The nodes to send it to, in this order. */
+  /** The servers to send it to, in this order. */
   readonly #targets: readonly Replica[]
   #next = 0
   #pending: Replica[] = []
@@ -83,7 +89,7 @@ class QuorumWrite implements WriteHandler {
   #errors = NO_ERRORS
   #rounds = 0
   #attempt = 1
-  /** For an invalidation: the nodes whose newest record an earlier attempt has learned of. */
+  /** For an invalidation: the servers whose newest record an earlier attempt has learned of. */
   #passed: readonly Replica[] | undefined
   #isPartial = false
   #isImmortal = false
@@ -93,7 +99,7 @@ class QuorumWrite implements WriteHandler {
   #hasSuccessor = false
 
   constructor(
-    private readonly set: ReplicaSet,
+    private readonly replicas: ReplicaSet,
     private readonly request: WriteRequest,
     private readonly call: Call,
     private readonly resolve: (result: WriteResult) => void,
@@ -103,13 +109,13 @@ class QuorumWrite implements WriteHandler {
     this.write = request.make(version)
     this.deadline = call.deadline
     if (request.change !== undefined) request.change.version = version
-    const { replicas } = set
+    const { all } = replicas
     const { read, write, isStrict } = call.quorums
-    const route = request.isForAllNodes ? undefined : set.routeOf(request.name)
-    this.#owners = route?.owners ?? replicas
+    const route = request.isForAllServers ? undefined : replicas.routing.routeOf(request.name)
+    this.#owners = route?.owners ?? all
     this.#targets = preferUp(route === undefined || isStrict ? this.#owners : route.all)
     // An invalidation must meet every read, and every write whose version it has to pass.
-    this.#needed = route === undefined ? replicas.length - Math.min(read, write) + 1 : write
+    this.#needed = route === undefined ? all.length - Math.min(read, write) + 1 : write
   }
 
   start(): void {
@@ -124,7 +130,7 @@ class QuorumWrite implements WriteHandler {
     if (this.#pending.length === 0) this.#checkExhausted()
   }
 
-  onOutcome(replica: Replica, outcome: Outcome): void {
+  onOutcome(replica: Replica, outcome: WriteOutcome): void {
     this.#pending.splice(this.#pending.indexOf(replica), 1)
     if (outcome.kind === 'done') this.#isImmortal ||= outcome.isImmortal === true
     else if (outcome.kind === 'missing') this.#missed()
@@ -140,7 +146,7 @@ class QuorumWrite implements WriteHandler {
     this.#pending.splice(this.#pending.indexOf(replica), 1)
     // It may have been stored all the same.
     if (this.#state === 'replaced') return this.#takeBack(replica)
-    if (this.#state === 'settled') return this.#hint(replica)
+    if (this.#state === 'settled') return this.#queueFor(replica)
     this.#errors = new Map(this.#errors).set(replica.id, error)
     this.#sendNext()
     this.#checkExhausted()
@@ -154,34 +160,34 @@ class QuorumWrite implements WriteHandler {
 
   #missed(): void {
     this.#isPartial = true
-    if (this.#state === 'settled') compareInBackground(this.set, this.request.space, this.request.name)
+    if (this.#state === 'settled') compareInBackground(this.replicas, this.request.space, this.request.name)
   }
 
-  #countsAsStored(replica: Replica, outcome: Outcome): boolean {
+  #countsAsStored(replica: Replica, outcome: WriteOutcome): boolean {
     const { kind, isNew } = this.request
     if (outcome.kind === 'format-changed') return false
     if (kind === 'copy') return true
     if (outcome.kind === 'newer') {
       // Another client has loaded the value at the same time, and the newer one stays.
       if (kind === 'fill') return isNew === true && areSiblings(outcome.version, this.version)
-      // What the node has stamped since its first answer was written during this call.
+      // What the server has stamped since its first answer was written during this call.
       return kind === 'invalidation' && this.#passed?.includes(replica) === true
     }
     // This client has invalidated it by a later call, and the record has replaced the older one all the same.
-    return kind === 'set' && outcome.kind === 'older' && outcome.writer === this.set.time.writer
+    return kind === 'set' && outcome.kind === 'older' && outcome.writer === this.replicas.time.writer
   }
 
-  #refused(replica: Replica, outcome: Outcome): void {
-    const { set, request } = this
-    if (outcome.kind === 'newer' || outcome.kind === 'older') set.time.observe(outcome.version)
-    if (this.#state === 'settled' && outcome.kind === 'format-changed') return this.#hint(replica)
+  #refused(replica: Replica, outcome: WriteOutcome): void {
+    const { replicas, request } = this
+    if (outcome.kind === 'newer' || outcome.kind === 'older') replicas.time.observe(outcome.version)
+    if (this.#state === 'settled' && outcome.kind === 'format-changed') return this.#queueFor(replica)
     if (this.#state !== 'open') return
     this.#state = 'replaced'
-    const isLast = this.#attempt >= MAX_VERSIONS + (request.kind === 'invalidation' ? set.replicas.length : 0)
+    const isLast = this.#attempt >= MAX_VERSIONS + (request.kind === 'invalidation' ? replicas.all.length : 0)
     if (request.kind === 'set' || request.kind === 'invalidation') {
       const isNeeded = !isLast && (request.change?.renew() ?? true)
       const passed = outcome.kind === 'newer' ? [...(this.#passed ?? []), replica] : this.#passed
-      return isNeeded ? this.#again(set.time.nextVersion(), passed) : this.#end('stored')
+      return isNeeded ? this.#again(replicas.time.nextVersion(), passed) : this.#end('stored')
     }
     if (outcome.kind === 'format-changed' && request.kind === 'copy') return this.#end('stored')
     // Its fence has passed that invalidation, so it came before the read: the value goes past it.
@@ -190,13 +196,14 @@ class QuorumWrite implements WriteHandler {
     for (const each of this.#targets) {
       if (each !== replica && !this.#pending.includes(each)) this.#takeBack(each)
     }
-    if (outcome.kind === 'older' && this.#hasSuccessor) this.#again(successorOf(outcome.version, set.parts.random()))
+    if (outcome.kind === 'older' && this.#hasSuccessor)
+      this.#again(successorOf(outcome.version, replicas.deps.random()))
     else this.#end(outcome.kind === 'newer' ? 'changed' : 'invalidated')
   }
 
   #again(version: Version, passed = this.#passed): void {
     try {
-      const next = new QuorumWrite(this.set, this.request, this.call, this.resolve, this.reject, version)
+      const next = new QuorumWrite(this.replicas, this.request, this.call, this.resolve, this.reject, version)
       next.#attempt = this.#attempt + 1
       next.#passed = passed
       next.#isImmortal = this.#isImmortal
@@ -213,17 +220,17 @@ class QuorumWrite implements WriteHandler {
 
   /** Removes a loaded value that must not be there. */
   #takeBack(replica: Replica): void {
-    const { set, request, version } = this
+    const { replicas, request, version } = this
     if (request.kind !== 'fill') return
     const { key } = this.write
     // Any other record stays.
-    void replica.storeOrHint(() => removalOf(set, key, version, NO_VERSION))
+    void replica.storeOrQueue(() => removalOf(replicas, key, version, NO_VERSION))
     // A deletion that is newer than before would refuse the next version, too.
     if (this.#hasSuccessor) return
     // The deletion that it has replaced comes back: older values may still be on their way. It is newer than before, so that
     // read repairs under way do not bring the loaded value again.
     const expected = request.isNew ? this.write.expected! : NO_VERSION
-    void replica.store(() => deletionOf(set, key, successorOf(expected, 0), expected))
+    void replica.store(() => deletionOf(replicas, key, successorOf(expected, 0), expected))
   }
 
   #sendNext(): void {
@@ -237,14 +244,14 @@ class QuorumWrite implements WriteHandler {
   }
 
   #checkExhausted(): void {
-    const { set, call, reject } = this
+    const { replicas, call, reject } = this
     const isEnough = this.#stored.length > 0 && !call.quorums.isStrict
     if (this.#pending.length > 0) {
-      // Nodes that are down are not waited for.
+      // Servers that are down are not waited for.
       if (isEnough && this.#pending.every(({ isUp }) => !isUp)) this.#settle()
       return
     }
-    const pause = set.retry(this.#errors, call, this.#rounds++, isEnough)
+    const pause = pauseBeforeRetry(replicas, this.#errors, call, this.#rounds++, isEnough)
     if (pause !== undefined) {
       this.#errors = NO_ERRORS
       return void pause.then(() => this.start())
@@ -252,37 +259,37 @@ class QuorumWrite implements WriteHandler {
     if (isEnough) return this.#settle()
     this.#state = 'settled'
     const { length } = this.#stored
-    if (length > 0) for (const owner of this.#owners) this.#hint(owner)
+    if (length > 0) for (const owner of this.#owners) this.#queueFor(owner)
     const text = `${length} of ${this.#needed} nodes have stored a write; it may take effect on all of them later`
-    reject(set.tooFew(text, this.#needed, length, this.#errors))
+    reject(tooFew(replicas, text, this.#needed, length, this.#errors))
   }
 
   #settle(): void {
     const { change, kind } = this.request
     if (kind === 'set' && change?.mustRenew) {
       this.#state = 'replaced'
-      return change.renew() ? this.#again(this.set.time.nextVersion()) : this.#end('stored')
+      return change.renew() ? this.#again(this.replicas.time.nextVersion()) : this.#end('stored')
     }
     this.#state = 'settled'
     if (this.#stored.length < this.#owners.length || this.#targets.length > this.#owners.length) {
       // Where it is still under way, a failure is noticed later. But owners that others stand in for may be read before it arrives.
       const isComplete = this.#stored.every((replica) => this.#owners.includes(replica))
       for (const owner of this.#owners) {
-        if (!isComplete || !owner.isUp || !this.#pending.includes(owner)) this.#hint(owner)
+        if (!isComplete || !owner.isUp || !this.#pending.includes(owner)) this.#queueFor(owner)
       }
     }
     this.#end('stored')
   }
 
   /** Tells an owner of the key that it has missed this write. */
-  #hint(replica: Replica): void {
+  #queueFor(replica: Replica): void {
     if (!this.#owners.includes(replica) || this.#stored.includes(replica)) return
-    const { set, request, version } = this
-    if (request.isForAllNodes) return request.hint?.(replica, version)
+    const { replicas, request, version } = this
+    if (request.isForAllServers) return request.queue?.(replica, version)
     const { key, envelope, expected } = this.write
     const fallbacks = this.#targets.filter((each) => !this.#owners.includes(each))
-    hintMissed(
-      set,
+    queueMissed(
+      replicas,
       replica,
       { space: request.space, name: request.name, key },
       version,
@@ -296,10 +303,10 @@ class QuorumWrite implements WriteHandler {
  * Keeps the news of a write for a replica. When it has arrived the copies are compared, which brings the value. In a function of its
  * own, a hint keeps no write in memory.
  *
- * @param fallbacks - the nodes that may have stood in for the replica
+ * @param fallbacks - the servers that may have stood in for the replica
  */
-export function hintMissed(
-  set: ReplicaSet,
+export function queueMissed(
+  replicas: ReplicaSet,
   replica: Replica,
   { space, name, key }: { readonly space: KeySpace; readonly name: string; readonly key: string },
   version: Version,
@@ -308,20 +315,23 @@ export function hintMissed(
 ): void {
   const onArrived = (): void => {
     if (!replica.hasCopies) return
-    void compareCopies(set, space, name).then(
+    void compareCopies(replicas, space, name).then(
       ({ version: newest, copies }) => {
         // A copy that stays on a fallback would be found there when the replicas have evicted newer ones.
-        const isOnOwner = ({ node, record }: (typeof copies)[number]): boolean =>
-          !fallbacks.includes(node as Replica) && record !== undefined && compareVersions(record, version, 2) >= 0
+        const isOnOwner = ({ server, record }: (typeof copies)[number]): boolean =>
+          !fallbacks.includes(server as Replica) && record !== undefined && compareVersions(record, version, 2) >= 0
         if (compareVersions(newest, version) < 0 || !copies.some(isOnOwner)) return
-        for (const each of fallbacks) void each.storeOrHint(() => removalOf(set, key, version))
+        for (const each of fallbacks) void each.storeOrQueue(() => removalOf(replicas, key, version))
       },
       () => undefined,
     )
   }
-  replica.hint(() => (isDeletion ? deletionOf(set, key, version) : gapOf(set, key, predecessorOf(version))), onArrived)
+  replica.queue(
+    () => (isDeletion ? deletionOf(replicas, key, version) : gapOf(replicas, key, predecessorOf(version))),
+    onArrived,
+  )
 }
 
-export function compareInBackground(set: ReplicaSet, space: KeySpace, name: string): void {
-  compareCopies(set, space, name).catch(() => undefined)
+export function compareInBackground(replicas: ReplicaSet, space: KeySpace, name: string): void {
+  compareCopies(replicas, space, name).catch(() => undefined)
 }

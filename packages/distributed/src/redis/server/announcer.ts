@@ -1,7 +1,7 @@
 /**
- * Publishes the keys that this client changes on a node, for near caches that the node refuses client tracking.
+ * Publishes the keys that this client changes on a server, for near caches that the server refuses client tracking.
  *
- * Only while there is such a near cache: it keeps a key on the node, which writers look for twice a second. It trusts its
+ * Only while there is such a near cache: it keeps a key on the server, which writers look for twice a second. It trusts its
  * subscription once that key has existed for `NOTICE`, and starts empty if the key has been away. So a writer that cannot
  * publish deletes the key.
  */
@@ -13,14 +13,14 @@ import { isTransient } from '../transport/errors.js'
 import { type Command, textOf } from '../transport/reply.js'
 import type { Answer, SendOptions } from '../transport/transport.js'
 import type { ClusterClock } from './cluster-clock.js'
-import type { Hints } from './hints.js'
+import type { MissedWrites } from './missed-writes.js'
 
 /** No change goes unpublished on knowledge that is older than this, ms. */
 export const NOTICE = 1000
 /** How long a write waits to learn whether anyone listens, ms. In a Redis Cluster that key may be on a shard that hangs. */
-const PATIENCE = 100
+const LISTENER_CHECK_TIMEOUT = 100
 const REFUSED_IN_SCRIPT = 'NOPUBLISH'
-const NEVER = Number.NEGATIVE_INFINITY
+const LONG_AGO = Number.NEGATIVE_INFINITY
 
 /** Takes a channel and a message from the end of the arguments. As part of the script, no crash can come between the two. */
 const PUBLISH_FIRST = `do
@@ -33,24 +33,24 @@ const publishingScripts = new WeakMap<Script, Script>()
 
 type RunScript = (script: Script, args: Command) => Promise<Answer>
 
-/** The node whose changes are announced. */
-export interface AnnouncingNode {
-  readonly parts: { readonly root: string; readonly clock: Required<Clock>; readonly time: ClusterClock }
-  readonly hints: Hints
+/** The server whose changes are announced. */
+export interface AnnouncingServer {
+  readonly deps: { readonly root: string; readonly clock: Required<Clock>; readonly time: ClusterClock }
+  readonly missedWrites: MissedWrites
   readonly probeDeadline: number
   request(command: Command, options: SendOptions): Promise<Answer>
 }
 
 export class Announcer {
   /** Until when nobody can be relying on announcements, ms on the machine's monotonic clock. */
-  #quietUntil = NEVER
+  #quietUntil = LONG_AGO
   /** Whether the last look has found a listener. */
   #isHeard = false
-  #lookedAt = NEVER
+  #lookedAt = LONG_AGO
   #looking: Promise<void> = Promise.resolve()
   #canPublishInScripts = true
 
-  constructor(private readonly node: AnnouncingNode) {}
+  constructor(private readonly server: AnnouncingServer) {}
 
   /** Runs a script that may change its keys. Resolves when those who listen have been told, or have lost their key. */
   async run(script: Script, keys: Command, args: Command, options: SendOptions, run: RunScript): Promise<Answer> {
@@ -58,13 +58,13 @@ export class Announcer {
     if (this.#isHeard && this.#canPublishInScripts) {
       const message = this.#messageFor(keys)
       if (message === undefined) return run(script, args)
-      const answer = await run(publishing(script), [...args, channelOf(this.node.parts.root), message])
+      const answer = await run(publishing(script), [...args, channelOf(this.server.deps.root), message])
       if (answer.error?.code !== REFUSED_IN_SCRIPT) return answer
       this.#canPublishInScripts = false
     }
     const answer = await run(script, args)
     if (this.#now() < this.#quietUntil) return answer
-    const hasTime = this.node.parts.clock.now() + PATIENCE < options.deadline
+    const hasTime = this.server.deps.clock.now() + LISTENER_CHECK_TIMEOUT < options.deadline
     if (answer.error === undefined && hasTime) await this.announce(keys, options)
     else if (answer.error === undefined || (answer.mayHaveRun && this.#isHeard))
       void this.announce(keys, this.#inBackground())
@@ -73,35 +73,35 @@ export class Announcer {
 
   /** For keys that have just been changed. Never rejects. */
   async announce(keys: Command, options: SendOptions): Promise<void> {
-    const { node } = this
+    const { server } = this
     const changedAt = this.#now()
     const message = this.#messageFor(keys)
     if (message === undefined) return
     this.#lookIfDue()
     if (!this.#isHeard) await this.#looking
     if (changedAt < this.#quietUntil) return
-    const command = ['PUBLISH', channelOf(node.parts.root), message]
+    const command = ['PUBLISH', channelOf(server.deps.root), message]
     const publish = async (each: SendOptions): Promise<void> => {
-      const { error } = await node.request(command, each)
+      const { error } = await server.request(command, each)
       if (error !== undefined && this.#isHeard) await this.#dismissListeners(each)
     }
-    // A node that has not said whether anyone listens is not waited for again.
+    // A server that has not said whether anyone listens is not waited for again.
     if (this.#isHeard) await publish(options)
     else void publish(this.#inBackground())
   }
 
   #lookIfDue(): void {
-    const { node } = this
-    const { clock, root } = node.parts
+    const { server } = this
+    const { clock, root } = server.deps
     const sentAt = this.#now()
     if (sentAt < this.#lookedAt + NOTICE / 2) return
     this.#lookedAt = sentAt
     this.#looking = new Promise((resolve) => {
-      const cancel = clock.setTimer(resolve, PATIENCE)
-      void node.request(['GET', listenersKeyOf(root)], this.#inBackground()).then(({ reply, error }) => {
+      const cancel = clock.setTimer(resolve, LISTENER_CHECK_TIMEOUT)
+      void server.request(['GET', listenersKeyOf(root)], this.#inBackground()).then(({ reply, error }) => {
         if (error === undefined || !isTransient(error)) {
           this.#isHeard = reply instanceof Uint8Array
-          this.#quietUntil = this.#isHeard ? NEVER : sentAt + NOTICE
+          this.#quietUntil = this.#isHeard ? LONG_AGO : sentAt + NOTICE
         }
         cancel()
         resolve()
@@ -109,28 +109,28 @@ export class Announcer {
     })
   }
 
-  /** Tries it now, and then whenever the node is back. */
+  /** Tries it now, and then whenever the server is back. */
   async #dismissListeners(options: SendOptions): Promise<void> {
-    const { node } = this
-    const id = listenersKeyOf(node.parts.root)
-    const { error } = await node.request(['DEL', id], options)
+    const { server } = this
+    const id = listenersKeyOf(server.deps.root)
+    const { error } = await server.request(['DEL', id], options)
     if (error === undefined || !isTransient(error)) return
-    node.hints.add({ id, send: async () => (await node.request(['DEL', id], this.#inBackground())).error })
+    server.missedWrites.add({ id, send: async () => (await server.request(['DEL', id], this.#inBackground())).error })
   }
 
   /** The keys that client tracking would report, as JSON; `undefined` without any. */
   #messageFor(keys: Command): string | undefined {
-    const { root } = this.node.parts
+    const { root } = this.server.deps
     const tracked = keys.map(textOf).filter((key) => key[root.length] === ':' || key[root.length] === '/')
     return tracked.length === 0 ? undefined : JSON.stringify(tracked)
   }
 
   #now(): number {
-    return this.node.parts.time.clock.now()
+    return this.server.deps.time.clock.now()
   }
 
   #inBackground(): SendOptions {
-    return { deadline: this.node.probeDeadline, background: true }
+    return { deadline: this.server.probeDeadline, background: true }
   }
 }
 

@@ -1,15 +1,24 @@
-/** Sends writes of format 2 to one node by the script `APPLY`, and reads its answers. */
+/** Sends writes of format 2 to one server by the script `APPLY`, and reads its answers. */
+
 import { OWNER_AT } from '../format/envelope.js'
 import { waitingKeyOf } from '../format/keys.js'
 import { decodeMarker, type Markers } from '../format/marker.js'
-import { Action, Answer, keysOf, type Plan, type PlanSettings, planOf, WATCHED_KEY_EXISTS } from '../format/plan.js'
+import {
+  Action,
+  Answer,
+  keysOf,
+  type Plan,
+  type PlanRules,
+  type PlanSettings,
+  planOf,
+  WATCHED_KEY_EXISTS,
+} from '../format/plan.js'
 import { APPLY } from '../format/scripts.js'
 import { copyVersion, VERSION_BYTES, versionAt } from '../format/version.js'
 import { isTransient, wrongReply } from '../transport/errors.js'
 import type { Reply } from '../transport/reply.js'
-import { applyInCluster } from './apply-in-cluster.js'
-import { type Applied, type ApplyOptions, DONE, type Outcome, type Write } from './format.js'
-import type { RemoteNode } from './remote-node.js'
+import { type Applied, type ApplyOptions, DONE, type Write, type WriteOutcome } from './format.js'
+import type { RemoteServer } from './remote-server.js'
 
 /** From so many bytes on, a record is sent by a plain SET, and the script only moves it: Lua hashes each byte that it gets. */
 export const LARGE_RECORD = 32 * 1024
@@ -18,44 +27,45 @@ const WAITING_TTL = 5000
 /** How often a write is sent again because its fence has let it pass other invalidations. */
 const MAX_REVIEWS = 5
 
-/** @param watchedKey - if it exists, nothing is done and each outcome is `'format-changed'` */
-export function applyWrites(
-  node: RemoteNode,
-  writes: readonly Write[],
-  options: ApplyOptions,
-  watchedKey?: string,
-): Promise<Applied> {
-  if (!node.parts.layout.isSlotted) return applyTogether(node, writes, options, watchedKey)
-  return applyInCluster(writes, options, (some, own) => applyTogether(node, some, own))
-}
-
-export function planSettingsFor(node: RemoteNode, isAtomic: boolean, watchedKey: string | undefined): PlanSettings {
-  const { layout, time, random } = node.parts
-  const { isSlotted } = layout
+export function planSettingsFor(server: RemoteServer, isAtomic: boolean, rules: PlanRules): PlanSettings {
+  const { time, random } = server.deps
+  const { watchedKey, hasSpares, reservedMs } = rules
   const stamp = 1 + Math.floor(random() * 0xffff_ffff)
-  return { isAtomic, watchedKey: isSlotted ? undefined : watchedKey, isSlotted, now: time.now(), stamp, run: node.run }
+  return { watchedKey, hasSpares, reservedMs, isAtomic, now: time.now(), stamp, run: server.run }
 }
 
-async function applyTogether(
-  node: RemoteNode,
+/** Sends the writes in one script. Large records go ahead under keys of their own, so the script must be free to use any keys. */
+export function applyMovingLarge(
+  server: RemoteServer,
   writes: readonly Write[],
   options: ApplyOptions,
-  watchedKey?: string,
+  rules: PlanRules,
+): Promise<Applied> {
+  return applyTogether(server, writes, options, rules, !options.isAtomic && writes.every(isLarge))
+}
+
+/** Sends the writes in one script, and again those that their fences let pass. */
+export async function applyTogether(
+  server: RemoteServer,
+  writes: readonly Write[],
+  options: ApplyOptions,
+  rules: PlanRules,
+  mayMove = false,
   reviews = 0,
 ): Promise<Applied> {
-  const isMoved = node.canMove && !options.isAtomic && !node.parts.layout.isSlotted && writes.every(isLarge)
+  const isMoved = mayMove && server.canMove
   const fences = writes.some(({ fence }) => fence)
-    ? writes.map(({ fence, markers }) => fence?.on(node, markers))
+    ? writes.map(({ fence, markers }) => fence?.on(server, markers))
     : undefined
-  const waitingKeys = isMoved ? writes.map((write) => sendAhead(node, write, options)) : undefined
+  const waitingKeys = isMoved ? writes.map((write) => sendAhead(server, write, options)) : undefined
   const steps = isMoved ? writes.map((write) => ({ ...write, envelope: write.envelope.subarray(0, OWNER_AT) })) : writes
-  const plan = planOf(steps, planSettingsFor(node, options.isAtomic ?? false, watchedKey), { fences, waitingKeys })
-  const answer = await node.runScript(APPLY, plan.keys, plan.args, options, options.onSlow)
+  const plan = planOf(steps, planSettingsFor(server, options.isAtomic ?? false, rules), { fences, waitingKeys })
+  const answer = await server.runScript(APPLY, plan.keys, plan.args, options, options.onSlow)
   if (answer.error !== undefined) {
     if (!isMoved || isTransient(answer.error)) return answer
     // A `CacheNode` refuses it, and so does a server that evicts the waiting records, or forbids RENAME.
-    node.canMove = false
-    return applyTogether(node, writes, options, watchedKey)
+    server.canMove = false
+    return applyTogether(server, writes, options, rules)
   }
   const { reply } = answer
   if (!Array.isArray(reply)) {
@@ -64,13 +74,13 @@ async function applyTogether(
       return { outcomes: writes.map(() => ({ kind: 'format-changed' })) }
   }
   const markers = markersIn(reply, writes.length, plan)
-  if (markers === undefined) return { error: wrongReply(node.id), mayHaveRun: true }
-  const reviewed = writes.map((write, i) => outcomeOf(node, write, (reply as Reply[])[i]!, markers, reviews))
+  if (markers === undefined) return { error: wrongReply(server.id), mayHaveRun: true }
+  const reviewed = writes.map((write, i) => outcomeOf(server, write, (reply as Reply[])[i]!, markers, reviews))
   const outcomes = await Promise.all(reviewed)
   const again = writes.filter((_, i) => outcomes[i] === undefined)
-  if (again.length === 0) return { outcomes: outcomes as Outcome[] }
-  if (options.isAtomic) return applyTogether(node, writes, options, watchedKey, reviews + 1)
-  const second = await applyTogether(node, again, options, watchedKey, reviews + 1)
+  if (again.length === 0) return { outcomes: outcomes as WriteOutcome[] }
+  if (options.isAtomic) return applyTogether(server, writes, options, rules, mayMove, reviews + 1)
+  const second = await applyTogether(server, again, options, rules, mayMove, reviews + 1)
   if (second.error !== undefined) return second
   let next = 0
   return { outcomes: outcomes.map((outcome) => outcome ?? second.outcomes[next++]!) }
@@ -85,12 +95,12 @@ export function markersIn(reply: Reply, answers: number, plan: Plan): Markers | 
 
 /** @returns `undefined` if the write has to be sent again */
 async function outcomeOf(
-  node: RemoteNode,
+  server: RemoteServer,
   write: Write,
   answer: Reply,
   markers: Markers,
   reviews: number,
-): Promise<Outcome | undefined> {
+): Promise<WriteOutcome | undefined> {
   if (answer instanceof Uint8Array) {
     if (answer.length >= VERSION_BYTES) return { kind: 'newer', version: copyVersion(answer, 0) }
     return { kind: 'done', number: answer.length === 8 ? Buffer.from(answer).readDoubleBE() : Number.NaN }
@@ -108,12 +118,12 @@ async function outcomeOf(
       return undefined
     default: {
       const own = new Map(keysOf(write.markers).map((key) => [key, markers.get(key) ?? null]))
-      return reviews < MAX_REVIEWS && (await write.fence?.allows(node, own)) ? undefined : { kind: 'invalidated' }
+      return reviews < MAX_REVIEWS && (await write.fence?.allows(server, own)) ? undefined : { kind: 'invalidated' }
     }
   }
 }
 
-export function lastInvalidationIn(markers: Markers, keys: readonly string[]): Outcome & { kind: 'older' } {
+export function lastInvalidationIn(markers: Markers, keys: readonly string[]): WriteOutcome & { kind: 'older' } {
   let last = { invalidated: 0, writer: 0 }
   for (const key of keys) {
     const marker = markers.get(key)
@@ -127,8 +137,8 @@ function isLarge({ action, envelope }: Write): boolean {
 }
 
 /** Sends a large record to a key of its own, which is returned. */
-function sendAhead(node: RemoteNode, { key, envelope }: Write, options: ApplyOptions): string {
-  const waitingKey = waitingKeyOf(node.parts.root, key, envelope.subarray(2, 2 + VERSION_BYTES))
-  void node.request(['SET', waitingKey, envelope, 'PX', String(WAITING_TTL)], options)
+function sendAhead(server: RemoteServer, { key, envelope }: Write, options: ApplyOptions): string {
+  const waitingKey = waitingKeyOf(server.deps.root, key, envelope.subarray(2, 2 + VERSION_BYTES))
+  void server.request(['SET', waitingKey, envelope, 'PX', String(WAITING_TTL)], options)
   return waitingKey
 }

@@ -1,17 +1,21 @@
 /**
  * The time that all clients of a cluster share, and the versions drawn from it.
  *
- * The nodes' clocks count, not this machine's: `TIME` of each node says how far it is ahead of this client's monotonic clock, and
+ * The servers' clocks count, not this machine's: `TIME` of each server says how far it is ahead of this client's monotonic clock, and
  * all clients use the median of these. So a client whose date is wrong by an hour works like the others.
  *
  * Versions are a hybrid logical clock (Kulkarni et al., "Logical Physical Clocks", OPODIS 2014): the shared time, or one step
  * past the newest version that was seen, whichever is later.
  */
+
 import type { Clock } from '@mtaio/core'
+import { RESERVED_MS } from '../format/plan.js'
 import { counterOf, makeVersion, timeOf, type Version } from '../format/version.js'
 
 /** After so long any new measurement replaces the last one, ms: clients measure once a minute. */
 const MEASUREMENT_LIFE = 50_000
+/** How far versions can be ahead of the shared time, ms: a `clear` goes past those that markers have reserved, with a margin. */
+export const MAX_LEAD = RESERVED_MS + 100
 const MAX_COUNTER = 0xffff
 /** The latest time that a version can carry, for the sake of servers' scripts. */
 const MAX_TIME = 2 ** 47 - 1
@@ -35,9 +39,9 @@ export class ClusterClock {
 
   /**
    * @param clock - the monotonic one: entries expire also while the event loop is blocked
-   * @param wallNow - this machine's date, ms since the epoch, which is used until a node has answered
+   * @param wallNow - this machine's date, ms since the epoch, which is used until a server has answered
    * @param writer - 32 random bits that tell this client's versions from others'
-   * @param life - how long a measurement counts, ms: for ever where tests move `clock` by hand
+   * @param life - how long a measurement counts, ms: forever where tests move `clock` by hand
    */
   constructor(
     readonly clock: Pick<Clock, 'now'>,
@@ -54,30 +58,30 @@ export class ClusterClock {
   }
 
   /**
-   * @param nodeTime - the node's date, ms since the epoch
+   * @param nodeTime - the server's date, ms since the epoch
    * @param sentAt - when the question was sent, ms on the monotonic clock
    */
-  measured(node: string, nodeTime: number, sentAt: number): void {
+  measured(server: string, serverTime: number, sentAt: number): void {
     const at = this.clock.now()
     const trip = at - sentAt
-    const known = this.#measurements.get(node)
+    const known = this.#measurements.get(server)
     // A clock that tests move by hand is compared only once.
     const isMoved = this.life === Number.POSITIVE_INFINITY
     if (known !== undefined && at - known.at <= this.life && (isMoved || trip > known.trip)) return
     const isFirst = this.#measurements.size === 0
-    this.#measurements.set(node, { offset: nodeTime - (sentAt + at) / 2, at, trip })
+    this.#measurements.set(server, { offset: serverTime - (sentAt + at) / 2, at, trip })
     const offsets = [...this.#measurements.values()].map(({ offset }) => offset).sort((a, b) => a - b)
-    // The lower one of two in the middle: clients that know the same nodes agree.
+    // The lower one of two in the middle: clients that know the same servers agree.
     const median = offsets[(offsets.length - 1) >> 1]!
     if (isFirst || Math.abs(median - this.#offset) > TOLERANCE) this.#offset = median
   }
 
-  /** Leaves out the clock of a node that was removed, from the next measurement on. */
-  forget(node: string): void {
-    this.#measurements.delete(node)
+  /** Leaves out the clock of a server that was removed, from the next measurement on. */
+  forget(server: string): void {
+    this.#measurements.delete(server)
   }
 
-  /** Whether the time of a node is known. */
+  /** Whether the time of a server is known. */
   get isKnown(): boolean {
     return this.#measurements.size > 0
   }

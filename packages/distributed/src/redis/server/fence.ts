@@ -18,7 +18,7 @@ import type { Instant } from '../format/version.js'
 import type { WriteFence } from './format.js'
 import type { Found } from './found.js'
 import { RecentMap } from './recent-map.js'
-import type { RemoteNode } from './remote-node.js'
+import type { RemoteServer } from './remote-server.js'
 
 /** What was invalidated so shortly before a read counts as invalidated since, ms: clients' times differ a little. */
 export const UNCERTAINTY = 500
@@ -45,12 +45,12 @@ export class KnownInvalidations {
     return known !== undefined && known.order <= learned ? known.instant : 0
   }
 
-  /** The namespace's log on a node, with at least the item `latest`. One that cannot be read counts as lost. */
-  prefixLogOn(node: RemoteNode, space: KeySpace, latest: number, deadline: number): Promise<PrefixLog> {
-    const id = `${node.id} ${space.path}`
+  /** The namespace's log on a server, with at least the item `latest`. One that cannot be read counts as lost. */
+  prefixLogOn(server: RemoteServer, space: KeySpace, latest: number, deadline: number): Promise<PrefixLog> {
+    const id = `${server.id} ${space.path}`
     const known = this.#logs.get(id)
     if (known?.latest === latest) return known.log
-    const log = node.request(['MGET', space.prefixLog], { deadline }).then(({ reply, error }) => {
+    const log = server.request(['MGET', space.prefixLog], { deadline }).then(({ reply, error }) => {
       if (error !== undefined) this.#logs.delete(id)
       const [bytes] = Array.isArray(reply) ? reply : []
       return new PrefixLog(bytes instanceof Uint8Array ? bytes : NO_BYTES, latest)
@@ -61,7 +61,7 @@ export class KnownInvalidations {
 }
 
 export class Fence implements WriteFence {
-  /** For each node and first marker: up to which number its invalidations are known to be harmless. */
+  /** For each server and first marker: up to which number its invalidations are known to be harmless. */
   #passed: Map<string, number> | undefined
 
   constructor(
@@ -80,12 +80,12 @@ export class Fence implements WriteFence {
     return this.found.isLive
   }
 
-  on(node: RemoteNode, markers: MarkerGroup): StepFence {
+  on(server: RemoteServer, markers: MarkerGroup): StepFence {
     const [first = ''] = keysOf(markers)
-    const seen = this.found.copyOn(node)?.marker(first)
+    const seen = this.found.copyOn(server)?.marker(first)
     return {
-      sequence: this.#passed?.get(`${node.id} ${first}`) ?? seen?.sequence ?? 0,
-      stampOf: (key) => this.#stampOf(node, key),
+      sequence: this.#passed?.get(`${server.id} ${first}`) ?? seen?.sequence ?? 0,
+      stampOf: (key) => this.#stampOf(server, key),
     }
   }
 
@@ -99,40 +99,40 @@ export class Fence implements WriteFence {
     return newest
   }
 
-  async allows(node: RemoteNode, markers: Markers): Promise<boolean> {
+  async allows(server: RemoteServer, markers: Markers): Promise<boolean> {
     const [first = ''] = markers.keys()
     let changed = 0
     let isAllowed = true
     for (const [key, marker] of markers) {
-      if (this.isBrokenBy(node, first, key, marker)) isAllowed = false
+      if (this.isBrokenBy(server, first, key, marker)) isAllowed = false
       if (marker === null) continue
       changed = Math.max(changed, marker.changed)
       this.known.learn(key, marker.invalidated)
     }
-    if (!isAllowed || (await this.#isDeletedByPrefix(node, markers))) return false
+    if (!isAllowed || (await this.#isDeletedByPrefix(server, markers))) return false
     this.#passed ??= new Map()
-    this.#passed.set(`${node.id} ${first}`, changed)
+    this.#passed.set(`${server.id} ${first}`, changed)
     return true
   }
 
   /**
-   * Whether a marker, as a node has it now, shows an invalidation since the read.
+   * Whether a marker, as a server has it now, shows an invalidation since the read.
    *
    * @param first - the marker that numbers its invalidations
    */
-  isBrokenBy(node: RemoteNode, first: string, key: string, marker: Marker | null): boolean {
-    const stamp = this.#stampOf(node, key)
+  isBrokenBy(server: RemoteServer, first: string, key: string, marker: Marker | null): boolean {
+    const stamp = this.#stampOf(server, key)
     if (stamp !== 0 && marker?.stamp !== stamp) return true
     if (marker === null || marker.invalidated <= this.knownOf([key])) return false
-    const copy = this.found.copyOn(node)
+    const copy = this.found.copyOn(server)
     if (copy?.marker(key) !== undefined) return true
     const counter = copy?.marker(first)
     return marker.changed > (counter === undefined ? this.#surelyBefore : (counter?.sequence ?? 0))
   }
 
   /** The number up to which `deleteByPrefix` calls of the key's namespace came before the read. A marker knows none that are older than it. */
-  prefixedOn(node: RemoteNode, marker: string): number {
-    const seen = this.found.copyOn(node)?.marker(marker)
+  prefixedOn(server: RemoteServer, marker: string): number {
+    const seen = this.found.copyOn(server)?.marker(marker)
     if (seen !== undefined) return seen?.prefixed || this.#surelyBefore
     return Math.max(this.#surelyBefore, ...this.found.copies.map((copy) => copy.marker(marker)?.prefixed ?? 0))
   }
@@ -143,20 +143,20 @@ export class Fence implements WriteFence {
   }
 
   /** The stamp that a marker must still have: if it was lost, so may have been an invalidation. */
-  #stampOf(node: RemoteNode, key: string): number {
-    const seen = this.found.copyOn(node)?.marker(key)
+  #stampOf(server: RemoteServer, key: string): number {
+    const seen = this.found.copyOn(server)?.marker(key)
     if (!seen) return 0
     // The marker of a tag ends with its last entry, which may be the one that is being loaded again.
-    const hasExpired = seen.keptUntil <= node.parts.time.now() + UNCERTAINTY
+    const hasExpired = seen.keptUntil <= server.deps.time.now() + UNCERTAINTY
     return hasExpired && this.space.isTagMarker(key) ? 0 : seen.stamp
   }
 
-  async #isDeletedByPrefix(node: RemoteNode, markers: Markers): Promise<boolean> {
+  async #isDeletedByPrefix(server: RemoteServer, markers: Markers): Promise<boolean> {
     const { space, name } = this
-    const key = node.parts.layout.spaceMarkersOf(space, space.keyOf(name)).at(-1)!
+    const key = server.layout.spaceMarkersOf(space, space.keyOf(name)).at(-1)!
     const latest = markers.get(key)?.prefixed ?? 0
-    const before = this.prefixedOn(node, key)
+    const before = this.prefixedOn(server, key)
     if (latest <= before) return false
-    return (await this.known.prefixLogOn(node, space, latest, this.deadline)).lastDeletionOf(name) > before
+    return (await this.known.prefixLogOn(server, space, latest, this.deadline)).lastDeletionOf(name) > before
   }
 }

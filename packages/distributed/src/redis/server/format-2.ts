@@ -17,17 +17,17 @@ import {
   type StoredRecord,
   VERSION_AT,
 } from '../format/envelope.js'
-import { isSpare, type KeySpace, spareOf } from '../format/keys.js'
+import { isSpare, type KeySpace } from '../format/keys.js'
 import { decodeMarker, type Marker, type Markers } from '../format/marker.js'
 import { Action, Answer, type MarkerGroup, planOf, WATCHED_KEY_EXISTS } from '../format/plan.js'
 import { INCREMENT } from '../format/scripts.js'
 import { copyVersion, type Version } from '../format/version.js'
 import { wrongReply } from '../transport/errors.js'
-import { applyWrites, lastInvalidationIn, markersIn, planSettingsFor } from './apply.js'
+import { lastInvalidationIn, markersIn, planSettingsFor } from './apply.js'
 import type { Applied, ApplyOptions, Incremented, IncrementRequest, RecordFormat, Write } from './format.js'
 import { type InvalidationFormat, MARKERS_ONLY } from './invalidation-format.js'
-import type { Layout } from './layout.js'
-import type { RemoteNode } from './remote-node.js'
+import type { Layout, LayoutChoice } from './layout.js'
+import type { RemoteServer } from './remote-server.js'
 
 /** A key that clients of an older format keep on the servers, and what to call when it is there. */
 export interface Watch {
@@ -35,25 +35,18 @@ export interface Watch {
   onFound(): void
 }
 
-/** What all untagged entries of a namespace share, where keys need not share a slot. */
-interface Shared {
-  readonly keysToRead: readonly string[]
-  readonly markers: MarkerGroup
-}
-
 export class Format2 implements RecordFormat {
   readonly hasHeads = true
   readonly invalidations: InvalidationFormat = MARKERS_ONLY
-  readonly #shared = new WeakMap<KeySpace, Shared>()
 
   constructor(
     private readonly root: string,
-    private readonly layout: Layout,
+    private readonly layouts: LayoutChoice,
     private readonly watch?: Watch,
   ) {}
 
   keysToRead(space: KeySpace, key: string): readonly string[] {
-    return this.layout.isSlotted ? this.layout.spaceMarkersOf(space, key) : this.#sharedBy(space).keysToRead
+    return this.layout.keysToRead(space, key, this.watch?.key)
   }
 
   tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[] {
@@ -77,8 +70,8 @@ export class Format2 implements RecordFormat {
   }
 
   /** A record of an older format counts as absent: nothing has kept its invalidations. */
-  decode(bytes: Uint8Array, key: string, node: string): StoredRecord {
-    if (bytes[0] === FORMAT || !hasVersion(bytes)) return decodeRecord(bytes, key, node)
+  decode(bytes: Uint8Array, key: string, server: string): StoredRecord {
+    if (bytes[0] === FORMAT || !hasVersion(bytes)) return decodeRecord(bytes, key, server)
     const version = copyVersion(bytes, VERSION_AT)
     return decodeRecord(encodeRecord(GAP, version, { key, owner: 0, depth: 0 }), key)
   }
@@ -97,13 +90,7 @@ export class Format2 implements RecordFormat {
   }
 
   markersForWrite(space: KeySpace, key: string, tags: readonly string[], watched = NO_TAGS): MarkerGroup {
-    const { layout } = this
-    if (tags.length === 0 && watched.length === 0 && !layout.isSlotted) return this.#sharedBy(space).markers
-    return {
-      spaces: layout.spaceMarkersOf(space, key),
-      tags: layout.tagMarkersOf(space, tags),
-      watched: layout.tagMarkersOf(space, watched),
-    }
+    return this.layout.markersOf(space, key, tags, watched)
   }
 
   markersForLoad(space: KeySpace, key: string): readonly string[] {
@@ -118,24 +105,24 @@ export class Format2 implements RecordFormat {
     return this.markersForWrite(space, key, tags)
   }
 
-  async apply(node: RemoteNode, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
+  async apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
     // Encoded just before the format changed.
     if (writes[0]!.envelope[0] === 1) {
       return { outcomes: writes.map(() => ({ kind: 'format-changed' })) }
     }
-    const applied = await applyWrites(node, writes, options, this.watch?.key)
+    const applied = await this.layout.apply(server, writes, options, this.watch?.key)
     if (applied.error === undefined && applied.outcomes[0]!.kind === 'format-changed') this.watch?.onFound()
     return applied
   }
 
   async increment(
-    node: RemoteNode,
+    server: RemoteServer,
     request: IncrementRequest,
     deadline: number,
     mayStart: boolean,
   ): Promise<Incremented> {
     const { space, key, by, expiresAt } = request
-    const { time } = node.parts
+    const { time } = server.deps
     const payload = Buffer.alloc(8)
     payload.writeDoubleBE(by)
     const counter = { ...DELETION, codec: NUMBER_CODEC, payload, expiresAt }
@@ -143,9 +130,9 @@ export class Format2 implements RecordFormat {
     const ttl = Number.isFinite(expiresAt) ? Math.max(MIN_TTL, Math.ceil(expiresAt - time.now())) : 0
     const markers = this.markersForWrite(space, key, NO_TAGS)
     const step = { action: Action.store, key, envelope, ttl, markers }
-    const plan = planOf([step], planSettingsFor(node, false, this.watch?.key))
+    const plan = planOf([step], planSettingsFor(server, false, this.layout.planRules(this.watch?.key)))
     const args = [...plan.args, String(checksumSeed(key)), mayStart ? '' : 'existing']
-    const answer = await node.runScript(INCREMENT, plan.keys, args, { deadline, once: true, isSplittable: true })
+    const answer = await server.runScript(INCREMENT, plan.keys, args, { deadline, once: true, isSplittable: true })
     if (answer.error !== undefined) {
       // While its slot is being moved, it is read and replaced like any other value.
       return answer.error.code === 'TRYAGAIN' && !answer.mayHaveRun
@@ -153,13 +140,13 @@ export class Format2 implements RecordFormat {
         : { kind: 'failed', ...answer }
     }
     const { reply } = answer
-    if (reply instanceof Uint8Array) return { kind: 'sum', record: decodeRecord(reply.slice(), key, node.id) }
+    if (reply instanceof Uint8Array) return { kind: 'sum', record: decodeRecord(reply.slice(), key, server.id) }
     if (reply === WATCHED_KEY_EXISTS) {
       this.watch?.onFound()
       return { kind: 'again' }
     }
     const found: Markers | undefined = markersIn(reply, 1, plan)
-    if (found === undefined) return { kind: 'failed', error: wrongReply(node.id), mayHaveRun: true }
+    if (found === undefined) return { kind: 'failed', error: wrongReply(server.id), mayHaveRun: true }
     const [outcome] = reply as [number | Uint8Array]
     if (outcome === Answer.missing) return { kind: 'missing' }
     if (outcome === Answer.notANumber) return { kind: 'not-a-number' }
@@ -167,14 +154,7 @@ export class Format2 implements RecordFormat {
     return { kind: 'again' }
   }
 
-  #sharedBy(space: KeySpace): Shared {
-    let shared = this.#shared.get(space)
-    if (shared === undefined) {
-      const withSpares = space.markers.flatMap((marker) => [marker, spareOf(marker)])
-      const keysToRead = this.watch === undefined ? withSpares : [this.watch.key, ...withSpares]
-      shared = { keysToRead, markers: { spaces: space.markers, tags: NO_TAGS, watched: NO_TAGS } }
-      this.#shared.set(space, shared)
-    }
-    return shared
+  private get layout(): Layout {
+    return this.layouts.current
   }
 }

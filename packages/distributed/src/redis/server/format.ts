@@ -12,7 +12,7 @@ import type { MarkerGroup, Step, StepFence } from '../format/plan.js'
 import type { Instant, Version } from '../format/version.js'
 import type { SendOptions } from '../transport/transport.js'
 import type { InvalidationFormat } from './invalidation-format.js'
-import type { RemoteNode } from './remote-node.js'
+import type { RemoteServer } from './remote-server.js'
 
 /** Holds a write to what a read saw. */
 export interface WriteFence {
@@ -21,22 +21,22 @@ export interface WriteFence {
   /** Whether the read has found a live value. */
   readonly followsValue: boolean
   /** @param markers - those of one command; the first one counts the invalidations of the others */
-  on(node: RemoteNode, markers: MarkerGroup): StepFence
+  on(server: RemoteServer, markers: MarkerGroup): StepFence
   /** The newest invalidation of these markers that was known when the read ended. */
   knownOf(keys: readonly string[]): Instant
-  /** Whether the write may go on although the node's markers are now these. If so, `on` lets it pass them. */
-  allows(node: RemoteNode, markers: Markers): Promise<boolean>
+  /** Whether the write may go on although the server's markers are now these. If so, `on` lets it pass them. */
+  allows(server: RemoteServer, markers: Markers): Promise<boolean>
 }
 
-/** A step on its way to nodes. */
+/** A step on its way to servers. */
 export interface Write extends Step {
   readonly fence?: WriteFence | undefined
-  /** Another node has stored it already, so no invalidation may keep it from replacing an older record. */
+  /** Another server has stored it already, so no invalidation may keep it from replacing an older record. */
   readonly isCopy?: boolean | undefined
 }
 
-/** What has become of a write on one node. */
-export type Outcome =
+/** What has become of a write on one server. */
+export type WriteOutcome =
   /** @param isImmortal - an invalidation has hit records that never expire */
   | { readonly kind: 'done'; readonly isImmortal?: boolean; readonly number?: number; readonly markers?: Markers }
   /** The key holds a newer record. For an invalidation, which is applied all the same: its marker has stamped one. */
@@ -50,7 +50,7 @@ export type Outcome =
   /** Nothing was done: the format is another one now. */
   | { readonly kind: 'format-changed' }
 
-export const DONE: Outcome = { kind: 'done' }
+export const DONE: WriteOutcome = { kind: 'done' }
 
 export interface Failure {
   readonly error: CacheError
@@ -58,7 +58,7 @@ export interface Failure {
 }
 
 /** An outcome for each write. */
-export type Applied = { readonly outcomes: readonly Outcome[]; readonly error?: undefined } | Failure
+export type Applied = { readonly outcomes: readonly WriteOutcome[]; readonly error?: undefined } | Failure
 
 export interface ApplyOptions extends SendOptions {
   /** All writes take effect, or none. */
@@ -77,7 +77,7 @@ export interface IncrementRequest {
 
 export type Incremented =
   | { readonly kind: 'sum'; readonly record: StoredRecord }
-  /** The node may have lost a number that others have; it is not a plain number; it must be asked again. */
+  /** The server may have lost a number that others have; it is not a plain number; it must be asked again. */
   | { readonly kind: 'missing' | 'not-a-number' | 'again' }
   | ({ readonly kind: 'failed' } & Failure)
 
@@ -95,7 +95,7 @@ export interface RecordFormat {
   /** @param values - of `keys`, and perhaps more after them */
   decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Markers
   /** @throws CacheSerializationError if the bytes are no record of this key */
-  decode(bytes: Uint8Array, key: string, node: string): StoredRecord
+  decode(bytes: Uint8Array, key: string, server: string): StoredRecord
   /** The markers that must have stamped a record, in the order of its stamps. */
   stampingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[]
   /** The markers whose invalidations concern it. */
@@ -106,7 +106,7 @@ export interface RecordFormat {
   /** For a record that is sent on as it was read. */
   markersForCopy(space: KeySpace, key: string, record: StoredRecord): MarkerGroup
   /** Sends writes that one command may have together. Never rejects. */
-  apply(node: RemoteNode, writes: readonly Write[], options: ApplyOptions): Promise<Applied>
-  /** Never rejects. @param mayStart - whether a counter that this node lacks is absent everywhere */
-  increment(node: RemoteNode, request: IncrementRequest, deadline: number, mayStart: boolean): Promise<Incremented>
+  apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied>
+  /** Never rejects. @param mayStart - whether a counter that this server lacks is absent everywhere */
+  increment(server: RemoteServer, request: IncrementRequest, deadline: number, mayStart: boolean): Promise<Incremented>
 }

@@ -1,21 +1,22 @@
-/** What a read has found: the entry for the caller, and what each node returned, for the change that may follow. */
+/** What a read has found: the entry for the caller, and what each server returned, for the change that may follow. */
+
 import type { CacheSerializationError } from '@mtaio/exceptions'
 import type { Lookup } from '../../store/cache-store.js'
 import { NO_TAGS, type StoredRecord } from '../format/envelope.js'
 import type { Marker, Markers } from '../format/marker.js'
-import type { MarkerSource } from '../format/verdict.js'
+import type { KeyState, MarkerSource } from '../format/verdict.js'
 import type { Version } from '../format/version.js'
 import type { Fetched } from './fetch.js'
-import type { RemoteNode } from './remote-node.js'
+import type { RemoteServer } from './remote-server.js'
 
-/** What one node has under a key, and its markers. */
-export class Copy<Node extends RemoteNode = RemoteNode> implements MarkerSource {
+/** What one server has under a key, and its markers. */
+export class Copy<Server extends RemoteServer = RemoteServer> implements MarkerSource {
   /** Those that were read in further steps, the last one first. Other reads of the same tick share each map. */
   #later: Markers[] | undefined
 
-  /** @param record - `undefined` if the node has none, or a value of another application */
+  /** @param record - `undefined` if the server has none, or a value of another application */
   constructor(
-    readonly node: Node,
+    readonly server: Server,
     readonly fetched: Fetched,
     readonly record: Uint8Array | undefined,
   ) {}
@@ -34,24 +35,6 @@ export class Copy<Node extends RemoteNode = RemoteNode> implements MarkerSource 
   }
 }
 
-/**
- * Why a key has an entry or none.
- *
- * - `'stale'`: past its TTL or expired by a tag, and still kept. `'expired'`: no longer kept.
- * - `'deleted'`: by its key. `'invalidated'`: by a tag or by `clear`.
- * - `'unvouched'`: one of its markers was lost. `'unknown'`: one of them cannot be reached.
- */
-export type KeyState =
-  | 'live'
-  | 'stale'
-  | 'expired'
-  | 'deleted'
-  | 'invalidated'
-  | 'unvouched'
-  | 'unknown'
-  | 'unreadable'
-  | 'absent'
-
 export class Found implements Lookup {
   entry: StoredRecord | undefined = undefined
   staleSince: number | undefined = undefined
@@ -62,7 +45,7 @@ export class Found implements Lookup {
   tags = NO_TAGS
   /** For loads: how many invalidations this client had learned of, and the number of the last `deleteByPrefix` of the key. */
   learned = 0
-  prefixDeleted: ReadonlyMap<RemoteNode, number> | undefined = undefined
+  prefixDeleted: ReadonlyMap<RemoteServer, number> | undefined = undefined
 
   /**
    * @param version - the newest of the key: a loaded value is stored only if there is no newer one
@@ -81,7 +64,7 @@ export class Found implements Lookup {
     return this.state === 'live'
   }
 
-  copyOn(node: RemoteNode): Copy | undefined {
-    return this.copies.find((copy) => copy.node === node)
+  copyOn(server: RemoteServer): Copy | undefined {
+    return this.copies.find((copy) => copy.server === server)
   }
 }

@@ -1,5 +1,5 @@
 /**
- * How long a node takes to answer: a histogram of the last thousand answers or so.
+ * How long a server takes to answer: a histogram of the last thousand answers or so.
  *
  * Buckets grow by 15 %, from a tenth of a millisecond to a minute, so a quantile is right to within 15 %. Whenever it has 1,024
  * answers all counts are halved: old answers weigh less and less. O(1) an answer; O(buckets) a quantile.
@@ -7,7 +7,7 @@
 const BUCKETS = 96
 const FIRST = 0.1
 const GROWTH = 1.15
-const MOST = 1024
+const MAX_SAMPLES = 1024
 
 export class Latency {
   readonly #counts = new Uint32Array(BUCKETS)
@@ -16,7 +16,7 @@ export class Latency {
   record(ms: number): void {
     const bucket = Math.ceil(Math.log(Math.max(ms, FIRST) / FIRST) / Math.log(GROWTH) - 1e-9)
     this.#counts[Math.min(BUCKETS - 1, Math.max(0, bucket))]!++
-    if (++this.#total < MOST) return
+    if (++this.#total < MAX_SAMPLES) return
     this.#total = 0
     for (let i = 0; i < BUCKETS; i++) this.#total += this.#counts[i]! >>>= 1
   }

@@ -1,59 +1,61 @@
-/** Which keys one command may have together, and so where the markers of a record are. The one place that knows of hash slots. */
-import { CacheConfigError } from '@mtaio/exceptions'
-import type { KeySpace, SignalKind } from '../format/keys.js'
-import { SLOT_COUNT, slotOf } from '../format/slot.js'
-import type { Transport } from '../transport/transport.js'
+/**
+ * Everything that depends on whether the keys of one command must share a hash slot. `../layouts` has the two implementations and
+ * chooses between them; no other code asks.
+ */
+import type { CacheError } from '@mtaio/exceptions'
+import type { KeySpace } from '../format/keys.js'
+import type { Version } from '../format/version.js'
+import type { Call } from './call.js'
+import type { Deliver, Fetch, Fetched } from './fetch.js'
+import type { Applied, ApplyOptions, RecordFormat, Write } from './format.js'
+import type { Copy, Found } from './found.js'
+import type { KeyLayout } from './key-layout.js'
+import type { RemoteServer } from './remote-server.js'
 
-export class Layout {
-  /** @param usedSlots - the slots that can hold entries. @defaultValue all */
-  constructor(
-    private readonly transport: Transport,
-    private readonly usedSlots?: readonly number[],
-  ) {}
+export interface Layout extends KeyLayout {
+  /** Sends the reads of one tick in as few commands as possible. */
+  fetch(server: RemoteServer, format: RecordFormat, fetches: readonly Fetch[], deliver: Deliver): void
+  /** Those of a record's markers that the second step of a read has to fetch. */
+  markersToComplete(copy: Copy, markers: readonly string[]): readonly string[]
+  /** What still counts of a server's answer if that second step fails; `undefined` if the server has failed altogether. */
+  afterFailedCompletion(fetched: Fetched, error: CacheError): Fetched | undefined
+  /**
+   * Sends writes of format 2. Never rejects.
+   *
+   * @param watchedKey - if the script finds this key, nothing is done and each outcome is `'format-changed'`
+   */
+  apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions, watchedKey?: string): Promise<Applied>
+  /** Makes sure that a load notices a `clear`. Returns a promise if that takes a command. */
+  prepareLoad(spaceMarkers: readonly string[], found: Found, call: Call): Promise<void> | undefined
+  /** Returns a promise if a write has to wait for a `clear` of this client. */
+  beforeWrite(space: KeySpace, call: Call): Promise<unknown> | undefined
+  /** Clears a namespace on all servers. @param version - if the record format prescribes one */
+  clear(space: KeySpace, progress: ClearProgress, call: Call, version?: Version): Promise<void>
+  /** Finishes a `clear` on a server that has missed it. Resolves with the error that prevents it. */
+  clearOn(
+    server: RemoteServer,
+    space: KeySpace,
+    progress: ClearProgress,
+    version: Version,
+  ): Promise<CacheError | undefined>
+  /** Calls `send` with each set of markers that the namespace has on a server. Resolves with the first error. */
+  forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined>
+  /** Finds out whether the servers can be read, beyond that they have told their time. @throws CacheError */
+  probe(cache: KeySpace, call: Call): Promise<void>
+}
 
-  /** Whether the keys of one command must share a slot. Known once a node has answered. */
-  get isSlotted(): boolean {
-    return this.transport.isSlotted
-  }
+/** @param markers - of a namespace and of those above it, that of the cache first */
+export type SendToMarkers = (markers: readonly string[], call: Call) => Promise<CacheError | undefined>
 
-  slotOf(key: string): number {
-    return this.transport.slotOf?.(key) ?? slotOf(key)
-  }
+/** Lets a `clear` that takes many commands go on where it has failed. */
+export interface ClearProgress {
+  /** The slots that are still to do, once they are known. */
+  slotsLeft?: Set<number>
+  /** True if the `clear` has reached this key already. */
+  hasReached?: (key: string) => boolean
+}
 
-  get slots(): readonly number[] {
-    return this.usedSlots ?? Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
-  }
-
-  /** The markers of the namespaces of an entry, that of the cache first. One command can use them together with its key. */
-  spaceMarkersOf(space: KeySpace, key: string): readonly string[] {
-    return this.isSlotted ? space.markersIn(this.slotOf(key)) : space.markers
-  }
-
-  tagMarkersOf(space: KeySpace, tags: readonly string[]): readonly string[] {
-    return tags.length === 0 ? tags : tags.map((tag) => space.tagMarkerOf(tag, this.isSlotted))
-  }
-
-  tagSignalOf(space: KeySpace, kind: SignalKind, tag: string): string {
-    return space.tagSignalOf(kind, tag, this.isSlotted)
-  }
-
-  /** The keys in groups that one command may have. */
-  groupsOf(keys: readonly string[]): readonly (readonly string[])[] {
-    if (!this.isSlotted || keys.length === 1) return keys.length === 0 ? [] : [keys]
-    const bySlot = new Map<number, string[]>()
-    for (const key of keys) {
-      const slot = this.slotOf(key)
-      if (bySlot.has(slot)) bySlot.get(slot)!.push(key)
-      else bySlot.set(slot, [key])
-    }
-    return [...bySlot.values()]
-  }
-
-  /** @throws CacheConfigError if the name of the cache keeps its markers from sharing a slot with its entries */
-  check(space: KeySpace): void {
-    const key = space.keyOf('key')
-    if (!this.isSlotted || this.slotOf(this.spaceMarkersOf(space, key)[0]!) === this.slotOf(key)) return
-    const text = `in a Redis Cluster the namespace '${space.root}' must have no '{', or a whole hash tag such as '{shop}'`
-    throw new CacheConfigError(text)
-  }
+export interface LayoutChoice {
+  /** Final once a server has answered. */
+  readonly current: Layout
 }

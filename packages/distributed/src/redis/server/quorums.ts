@@ -2,7 +2,7 @@
 import { checkInteger, quoted } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 
-/** `'sloppy'`: while replicas are down other nodes take their place, and one is enough. `'strict'`: fewer than the quorum is a `CacheQuorumError`. */
+/** `'sloppy'`: while replicas are down other servers take their place, and one is enough. `'strict'`: fewer than the quorum is a `CacheQuorumError`. */
 export type QuorumMode = 'sloppy' | 'strict'
 
 /** How many replicas a call waits for: a single one, the majority, or every one. The last two are strict. */

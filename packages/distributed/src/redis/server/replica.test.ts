@@ -7,7 +7,7 @@ import type { Fetch } from './fetch.js'
 
 function setUp(isSlotted = false) {
   const nodes = new ScriptedNodes(['n1:1'], { isSlotted })
-  return { nodes, sent: nodes.sent, replica: nodes.set.replicas[0]! }
+  return { nodes, sent: nodes.sent, replica: nodes.replicas.all[0]! }
 }
 
 it('still counts the commands under way when a reply was damaged', () => {

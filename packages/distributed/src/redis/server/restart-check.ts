@@ -7,6 +7,7 @@
  *
  * The only copy of the data is not checked. There is nothing to compare it with, and a restart would empty the cache.
  */
+
 import { createHash } from 'node:crypto'
 import type { CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../format/envelope.js'
@@ -17,26 +18,39 @@ import { NO_VERSION } from '../format/version.js'
 import { isTransient } from '../transport/errors.js'
 import { textOf } from '../transport/reply.js'
 import type { SendOptions } from '../transport/transport.js'
-import { applyWrites } from './apply.js'
-import type { RemoteNode } from './remote-node.js'
+import type { Deliver } from './fetch.js'
+import type { Layout } from './layout.js'
+import type { RemoteServer } from './remote-server.js'
+
+type CheckedServer = { readonly hasCopies: boolean; readonly layout: Layout } & RemoteServer
 
 export class RestartCheck {
   /** Counts the connections that had to be checked. */
   connection = 0
-  /** Whether the latest one was. */
+  /** Whether the latest connection was checked. */
   isDone: boolean
   #running: Promise<CacheError | undefined> | undefined
 
-  constructor(private readonly node: RemoteNode & { readonly hasCopies: boolean }) {
-    this.isDone = !node.hasCopies
+  constructor(private readonly server: CheckedServer) {
+    this.isDone = !server.hasCopies
   }
 
   /** A connection was opened. */
   begin(): void {
-    if (!this.node.hasCopies) return
+    if (!this.server.hasCopies) return
     this.connection++
     this.isDone = false
     void this.run()
+  }
+
+  /** Returns a `deliver` that refuses what was read over a connection that had not been checked when the read was sent. */
+  gate(deliver: Deliver): Deliver {
+    const checked = this.isDone ? this.connection : -1
+    return (fetch, outcome) => {
+      if (outcome instanceof Error || this.connection === checked) return deliver(fetch, outcome)
+      void this.run()
+      deliver(fetch, this.server.catchingUp('has just been connected, and may have restarted with old data'))
+    }
   }
 
   /** Resolves when the latest connection is checked, or with the error that prevents it for now. */
@@ -51,7 +65,7 @@ export class RestartCheck {
   async #checkLatest(): Promise<CacheError | undefined> {
     for (;;) {
       const { connection } = this
-      const error = await this.#check({ deadline: this.node.probeDeadline, background: true })
+      const error = await this.#check({ deadline: this.server.probeDeadline, background: true })
       // A server that forbids writes cannot be checked, and gets no newer data either.
       if (error !== undefined && isTransient(error) && error.code !== 'READONLY') return error
       if (connection !== this.connection) continue
@@ -61,22 +75,22 @@ export class RestartCheck {
   }
 
   async #check(options: SendOptions): Promise<CacheError | undefined> {
-    const { node } = this
-    const { markers } = new KeySpace(node.parts.root)
-    const { reply, error } = await node.request(['INFO', 'server'], options)
+    const { server } = this
+    const { markers } = new KeySpace(server.deps.root)
+    const { reply, error } = await server.request(['INFO', 'server'], options)
     if (error !== undefined && isTransient(error)) return error
-    // The first answer may have shown that all addresses are those of one node.
-    if (!node.hasCopies) return undefined
+    // The first answer may have shown that all addresses are those of one server.
+    if (!server.hasCopies) return undefined
     const info = error === undefined ? textOf(reply) : ''
     const runId = /^run_id:(\w+)/m.exec(info)?.[1]
     if (runId === undefined) {
-      // An embedded node has no files.
+      // An embedded server has no files.
       return /^server_name:mtaio/m.test(info) ? undefined : this.#checkScriptCache(markers[0]!, options)
     }
-    node.run = murmur3(runId, 0) || 1
+    server.run = murmur3(runId, 0) || 1
     const group = { spaces: markers, tags: NO_TAGS, watched: NO_TAGS }
     const write = markerStep(Action.checkRun, unusedKeyBeside(markers[0]!), NO_VERSION, group)
-    return (await applyWrites(node, [write], options)).error
+    return (await server.layout.apply(server, [write], options)).error
   }
 
   /** Where INFO is forbidden: a server forgets its scripts when it restarts. `SCRIPT FLUSH` then counts as a restart, too. */
@@ -85,8 +99,8 @@ export class RestartCheck {
     const text = `-- ${name}\nif ARGV[1] == 'restarted' then redis.call('DEL', KEYS[1], KEYS[2]) end return 1`
     const digest = createHash('sha1').update(text).digest('hex')
     const keys = ['2', marker, spareOf(marker)]
-    const { error } = await this.node.request(['EVALSHA', digest, ...keys, 'known'], options)
+    const { error } = await this.server.request(['EVALSHA', digest, ...keys, 'known'], options)
     if (error?.code !== 'NOSCRIPT') return error
-    return (await this.node.request(['EVAL', text, ...keys, 'restarted'], options)).error
+    return (await this.server.request(['EVAL', text, ...keys, 'restarted'], options)).error
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Gets one node to run a script: by its digest, else by its text, else as an earlier release had it.
+ * Gets one server to run a script: by its digest, else by its text, else as an earlier release had it.
  *
- * The last way is for an embedded node of an earlier release, which has no Lua and knows scripts by their digests alone.
+ * The last way is for an embedded server of an earlier release, which has no Lua and knows scripts by their digests alone.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { Script, VersionedScript } from '../format/scripts.js'
@@ -10,16 +10,16 @@ import type { Answer } from '../transport/transport.js'
 /** Sends a script, given by its text or its digest, with the keys and arguments of one call. */
 export type SendScript = (command: 'EVAL' | 'EVALSHA', script: string) => Promise<Answer>
 
-/** Whether an embedded node has refused a script that it does not know. */
+/** Whether an embedded server has refused a script that it does not know. */
 export function isLuaRefusal(error: CacheError | undefined): boolean {
   return error?.message.includes('runs no Lua') === true
 }
 
 export class ScriptRunner {
-  /** The digest of a script that the node has refused → the released digest that it takes instead. */
+  /** The digest of a script that the server has refused → the released digest that it takes instead. */
   readonly #fallbacks = new Map<string, string>()
 
-  /** The answer is a Lua refusal only if the node knows no release of the script. */
+  /** The answer is a Lua refusal only if the server knows no release of the script. */
   async run(script: Script | VersionedScript, send: SendScript): Promise<Answer> {
     const byDigest = await send('EVALSHA', this.#likeliestDigestOf(script))
     if (!isUnknownDigest(byDigest)) return byDigest
@@ -36,12 +36,12 @@ export class ScriptRunner {
     return byText
   }
 
-  /** Makes the next calls try the current scripts again. A new connection may lead to an upgraded node. */
+  /** Makes the next calls try the current scripts again. A new connection may lead to an upgraded server. */
   forgetFallbacks(): void {
     this.#fallbacks.clear()
   }
 
-  /** A node that has needed one fallback knows released scripts only. Later commands overtake one that is sent again, so this spares the attempt. */
+  /** A server that has needed one fallback knows released scripts only. Later commands overtake one that is sent again, so this spares the attempt. */
   #likeliestDigestOf(script: Script | VersionedScript): string {
     if (this.#fallbacks.size === 0 || !('released' in script) || script.released.length === 0) return script.sha1
     return this.#fallbacks.get(script.sha1) ?? script.released[0]!

@@ -19,7 +19,7 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
   /** Verifies all subscriptions. It first adds and closes subscriptions if servers were added or removed. */
   async verify(): Promise<Error | undefined> {
     const { replicas } = this
-    const servers = replicas.replicas
+    const servers = replicas.all
     const before = this.#subscriptions
     this.#subscriptions = new Map(
       servers.map((each) => [each, before.get(each) ?? new Subscription(replicas, each, this)]),
@@ -38,7 +38,7 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
 
   onVerified(isGap: boolean): void {
     // Every server that is read has to report its changes. Servers that are down are not read.
-    const read = this.replicas.replicas.filter(({ isUp }) => isUp)
+    const read = this.replicas.all.filter(({ isUp }) => isUp)
     const until = Math.min(...read.map((replica) => this.#subscriptions.get(replica)?.completeUntil ?? LONG_AGO))
     this.listener.onVerified(Number.isFinite(until) ? until : LONG_AGO, isGap)
   }
@@ -54,7 +54,7 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
 
   #changed(key: string): void {
     const { listener } = this
-    const { root } = this.replicas.parts
+    const { root } = this.replicas.deps
     const parsed = parseKey(root, key)
     if (parsed?.kind === 'entry') listener.onKey(parsed.path, parsed.name)
     else if (parsed?.kind === 'clear') listener.onClear(parsed.path)

@@ -2,6 +2,7 @@
  * The commit of a transaction. One replica checks what was read and writes everything in one step, or nothing. So all keys of a
  * transaction must be on the same servers, which a hash tag in their names ensures.
  */
+
 import { CacheTransactionError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../../store/cache-store.js'
 import { DELETION } from '../format/envelope.js'
@@ -10,7 +11,8 @@ import { Action, NO_MARKERS } from '../format/plan.js'
 import { versionAt } from '../format/version.js'
 import { type Conflicts, decide, runExclusively } from '../replicas/decision.js'
 import { placementKey } from '../replicas/placement.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Call } from '../server/call.js'
 import { Fence } from '../server/fence.js'
 import type { Write } from '../server/format.js'
 import type { Found } from '../server/found.js'
@@ -41,7 +43,7 @@ export async function commit(
   // The invalidations since these reads may be in keys that the current format does not check.
   const outdated = [...reads].filter(([, found]) => found.isLive && replicas.formats.hasChangedSince(found.at))
   if (outdated.length > 0) return outdated.map(([name]) => name)
-  if (replicas.replicas.length > 1) await observeUnread(context, space, reads, writes, call)
+  if (replicas.all.length > 1) await observeUnread(context, space, reads, writes, call)
   const checkOf = ([name, found]: [string, Found], isWritten: boolean): NamedWrite => {
     const key = space.keyOf(name)
     const write = writeOf(replicas, space, key, DELETION, found.version, {})
@@ -62,7 +64,7 @@ export async function commit(
         }
       })
       const steps = [...checks, ...stores]
-      const conflicts = await decide(replicas, { place, writes: steps, replicas: deciders }, call)
+      const conflicts = await decide(replicas, { place, writes: steps, deciders }, call)
       if (conflicts === undefined) {
         for (const [name, entry] of writes) lastSeenTags.note(space.keyOf(name), entry?.tags ?? [])
         await spread(replicas, space, stores, call)
@@ -75,7 +77,7 @@ export async function commit(
   const checks = [...reads].map((read) => checkOf(read, false))
   const outcome = await runExclusively(
     replicas,
-    { place, lock: space.commitOf(placementKey(place)), checks },
+    { place, key: space.keyOf(place), lock: space.commitOf(placementKey(place)), checks },
     call,
     run,
   )

@@ -2,8 +2,9 @@
 
 import type { StoreCall } from '../../store/cache-store.js'
 import type { Counters } from '../replicas/counters.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Sweeper } from '../replicas/sweep.js'
+import type { Call } from '../server/call.js'
 import { quorumsFor } from '../server/quorums.js'
 import type { LastSeenTags } from './last-seen-tags.js'
 
@@ -15,11 +16,11 @@ export interface RedisContext {
 }
 
 export function callOf(replicas: ReplicaSet, { deadline, isOptional, consistency }: StoreCall): Call {
-  const { quorums, operationTimeout } = replicas.parts
+  const { quorums, operationTimeout } = replicas.deps
   return {
     deadline,
     quorums: consistency === undefined ? quorums : quorumsFor(quorums, consistency),
-    patience: isOptional ? 0 : operationTimeout,
+    maxWaitWhileDown: isOptional ? 0 : operationTimeout,
   }
 }
 
@@ -29,5 +30,5 @@ export function callOf(replicas: ReplicaSet, { deadline, isOptional, consistency
  */
 export function nextStepOf(replicas: ReplicaSet, call: StoreCall): Call {
   call.signal?.throwIfAborted()
-  return { ...callOf(replicas, call), deadline: replicas.parts.clock.now() + call.timeout }
+  return { ...callOf(replicas, call), deadline: replicas.deps.clock.now() + call.timeout }
 }

@@ -7,7 +7,8 @@ import { RESERVED_MS } from '../format/plan.js'
 import { PREFIX_ITEM_BYTES, PrefixLog } from '../format/prefix-log.js'
 import { compareVersions, timeOf, versionAt } from '../format/version.js'
 import { type ReadRequest, readRecord } from '../replicas/read.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Call } from '../server/call.js'
 import type { Copy, Found } from '../server/found.js'
 import type { Cause } from '../server/invalidation-format.js'
 import type { Replica } from '../server/replica.js'
@@ -36,8 +37,8 @@ export async function reportOnKey(
   // Calls take effect in their order, even if they are not awaited.
   const earlier = replicas.pending.all().map((change) => change.ended())
   if (earlier.length > 0)
-    await replicas.until((replicas.parts.clock.now() + call.deadline) / 2, Promise.all(earlier), undefined)
-  const servers = replicas.replicas
+    await replicas.timers.until((replicas.deps.clock.now() + call.deadline) / 2, Promise.all(earlier), undefined)
+  const servers = replicas.all
   const quorums = { ...call.quorums, read: call.quorums.copies, isStrict: false }
   const alone =
     withReplicas && servers.length > 1 ? servers.map((from) => readAlone(replicas, request, from, call)) : undefined
@@ -63,21 +64,21 @@ async function readAlone(
   call: Call,
 ): Promise<Found | Error> {
   if (!from.isUp) return from.failure!
-  const alone = { ...call, patience: 0, quorums: { ...call.quorums, read: 1, isStrict: false } }
+  const alone = { ...call, maxWaitWhileDown: 0, quorums: { ...call.quorums, read: 1, isStrict: false } }
   return readRecord(replicas, { ...request, from }, alone).catch((error: Error) => error)
 }
 
 function replicaReportOf(
   replicas: ReplicaSet,
   request: ReadRequest,
-  node: string,
+  server: string,
   own: Found | Error,
   newest: Found,
 ): ReplicaReport {
-  if (own instanceof Error) return { node, state: 'unreachable', isBehind: false, error: own.message }
+  if (own instanceof Error) return { node: server, state: 'unreachable', isBehind: false, error: own.message }
   const { state } = reportOf(replicas, request, own)
   const isBehind = state !== 'absent' && compareVersions(own.version, newest.version) < 0
-  return { node, state, isBehind, error: own.error?.message }
+  return { node: server, state, isBehind, error: own.error?.message }
 }
 
 function reportOf(replicas: ReplicaSet, { space, key }: ReadRequest, found: Found): RecordReport {
@@ -100,10 +101,10 @@ function reportOf(replicas: ReplicaSet, { space, key }: ReadRequest, found: Foun
   const cause = found.by === undefined ? undefined : causeOf(replicas, space, key, record, found.by)
   const owner = cause && invalidatedBy(space, cause)
   if (state === 'unvouched' || state === 'unknown') {
-    if (!replicas.layout.isSlotted || owner?.kind !== 'clear') {
+    const remark = replicas.layout.deletedMarkerRemark
+    if (remark === undefined || owner?.kind !== 'clear') {
       return { ...stored, state: 'invalidated', by: { ...owner, kind: 'lost-marker' } }
     }
-    const remark = 'In a Redis Cluster it looks the same if the server has evicted the marker of the namespace.'
     return { ...stored, state: 'invalidated', by: owner, remark }
   }
   if (state === 'live') return { ...stored, state }
@@ -140,7 +141,7 @@ function holdersOf({ copies, version }: Found): Copy[] {
  */
 function hasRestarted(copy: Copy, space: KeySpace): boolean {
   const run = copy.marker(space.markers[0]!)?.run ?? 0
-  return run !== 0 && copy.node.run !== 0 && run !== copy.node.run
+  return run !== 0 && copy.server.run !== 0 && run !== copy.server.run
 }
 
 /** The tag or namespace that one of the record's ruling keys stands for. */
@@ -170,7 +171,7 @@ function invalidatedAt({ copies, by, at }: Found): number {
 
 /** Returns the prefix of the `deleteByPrefix` that has written a tombstone, judging by their times. */
 async function deletedPrefixOf({ space, name }: ReadRequest, found: Found, call: Call): Promise<string | undefined> {
-  const { reply } = await holdersOf(found)[0]!.node.request(['GET', space.prefixLog], call)
+  const { reply } = await holdersOf(found)[0]!.server.request(['GET', space.prefixLog], call)
   if (!(reply instanceof Uint8Array) || reply.length < PREFIX_ITEM_BYTES) return undefined
   const latest = Buffer.from(reply.subarray(-PREFIX_ITEM_BYTES)).readDoubleBE()
   const log = new PrefixLog(reply, latest)

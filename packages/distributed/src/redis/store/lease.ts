@@ -2,10 +2,13 @@
  * A lease is the right to load a key for all clients: a record that only one client can store, on the first reachable
  * replica. A lease only saves loads, so it has no copies.
  */
+
 import type { KeySpace } from '../format/keys.js'
 import { NO_VERSION } from '../format/version.js'
 import { deletionOf, removalOf } from '../replicas/removal.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import { firstAnswer } from '../replicas/retry.js'
+import type { Call } from '../server/call.js'
 import { preferUp, type Replica } from '../server/replica.js'
 
 /** Returns a function that releases the lease, or `undefined` if another client holds it. @param ttl - ms */
@@ -25,7 +28,7 @@ export async function takeLease(
     await Promise.all([...asked].filter(({ isUp }) => isUp).map((replica) => replica.store(remove)))
   }
   try {
-    const outcome = await replicas.firstAnswer(preferUp(replicas.routeOf(name).all), call, async (replica) => {
+    const outcome = await firstAnswer(replicas, preferUp(replicas.routing.routeOf(name).all), call, async (replica) => {
       asked.add(replica)
       // The release of this client's last lease may still be waiting in a batch.
       replica.flushWrites()

@@ -30,8 +30,8 @@ export function queueDeletion(
   if (isOutage(error) && change.renew()) {
     const key = space.keyOf(name)
     const version = versionOfFailure(replicas.time)
-    for (const replica of replicas.routeOf(name).owners) {
-      replica.hints.add({ id: key, send: () => replica.store(() => deletionOf(replicas, key, version())) })
+    for (const replica of replicas.routing.routeOf(name).owners) {
+      replica.missedWrites.add({ id: key, send: () => replica.store(() => deletionOf(replicas, key, version())) })
     }
   }
   change.end(false)
@@ -42,7 +42,7 @@ export function queueDeletion(
  * vouch for them
  */
 export function forgetEverythingOn(replicas: ReplicaSet, replica: Replica, evidence: readonly string[]): void {
-  const { clearSignal } = new KeySpace(replicas.parts.root)
+  const { clearSignal } = new KeySpace(replicas.deps.root)
   const send = async () => {
     const options = { deadline: replica.probeDeadline, background: true }
     const { error } = await replica.request(['DEL', ...evidence], options)
@@ -51,5 +51,5 @@ export function forgetEverythingOn(replicas: ReplicaSet, replica: Replica, evide
     await replica.announcer.announce([clearSignal], options)
     return undefined
   }
-  replica.hints.add({ id: 'everything', concerns: () => true, send })
+  replica.missedWrites.add({ id: 'everything', concerns: () => true, send })
 }

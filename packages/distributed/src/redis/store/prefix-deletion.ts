@@ -9,17 +9,16 @@ import { type KeySpace, unusedKeyBeside } from '../format/keys.js'
 import { Action, markerStep, NO_MARKERS } from '../format/plan.js'
 import { encodePrefix } from '../format/prefix-log.js'
 import { NO_VERSION } from '../format/version.js'
+import { tooFew } from '../replicas/failures.js'
 import { deletionOf } from '../replicas/removal.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
-import { scan, scanNode } from '../replicas/walk.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import { firstAnswer } from '../replicas/retry.js'
+import { scan, scanServer } from '../replicas/walk.js'
+import type { Call } from '../server/call.js'
 import type { Replica } from '../server/replica.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
 import { isOutage } from './outage-queue.js'
-import { forEachSlot, slotsOf } from './slots.js'
-
-/** The slots that are marked in one step. Each step gets the timeout of a call. */
-const SLOTS_PER_STEP = 1024
 
 /** @param remove - deletes one entry */
 export async function deleteByPrefix(
@@ -32,7 +31,7 @@ export async function deleteByPrefix(
 ): Promise<void> {
   try {
     const first = callOf(replicas, call)
-    await replicas.ready(first)
+    await replicas.readiness.wait(first)
     await replicas.formats.current.invalidations.fenceLoads(space, first, () =>
       fenceLoads(replicas, space, prefix, first),
     )
@@ -41,7 +40,7 @@ export async function deleteByPrefix(
     for await (const { keys } of scan(replicas, space.patternOf(prefix), () => nextStepOf(replicas, call))) {
       const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
       // Remembering the names pays only on independent servers, where each copy of an entry is found.
-      if (replicas.replicas.length > 1) for (const name of names) seen.add(name)
+      if (replicas.all.length > 1) for (const name of names) seen.add(name)
       const step = nextStepOf(replicas, call)
       await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
     }
@@ -54,27 +53,27 @@ export async function deleteByPrefix(
 /** Logs the prefix on as many servers as any invalidation needs. The other servers get it when they are back. */
 async function fenceLoads(replicas: ReplicaSet, space: KeySpace, prefix: string, call: Call): Promise<void> {
   const { read, write, isStrict } = call.quorums
-  const needed = isStrict ? replicas.replicas.length - Math.min(read, write) + 1 : 1
+  const needed = isStrict ? replicas.all.length - Math.min(read, write) + 1 : 1
   const errors = new Map<string, CacheError>()
   // The number is the same on all servers, so a load that has seen it on one recognizes it on the others.
   const number = replicas.time.now() * 1000
   const fence = async (replica: Replica): Promise<void> => {
     try {
-      if (!replica.isUp && needed === 1 && replicas.replicas.some(({ isUp }) => isUp)) throw replica.failure
-      const patience = replicas.replicas.length > needed ? 0 : call.patience
-      await replicas.firstAnswer([replica], { ...call, patience }, () =>
+      if (!replica.isUp && needed === 1 && replicas.all.some(({ isUp }) => isUp)) throw replica.failure
+      const maxWaitWhileDown = replicas.all.length > needed ? 0 : call.maxWaitWhileDown
+      await firstAnswer(replicas, [replica], { ...call, maxWaitWhileDown }, () =>
         fenceLoadsOn(replicas, replica, space, prefix, number, call),
       )
     } catch (error) {
       errors.set(replica.id, error as CacheError)
       const send = () => fenceLoadsOn(replicas, replica, space, prefix, number, replicas.call())
-      replica.hints.add({ id: `${space.prefixLog}:${prefix}`, send })
+      replica.missedWrites.add({ id: `${space.prefixLog}:${prefix}`, send })
     }
   }
-  await Promise.all(replicas.replicas.map(fence))
-  const done = replicas.replicas.length - errors.size
+  await Promise.all(replicas.all.map(fence))
+  const done = replicas.all.length - errors.size
   if (done < needed)
-    throw replicas.tooFew(`${done} of ${needed} nodes have taken note of the prefix`, needed, done, errors)
+    throw tooFew(replicas, `${done} of ${needed} nodes have taken note of the prefix`, needed, done, errors)
 }
 
 async function fenceLoadsOn(
@@ -102,29 +101,21 @@ async function fenceLoadsOn(
     const outcome = await replica.apply(step, deadline)
     return 'error' in outcome ? outcome.error : undefined
   }
-  if (!replicas.layout.isSlotted) return mark(space.markers, call)
-  const slots = await slotsOf(replicas, space, call)
-  for (let from = 0; from < slots.length; from += SLOTS_PER_STEP) {
-    const step = from === 0 ? call : { ...call, deadline: replicas.call().deadline }
-    const some = new Set(slots.slice(from, from + SLOTS_PER_STEP))
-    const error = await forEachSlot(replicas, some, step, (slot) => mark(space.markersIn(slot), step))
-    if (error !== undefined) return error
-  }
-  return undefined
+  return replicas.layout.forEachMarkerSet(space, call, mark)
 }
 
 /** Queues the deletion: each server is scanned when it is back. Entries that were written since the failure stay. */
 function queue(replicas: ReplicaSet, space: KeySpace, prefix: string): void {
   const version = versionOfFailure(replicas.time)
   const start = space.keyOf(prefix)
-  for (const replica of replicas.replicas) {
+  for (const replica of replicas.all) {
     const send = async (): Promise<CacheError | undefined> => {
       const number = replicas.time.now() * 1000
       const callNow = (): Call => replicas.call(undefined, undefined, 0)
       try {
         const unfenced = await fenceLoadsOn(replicas, replica, space, prefix, number, callNow())
         if (unfenced !== undefined) return unfenced
-        for await (const keys of scanNode(replicas, replica, space.patternOf(prefix), callNow)) {
+        for await (const keys of scanServer(replicas, replica, space.patternOf(prefix), callNow)) {
           const errors = await Promise.all(keys.map((key) => replica.store(() => deletionOf(replicas, key, version()))))
           if (errors.some((error) => error !== undefined)) return errors.find((error) => error !== undefined)
         }
@@ -133,6 +124,6 @@ function queue(replicas: ReplicaSet, space: KeySpace, prefix: string): void {
         return error as CacheError
       }
     }
-    replica.hints.add({ id: `${space.prefixLog}:${prefix}`, concerns: (key) => key.startsWith(start), send })
+    replica.missedWrites.add({ id: `${space.prefixLog}:${prefix}`, concerns: (key) => key.startsWith(start), send })
   }
 }

@@ -5,21 +5,18 @@
 
 import type { ReadOptions } from '../../store/cache-store.js'
 import { NO_TAGS } from '../format/envelope.js'
-import { type KeySpace, unusedKeyBeside } from '../format/keys.js'
+import type { KeySpace } from '../format/keys.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
-import { Action, keysOf, markerStep } from '../format/plan.js'
+import { keysOf } from '../format/plan.js'
 import { compareVersions, instantOf, writerOf } from '../format/version.js'
 import { type ReadRequest, readRecord } from '../replicas/read.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Call } from '../server/call.js'
 import { Fence } from '../server/fence.js'
 import type { Found } from '../server/found.js'
 import type { PendingChange } from '../server/pending.js'
-import type { RemoteNode } from '../server/remote-node.js'
-import type { Replica } from '../server/replica.js'
+import type { RemoteServer } from '../server/remote-server.js'
 import type { RedisContext } from './context.js'
-
-/** In a Redis Cluster a load begins only if the markers of its slot will last at least this long, ms. */
-const MIN_MARKER_LIFE = 30_000
 
 export function readEntry(
   context: RedisContext,
@@ -57,7 +54,9 @@ export function readEntry(
     ]
     if (overtaken.length === 0) return finish(found)
     const ended = Promise.all(overtaken.map((change) => change.ended()))
-    return replicas.until(call.deadline, ended, undefined).then(() => readRecord(replicas, request, call, finish))
+    return replicas.timers
+      .until(call.deadline, ended, undefined)
+      .then(() => readRecord(replicas, request, call, finish))
   })
 }
 
@@ -91,31 +90,8 @@ function overtakenInvalidations(
 function prepareLoad(context: RedisContext, request: ReadRequest, found: Found, call: Call): Found | Promise<Found> {
   const { replicas } = context
   const markers = replicas.formats.current.markersForLoad(request.space, request.key)
-  const [copy] = found.copies
-  const isKept = (key: string): boolean => (copy!.marker(key)?.keptUntil ?? 0) > found.at + MIN_MARKER_LIFE
-  if (replicas.layout.isSlotted && !markers.every(isKept)) {
-    return claimMarkers(replicas, markers, found, call).then(() => withPrefixDeletions(replicas, request, found, call))
-  }
-  return withPrefixDeletions(replicas, request, found, call)
-}
-
-/**
- * In a Redis Cluster `clear` deletes the markers that exist. A load notices the `clear` only if its markers existed
- * before it.
- */
-async function claimMarkers(replicas: ReplicaSet, spaces: readonly string[], found: Found, call: Call): Promise<void> {
-  const [copy] = found.copies
-  const markers = { spaces, tags: NO_TAGS, watched: NO_TAGS }
-  const claim = markerStep(
-    Action.claim,
-    unusedKeyBeside(spaces[0]!),
-    replicas.time.nextVersion(),
-    markers,
-    INVALIDATION_TTL,
-  )
-  const outcome = await (copy!.node as Replica).apply(claim, call.deadline)
-  if ('error' in outcome) throw outcome.error
-  if (outcome.kind === 'done' && outcome.markers !== undefined) copy!.add(outcome.markers)
+  const finish = (): Found | Promise<Found> => withPrefixDeletions(replicas, request, found, call)
+  return replicas.layout.prepareLoad(markers, found, call)?.then(finish) ?? finish()
 }
 
 /**
@@ -132,9 +108,9 @@ function withPrefixDeletions(
   const since = (found.at - INVALIDATION_TTL) * 1000
   const copies = found.copies.filter((copy) => (copy.marker(marker)?.prefixed ?? 0) > since)
   if (copies.length === 0) return found
-  const deletions = copies.map(async (copy): Promise<[RemoteNode, number]> => {
-    const log = await replicas.known.prefixLogOn(copy.node, space, copy.marker(marker)!.prefixed, call.deadline)
-    return [copy.node, log.lastDeletionOf(name)]
+  const deletions = copies.map(async (copy): Promise<[RemoteServer, number]> => {
+    const log = await replicas.known.prefixLogOn(copy.server, space, copy.marker(marker)!.prefixed, call.deadline)
+    return [copy.server, log.lastDeletionOf(name)]
   })
   return Promise.all(deletions).then((pairs) => {
     found.prefixDeleted = new Map(pairs)
@@ -148,20 +124,15 @@ export function hasChanged(replicas: ReplicaSet, space: KeySpace, name: string, 
   const key = space.keyOf(name)
   const fence = new Fence(earlier, space, name, replicas.known, 0)
   const own = replicas.layout.spaceMarkersOf(space, key).at(-1)!
-  const { spaces, ...tags } = replicas.formats.current.markersForWrite(
-    space,
-    key,
-    later.tags,
-    earlier.record?.tags ?? NO_TAGS,
-  )
-  const keys = keysOf({ spaces, ...tags })
+  const group = replicas.formats.current.markersForWrite(space, key, later.tags, earlier.record?.tags ?? NO_TAGS)
+  const keys = keysOf(group)
   return later.copies.some((copy) => {
-    const { node } = copy
-    if ((later.prefixDeleted?.get(node) ?? 0) > fence.prefixedOn(node, own)) return true
+    const { server } = copy
+    if ((later.prefixDeleted?.get(server) ?? 0) > fence.prefixedOn(server, own)) return true
     return keys.some((marker) => {
       const now = copy.marker(marker)
-      const first = replicas.layout.isSlotted && !spaces.includes(marker) ? marker : spaces[0]!
-      return now !== undefined && fence.isBrokenBy(node, first, marker, now)
+      const first = replicas.layout.counterOf(group, marker)
+      return now !== undefined && fence.isBrokenBy(server, first, marker, now)
     })
   })
 }

@@ -22,9 +22,10 @@ import { Action, Flag } from '../format/plan.js'
 import { compareVersions, newest, successorOf, type Version, versionAt } from '../format/version.js'
 import { decide } from '../replicas/decision.js'
 import { compareCopies } from '../replicas/read.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
 import { scan } from '../replicas/walk.js'
 import { compareInBackground, type WriteResult, writeRecord } from '../replicas/write.js'
+import type { Call } from '../server/call.js'
 import { Fence } from '../server/fence.js'
 import type { Found } from '../server/found.js'
 import type { PendingChange } from '../server/pending.js'
@@ -68,9 +69,9 @@ export class RedisNamespace implements StoreNamespace<Found> {
     const change = replicas.pending.begin(key, 'write')
     try {
       const version = replicas.time.nextVersion()
-      const clears = replicas.pending.hasInvalidations && replicas.layout.isSlotted ? this.#clearsUnderWay() : undefined
-      if (clears !== undefined) await replicas.until(call.deadline, clears, undefined)
-      change.isQueued = !replicas.layout.isSlotted || entry.tags.length === 0
+      const clears = replicas.layout.beforeWrite(this.space, call)
+      if (clears !== undefined) await clears
+      change.isQueued = replicas.layout.isSentAtOnce(entry.tags)
       this.#noteWrite(key, entry)
       await this.#overwrite(name, key, entry, version, change, call)
       change.end(true)
@@ -100,7 +101,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
       const request = { kind: 'fill', space, name, version, make, change, isNew: !found.isLive } as const
       const { kind } = await writeRecord(replicas, request, call)
       // A replica that was not read may have something newer.
-      if (kind === 'changed' && replicas.parts.quorums.copies > 1) compareInBackground(replicas, space, name)
+      if (kind === 'changed' && replicas.deps.quorums.copies > 1) compareInBackground(replicas, space, name)
       return kind
     } finally {
       change?.end(false)
@@ -121,8 +122,8 @@ export class RedisNamespace implements StoreNamespace<Found> {
     const { space, context } = this
     const key = space.keyOf(name)
     // Without the servers' time, a version could be wrong by hours.
-    const ready = replicas.ready(call)
-    const half = { ...call, deadline: (call.deadline + replicas.parts.clock.now()) / 2 }
+    const ready = replicas.readiness.wait(call)
+    const half = { ...call, deadline: (call.deadline + replicas.deps.clock.now()) / 2 }
     const reading =
       ready?.then(() => readEntry(context, space, name, HEAD_ONLY, half)) ??
       readEntry(context, space, name, HEAD_ONLY, half)
@@ -205,8 +206,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
     if (conflict === undefined) await spreadDecided(replicas, space, name, write, call)
     else if ('version' in conflict) replicas.time.observe(conflict.version)
     // The replica that decides may have a newer record than the one that was read.
-    if (conflict?.kind === 'newer' && replicas.parts.quorums.copies > 1)
-      await compareCopies(replicas, space, name, call)
+    if (conflict?.kind === 'newer' && replicas.deps.quorums.copies > 1) await compareCopies(replicas, space, name, call)
     return conflict === undefined
   }
 
@@ -227,7 +227,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
       const markers = replicas.formats.current.markersForCopy(space, key, record)
       return { action: Action.patch, key, envelope, ttl: replicas.ttlOf(entry), markers, expected }
     }
-    const version = successorOf(expected, replicas.parts.random())
+    const version = successorOf(expected, replicas.deps.random())
     const { kind, isPartial } = await writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
     if (kind !== 'stored' || !isPartial) return kind === 'stored'
     // A replica lacks the record to patch, so read repair copies the whole record from another replica.
@@ -243,7 +243,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
     const change = replicas.pending.begin(key, 'update')
     try {
       const mustWait = earlier !== undefined && !earlier.isQueued
-      if (mustWait) await replicas.until(call.deadline, earlier.ended(), undefined)
+      if (mustWait) await replicas.timers.until(call.deadline, earlier.ended(), undefined)
       change.isQueued = true
       return await this.context.counters.increment({ space, name, key, by, expiresAt }, call)
     } finally {
@@ -275,8 +275,8 @@ export class RedisNamespace implements StoreNamespace<Found> {
 
   async *scan(prefix: string, call: StoreCall): AsyncGenerator<readonly string[]> {
     const replicas = this.#replicas
-    await replicas.ready(nextStepOf(replicas, call))
-    for (const replica of replicas.replicas) replica.flushWrites()
+    await replicas.readiness.wait(nextStepOf(replicas, call))
+    for (const replica of replicas.all) replica.flushWrites()
     for await (const { keys } of scan(replicas, this.space.patternOf(prefix), () => nextStepOf(replicas, call))) {
       yield keys.flatMap((key) => this.space.nameOf(key) ?? [])
     }
@@ -305,13 +305,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
         if (invalidated > 0) seen = newest(seen, versionAt(invalidated, writer))!
       }
     }
-    return successorOf(seen, replicas.parts.random())
-  }
-
-  /** In a Redis Cluster `clear` takes many commands, and a later write must not come between them. */
-  #clearsUnderWay(): Promise<unknown> | undefined {
-    const clears = this.space.markers.flatMap((marker) => this.#replicas.pending.of(marker)?.ended() ?? [])
-    return clears.length === 0 ? undefined : Promise.all(clears)
+    return successorOf(seen, replicas.deps.random())
   }
 
   #noteWrite(key: string, { tags, expiresAt }: StoredEntry): void {

@@ -52,7 +52,7 @@ export class Subscription {
 
   constructor(
     private readonly replicas: ReplicaSet,
-    private readonly node: Replica,
+    private readonly server: Replica,
     private readonly events: SubscriptionEvents,
   ) {}
 
@@ -71,7 +71,7 @@ export class Subscription {
     try {
       const commands = connection === undefined ? this.#subscribing() : []
       connection ??= this.#open()
-      const options = { deadline: this.replicas.parts.clock.now() + MAX_STALENESS, background: true }
+      const options = { deadline: this.replicas.deps.clock.now() + MAX_STALENESS, background: true }
       const ask = (command: Command): Promise<Reply> =>
         new Promise((onReply, onError) => connection!.send(command, options, { onReply, onError }))
       await Promise.all([...commands, ['PING']].map(ask))
@@ -79,7 +79,7 @@ export class Subscription {
       if (this.#connection !== connection) return
       const left = this.#listeners.noticedAt - sentAt
       if (left <= 0) return this.#verified(sentAt)
-      await new Promise<void>((resolve) => void this.replicas.parts.clock.setTimer(resolve, left))
+      await new Promise<void>((resolve) => void this.replicas.deps.clock.setTimer(resolve, left))
       if (this.#connection === connection) await this.#check()
     } catch (error) {
       this.#lost(connection, error as CacheError)
@@ -93,7 +93,7 @@ export class Subscription {
   }
 
   #subscribing(): Command[] {
-    const { root } = this.replicas.parts
+    const { root } = this.replicas.deps
     if (this.#trackingRefusal !== undefined) return [['SUBSCRIBE', channelOf(root)]]
     return [
       ['HELLO', '3'],
@@ -102,7 +102,7 @@ export class Subscription {
   }
 
   #open(): PushConnection {
-    const connection = this.replicas.parts.transport.openPushes(this.node.id, {
+    const connection = this.replicas.deps.transport.openPushes(this.server.id, {
       onPush: (push) => this.#received(push),
       onClosed: (error) => this.#lost(connection, error),
     })
@@ -118,12 +118,12 @@ export class Subscription {
 
   /** Keeps the key alive that tells writers to publish their changes. @throws CacheError */
   async #tellWriters(options: SendOptions): Promise<void> {
-    const { replicas, node } = this
-    const { time, formats, parts } = replicas
-    await replicas.ready({ ...replicas.call(), deadline: options.deadline, patience: 0 })
-    const fresh = `${Math.ceil(time.now())} ${parts.random()}`
+    const { replicas, server } = this
+    const { time, formats, deps } = replicas
+    await replicas.readiness.wait({ ...replicas.call(), deadline: options.deadline, maxWaitWhileDown: 0 })
+    const fresh = `${Math.ceil(time.now())} ${deps.random()}`
     const [{ reply, error }] = await Promise.all([
-      node.runScript(LISTEN, [listenersKeyOf(parts.root)], [fresh, String(LISTENERS_TTL)], options),
+      server.runScript(LISTEN, [listenersKeyOf(deps.root)], [fresh, String(LISTENERS_TTL)], options),
       formats.refreshNow(options.deadline),
     ])
     if (error !== undefined) throw error
@@ -161,7 +161,7 @@ export class Subscription {
     this.#retryAt = this.replicas.time.clock.now() + RETRY_AFTER_REFUSAL
     this.#listeners = { value: '', noticedAt: LONG_AGO }
     const isFirst = this.refusal === undefined
-    this.refusal = refusalOf(this.node.id, this.replicas.parts.root, tracking, error)
+    this.refusal = refusalOf(this.server.id, this.replicas.deps.root, tracking, error)
     if (isFirst) this.events.onRefused(this.refusal)
   }
 }
@@ -176,10 +176,10 @@ function keysIn(message: string): readonly string[] | undefined {
   }
 }
 
-function refusalOf(node: string, root: string, tracking: CacheError, messages: CacheError): CacheConfigError {
-  const facts = { node, code: 'NEAR_REFUSED', cause: tracking }
+function refusalOf(server: string, root: string, tracking: CacheError, messages: CacheError): CacheConfigError {
+  const facts = { node: server, code: 'NEAR_REFUSED', cause: tracking }
   // This code means that a second connection to the server cannot be opened at all.
   if (tracking.code === 'NEAR_REFUSED') return new CacheConfigError(tracking.message, facts)
-  const text = `nearCache needs CLIENT TRACKING or SUBSCRIBE, and ${node} gives neither (${tracking.message}; ${messages.message}): allow its user +hello +client|tracking, or +subscribe +publish &${root}*, or leave nearCache out`
+  const text = `nearCache needs CLIENT TRACKING or SUBSCRIBE, and ${server} gives neither (${tracking.message}; ${messages.message}): allow its user +hello +client|tracking, or +subscribe +publish &${root}*, or leave nearCache out`
   return new CacheConfigError(text, facts)
 }

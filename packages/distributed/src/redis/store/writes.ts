@@ -6,8 +6,9 @@ import type { KeySpace } from '../format/keys.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
 import { Action, Flag, NO_MARKERS } from '../format/plan.js'
 import { copyVersion, type Version } from '../format/version.js'
-import type { Call, ReplicaSet } from '../replicas/replica-set.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
 import { writeRecord } from '../replicas/write.js'
+import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 
 /** @param watched - for a loaded value: the tags that fence it besides its own */
@@ -42,7 +43,7 @@ export async function spreadDecided(
   write: Write,
   call: Call,
 ): Promise<void> {
-  if (replicas.replicas.length === 1) return
+  if (replicas.all.length === 1) return
   const version = copyVersion(write.envelope, VERSION_AT)
   const copy = { ...write, expected: undefined, fence: undefined, flags: Flag.REPLACES_ANYWAY, isCopy: true }
   await writeRecord(replicas, { kind: 'copy', space, name, version, make: () => copy }, call)

@@ -4,7 +4,7 @@ import { FaultProxy } from '../../../../test-support/fault-proxy.js'
 import { openCache } from '../../../../test-support/open-cache.js'
 import { requireRedis, startRedisServer, temporaryFolder } from '../../../../test-support/redis-server.js'
 import { command } from '../../../../test-support/redis-topologies.js'
-import { MAX_HINTS } from '../../server/hints.js'
+import { MAX_MISSED_WRITES } from '../../server/missed-writes.js'
 import type { DistributedCacheOptions } from '../options.js'
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, i) => `${prefix}${i}`)
@@ -72,7 +72,7 @@ describe.runIf(requireRedis())('during an outage of the only server', () => {
 
   it('more deletions than the queue holds are reported, and none comes back', async () => {
     const { a, b, cut, restore, errors } = await openPair()
-    const keys = numbered('k', MAX_HINTS + 100)
+    const keys = numbered('k', MAX_MISSED_WRITES + 100)
     await b.setMany(keys.slice(0, 100).map((key) => [key, 'old'] as const))
     await firstAnswer(() => a.start())
     await cut()

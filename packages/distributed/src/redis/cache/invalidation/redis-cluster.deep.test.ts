@@ -1,10 +1,11 @@
 /** Invalidation in a Redis Cluster that loses a shard, or is halfway through moving a slot. */
+
 import { describe, expect, it, vi } from 'vitest'
 import { openCache } from '../../../../test-support/open-cache.js'
 import { requireRedis } from '../../../../test-support/redis-server.js'
 import { command, startRedisCluster } from '../../../../test-support/redis-topologies.js'
 import { keysOn } from '../../../../test-support/server-keys.js'
-import { KeySpace } from '../../format/keys.js'
+import { hashTagForTag, KeySpace } from '../../format/keys.js'
 import { slotOf } from '../../format/slot.js'
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, i) => `${prefix}${i}`)
@@ -109,7 +110,7 @@ describe.runIf(requireRedis())('in a Redis Cluster', () => {
       })
 
       it('a tag whose marker is in it works', async () => {
-        const slot = slotOf(new KeySpace('mtaio').tagMarkerOf('t', true))
+        const slot = slotOf(new KeySpace('mtaio').tagMarkerOf('t', hashTagForTag('t')))
         const { a, b } = await halfMoved(slot, (cache) => cache.set('old', 1, { tags: ['t'] }))
         await a.set('new', 2, { tags: ['t'] })
         expect([await b.get('old'), await b.get('new')]).toEqual([1, 2])

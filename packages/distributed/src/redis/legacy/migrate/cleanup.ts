@@ -2,7 +2,7 @@
 import { escapeGlob } from '../../format/keys.js'
 import { Action } from '../../format/plan.js'
 import { compareVersions, type Version } from '../../format/version.js'
-import { readAll, scanNode } from '../../replicas/walk.js'
+import { readAll, scanServer } from '../../replicas/walk.js'
 import type { Replica } from '../../server/replica.js'
 import { format0PatternOf, isFormat0Key } from '../format-0-registers.js'
 import { timestampWrite } from '../format-1-invalidation.js'
@@ -10,20 +10,20 @@ import { decodeTimestamp, Origin, originOf, parseTimestampKey } from '../format-
 import { oldClientHasReturned, PAGE, type Run } from './run.js'
 
 /** The keys of format 0 on a node, page by page. */
-export async function* format0KeysOn({ set, call }: Run, replica: Replica): AsyncGenerator<string[]> {
-  const { root } = set.parts
-  for await (const keys of scanNode(set, replica, format0PatternOf(root), call, PAGE)) {
+export async function* format0KeysOn({ replicas, call }: Run, replica: Replica): AsyncGenerator<string[]> {
+  const { root } = replicas.deps
+  for await (const keys of scanServer(replicas, replica, format0PatternOf(root), call, PAGE)) {
     yield keys.filter((key) => isFormat0Key(root, key))
   }
 }
 
 /** @param newestOld - the newest timestamp of an old client that the records were checked against; `undefined` for any */
 export async function cleanUp(run: Run, newestOld: Version | undefined): Promise<void> {
-  const { set, counts } = run
-  const { root } = set.parts
+  const { replicas, counts } = run
+  const { root } = replicas.deps
   run.report('cleaning')
-  for (const replica of set.replicas) {
-    for await (const keys of scanNode(set, replica, `${escapeGlob(root)}/*/*`, run.call, PAGE)) {
+  for (const replica of replicas.all) {
+    for await (const keys of scanServer(replicas, replica, `${escapeGlob(root)}/*/*`, run.call, PAGE)) {
       const timestamps = keys.filter((key) => parseTimestampKey(root, key) !== undefined)
       if (timestamps.length > 0) await removeTimestamps(run, replica, timestamps, newestOld)
     }
@@ -42,8 +42,8 @@ async function removeTimestamps(
   keys: readonly string[],
   newestOld: Version | undefined,
 ): Promise<void> {
-  const { set, counts } = run
-  const values = await readAll(set, replica, keys, run.call())
+  const { replicas, counts } = run
+  const values = await readAll(replicas, replica, keys, run.call())
   // After they were read: then none of them is from a key space that has become mixed again. Newer ones are not removed.
   if ((await run.checkState()) !== 'current') throw oldClientHasReturned()
   const timestamps = [...values].flatMap(([key, bytes]) => {
@@ -53,7 +53,7 @@ async function removeTimestamps(
   const isUnchecked = (version: Version): boolean =>
     originOf(version) === Origin.oldClient && newestOld !== undefined && compareVersions(version, newestOld) > 0
   if (timestamps.some(({ version }) => isUnchecked(version))) {
-    await set.formats.becomeMixed(replica, true)
+    await replicas.formats.becomeMixed(replica, true)
     throw oldClientHasReturned()
   }
   const remove = async ({ key, version }: (typeof timestamps)[number]): Promise<void> => {

@@ -17,7 +17,7 @@ import { Action, Flag, keysOf, type MarkerGroup, NO_MARKERS } from '../../format
 import { invalidationOf } from '../../format/verdict.js'
 import { compareVersions, NO_VERSION, newest, versionAt } from '../../format/version.js'
 import { readRecord } from '../../replicas/read.js'
-import { readAll, scanNode } from '../../replicas/walk.js'
+import { readAll, scanServer } from '../../replicas/walk.js'
 import { Fence } from '../../server/fence.js'
 import type { Write } from '../../server/format.js'
 import type { Replica } from '../../server/replica.js'
@@ -70,21 +70,21 @@ export class Conversion {
   #options!: WalkOptions
 
   constructor(private readonly run: Run) {
-    this.#beganAt = run.set.time.now() * 1000
+    this.#beganAt = run.replicas.time.now() * 1000
   }
 
   /** Returns `undefined` if another migration has finished meanwhile. */
   async walk(options: WalkOptions): Promise<Walk | undefined> {
     const { run } = this
-    const { set } = run
-    const { root } = set.parts
+    const { replicas } = run
+    const { root } = replicas.deps
     this.#options = options
     this.#walk = { hasNews: false, obstacles: new Map() }
     let scanned = 0
-    for (const replica of set.replicas) {
-      for await (const keys of scanNode(set, replica, new KeySpace(root).patternBelow, run.call, PAGE)) {
-        await set.ready(run.call())
-        if (set.formats.state !== 'migrating' && (await run.checkState()) === 'current') return undefined
+    for (const replica of replicas.all) {
+      for await (const keys of scanServer(replicas, replica, new KeySpace(root).patternBelow, run.call, PAGE)) {
+        await replicas.readiness.wait(run.call())
+        if (replicas.formats.state !== 'migrating' && (await run.checkState()) === 'current') return undefined
         await this.#noteTimestamps(replica, keys)
         const entries = keys.filter((key) => parseKey(root, key)?.kind === 'entry')
         for await (const records of recordsUnder(run, replica, entries)) await this.#convertAll(replica, records)
@@ -96,9 +96,9 @@ export class Conversion {
   }
 
   async #noteTimestamps(replica: Replica, keys: readonly string[]): Promise<void> {
-    const { set, call } = this.run
-    const timestamps = keys.filter((key) => parseTimestampKey(set.parts.root, key) !== undefined)
-    for (const [key, bytes] of await readAll(set, replica, timestamps, call())) {
+    const { replicas, call } = this.run
+    const timestamps = keys.filter((key) => parseTimestampKey(replicas.deps.root, key) !== undefined)
+    for (const [key, bytes] of await readAll(replicas, replica, timestamps, call())) {
       const version = decodeTimestamp(key, bytes)?.version
       if (version === undefined || originOf(version) !== Origin.oldClient) continue
       this.seen.add(1)
@@ -109,7 +109,7 @@ export class Conversion {
   }
 
   async #convertAll(replica: Replica, records: readonly RawRecord[]): Promise<void> {
-    const format = this.run.set.formats.migrating
+    const format = this.run.replicas.formats.migrating
     const items = records.flatMap((raw) => this.#itemOf(replica, raw) ?? [])
     const values = items.filter(({ record }) => !record.isTombstone)
     const rulingKeys = (): string[] => values.flatMap(({ space, key, record }) => format.rulingKeys(space, key, record))
@@ -122,7 +122,7 @@ export class Conversion {
   }
 
   #itemOf(replica: Replica, { key, old: bytes, head }: RawRecord): Item | undefined {
-    const { formats, layout, parts } = this.run.set
+    const { formats, layout, deps: parts } = this.run.replicas
     const { path, name } = parseKey(parts.root, key)!
     const space = spaceAt(parts.root, path)
     if (head !== undefined && (head.isTombstone || head.owner !== space.owner)) return undefined
@@ -137,7 +137,7 @@ export class Conversion {
 
   async #convert(item: Item, evidence: Evidence): Promise<void> {
     const { run } = this
-    const format = run.set.formats.migrating
+    const format = run.replicas.formats.migrating
     const { replica, space, key, record, old } = item
     if (record.isTombstone) {
       const deletion = tombstoneOf(item, isGap(record.bytes) ? GAP : DELETION, INVALIDATION_TTL)
@@ -156,10 +156,10 @@ export class Conversion {
 
   async #convertOld(item: Item, old: OldRecord, staleSince: number | undefined, evidence: Evidence): Promise<void> {
     const { run } = this
-    const { set } = run
+    const { replicas } = run
     const { replica, space, key, record, markers } = item
     let entry = { ...old.entry, staleFor: await this.#staleForOf(item, old) }
-    if (keptUntil(entry) <= set.time.now()) {
+    if (keptUntil(entry) <= replicas.time.now()) {
       // It has to outlast older writes that are on their way.
       if (await run.write(replica, tombstoneOf(item, DELETION, MIN_TTL))) run.counts.removed++
       return
@@ -167,12 +167,12 @@ export class Conversion {
     if (old.obstacle !== undefined) return this.#blocked(item, old.obstacle)
     if (old.wire.compressed && !entry.compressed) entry = { ...entry, ...(await this.#compressor.compress(entry)) }
     entry = staleAt(entry, staleSince)
-    const sealed = old.wire.encrypted ? set.formats.parts.encryption.encrypt(key, entry) : entry
+    const sealed = old.wire.encrypted ? replicas.formats.parts.encryption.encrypt(key, entry) : entry
     // Markers from before the migration have never concerned the record. The lowest version past them is the same on all nodes.
     const earlier = evidence.markersUnder(keysOf(markers)).filter(({ changed }) => changed < this.#beganAt)
     const version = earlier.reduce((last, { invalidated }) => newest(last, versionAt(invalidated))!, record.version)
     const envelope = encodeRecord(sealed, version, space.placeOf(key))
-    const write = { action: Action.store, flags: RESTORES, key, envelope, ttl: set.ttlOf(entry), markers }
+    const write = { action: Action.store, flags: RESTORES, key, envelope, ttl: replicas.ttlOf(entry), markers }
     this.#walk.hasNews = true
     if (await run.replace(replica, { ...write, expected: record.version })) run.counts.converted++
   }
@@ -180,34 +180,34 @@ export class Conversion {
   /** Bytes 16 and 17 mean something else in format 0. Where the rest of a record is alike in both, the TTL of its key tells. */
   async #staleForOf({ replica, key, record }: Item, { entry, format }: OldRecord): Promise<number> {
     if (format !== undefined || entry.staleFor === 0 || !Number.isFinite(entry.expiresAt)) return entry.staleFor
-    const { set, call } = this.run
+    const { replicas, call } = this.run
     const ttl = Number((await replica.request(['PTTL', key], call())).reply)
-    if (!(ttl >= 0 && set.time.now() + ttl + TOLERANCE < keptUntil(entry))) return entry.staleFor
+    if (!(ttl >= 0 && replicas.time.now() + ttl + TOLERANCE < keptUntil(entry))) return entry.staleFor
     const staleFor = format0StaleFor(record.bytes)
-    if (Math.abs(set.time.now() + ttl - entry.expiresAt - staleFor) < TOLERANCE) this.seen.add(0)
-    return Math.max(0, Math.min(entry.staleFor, set.time.now() + ttl - entry.expiresAt - 1000))
+    if (Math.abs(replicas.time.now() + ttl - entry.expiresAt - staleFor) < TOLERANCE) this.seen.add(0)
+    return Math.max(0, Math.min(entry.staleFor, replicas.time.now() + ttl - entry.expiresAt - 1000))
   }
 
   /** For a record of format 2 that only a timestamp has expired. */
   async #expireCurrent(item: Item, staleSince: number): Promise<void> {
     const { run } = this
-    const { set } = run
+    const { replicas } = run
     const { replica, space, name, key, record, markers } = item
     const call = run.call()
     const alone = { ...call, quorums: { ...call.quorums, read: 1 } }
-    const found = await readRecord(set, { space, name, key, from: replica, mustKnow: true }, alone)
+    const found = await readRecord(replicas, { space, name, key, from: replica, mustKnow: true }, alone)
     const { entry } = found
     if (entry === undefined || compareVersions(entry.version, record.version) !== 0) return
     const stale = staleAt(entry, staleSince)
     let seal: Uint8Array | undefined
     try {
-      seal = set.formats.parts.encryption.reseal(key, entry, stale)
+      seal = replicas.formats.parts.encryption.reseal(key, entry, stale)
     } catch {
       return this.#blocked(item, 'key')
     }
     const envelope = encodeRecord({ ...stale, seal }, entry.version, space.placeOf(key))
-    const fence = new Fence(found, space, name, set.known, call.deadline)
-    const write = { action: Action.store, flags: RESTORES, key, envelope, ttl: set.ttlOf(stale), markers, fence }
+    const fence = new Fence(found, space, name, replicas.known, call.deadline)
+    const write = { action: Action.store, flags: RESTORES, key, envelope, ttl: replicas.ttlOf(stale), markers, fence }
     if (await run.replace(replica, write)) run.counts.converted++
     else this.#walk.hasNews = true
   }
@@ -226,7 +226,7 @@ export class Conversion {
     const { run } = this
     const removal = { ...tombstoneOf(item, DELETION, INVALIDATION_TTL), action: Action.remove }
     // That node last, so that an interrupted run finds it again.
-    await Promise.all(run.set.replicas.map((each) => each !== item.replica && run.write(each, removal)))
+    await Promise.all(run.replicas.all.map((each) => each !== item.replica && run.write(each, removal)))
     if (await run.write(item.replica, removal)) run.counts[count]++
   }
 }

@@ -13,7 +13,7 @@ import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import { stateOf } from '../../../front/internals.js'
 import { KeySpace, parseKey } from '../../format/keys.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
-import { scanNode } from '../../replicas/walk.js'
+import { scanServer } from '../../replicas/walk.js'
 import type { Obstacle } from '../format-1-entries.js'
 import { type KeySpaceFormat, MAX_STATE_AGE, STATE_PATIENCE } from '../key-space-format.js'
 import { writeGuard, writeLastInvalidation } from '../stored-state.js'
@@ -73,17 +73,20 @@ const ADVICE: Readonly<Record<Obstacle, string>> = {
  */
 export async function migrate(cache: object, options: MigrateOptions = {}): Promise<MigrationReport> {
   const { store } = stateOf(cache, 'migrate').entries.client.dependencies
-  const { replicas: set } = store as { replicas?: ReplicaSet<KeySpaceFormat> }
-  if (set === undefined)
+  const { replicas } = store as { replicas?: ReplicaSet<KeySpaceFormat> }
+  if (replicas === undefined)
     throw new CacheConfigError('migrate needs a DistributedCache: other stores have no old formats')
-  return migrateNodes(set, options)
+  return migrateNodes(replicas, options)
 }
 
 /** {@link migrate} for the nodes of a cache. */
-export async function migrateNodes(set: ReplicaSet<KeySpaceFormat>, options: MigrateOptions): Promise<MigrationReport> {
+export async function migrateNodes(
+  replicas: ReplicaSet<KeySpaceFormat>,
+  options: MigrateOptions,
+): Promise<MigrationReport> {
   checkMigrateOptions(options)
-  const run = new Run(set, options.signal, options.onProgress)
-  await set.keptAlive(() => runSteps(run, options))
+  const run = new Run(replicas, options.signal, options.onProgress)
+  await replicas.timers.keptAlive(() => runSteps(run, options))
   return { ...run.counts }
 }
 
@@ -100,9 +103,9 @@ function checkMigrateOptions(options: MigrateOptions): void {
 }
 
 async function runSteps(run: Run, options: MigrateOptions): Promise<void> {
-  const { set } = run
-  const { formats } = set
-  await set.ready({ ...run.call(), deadline: set.call().deadline })
+  const { replicas } = run
+  const { formats } = replicas
+  await replicas.readiness.wait({ ...run.call(), deadline: replicas.call().deadline })
   await checkNodes(run, options.force === true)
   if (await isConverted(run)) return cleanUp(run, undefined)
   const conversion = new Conversion(run)
@@ -115,7 +118,7 @@ async function runSteps(run: Run, options: MigrateOptions): Promise<void> {
   }
   if (!(await convertAll(run, conversion, options))) return
   // An old record that turns up later has lost its timestamps, and this time becomes its floor.
-  await run.everywhere((replica) => writeLastInvalidation(replica, set.time.now(), true))
+  await run.everywhere((replica) => writeLastInvalidation(replica, replicas.time.now(), true))
   await run.everywhere((replica) => writeGuard(replica, true))
   await changeState(run, 'current')
   await run.wait(NOTICE)
@@ -124,16 +127,16 @@ async function runSteps(run: Run, options: MigrateOptions): Promise<void> {
 
 /** Whether the key space is current, by all of its entries. If an old one is found, it becomes mixed. */
 async function isConverted(run: Run): Promise<boolean> {
-  const { set } = run
-  const { formats, parts } = set
+  const { replicas } = run
+  const { formats, deps: parts } = replicas
   while (formats.isInDoubt) {
     run.report('verifying')
-    await set.pause(WAIT_STEP)
+    await replicas.timers.pause(WAIT_STEP)
     await run.everywhere((replica) => formats.readState(replica))
   }
   let scanned = 0
-  for (const replica of formats.state === 'current' ? set.replicas : []) {
-    for await (const keys of scanNode(set, replica, new KeySpace(parts.root).patternBelow, run.call, PAGE)) {
+  for (const replica of formats.state === 'current' ? replicas.all : []) {
+    for await (const keys of scanServer(replicas, replica, new KeySpace(parts.root).patternBelow, run.call, PAGE)) {
       const entries = keys.filter((key) => parseKey(parts.root, key)?.kind === 'entry')
       if (await hasOldValue(replica, entries)) await formats.becomeMixed(replica, true)
       if (formats.state !== 'current') return false
@@ -146,8 +149,8 @@ async function isConverted(run: Run): Promise<boolean> {
 
 /** Clients look for a few keys of format 0 only, and a server may have evicted these. */
 async function hasFormat0(run: Run): Promise<boolean> {
-  const { format0 } = run.set.formats.parts
-  for (const replica of format0.isPresent ? [] : run.set.replicas) {
+  const { format0 } = run.replicas.formats.parts
+  for (const replica of format0.isPresent ? [] : run.replicas.all) {
     for await (const keys of format0KeysOn(run, replica)) format0.isPresent ||= keys.length > 0
   }
   return format0.isPresent
@@ -155,7 +158,7 @@ async function hasFormat0(run: Run): Promise<boolean> {
 
 async function changeState(run: Run, state: 'migrating' | 'current'): Promise<void> {
   run.call()
-  const error = await run.set.formats.change(state)
+  const error = await run.replicas.formats.change(state)
   if (error !== undefined) throw error
 }
 
@@ -163,7 +166,7 @@ async function changeState(run: Run, state: 'migrating' | 'current'): Promise<vo
 async function convertAll(run: Run, conversion: Conversion, options: MigrateOptions): Promise<boolean> {
   const codecIds = options.codecId === undefined ? [] : [options.codecId]
   let { ambiguous } = options
-  const { formats } = run.set
+  const { formats } = run.replicas
   let generation: number | undefined
   for (let number = 1; number <= MAX_WALKS; number++) {
     if (generation !== formats.generation) {

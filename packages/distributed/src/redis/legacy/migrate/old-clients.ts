@@ -30,19 +30,19 @@ interface Signs {
 
 /** @throws CacheConfigError for an embedded node of format 1, and if the clients of the cache have more nodes than this one */
 export async function checkNodes(run: Run, isForced: boolean): Promise<void> {
-  const { replicas, formats, parts } = run.set
+  const { all, formats, deps: parts } = run.replicas
   await run.everywhere((replica) => {
     formats.check(replica)
     return formats.whenChecked(replica)
   })
-  const old = replicas.find((replica) => formats.oldNodes.has(replica))
+  const old = all.find((replica) => formats.oldNodes.has(replica))
   if (old !== undefined) {
     const text = `${old.id} is an embedded node of the earlier release, which cannot hold today's format: upgrade it first`
     throw new CacheConfigError(text, { node: old.id, code: 'OLD_NODES' })
   }
   for (const key of isForced ? [] : [nodeListKeyOf(parts.root), presenceKeyOf(parts.root)]) {
-    const others = textOf(await run.request(replicas[0]!, ['GET', key])).split(' ')
-    if (others.length <= replicas.length) continue
+    const others = textOf(await run.request(all[0]!, ['GET', key])).split(' ')
+    if (others.length <= all.length) continue
     const text = `the clients of this cache use the nodes ${others.join(', ')}, and a migration needs all of them: pass the same list, or use \`force\` if that list is out of date`
     throw new CacheConfigError(text, { code: 'OTHER_NODES' })
   }
@@ -50,12 +50,12 @@ export async function checkNodes(run: Run, isForced: boolean): Promise<void> {
 
 /** Resolves when no old client can be running: at once, or within 65 s. @throws CacheConfigError if one is */
 export async function awaitOldClients(run: Run): Promise<void> {
-  const { clock } = run.set.time
+  const { clock } = run.replicas.time
   const began = clock.now()
   const before = new Map<Replica, Signs>()
   for (;;) {
     let left = 0
-    for (const replica of run.set.replicas) {
+    for (const replica of run.replicas.all) {
       const signs = await signsOn(run, replica)
       const earlier = before.get(replica) ?? signs
       const waited = clock.now() - began
@@ -69,19 +69,19 @@ export async function awaitOldClients(run: Run): Promise<void> {
     }
     if (left === 0) return
     run.report('waiting', 0, Math.ceil(left / 1000))
-    await run.set.pause(Math.min(POLL, left))
+    await run.replicas.timers.pause(Math.min(POLL, left))
   }
 }
 
 /** Deletes the keys by which old clients are noticed. */
 export async function forgetOldClients(run: Run): Promise<void> {
-  const { replicas, parts } = run.set
+  const { all, deps: parts } = run.replicas
   const keys = [presenceKeyOf(parts.root), latestKeyOf(parts.root)]
-  await Promise.all(replicas.flatMap((replica) => keys.map((key) => run.request(replica, ['DEL', key]))))
+  await Promise.all(all.flatMap((replica) => keys.map((key) => run.request(replica, ['DEL', key]))))
 }
 
 async function signsOn(run: Run, replica: Replica): Promise<Signs> {
-  const { root } = run.set.parts
+  const { root } = run.replicas.deps
   const [presence, { reply: ttl }, latest] = await Promise.all([
     run.request(replica, ['GET', presenceKeyOf(root)]),
     replica.request(['PTTL', presenceKeyOf(root)], run.call()),
@@ -96,7 +96,7 @@ async function signsOn(run: Run, replica: Replica): Promise<Signs> {
 /** An old client renews the key with each new connection, so its own is at least as old. `true` where a server does not tell. */
 async function mayHaveOldConnection(run: Run, replica: Replica, keyAge: number): Promise<boolean> {
   const call = run.call()
-  const transport = run.set.parts.transport as Partial<NetworkTransport>
+  const transport = run.replicas.deps.transport as Partial<NetworkTransport>
   try {
     const { kind, servers } = await transport.describe!(replica.id, call)
     // Each command over such an endpoint may reach another server.

@@ -30,7 +30,7 @@ export async function* recordsUnder(run: Run, replica: Replica, keys: readonly s
   }
   yield short
   for (let from = 0; from < long.length; from += LONG_AT_ONCE) {
-    const values = await readAll(run.set, replica, long.slice(from, from + LONG_AT_ONCE), run.call())
+    const values = await readAll(run.replicas, replica, long.slice(from, from + LONG_AT_ONCE), run.call())
     yield [...values].flatMap(([key, bytes]) => (bytes && recordIn(key, bytes)) ?? [])
   }
 }
@@ -62,21 +62,22 @@ export class Evidence {
   readonly #markers: Map<string, Marker | null>[]
 
   constructor(private readonly run: Run) {
-    this.#markers = run.set.replicas.map(() => new Map())
+    this.#markers = run.replicas.all.map(() => new Map())
     this.sources = this.#markers.map((markers) => ({ marker: (key) => markers.get(key) }))
   }
 
   /** Reads those that were not read before. */
   async read(wanted: readonly string[]): Promise<void> {
-    const { set, call } = this.run
+    const { replicas, call } = this.run
     const keys = [...new Set(wanted)].filter((key) => !this.#read.has(key))
     for (const key of keys) this.#read.add(key)
     const readFrom = async (replica: Replica, i: number): Promise<void> => {
-      const found = await readAll(set, replica, keys, call())
+      const found = await readAll(replicas, replica, keys, call())
       const values = keys.map((key) => found.get(key)!)
-      for (const [key, marker] of set.formats.migrating.decodeMarkers(keys, values)) this.#markers[i]!.set(key, marker)
+      for (const [key, marker] of replicas.formats.migrating.decodeMarkers(keys, values))
+        this.#markers[i]!.set(key, marker)
     }
-    await Promise.all(set.replicas.map(readFrom))
+    await Promise.all(replicas.all.map(readFrom))
   }
 
   markersUnder(keys: readonly string[]): Marker[] {

@@ -1,10 +1,12 @@
 /** What the steps of one migration share: its nodes, its counts, and how it waits and stops. */
+
 import { CacheClosedError, CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { Action, markerStep, NO_MARKERS } from '../../format/plan.js'
 import { NO_VERSION } from '../../format/version.js'
-import type { Call, ReplicaSet } from '../../replicas/replica-set.js'
+import type { ReplicaSet } from '../../replicas/replica-set.js'
+import { firstAnswer } from '../../replicas/retry.js'
 import { ask } from '../../replicas/walk.js'
-import { applyWrites } from '../../server/apply.js'
+import type { Call } from '../../server/call.js'
 import type { Write } from '../../server/format.js'
 import type { Replica } from '../../server/replica.js'
 import type { Command, Reply } from '../../transport/reply.js'
@@ -48,7 +50,7 @@ export class Run {
   readonly counts = { converted: 0, removed: 0, discarded: 0, cleaned: 0 }
 
   constructor(
-    readonly set: ReplicaSet<KeySpaceFormat>,
+    readonly replicas: ReplicaSet<KeySpaceFormat>,
     private readonly signal: AbortSignal | undefined,
     private readonly onProgress: ((progress: MigrationProgress) => void) | undefined,
   ) {}
@@ -56,8 +58,8 @@ export class Run {
   /** The limits of the next command. @throws the reason of the signal */
   readonly call = (): Call => {
     this.signal?.throwIfAborted()
-    if (this.set.isClosed) throw new CacheClosedError('the cache was closed during its migration: run it again')
-    return this.set.call(Math.max(MIN_TIMEOUT, this.set.parts.operationTimeout))
+    if (this.replicas.isClosed) throw new CacheClosedError('the cache was closed during its migration: run it again')
+    return this.replicas.call(Math.max(MIN_TIMEOUT, this.replicas.deps.operationTimeout))
   }
 
   report(phase: MigrationProgress['phase'], scanned = 0, secondsLeft?: number): void {
@@ -65,22 +67,22 @@ export class Run {
   }
 
   async wait(ms: number): Promise<void> {
-    const { clock } = this.set.time
+    const { clock } = this.replicas.time
     for (const end = clock.now() + ms; clock.now() < end; this.call()) {
       this.report('waiting', 0, Math.ceil((end - clock.now()) / 1000))
-      await this.set.pause(Math.max(0, Math.min(WAIT_STEP, end - clock.now())))
+      await this.replicas.timers.pause(Math.max(0, Math.min(WAIT_STEP, end - clock.now())))
     }
   }
 
   /** @throws CacheError if the node does not answer, or refuses it */
   request(replica: Replica, command: Command): Promise<Reply> {
-    return ask(this.set, replica, command, this.call(), (reply) => reply)
+    return ask(this.replicas, replica, command, this.call(), (reply) => reply)
   }
 
   /** Returns whether the node has done it, and holds no newer record. @throws CacheError */
   write(replica: Replica, write: Write): Promise<boolean> {
     const call = this.call()
-    return this.set.firstAnswer([replica], call, async () => {
+    return firstAnswer(this.replicas, [replica], call, async () => {
       const outcome = await replica.apply(write, call.deadline)
       return 'error' in outcome ? outcome.error : outcome.kind === 'done'
     })
@@ -91,21 +93,21 @@ export class Run {
     const call = this.call()
     // A value that is refused as the only step of a command deletes the older one.
     const steps = [write, markerStep(Action.check, write.key, NO_VERSION, NO_MARKERS)]
-    return this.set.firstAnswer([replica], call, async () => {
-      const applied = await applyWrites(replica, steps, { deadline: call.deadline })
+    return firstAnswer(this.replicas, [replica], call, async () => {
+      const applied = await replica.layout.apply(replica, steps, { deadline: call.deadline })
       return applied.error ?? ['done', 'older'].includes(applied.outcomes[0]!.kind)
     })
   }
 
   /** Does something on all nodes. @throws the error of one */
   async everywhere(act: (replica: Replica) => Promise<CacheError | undefined>): Promise<void> {
-    const { set } = this
-    await Promise.all(set.replicas.map((replica) => set.firstAnswer([replica], this.call(), act)))
+    const { replicas } = this
+    await Promise.all(replicas.all.map((replica) => firstAnswer(replicas, [replica], this.call(), act)))
   }
 
   /** Reads the state from all nodes, and returns it. @throws CacheConfigError if the key space has become mixed again */
   async checkState(): Promise<Exclude<FormatState, 'mixed'>> {
-    const { formats } = this.set
+    const { formats } = this.replicas
     await this.everywhere((replica) => formats.readState(replica))
     if (formats.state === 'mixed') throw oldClientHasReturned()
     return formats.state

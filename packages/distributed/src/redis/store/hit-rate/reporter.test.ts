@@ -13,7 +13,7 @@ function setUp(stored: string | null = null, random = () => 0) {
     if (command[0] === 'SET') server.stored = command[2]!
     onReply(server.stored)
   }
-  const set = {
+  const replicas = {
     parts: { transport: { send }, root: 'shop', random },
     time: { writer: 7, now: () => now },
     replicas: [
@@ -22,7 +22,7 @@ function setUp(stored: string | null = null, random = () => 0) {
     ],
   }
   const namespaces = [{ hits: 0, misses: 0 }]
-  const reporter = new HitReporter(set as unknown as ReplicaSet, () => namespaces)
+  const reporter = new HitReporter(replicas as unknown as ReplicaSet, () => namespaces)
   const callAfter = async (ms: number) => {
     now += ms
     reporter.onCall(now)

@@ -44,7 +44,7 @@ export class HitReporter {
 
   #reportIfWorthIt(now: number): void {
     // Of two clients that always report at the same moment, one would always be overwritten.
-    this.#dueAt = now + REPORT_INTERVAL + JITTER * this.replicas.parts.random()
+    this.#dueAt = now + REPORT_INTERVAL + JITTER * this.replicas.deps.random()
     this.#gather()
     const { since, hits, misses } = this.#open
     const duration = now - since
@@ -72,18 +72,18 @@ export class HitReporter {
    * be refused, too.
    */
   async #send(report: HitReport): Promise<boolean> {
-    const { transport, root } = this.replicas.parts
-    const node = this.replicas.replicas.find(({ isUp }) => isUp)
-    if (node === undefined) return true
+    const { transport, root } = this.replicas.deps
+    const server = this.replicas.all.find(({ isUp }) => isUp)
+    if (server === undefined) return true
     const key = reportsKeyOf(root)
-    const options = { deadline: node.probeDeadline, background: true }
+    const options = { deadline: server.probeDeadline, background: true }
     try {
-      const stored = decodeReports(textOf(await request(transport, node.id, ['GET', key], options)), report.at)
+      const stored = decodeReports(textOf(await request(transport, server.id, ['GET', key], options)), report.at)
       const others = stored.filter(({ client }) => client !== report.client)
       if (others.length >= MAX_REPORTS) return false
       await request(
         transport,
-        node.id,
+        server.id,
         ['SET', key, encodeReports([...others, report]), 'PX', `${REPORT_LIFE.max}`],
         options,
       )

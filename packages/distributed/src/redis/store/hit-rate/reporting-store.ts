@@ -8,8 +8,8 @@ export class ReportingStore extends RedisStore {
   readonly #reporter: HitReporter
 
   /** @param countsOf - returns the counters of all namespaces */
-  constructor(parts: RedisStoreDependencies, countsOf: () => Iterable<Counts>) {
-    super(parts)
+  constructor(deps: RedisStoreDependencies, countsOf: () => Iterable<Counts>) {
+    super(deps)
     this.#reporter = new HitReporter(this.replicas, countsOf)
   }
 

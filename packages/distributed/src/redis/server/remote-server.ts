@@ -1,11 +1,11 @@
 /**
- * One node as this client sees it: commands to it, whether it answers, and the writes that it missed.
+ * One server as this client sees it: commands to it, whether it answers, and the writes that it missed.
  *
- * A node is down when it refuses a connection, or when nothing has come back for a while, and it is up again with its next
- * answer. Commands go to nodes that are down only where the others do not suffice, so a wrong guess costs only time.
+ * A server is down when it refuses a connection, or when nothing has come back for a while, and it is up again with its next
+ * answer. Commands go to servers that are down only where the others do not suffice, so a wrong guess costs only time.
  */
 import type { CancelTimer, Clock } from '@mtaio/core'
-import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { Script } from '../format/scripts.js'
 import { backoffDelay } from '../transport/backoff.js'
 import { isTransient, isWriteRefusal } from '../transport/errors.js'
@@ -13,36 +13,36 @@ import type { Command } from '../transport/reply.js'
 import type { Answer, ReplyHandler, SendOptions, Transport } from '../transport/transport.js'
 import { Announcer } from './announcer.js'
 import type { ClusterClock } from './cluster-clock.js'
-import { Hints } from './hints.js'
+import type { KeyLayout } from './key-layout.js'
 import { Latency } from './latency.js'
-import type { Layout } from './layout.js'
+import { MissedWrites } from './missed-writes.js'
 import { ScriptRunner } from './script-runner.js'
 
-export interface NodeParts {
+export interface ServerDependencies {
   readonly transport: Transport
   readonly clock: Required<Clock>
   /** Its `clock` is the machine's own, which goes on while the process is frozen. */
   readonly time: ClusterClock
-  readonly layout: Layout
+  readonly layouts: { readonly current: KeyLayout }
   /** What all keys of the cache start with. */
   readonly root: string
   /** Returns a number in [0, 1). */
   readonly random: () => number
-  readonly onDown: (node: string, cause: unknown) => void
-  readonly onUp: (node: string) => void
-  /** The node has missed more than its hints hold. It is repeated after each failed attempt to deliver them. */
-  readonly onOverflow: (node: string, isRepeated: boolean) => void
+  readonly onDown: (server: string, cause: unknown) => void
+  readonly onUp: (server: string) => void
+  /** The server has missed more than its hints hold. It is repeated after each failed attempt to deliver them. */
+  readonly onOverflow: (server: string, isRepeated: boolean) => void
 }
 
-/** When to ask another node because this one has not answered, ms: a minimum, and a multiple of its usual time. */
+/** When to ask another server because this one has not answered, ms: a minimum, and a multiple of its usual time. */
 const SLOW = { least: 50, unknown: 300, times: 4 }
 /**
- * Commands without an answer that make a node count as down, and how long the first of them has waited, ms. Servers stall for less
+ * Commands without an answer that make a server count as down, and how long the first of them has waited, ms. Servers stall for less
  * when they fork or when their machine is busy.
  */
-const MOST_UNANSWERED = 3
+const MAX_UNANSWERED = 3
 const SILENCE = 400
-/** Pauses between questions to a node that is down, ms. */
+/** Pauses between questions to a server that is down, ms. */
 const PROBES = { base: 50, cap: 1000 }
 const PROBE_TIMEOUT = 2000
 /** Balancers may have forgotten a connection without traffic for so long, ms. */
@@ -50,7 +50,7 @@ const IDLE = 30_000
 
 export type { Answer }
 
-export class RemoteNode {
+export class RemoteServer {
   isUp = true
   /** A hash of the server's run id; 0 where it is not known or not needed. */
   run = 0
@@ -62,7 +62,7 @@ export class RemoteNode {
   errors = 0
   timeouts = 0
   readonly latency = new Latency()
-  readonly hints: Hints
+  readonly missedWrites: MissedWrites
   readonly announcer: Announcer = new Announcer(this)
   readonly scripts = new ScriptRunner()
   /** Commands that wait for their answer. */
@@ -79,13 +79,17 @@ export class RemoteNode {
 
   constructor(
     readonly id: string,
-    readonly parts: NodeParts,
+    readonly deps: ServerDependencies,
   ) {
-    this.hints = new Hints(this)
+    this.missedWrites = new MissedWrites(this)
+  }
+
+  get layout(): KeyLayout {
+    return this.deps.layouts.current
   }
 
   onOverflow(isRepeated: boolean): void {
-    this.parts.onOverflow(this.id, isRepeated)
+    this.deps.onOverflow(this.id, isRepeated)
   }
 
   /** Runs a script that may change its keys. */
@@ -112,14 +116,19 @@ export class RemoteNode {
     )
   }
 
-  /** How long ago it has answered, ms. */
+  /** The error for a read that has to wait for this server. */
+  catchingUp(why: string): CacheError {
+    return new CacheConnectionError(`${this.id} ${why}: try again in a moment`, { node: this.id, code: 'CATCHING_UP' })
+  }
+
+  /** How long ago the server has answered, ms. */
   get idleFor(): number {
-    return this.parts.time.clock.now() - this.#answeredAt
+    return this.deps.time.clock.now() - this.#answeredAt
   }
 
   /** Until when questions in the background wait for an answer. */
   get probeDeadline(): number {
-    return this.parts.clock.now() + PROBE_TIMEOUT
+    return this.deps.clock.now() + PROBE_TIMEOUT
   }
 
   /** The same as `send`, with a promise, which never rejects. */
@@ -130,7 +139,7 @@ export class RemoteNode {
     })
   }
 
-  /** The answer to a request. A node that hangs is not waited for, once it is found to be down. */
+  /** The answer to a request. A server that hangs is not waited for, once it is found to be down. */
   untilDown<R>(request: (onSlow: () => void) => Promise<R>): Promise<R | (Answer & { readonly error: CacheError })> {
     return new Promise((resolve) => {
       const onSlow = () => {
@@ -140,12 +149,11 @@ export class RemoteNode {
     })
   }
 
-  /** Sends a command and observes its outcome. `onSlow` is called a second time if the node is found to be down. */
+  /** Sends a command and observes its outcome. `onSlow` is called a second time if the server is found to be down. */
   send(command: Command, options: SendOptions, handler: ReplyHandler): void {
-    const { clock, transport, layout } = this.parts
+    const { clock, transport } = this.deps
     const sentAt = clock.now()
-    // Some shards of a Redis Cluster may be down. Commands without a key go to any that is not.
-    const isDecisive = !layout.isSlotted || command.length === 1
+    const isDecisive = this.layout.speaksForServer(command)
     const ended = () => {
       this.inFlight--
       this.#late.delete(handler)
@@ -158,7 +166,7 @@ export class RemoteNode {
         // Throws where the reply was damaged: `onError` follows.
         handler.onReply(reply)
         ended()
-        // A node that is loading its data, or a replica that has lost its primary, answers TIME and INFO and nothing else.
+        // A server that is loading its data, or a replica that has lost its primary, answers TIME and INFO and nothing else.
         this.#answered(answeredAt, answeredAt - sentAt, command[0] !== 'TIME' && command[0] !== 'INFO')
       },
       onError: (error, mayHaveRun) => {
@@ -189,27 +197,27 @@ export class RemoteNode {
 
   /** A command has taken too long. */
   #slowed(): void {
-    const now = this.parts.clock.now()
+    const now = this.deps.clock.now()
     const [oldest = now] = this.#late.values()
-    if (++this.#failures >= MOST_UNANSWERED && now - oldest >= SILENCE) this.#down()
+    if (++this.#failures >= MAX_UNANSWERED && now - oldest >= SILENCE) this.#down()
     else this.#pingIfDue()
   }
 
-  /** Finds out soon whether the node is down, also where calls are rare. */
+  /** Finds out soon whether the server is down, also where calls are rare. */
   #pingIfDue(): void {
-    if (this.parts.clock.now() - this.#pingedAt >= this.#slowAfter()) void this.#ping()
+    if (this.deps.clock.now() - this.#pingedAt >= this.#slowAfter()) void this.#ping()
   }
 
   #answered(at: number, took: number, isDecisive: boolean): void {
-    this.#answeredAt = this.parts.time.clock.now()
+    this.#answeredAt = this.deps.time.clock.now()
     this.latency.record(took)
     if (!isDecisive) return
     this.#failures = 0
     if (this.isUp) return
     this.isUp = true
     this.#upSince = at
-    this.parts.onUp(this.id)
-    this.hints.deliver()
+    this.deps.onUp(this.id)
+    this.missedWrites.deliver()
   }
 
   #failed(error: CacheError, mayHaveRun: boolean, isDecisive: boolean): void {
@@ -218,7 +226,7 @@ export class RemoteNode {
     if (!isTransient(error) || isWriteRefusal(error) || error.code === 'CONGESTED') return
     if (!isDecisive) return this.#pingIfDue()
     // Nothing was sent: no connection could be opened.
-    if (!mayHaveRun || ++this.#failures >= MOST_UNANSWERED) {
+    if (!mayHaveRun || ++this.#failures >= MAX_UNANSWERED) {
       // A timeout says what became of its own command.
       this.#down(error instanceof CacheTimeoutError ? undefined : error)
     }
@@ -229,31 +237,31 @@ export class RemoteNode {
     this.failure = cause
     if (this.isUp) {
       this.isUp = false
-      this.hints.failure = undefined
-      this.downSince = this.parts.clock.now()
+      this.missedWrites.failure = undefined
+      this.downSince = this.deps.clock.now()
       // One that answers pings and no other commands is pinged less and less often.
       if (this.downSince - this.#upSince > PROBES.cap) this.#probes = 0
-      this.parts.onDown(this.id, cause)
+      this.deps.onDown(this.id, cause)
       for (const handler of this.#late.keys()) handler.onSlow?.()
     }
     this.probeSoon()
   }
 
   async #ping(): Promise<void> {
-    this.#pingedAt = this.parts.clock.now()
+    this.#pingedAt = this.deps.clock.now()
     const { error } = await this.request(['PING'], { deadline: this.probeDeadline, background: true })
-    if (error === undefined) this.hints.deliver()
-    else if (!this.isUp || this.hints.size > 0) this.probeSoon()
+    if (error === undefined) this.missedWrites.deliver()
+    else if (!this.isUp || this.missedWrites.size > 0) this.probeSoon()
   }
 
-  /** Sends pings in the background until the node answers. */
+  /** Sends pings in the background until the server answers. */
   probeSoon(): void {
-    const { clock, random } = this.parts
+    const { clock, random } = this.deps
     if (this.#isClosed) return
     this.#cancelProbe ??= clock.setTimer(
       () => {
         this.#cancelProbe = undefined
-        if (this.isUp && this.hints.size === 0) return
+        if (this.isUp && this.missedWrites.size === 0) return
         void this.#ping()
       },
       backoffDelay(this.#probes++, PROBES, random),

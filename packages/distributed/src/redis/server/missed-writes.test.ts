@@ -1,54 +1,54 @@
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
 import { at } from '../../../test-support/records.js'
-import { type Hint, Hints, MAX_HINTS } from './hints.js'
+import { MAX_MISSED_WRITES, type MissedWrite, MissedWrites } from './missed-writes.js'
 
 const errorWith = (code: string) => new CacheConnectionError(code, { code })
 const tick = () => new Promise(setImmediate)
 
 function setUp() {
   const node = { isUp: true, probeSoon: vi.fn(), onOverflow: vi.fn() }
-  const hints = new Hints(node)
+  const missedWrites = new MissedWrites(node)
   const sent: string[] = []
-  const add = (id: string, more: Partial<Hint> = {}, error?: CacheError) => {
+  const add = (id: string, more: Partial<MissedWrite> = {}, error?: CacheError) => {
     const send = async () => {
       sent.push(id)
       return error
     }
-    hints.add({ id, send, ...more })
+    missedWrites.add({ id, send, ...more })
   }
   const deliver = async () => {
-    hints.deliver()
+    missedWrites.deliver()
     await tick()
   }
-  return { node, hints, sent, add, deliver }
+  return { node, missedWrites, sent, add, deliver }
 }
 
 describe('hints', () => {
   it('hold back the reads that they concern, until they are delivered', async () => {
-    const { node, hints, add, deliver } = setUp()
+    const { node, missedWrites, add, deliver } = setUp()
     const held = () => [
-      hints.concern('key', []),
-      hints.concern('other', ['space', 'tag']),
-      hints.concern(undefined, ['tag']),
-      hints.concern('user:1', []),
-      hints.concern('other', ['space']),
+      missedWrites.concern('key', []),
+      missedWrites.concern('other', ['space', 'tag']),
+      missedWrites.concern(undefined, ['tag']),
+      missedWrites.concern('user:1', []),
+      missedWrites.concern('other', ['space']),
     ]
     add('key')
-    expect([hints.hasInvalidations, node.probeSoon.mock.calls.length]).toEqual([false, 1])
+    expect([missedWrites.hasInvalidations, node.probeSoon.mock.calls.length]).toEqual([false, 1])
     add('deleted tag', { marker: 'tag' })
     add('prefix', { concerns: (key) => key.startsWith('user:') })
-    expect([hints.hasInvalidations, ...held()]).toEqual([true, true, true, true, true, false])
+    expect([missedWrites.hasInvalidations, ...held()]).toEqual([true, true, true, true, true, false])
     await deliver()
-    expect([hints.hasInvalidations, ...held()]).not.toContain(true)
+    expect([missedWrites.hasInvalidations, ...held()]).not.toContain(true)
   })
 
   it('hold back a marker while any of its hints is left', async () => {
-    const { hints, add, deliver } = setUp()
+    const { missedWrites, add, deliver } = setUp()
     add('expired tag', { marker: 'tag' })
     add('deleted tag', { marker: 'tag' }, errorWith('ECONNRESET'))
     await deliver()
-    expect([hints.size, hints.concern(undefined, ['tag'])]).toEqual([1, true])
+    expect([missedWrites.size, missedWrites.concern(undefined, ['tag'])]).toEqual([1, true])
   })
 
   it('keep the newer one of two with one id, and else the later one', async () => {
@@ -63,68 +63,74 @@ describe('hints', () => {
   })
 
   it('are delivered with the invalidations first, and each once', async () => {
-    const { hints, sent, add, deliver } = setUp()
+    const { missedWrites, sent, add, deliver } = setUp()
     add('key')
     add('tag', { marker: 'tag' })
     add('clear', { concerns: () => true })
-    hints.deliver()
+    missedWrites.deliver()
     await deliver()
-    expect([sent, hints.size]).toEqual([['tag', 'clear', 'key'], 0])
+    expect([sent, missedWrites.size]).toEqual([['tag', 'clear', 'key'], 0])
   })
 
   it('deliver one that has replaced another while that was under way', async () => {
-    const { hints, sent, add, deliver } = setUp()
+    const { missedWrites, sent, add, deliver } = setUp()
     add('key', { version: at(1), send: async () => void add('key', { version: at(2) }) })
     await deliver()
-    expect([sent, hints.size]).toEqual([['key'], 0])
+    expect([sent, missedWrites.size]).toEqual([['key'], 0])
   })
 
   it('stay where the node fails, and go where it refuses them for good', async () => {
-    const { node, hints, add, deliver } = setUp()
+    const { node, missedWrites, add, deliver } = setUp()
     const onArrived = vi.fn()
     for (const code of ['OOM', 'NOPERM', 'WRONGTYPE']) add(code, { onArrived }, errorWith(code))
     node.probeSoon.mockClear()
     await deliver()
-    expect([hints.size, hints.concern('NOPERM', []), hints.failure?.code]).toEqual([1, true, 'NOPERM'])
+    expect([missedWrites.size, missedWrites.concern('NOPERM', []), missedWrites.failure?.code]).toEqual([
+      1,
+      true,
+      'NOPERM',
+    ])
     expect([onArrived.mock.calls.length, node.probeSoon.mock.calls.length]).toEqual([0, 1])
     add('NOPERM')
     await deliver()
-    expect([hints.size, hints.failure]).toEqual([0, undefined])
+    expect([missedWrites.size, missedWrites.failure]).toEqual([0, undefined])
   })
 
   it.each([
     ['go on past a shard that is down', true, 1],
     ['stop when the node is down', false, 1000 - 255],
   ])('%s', async (_, isUp, left) => {
-    const { node, hints, add, deliver } = setUp()
+    const { node, missedWrites, add, deliver } = setUp()
     for (let i = 0; i < 1000; i++) add(`k${i}`, {}, i === 0 ? errorWith('CLUSTERDOWN') : undefined)
     node.isUp = isUp
     await deliver()
-    expect(hints.size).toBe(left)
+    expect(missedWrites.size).toBe(left)
   })
 
   it('move to another address of the same node, and are delivered there', async () => {
     const [from, to] = [setUp(), setUp()]
     from.add('tag', { marker: 'tag' })
-    from.hints.moveTo(to.hints)
-    expect([from.hints.size, from.hints.hasInvalidations, to.hints.concern('k', ['tag'])]).toEqual([0, false, true])
+    from.missedWrites.moveTo(to.missedWrites)
+    expect([from.missedWrites.size, from.missedWrites.hasInvalidations, to.missedWrites.concern('k', ['tag'])]).toEqual(
+      [0, false, true],
+    )
     await tick()
-    expect([from.sent, to.hints.size]).toEqual([['tag'], 0])
+    expect([from.sent, to.missedWrites.size]).toEqual([['tag'], 0])
   })
 })
 
 describe('more hints than a node may have', () => {
   it('drop the oldest, except those that stand for many others, and say so once', async () => {
-    const { node, hints, add, deliver } = setUp()
+    const { node, missedWrites, add, deliver } = setUp()
     add('prefix', { concerns: (key) => key.startsWith('user:') })
     add('tag', { marker: 'tag' })
-    for (let i = 2; i < MAX_HINTS; i++) add(`k${i}`)
+    for (let i = 2; i < MAX_MISSED_WRITES; i++) add(`k${i}`)
     expect(node.onOverflow).not.toHaveBeenCalled()
     for (const id of ['one more', 'two more']) add(id)
-    expect([hints.size, node.onOverflow.mock.calls.length]).toEqual([MAX_HINTS, 1])
-    expect(['user:1', 'k2', 'k3'].map((key) => hints.concern(key, ['tag']))).toEqual([true, false, true])
+    expect([missedWrites.size, node.onOverflow.mock.calls.length]).toEqual([MAX_MISSED_WRITES, 1])
+    expect(['user:1', 'k2', 'k3'].map((key) => missedWrites.concern(key, ['tag']))).toEqual([true, false, true])
     await deliver()
-    for (let i = 0; i <= MAX_HINTS; i++) add(`k${i}`)
+    for (let i = 0; i <= MAX_MISSED_WRITES; i++) add(`k${i}`)
     expect(node.onOverflow).toHaveBeenCalledTimes(2)
   })
 
@@ -132,7 +138,7 @@ describe('more hints than a node may have', () => {
     const { node, add, deliver } = setUp()
     node.isUp = false
     const overflow = async (error?: CacheError) => {
-      for (let i = 0; i <= MAX_HINTS; i++) add(`k${i}`, {}, error)
+      for (let i = 0; i <= MAX_MISSED_WRITES; i++) add(`k${i}`, {}, error)
       await deliver()
     }
     await overflow(errorWith('ECONNREFUSED'))
@@ -142,17 +148,17 @@ describe('more hints than a node may have', () => {
   })
 
   it('make room for the hint that replaces what was dropped, and deliver that first', async () => {
-    const { node, hints, sent, add, deliver } = setUp()
+    const { node, missedWrites, sent, add, deliver } = setUp()
     node.onOverflow.mockImplementation(() => add('everything', { concerns: () => true }))
-    for (let i = 0; i < MAX_HINTS + 100; i++) add(`k${i}`)
-    expect([hints.size, hints.concern('k0', [])]).toEqual([MAX_HINTS, true])
+    for (let i = 0; i < MAX_MISSED_WRITES + 100; i++) add(`k${i}`)
+    expect([missedWrites.size, missedWrites.concern('k0', [])]).toEqual([MAX_MISSED_WRITES, true])
     await deliver()
-    expect([sent[0], sent.length]).toEqual(['everything', MAX_HINTS])
+    expect([sent[0], sent.length]).toEqual(['everything', MAX_MISSED_WRITES])
   })
 
   it('stay bounded where all of them stand for many others', () => {
-    const { hints, add } = setUp()
-    for (let i = 0; i < MAX_HINTS + 10; i++) add(`prefix ${i}`, { concerns: () => false })
-    expect(hints.size).toBe(MAX_HINTS)
+    const { missedWrites, add } = setUp()
+    for (let i = 0; i < MAX_MISSED_WRITES + 10; i++) add(`prefix ${i}`, { concerns: () => false })
+    expect(missedWrites.size).toBe(MAX_MISSED_WRITES)
   })
 })

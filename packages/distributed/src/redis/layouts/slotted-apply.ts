@@ -9,16 +9,12 @@ import { isTombstone, NO_TAGS, OWNER_AT, STAMP_BYTES, STAMPS_AT } from '../forma
 import type { Marker } from '../format/marker.js'
 import { Action, Flag, keysOf, type MarkerGroup, NO_MARKERS } from '../format/plan.js'
 import { putWord } from '../format/version.js'
-import { type Applied, type ApplyOptions, DONE, type Outcome, type Write } from './format.js'
+import { type Applied, type ApplyOptions, DONE, type Write, type WriteOutcome } from '../server/format.js'
 
 /** Sends writes in one script. */
 export type SendPlan = (writes: readonly Write[], options: ApplyOptions) => Promise<Applied>
 
-export async function applyInCluster(
-  writes: readonly Write[],
-  options: ApplyOptions,
-  send: SendPlan,
-): Promise<Applied> {
+export async function applyBySlot(writes: readonly Write[], options: ApplyOptions, send: SendPlan): Promise<Applied> {
   const [write] = writes as [Write]
   const isSplittable = writes.length === 1 && canGoApart(write)
   const own = isSplittable ? { ...options, isSplittable } : options
@@ -63,7 +59,7 @@ async function applyAfterClaims(
   const claimedOf = ({ markers }: Write): readonly string[] =>
     keysOf(markers).slice(claimsSpaces ? 0 : markers.spaces.length)
   const claims = await Promise.all(writes.map((write) => claimAll(write, claimedOf(write), options, send)))
-  const outcomes: Outcome[] = []
+  const outcomes: WriteOutcome[] = []
   for (const claim of claims) {
     if (claim.error !== undefined) return { error: claim.error, mayHaveRun: false }
     outcomes.push(claim.outcomes[0]!)
@@ -74,7 +70,8 @@ async function applyAfterClaims(
   const stamped = writes.map((write, i) => withStamps(write, outcomes[i]!, claimsSpaces))
   const applied = await send(stamped, options)
   if (applied.error !== undefined) return applied
-  const isOlder = (outcome: Outcome, i: number): boolean => outcome.kind === 'done' && outcomes[i]!.kind === 'older'
+  const isOlder = (outcome: WriteOutcome, i: number): boolean =>
+    outcome.kind === 'done' && outcomes[i]!.kind === 'older'
   return { outcomes: applied.outcomes.map((outcome, i) => (isOlder(outcome, i) ? outcomes[i]! : outcome)) }
 }
 
@@ -112,7 +109,7 @@ function groupOf(marker: string, { spaces, tags }: MarkerGroup): MarkerGroup {
 }
 
 /** The write with the stamps of the markers that were claimed, and without these. */
-function withStamps(write: Write, claim: Outcome, claimsSpaces: boolean): Write {
+function withStamps(write: Write, claim: WriteOutcome, claimsSpaces: boolean): Write {
   const { spaces, tags } = write.markers
   const markers = { spaces: claimsSpaces ? NO_TAGS : spaces, tags: NO_TAGS, watched: NO_TAGS }
   if (write.action === Action.check || isTombstone(write.envelope)) return { ...write, markers }

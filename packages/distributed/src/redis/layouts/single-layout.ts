@@ -1,0 +1,167 @@
+/**
+ * The layout of servers on which one command can have any keys. A namespace has one marker, with a spare, and so one command reads a
+ * record with all its markers, and one script writes it.
+ */
+import type { CacheError } from '@mtaio/exceptions'
+import { NO_TAGS } from '../format/envelope.js'
+import { type KeySpace, spareOf } from '../format/keys.js'
+import { Action, type MarkerGroup, markerStep, type PlanRules, RESERVED_MS, type Step } from '../format/plan.js'
+import type { Version } from '../format/version.js'
+import { invalidateMarker } from '../replicas/invalidate-marker.js'
+import { readRecord } from '../replicas/read.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import { applyMovingLarge } from '../server/apply.js'
+import { MAX_KEYS } from '../server/batcher.js'
+import type { Call } from '../server/call.js'
+import { MAX_LEAD } from '../server/cluster-clock.js'
+import { type Deliver, type Fetch, fetchHeads, fetchTogether } from '../server/fetch.js'
+import type { Applied, ApplyOptions, RecordFormat, Write } from '../server/format.js'
+import type { Copy } from '../server/found.js'
+import type { ClearProgress, Layout, SendToMarkers } from '../server/layout.js'
+import type { RemoteServer } from '../server/remote-server.js'
+import type { Replica } from '../server/replica.js'
+
+/** What all untagged entries of a namespace share, so that their calls allocate no arrays. */
+interface Shared {
+  readonly markers: MarkerGroup
+  /** By the watched key. */
+  readonly keysToRead: Map<string | undefined, readonly string[]>
+}
+
+export class SingleLayout implements Layout {
+  readonly kind = 'single'
+  readonly maxWritesPerScript = MAX_KEYS
+  readonly catchesUpBeforeAnyRead = true
+  readonly deletedMarkerRemark = undefined
+  readonly #shared = new WeakMap<KeySpace, Shared>()
+
+  constructor(private readonly replicas: ReplicaSet) {}
+
+  spaceMarkersOf(space: KeySpace): readonly string[] {
+    return space.markers
+  }
+
+  tagMarkersOf(space: KeySpace, tags: readonly string[]): readonly string[] {
+    return tags.length === 0 ? tags : tags.map((tag) => space.tagMarkerOf(tag))
+  }
+
+  markersOf(space: KeySpace, _key: string, tags: readonly string[], watched: readonly string[]): MarkerGroup {
+    if (tags.length === 0 && watched.length === 0) return this.#sharedBy(space).markers
+    return { spaces: space.markers, tags: this.tagMarkersOf(space, tags), watched: this.tagMarkersOf(space, watched) }
+  }
+
+  keysToRead(space: KeySpace, _key: string, watchedKey: string | undefined): readonly string[] {
+    const { keysToRead } = this.#sharedBy(space)
+    let keys = keysToRead.get(watchedKey)
+    if (keys === undefined) {
+      const withSpares = space.markers.flatMap((marker) => [marker, spareOf(marker)])
+      keys = watchedKey === undefined ? withSpares : [watchedKey, ...withSpares]
+      keysToRead.set(watchedKey, keys)
+    }
+    return keys
+  }
+
+  /** The marker of the cache numbers all invalidations on a server. */
+  counterOf({ spaces }: MarkerGroup): string {
+    return spaces[0]!
+  }
+
+  groupsOf(keys: readonly string[]): readonly (readonly string[])[] {
+    return keys.length === 0 ? [] : [keys]
+  }
+
+  planRules(watchedKey: string | undefined): PlanRules {
+    return { watchedKey, hasSpares: true, reservedMs: RESERVED_MS }
+  }
+
+  tagInvalidation(space: KeySpace, tag: string, isExpiry: boolean, version: Version): Step {
+    const markers = { spaces: space.markers.slice(0, 1), tags: [space.tagMarkerOf(tag)], watched: NO_TAGS }
+    const signal = space.tagSignalOf(isExpiry ? 'tag-expired' : 'tag-deleted', tag)
+    return markerStep(isExpiry ? Action.expire : Action.delete, signal, version, markers)
+  }
+
+  isSentAtOnce(): boolean {
+    return true
+  }
+
+  speaksForServer(): boolean {
+    return true
+  }
+
+  meansOutage(): boolean {
+    return false
+  }
+
+  check(): void {
+    // Any name of a cache will do.
+  }
+
+  fetch(server: RemoteServer, format: RecordFormat, fetches: readonly Fetch[], deliver: Deliver): void {
+    if (fetches[0]!.headBytes > 0) fetchHeads(server, format, fetches, deliver)
+    else fetchTogether(server, format, fetches, deliver)
+  }
+
+  /** The marker of a namespace was read with its spare, so a marker that was found is not read again. */
+  markersToComplete(copy: Copy, markers: readonly string[]): readonly string[] {
+    return markers.filter((key) => copy.marker(key) === undefined || (!copy.fetched.isAtomic && !copy.marker(key)))
+  }
+
+  afterFailedCompletion(): undefined {
+    return undefined
+  }
+
+  apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions, watchedKey?: string): Promise<Applied> {
+    return applyMovingLarge(server, writes, options, this.planRules(watchedKey))
+  }
+
+  /** A `clear` creates the marker if it is missing, so every load notices. */
+  prepareLoad(): undefined {
+    return undefined
+  }
+
+  /** A `clear` is one command, and the connection keeps the order of commands. */
+  beforeWrite(): undefined {
+    return undefined
+  }
+
+  async clear(space: KeySpace, _progress: ClearProgress, call: Call, version?: Version): Promise<void> {
+    const { replicas } = this
+    const target = {
+      id: space.clearSignal,
+      marker: space.markers.at(-1)!,
+      write: (at: Version) => clearStep(space, at),
+    }
+    await invalidateMarker(replicas, space, target, version ?? replicas.time.versionAhead(MAX_LEAD), call)
+  }
+
+  clearOn(
+    server: Replica,
+    space: KeySpace,
+    _progress: ClearProgress,
+    version: Version,
+  ): Promise<CacheError | undefined> {
+    return server.store(() => clearStep(space, version))
+  }
+
+  forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined> {
+    return send(space.markers, call)
+  }
+
+  async probe(cache: KeySpace, call: Call): Promise<void> {
+    await readRecord(this.replicas, { space: cache, name: '', key: cache.keyOf('') }, call)
+  }
+
+  #sharedBy(space: KeySpace): Shared {
+    let shared = this.#shared.get(space)
+    if (shared === undefined) {
+      shared = { markers: { spaces: space.markers, tags: NO_TAGS, watched: NO_TAGS }, keysToRead: new Map() }
+      this.#shared.set(space, shared)
+    }
+    return shared
+  }
+}
+
+function clearStep(space: KeySpace, version: Version): Step {
+  const markers = { spaces: [space.markers[0]!, space.markers.at(-1)!], tags: NO_TAGS, watched: NO_TAGS }
+  return markerStep(Action.delete, space.clearSignal, version, markers)
+}

@@ -1,0 +1,76 @@
+/** The hash slots of a Redis Cluster: that of a key, those that a namespace uses, and a command for each. */
+import type { CacheError } from '@mtaio/exceptions'
+import type { KeySpace } from '../format/keys.js'
+import { SLOT_COUNT, slotOf } from '../format/slot.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import { pauseBeforeRetry } from '../replicas/retry.js'
+import { scanServer } from '../replicas/walk.js'
+import type { Call } from '../server/call.js'
+
+/** A walk that takes more pages costs more than a command for every slot. */
+const SHORT_WALK = { pages: 24, count: 4000 }
+
+export class Slots {
+  constructor(private readonly replicas: ReplicaSet) {}
+
+  /** The transport knows better if a user's client adds a `keyPrefix`. */
+  of(key: string): number {
+    return this.replicas.deps.transport.slotOf?.(key) ?? slotOf(key)
+  }
+
+  /** The slots in which the namespace may have a marker: all, unless a short walk over the Cluster finds out. Never rejects. */
+  async usedBy(space: KeySpace, call: Call): Promise<readonly number[]> {
+    const { replicas } = this
+    const now = replicas.deps.clock.now()
+    // A shard that is down must leave time for the others.
+    const brief = { ...call, deadline: now + (call.deadline - now) / 4, maxWaitWhileDown: 0 }
+    const slots = new Set<number>()
+    let pages = 0
+    try {
+      for await (const keys of scanServer(
+        replicas,
+        replicas.all[0]!,
+        space.slotMarkerPattern,
+        () => brief,
+        SHORT_WALK.count,
+      )) {
+        for (const key of keys) slots.add(this.of(key))
+        if (++pages > SHORT_WALK.pages) return this.#all()
+      }
+    } catch {
+      return this.#all()
+    }
+    return [...slots]
+  }
+
+  /**
+   * Sends a command for each slot, and again for those that fail while that can help.
+   *
+   * @param left - the slots to do; those that are done are taken out
+   * @returns the error of a slot that is left
+   */
+  async sendToEach(
+    left: Set<number>,
+    call: Call,
+    send: (slot: number) => Promise<CacheError | undefined>,
+  ): Promise<CacheError | undefined> {
+    const { replicas } = this
+    for (let round = 0; ; round++) {
+      let failure: CacheError | undefined
+      const sendOne = async (slot: number): Promise<void> => {
+        const error = await send(slot)
+        if (error === undefined) left.delete(slot)
+        else failure = error
+      }
+      await Promise.all([...left].map(sendOne))
+      if (failure === undefined) return undefined
+      const pause = pauseBeforeRetry(replicas, new Map([[replicas.all[0]!.id, failure]]), call, round, false)
+      if (pause === undefined) return failure
+      await pause
+    }
+  }
+
+  #all(): readonly number[] {
+    return this.replicas.deps.slots ?? Array.from({ length: SLOT_COUNT }, (_, slot) => slot)
+  }
+}

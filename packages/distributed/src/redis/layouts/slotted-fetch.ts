@@ -1,0 +1,75 @@
+/** Reads in a Redis Cluster, where one command can have the keys of one slot only. */
+import type { CacheError } from '@mtaio/exceptions'
+import type { Marker } from '../format/marker.js'
+import {
+  type Deliver,
+  type Fetch,
+  fetchTogether,
+  type Head,
+  markersInReply,
+  requestHead,
+  valuesIn,
+} from '../server/fetch.js'
+import type { RecordFormat } from '../server/format.js'
+import type { Answer, RemoteServer } from '../server/remote-server.js'
+import type { Slots } from './slots.js'
+
+interface FetchSource {
+  readonly server: RemoteServer
+  readonly format: RecordFormat
+  readonly slots: Slots
+}
+
+export function fetchBySlot(source: FetchSource, fetches: readonly Fetch[], deliver: Deliver): void {
+  const shared = new Map<string, Promise<Answer>>()
+  // While a slot is being moved, its keys may be on two servers.
+  const deliverOrSplit: Deliver = (fetch, outcome) => {
+    if (outcome instanceof Error && outcome.code === 'TRYAGAIN') fetchOne(source, fetch, undefined, deliver)
+    else deliver(fetch, outcome)
+  }
+  for (const fetch of fetches) fetchOne(source, fetch, shared, deliverOrSplit)
+}
+
+/**
+ * One command for the record and the markers in its slot, and one for each other marker.
+ *
+ * @param shared - the answers for those others in this tick; `undefined` reads each key by itself
+ */
+function fetchOne(
+  { server, format, slots }: FetchSource,
+  fetch: Fetch,
+  shared: Map<string, Promise<Answer>> | undefined,
+  deliver: Deliver,
+): void {
+  const { key, headBytes, markerKeys, moreKeys, deadline } = fetch
+  const slot = key === undefined ? -1 : slots.of(key)
+  const near = shared === undefined ? [] : markerKeys.filter((marker) => slots.of(marker) === slot)
+  if (key !== undefined && headBytes === 0 && near.length === markerKeys.length && moreKeys.length === 0) {
+    return fetchTogether(server, format, [fetch], deliver)
+  }
+  const far = [...markerKeys.filter((marker) => !near.includes(marker)), ...moreKeys]
+  const readFar = (marker: string): Promise<Answer> => {
+    const answer = shared?.get(marker) ?? server.request(['MGET', marker], { deadline })
+    shared?.set(marker, answer)
+    return answer
+  }
+  const nearKeys = key !== undefined && headBytes === 0 ? [...near, key] : near
+  const answers = [
+    headBytes > 0 ? requestHead(server, fetch) : null,
+    nearKeys.length > 0 ? server.request(['MGET', ...nearKeys], { deadline, isSplittable: true }) : { reply: [] },
+    Promise.all(far.map(readFar)),
+  ] as const
+  void Promise.all(answers).then(([head, nearAnswer, farAnswers]: [Head, Answer, Answer[]]) => {
+    if (head instanceof Error) return deliver(fetch, head)
+    const values = nearAnswer.error ?? valuesIn(server, nearAnswer.reply, nearKeys.length)
+    if (values instanceof Error) return deliver(fetch, values)
+    const markers = new Map<string, Marker | null>(format.decodeMarkers(near, values))
+    let failure: CacheError | undefined
+    for (const [i, { reply, error }] of farAnswers.entries()) {
+      const found = error ?? markersInReply(server, format, [far[i]!], reply)
+      if (found instanceof Error) failure = found
+      else for (const [marker, value] of found) markers.set(marker, value)
+    }
+    deliver(fetch, { bytes: head ?? values[near.length] ?? null, markers, isAtomic: false, failure })
+  })
+}

@@ -1,0 +1,46 @@
+/** Writes an invalidation into a marker on all servers, and queues it for those that miss it. */
+import type { KeySpace } from '../format/keys.js'
+import { instantOf, type Version } from '../format/version.js'
+import type { Call } from '../server/call.js'
+import type { Write } from '../server/format.js'
+import type { Replica } from '../server/replica.js'
+import type { ReplicaSet } from './replica-set.js'
+import { type WriteRequest, writeRecord } from './write.js'
+
+export interface MarkerTarget {
+  /** Of two queued invalidations with one id, the newer one is kept. */
+  readonly id: string
+  readonly marker: string
+  write(version: Version): Write
+}
+
+/** Resolves with whether the invalidation has hit records that never expire. */
+export async function invalidateMarker(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  { id, marker, write }: MarkerTarget,
+  version: Version,
+  call: Call,
+): Promise<boolean> {
+  const change = replicas.pending.begin(marker, 'invalidation')
+  const queue = (replica: Replica, missed: Version): void => {
+    replica.missedWrites.add({ id, marker, version: missed, send: () => replica.store(() => write(missed)) })
+  }
+  try {
+    const request: WriteRequest = {
+      kind: 'invalidation',
+      isForAllServers: true,
+      space,
+      name: '',
+      version,
+      make: write,
+      change,
+      queue,
+    }
+    const result = await writeRecord(replicas, request, call)
+    replicas.known.learn(marker, instantOf(result.version))
+    return result.isImmortal
+  } finally {
+    change.end(false)
+  }
+}

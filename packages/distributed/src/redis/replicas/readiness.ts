@@ -1,0 +1,160 @@
+/**
+ * What a client has to learn before its first call, and learns again with each connection and every minute: the time of the
+ * servers, the record format, and whether other clients use the same servers.
+ */
+import type { Clock } from '@mtaio/core'
+import { CacheConfigError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { type Call, RETRY_PAUSES, SAME_DEADLINE } from '../server/call.js'
+import { askTime, compareNodeLists } from '../server/check-in.js'
+import type { Replica } from '../server/replica.js'
+import type { Timers } from '../server/timers.js'
+import { isTransient } from '../transport/errors.js'
+import { type ServerErrors, unreachable } from './failures.js'
+import type { FormatSource } from './format-source.js'
+
+/** The part of a `ReplicaSet` that is used here. */
+interface Servers {
+  readonly all: readonly Replica[]
+  readonly formats: FormatSource
+  readonly timers: Timers
+  readonly isClosed: boolean
+  readonly deps: {
+    readonly clock: Required<Clock>
+    readonly operationTimeout: number
+    readonly events: { onError(error: CacheError): void }
+  }
+  mergeSeeds(): void
+}
+
+/** How long the first call waits for the other servers once one is ready, ms. */
+const OTHERS_GRACE = 100
+const CHECK_IN_EVERY = 60_000
+
+export class Readiness {
+  #isReady = false
+  /** Calls that begin together share one promise: there may be hundreds of thousands. */
+  #waiting: (Pick<Call, 'deadline' | 'maxWaitWhileDown'> & { readonly ready: Promise<void> }) | undefined
+  /** ms on the monotonic clock. */
+  #checkInAt: number
+  /** The last list of another client that was reported. */
+  #otherList: string | undefined
+
+  constructor(private readonly replicas: Servers) {
+    this.#checkInAt = replicas.deps.clock.now() + CHECK_IN_EVERY
+  }
+
+  /**
+   * The first step of every call. Resolves when the time and the record format are known; returns `undefined` if they were. Without
+   * the time, entries would live too long or too short by as much as this machine's date is wrong.
+   *
+   * @throws CacheConnectionError if all servers have been down for longer than the call waits, or none answers in time
+   */
+  wait(call: Call): Promise<void> | undefined {
+    const { replicas } = this
+    if (this.#isReady && replicas.all.some(({ isUp }) => isUp)) {
+      // The deadline tells the time without another look at a clock.
+      if (call.deadline - replicas.deps.operationTimeout > this.#checkInAt) this.#checkInEverywhere()
+      return replicas.formats.refresh(call.deadline)
+    }
+    const { deadline, maxWaitWhileDown } = call
+    const waiting = this.#waiting
+    const isAlike = waiting?.maxWaitWhileDown === maxWaitWhileDown && deadline >= waiting.deadline
+    if (isAlike && deadline < waiting.deadline + SAME_DEADLINE) return waiting.ready
+    const ready = replicas.timers
+      .keptAlive(() => this.#becomeReady(call))
+      .finally(() => {
+        if (this.#waiting?.ready === ready) this.#waiting = undefined
+      })
+    this.#waiting = { deadline, maxWaitWhileDown, ready }
+    return ready
+  }
+
+  /** Asks one server again, in the background. */
+  checkIn(replica: Replica): void {
+    const { replicas } = this
+    replicas.formats.check(replica)
+    void askTime(replica).then(async () => {
+      replicas.mergeSeeds()
+      if (!replicas.all.includes(replica)) return
+      const other = await compareNodeLists(replica, replicas.all.map(({ id }) => id).join(' '))
+      if (other !== undefined) this.#reportOtherList(other)
+    })
+  }
+
+  async #becomeReady({ deadline, maxWaitWhileDown }: Call): Promise<void> {
+    const { replicas } = this
+    const { clock } = replicas.deps
+    let errors: ServerErrors = new Map()
+    for (;;) {
+      if (this.#areDownFor(maxWaitWhileDown)) {
+        // A caller that tries again at once would otherwise keep the event loop from reading the answers to pings.
+        await replicas.timers.pause(0)
+        throw unreachable(replicas, new Map(replicas.all.map(({ id, failure }) => [id, failure!])))
+      }
+      if (this.#isReady) return
+      if (replicas.isClosed || clock.now() >= deadline) throw unreachable(replicas, errors)
+      // The attempt ends a little early, so that the call fails with the errors of the servers.
+      errors = await this.#prepareAll(deadline - Math.min(RETRY_PAUSES.base, (deadline - clock.now()) / 2))
+      const left = deadline - clock.now()
+      const isWorthWaiting = !this.#isReady && left > 0 && !this.#areDownFor(maxWaitWhileDown)
+      if (isWorthWaiting) await replicas.timers.pause(Math.min(RETRY_PAUSES.cap, left))
+    }
+  }
+
+  #areDownFor(ms: number): boolean {
+    const now = this.replicas.deps.clock.now()
+    return this.replicas.all.every(({ isUp, downSince }) => !isUp && now - downSince >= ms)
+  }
+
+  async #prepareAll(deadline: number): Promise<ServerErrors> {
+    const { all, deps } = this.replicas
+    const errors = new Map<string, CacheError>()
+    let isPrepared = false
+    await new Promise<void>((resolve) => {
+      let left = all.length
+      for (const replica of all) {
+        void this.#prepare(replica, deadline).then((error) => {
+          if (error === undefined) isPrepared = true
+          else errors.set(replica.id, error)
+          // One server is enough to begin with, so no call waits long for another one that hangs.
+          if (--left === 0) resolve()
+          else if (isPrepared) deps.clock.setTimer(resolve, OTHERS_GRACE)
+        })
+      }
+    })
+    this.#isReady ||= isPrepared
+    return errors
+  }
+
+  async #prepare(replica: Replica, deadline: number): Promise<CacheError | undefined> {
+    const { replicas } = this
+    // If TIME is forbidden, this machine's date is used.
+    const error = await askTime(replica, deadline)
+    if (error !== undefined && isTransient(error)) return error
+    replicas.mergeSeeds()
+    if (!replicas.all.includes(replica)) return this.#prepare(replicas.all[0]!, deadline)
+    const checks = Promise.all([replicas.formats.whenChecked(replica), replica.restartCheck.run()])
+    const failures = await replicas.timers.until(deadline, checks, undefined)
+    if (failures !== undefined) return failures.find((each) => each !== undefined)
+    return new CacheTimeoutError(`${replica.id} did not answer in time`, { node: replica.id })
+  }
+
+  #checkInEverywhere(): void {
+    const now = this.replicas.deps.clock.now()
+    if (now < this.#checkInAt) return
+    this.#checkInAt = now + CHECK_IN_EVERY
+    for (const replica of this.replicas.all) if (replica.isUp) this.checkIn(replica)
+  }
+
+  /** Different lists place keys on different servers, so each client misses the writes of the other. */
+  #reportOtherList(list: string): void {
+    const { all, deps } = this.replicas
+    // Two clients that met on the only server of both place all keys alike, however they spell its name.
+    const isSame = all.length === 1 && !list.includes(' ')
+    if (isSame || this.#otherList === list) return
+    this.#otherList = list
+    const own = all.map(({ id }) => id).join(', ')
+    const message = `another client of this cache uses the nodes ${list.replaceAll(' ', ', ')}, this one ${own}: they miss each other's changes; pass the same list everywhere, with hosts spelled alike`
+    deps.events.onError(new CacheConfigError(message, { code: 'OTHER_NODES' }))
+  }
+}

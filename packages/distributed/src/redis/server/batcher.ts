@@ -1,0 +1,128 @@
+/** Collects the reads and writes of one tick for one server, and hands them on in batches of bounded size. */
+import { Action } from '../format/plan.js'
+import { LARGE_RECORD } from './apply.js'
+import { SAME_DEADLINE } from './call.js'
+import type { Fetch } from './fetch.js'
+import type { Write } from './format.js'
+import type { RemoteServer } from './remote-server.js'
+
+interface Timed {
+  readonly deadline: number
+}
+
+interface PendingWrite extends Timed {
+  readonly write: Write
+}
+
+export interface BatchSender<Handler> {
+  sendReads(fetches: readonly Fetch[]): void
+  sendWrites(handlers: readonly Handler[]): void
+}
+
+/** Keys in one MGET, and records, markers and bytes in one script: more would delay the other clients of a server. */
+export const MAX_KEYS = 256
+const MAX_MARKERS = 1024
+const MAX_BYTES = 256 * 1024
+/** An idle server gets so many reads before the tick ends, and works on them while this client makes others. */
+const EARLY_READS = 32
+
+export class Batcher<Handler extends PendingWrite> {
+  #reads: Fetch[] = []
+  #writes: Handler[] = []
+  #isScheduled = false
+
+  constructor(
+    private readonly server: RemoteServer,
+    private readonly sender: BatchSender<Handler>,
+  ) {}
+
+  get hasReads(): boolean {
+    return this.#reads.length > 0
+  }
+
+  addRead(fetch: Fetch): void {
+    const { server } = this
+    const count = this.#reads.push(fetch)
+    this.#schedule()
+    if (count !== EARLY_READS || server.inFlight > 0 || this.#writes.length > 0) return
+    this.#flush()
+    server.deps.transport.flush(server.id)
+  }
+
+  addWrite(handler: Handler): void {
+    this.#writes.push(handler)
+    this.#schedule()
+  }
+
+  flushWrites(): void {
+    if (this.#writes.length > 0) this.#flush()
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled) return
+    this.#isScheduled = true
+    this.server.deps.transport.beforeFlush(this.#flush)
+  }
+
+  readonly #flush = (): void => {
+    this.#isScheduled = false
+    const reads = this.#reads
+    const writes = this.#writes
+    if (reads.length > 0) this.#reads = []
+    if (writes.length > 0) this.#writes = []
+    // Reads go first: a read that has to follow a write has flushed that write already.
+    for (const batch of inBatches(reads, READS, MAX_KEYS)) this.sender.sendReads(batch)
+    for (const batch of inBatches<Handler>(writes, WRITES, this.server.layout.maxWritesPerScript))
+      this.sender.sendWrites(batch)
+  }
+}
+
+/** What limits a batch. */
+interface Batching<Item> {
+  areAlike(a: Item, b: Item): boolean
+  bytesOf(item: Item): number
+  markersOf(item: Item): number
+}
+
+const READS: Batching<Fetch> = {
+  areAlike: (a, b) => a.headBytes > 0 === b.headBytes > 0,
+  bytesOf: () => 0,
+  markersOf: ({ moreKeys }) => moreKeys.length,
+}
+
+const WRITES: Batching<PendingWrite> = {
+  areAlike: ({ write: a }, { write: b }) =>
+    a.envelope[0] === b.envelope[0] &&
+    a.envelope.length >= LARGE_RECORD === b.envelope.length >= LARGE_RECORD &&
+    a.action > Action.expire === b.action > Action.expire,
+  bytesOf: ({ write }) => write.envelope.length,
+  markersOf: ({ write }) => write.markers.tags.length + write.markers.watched.length,
+}
+
+/** Commands of bounded size, in the order of their items, for calls that end at about the same time. */
+function inBatches<Item extends Timed>(
+  items: readonly Item[],
+  { areAlike, bytesOf, markersOf }: Batching<Item>,
+  maxItems: number,
+): (readonly Item[])[] {
+  if (items.length <= 1) return items.length === 0 ? [] : [items]
+  const batches: (readonly Item[])[] = []
+  let from = 0
+  let bytes = 0
+  let markers = 0
+  for (let i = 0; i < items.length; i++) {
+    const [item, first] = [items[i]!, items[from]!]
+    bytes += bytesOf(item)
+    markers += markersOf(item)
+    const isFull = i - from >= maxItems || bytes > MAX_BYTES || markers > MAX_MARKERS
+    if (i === from || !(isFull || Math.abs(item.deadline - first.deadline) > SAME_DEADLINE || !areAlike(item, first))) {
+      continue
+    }
+    batches.push(items.slice(from, i))
+    from = i
+    bytes = bytesOf(item)
+    markers = markersOf(item)
+  }
+  batches.push(from === 0 ? items : items.slice(from))
+  return batches
+}

@@ -1,0 +1,33 @@
+/** Pauses and deadlines for work that a caller awaits. Unlike the clock's own timers, these keep the process alive. */
+import type { Clock } from '@mtaio/core'
+import { keepAlive, release } from '../transport/keep-alive.js'
+
+export class Timers {
+  constructor(private readonly clock: Required<Clock>) {}
+
+  /** Keeps the process alive during work that mostly pauses. */
+  async keptAlive<R>(run: () => Promise<R>): Promise<R> {
+    keepAlive()
+    try {
+      return await run()
+    } finally {
+      release()
+    }
+  }
+
+  pause(ms: number): Promise<void> {
+    return this.keptAlive(() => new Promise((resolve) => void this.clock.setTimer(resolve, ms)))
+  }
+
+  /** Returns what `promise` resolves with, or `otherwise` at the deadline. */
+  until<R, Late>(deadline: number, promise: Promise<R>, otherwise: Late): Promise<R | Late> {
+    const { clock } = this
+    return this.keptAlive(
+      () =>
+        new Promise<R | Late>((resolve, reject) => {
+          const cancel = clock.setTimer(() => resolve(otherwise), Math.max(0, deadline - clock.now()))
+          promise.finally(cancel).then(resolve, reject)
+        }),
+    )
+  }
+}
