@@ -181,6 +181,20 @@ describe('each rule can fail', () => {
       /only the layout asks transport\./,
     ]),
     [
+      'a store that asks which layout it has',
+      rules.topology,
+      { 'packages/distributed/src/redis/store/a.ts': "replicas.layout.kind === 'slotted'" },
+      /only the layout asks layout\.kind/,
+    ],
+    [
+      'a store that imports one of the layouts',
+      rules.topology,
+      {
+        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/layouts/slotted-layout.ts'`,
+      },
+      /stay behind Layout/,
+    ],
+    [
       'a front that knows of slots',
       rules.topology,
       { 'packages/distributed/src/front/a.ts': 'store.set.layout.isSlotted' },
@@ -313,8 +327,8 @@ describe('each rule can fail', () => {
       'packages/distributed/src/redis/format/version.ts': 'export const x = Math.floor(1.5)',
       'packages/distributed/src/front/front.ts': `import 'packages/distributed/src/store/cache-store.ts'`,
       'packages/distributed/src/store/cache-store.ts': `import type { Clock } from 'packages/core/src/time/clock.ts'`,
-      'packages/distributed/src/redis/server/layout.ts': 'export const is = () => this.transport.isSlotted',
-      'packages/distributed/src/redis/store/reads.ts': 'export const is = (set) => set.layout.isSlotted',
+      'packages/distributed/src/redis/layouts/choose-layout.ts': 'export const is = () => this.transport.isSlotted',
+      'packages/distributed/src/redis/store/reads.ts': 'export const is = (replicas) => replicas.layout.groupsOf([])',
       'packages/distributed/src/redis/transport/resp-transport.ts': `import 'node:net'`,
       'packages/distributed/src/redis/transport/connect.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
     })

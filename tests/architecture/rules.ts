@@ -45,8 +45,9 @@ const FRONT = ['front', 'codec', 'store']
 const SOCKETS = /^(node:)?(net|tls|dgram|dns|http|https|http2)(\/|$)|^(ioredis|iovalkey|redis)$/
 /** The transport, and the tools that show servers to operators. */
 const KNOW_TOPOLOGIES = ['redis/transport', 'cli']
-/** The one file above the transport that asks it about hash slots. */
-const LAYOUT = 'packages/distributed/src/redis/server/layout.ts'
+/** Above the transport: the one file that asks whether there are hash slots, and the one that asks for the slot of a key. */
+const CHOOSES_LAYOUT = `${DISTRIBUTED}redis/layouts/choose-layout.ts`
+const KNOWS_SLOTS = `${DISTRIBUTED}redis/layouts/slots.ts`
 /** The members of `FormatSource`. None of them tells which formats a cache holds. */
 const FORMAT_SOURCE = /\.(current|check|whenChecked|refresh|refreshNow|hasChangedSince|beforeJudging)$/
 /** The one file of core that knows a runtime: `#runtime` under the conditions of package.json. */
@@ -135,13 +136,18 @@ export const seam: Rule = (graph) =>
 export const topology: Rule = (graph) => {
   const isAbove = (path: string): boolean =>
     packageOf(path) === 'distributed' && !KNOW_TOPOLOGIES.includes(roomOf(path))
-  const imports = each(graph, (file, imported) =>
-    isAbove(file.path) && imported.includes('/transport/topology/') ? 'only the transport knows topologies' : undefined,
-  )
+  const imports = each(graph, ({ path }, imported) => {
+    if (isAbove(path) && imported.includes('/transport/topology/')) return 'only the transport knows topologies'
+    const isImplementation = imported.startsWith(`${DISTRIBUTED}redis/layouts/`) && imported !== CHOOSES_LAYOUT
+    return isImplementation && roomOf(path) !== 'redis/layouts' ? 'the layouts stay behind Layout' : undefined
+  })
   const questions = [...graph.values()].flatMap(({ path, members }) => {
-    if (!isAbove(path) || path === LAYOUT) return []
-    const question = isInFront(path) ? /\.(isSlotted|slotOf)$/ : /^transport\.(isSlotted|slotOf)$/
-    return [...members].filter((name) => question.test(name)).map((name) => `${path}: only the layout asks ${name}`)
+    if (!isAbove(path)) return []
+    const isForbidden = (name: string): boolean =>
+      (name.endsWith('.isSlotted') && path !== CHOOSES_LAYOUT) ||
+      (name.endsWith('.slotOf') && path !== KNOWS_SLOTS) ||
+      (name === 'layout.kind' && roomOf(path) !== 'redis/legacy')
+    return [...members].filter(isForbidden).map((name) => `${path}: only the layout asks ${name}`)
   })
   return [...imports, ...questions]
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { at, entryWith, markerWith, NOW } from '../../../test-support/records.js'
-import { encodeRecord, STAMPS_AT } from './envelope.js'
+import { DELETION, decodeRecord, encodeRecord, GAP, STAMPS_AT } from './envelope.js'
 import { MAX_EXPIRATIONS, type Marker } from './marker.js'
-import { firstUnvouched, invalidationOf, type MarkerSource } from './verdict.js'
+import { firstUnvouched, invalidationOf, type MarkerSource, newestOf, verdictOn } from './verdict.js'
 import { instantOf, putWord, successorOf } from './version.js'
 
 const KEYS = ['space', 'tag']
@@ -80,5 +80,59 @@ describe('a record', () => {
   it('is stale since it was written where that expiration may have been forgotten', () => {
     const tag = expiredAt(...Array.from({ length: MAX_EXPIRATIONS }, (_, i) => 10 * (i + 1)))
     expect([judge(5, { tag })?.staleSince, judge(15, { tag })?.staleSince]).toEqual([NOW + 5, NOW + 20])
+  })
+})
+
+describe('the verdict of a read', () => {
+  const recordOf = (entry = entryWith({ tags: ['t'], expiresAt: NOW + 100, staleFor: 60_000 }), version = at(0)) => {
+    const bytes = encodeRecord(entry, version, { key: 'k', owner: 0, depth: 1 })
+    if (entry.tags.length > 0) for (const offset of [0, 4]) putWord(bytes, STAMPS_AT + offset, 1)
+    return decodeRecord(bytes, 'k')
+  }
+  const record = recordOf()
+  const holder = (markers = {}) => ({
+    ...serverWith({ space: markerWith(), tag: markerWith(), ...markers }),
+    record: record.bytes,
+  })
+  const empty = (markers = {}) => ({ ...holder(markers), record: undefined })
+  const MARKERS = { stamping: KEYS, ruling: KEYS }
+
+  it.each([
+    ['within its TTL', [holder()], 99, { state: 'live', isInDoubt: false }],
+    ['past its TTL', [holder()], 100, { state: 'stale', staleSince: NOW + 100 }],
+    ['past its stale time', [holder()], 60_100, { state: 'expired' }],
+    ['expired by a tag', [holder({ tag: expiredAt(5) })], 200, { state: 'stale', staleSince: NOW + 5, by: 'tag' }],
+    [
+      'deleted on a server that lacks it',
+      [holder(), empty({ tag: deletedAt(5) })],
+      9,
+      { state: 'invalidated', by: 'tag' },
+    ],
+    [
+      'whose holder has lost a marker',
+      [holder({ tag: null }), empty()],
+      9,
+      { state: 'unvouched', by: 'tag', isInDoubt: true },
+    ],
+    ['that one of two holders vouches for', [holder({ tag: null }), holder()], 9, { state: 'live', isInDoubt: true }],
+    ['with a marker that was not reached', [holder({ tag: undefined })], 9, { state: 'unknown' }],
+    [
+      'deleted, whatever was not reached',
+      [holder({ space: deletedAt(5), tag: undefined })],
+      9,
+      { state: 'invalidated' },
+    ],
+  ])('on a record %s', (_, copies, ms, verdict) => {
+    expect(verdictOn(record, MARKERS, copies, NOW + ms)).toMatchObject(verdict)
+  })
+
+  it('tells a deletion from a gap', () => {
+    const states = [DELETION, GAP].map((entry) => verdictOn(recordOf(entry), MARKERS, [], NOW).state)
+    expect(states).toEqual(['deleted', 'absent'])
+  })
+
+  it('is on the newest copy', () => {
+    const newer = { ...holder(), record: recordOf(DELETION, at(1)).bytes }
+    expect([newestOf([empty(), holder(), newer, holder()]), newestOf([empty()])]).toEqual([newer, undefined])
   })
 })

@@ -80,7 +80,7 @@ export class RedisStore implements CacheStore<Found> {
     const replica = replicas.byId(server)
     if (replica === undefined) return
     const evidence = replicas.formats.current.invalidations.evidenceForAll(new KeySpace(replicas.deps.root))
-    const canForget = replicas.layout.kind === 'single' && evidence !== undefined
+    const canForget = evidence !== undefined && replicas.layout.groupsOf(evidence).length === 1
     if (canForget) forgetEverythingOn(replicas, replica, evidence)
     if (isRepeated) return
     const outcome = canForget
