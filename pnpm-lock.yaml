@@ -436,6 +436,9 @@ importers:
       '@mtaio/core':
         specifier: workspace:*
         version: link:../packages/core
+      '@mtaio/decorators':
+        specifier: workspace:*
+        version: link:../packages/decorators
       '@mtaio/distributed':
         specifier: workspace:*
         version: link:../packages/distributed

@@ -1,20 +1,24 @@
 /**
  * `npm run simulate -- --seeds 20000`: runs simulated histories and checks them; see docs/replication.md. `--replay SEED` prints
- * one in full, `--mutations` tries every deliberate fault until it is found.
+ * one in full, or with `--shrink` only what breaks the rule. `--mutations` tries every deliberate fault until it is found.
  *
  * Exits with 0 if every guarantee held, with 1 if one was broken or a mutation was not found, and with 2 for an invalid option.
  */
+import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import { build } from 'esbuild'
+import { hasSqlite, sqliteNode } from '../scripts/lib/sqlite-node.mjs'
 
 const SELF = fileURLToPath(import.meta.url)
 const BUNDLE = fileURLToPath(new URL('../node_modules/.cache/simulation.mjs', import.meta.url))
 /** Seeds that a thread runs before it reports. */
 const BLOCK = 250
 
-if (isMainThread) await main()
+// Some histories are about a file.
+if (!hasSqlite) process.exit(spawnSync(sqliteNode(), process.argv.slice(1), { stdio: 'inherit' }).status ?? 1)
+else if (isMainThread) await main()
 else await work()
 
 async function main() {
@@ -26,6 +30,7 @@ async function main() {
       most: { type: 'string', default: '10' },
       scenario: { type: 'string' },
       replay: { type: 'string' },
+      shrink: { type: 'boolean', default: false },
       mutation: { type: 'string' },
       mutations: { type: 'boolean', default: false },
     },
@@ -36,7 +41,11 @@ async function main() {
   const { scenario, mutation } = values
   if (values.replay !== undefined) {
     const chosen = mutation === undefined ? undefined : mutationNamed(mutation)
-    const reported = await replay(integerOf('replay', values.replay), { scenario, mutation: chosen })
+    const reported = await replay(integerOf('replay', values.replay), {
+      scenario,
+      mutation: chosen,
+      shrink: values.shrink,
+    })
     console.log(reported.trace.join('\n'))
     console.log(`\nseed ${reported.seed}, scenario '${reported.scenario}'`)
     for (const { rule, says } of reported.violations) console.log(`${rule}: ${says}`)
@@ -117,7 +126,8 @@ function bundle() {
     '@mtaio/policies/advice': source('policies/src/advice/index.ts'),
     '@mtaio/core': source('core/src/index.ts'),
     '@mtaio/core/engine': source('core/src/engine.ts'),
-    '#runtime': source('core/src/runtime/other.ts'),
+    '#runtime': source('core/src/runtime/node.ts'),
+    '@mtaio/decorators': source('decorators/src/index.ts'),
     '#compat': source('core/src/local/compat/other.ts'),
   }
   return build({

@@ -1,6 +1,6 @@
 /** The calls of an application, at a steady rate: callers keep arriving while earlier ones wait, as requests do. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { RecordedClient, SeededRandom } from '../faults/history.js'
+import { type RecordedClient, recordGetOrSet, type SeededRandom } from '../faults/history.js'
 
 /** Enough that a lost change is read before its key changes again. */
 export const KEYS = Array.from({ length: 2000 }, (_, index) => `user:${index}`)
@@ -19,7 +19,7 @@ export function tagsOf(key: string): string[] {
 }
 
 /** Returns a function that makes one call, by any of the clients. Each value is unique, so a read names its write. */
-export function applicationCalls(clients: readonly RecordedClient[], random: SeededRandom): () => Promise<void> {
+export function applicationCalls(clients: readonly RecordedClient[], random: SeededRandom): () => Promise<unknown> {
   let values = 0
   return () => {
     const client = random.pick(clients)
@@ -29,9 +29,9 @@ export function applicationCalls(clients: readonly RecordedClient[], random: See
       case 'get':
         return client.get(key)
       case 'getOrSet':
-        return client.getOrSet(key, value, () => sleep(LOAD_MS), LOAD_MS, { tags: tagsOf(key) })
+        return recordGetOrSet(client, key, { value, work: () => sleep(LOAD_MS) }, { tags: tagsOf(key) })
       case 'set':
-        return client.set(key, value, tagsOf(key))
+        return client.set(key, value, { tags: tagsOf(key) })
       case 'delete':
         return client.delete(key)
       case 'deleteByTag':
@@ -41,8 +41,8 @@ export function applicationCalls(clients: readonly RecordedClient[], random: See
 }
 
 /** Begins `perSecond` calls per second until the signal aborts, and resolves when all have ended. */
-export async function callAtRate(perSecond: number, call: () => Promise<void>, signal: AbortSignal): Promise<void> {
-  const calls: Promise<void>[] = []
+export async function callAtRate(perSecond: number, call: () => Promise<unknown>, signal: AbortSignal): Promise<void> {
+  const calls: Promise<unknown>[] = []
   let nextAt = performance.now()
   while (!signal.aborted) {
     const now = performance.now()

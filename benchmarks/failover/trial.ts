@@ -1,7 +1,14 @@
 /** One scenario under load: four clients, two of them with a near cache, before, during and after the disturbance. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DistributedCache } from '@mtaio/distributed'
-import { type Call, HistoryRecorder, MAX_STALENESS, SeededRandom, type Violation } from '../faults/history.js'
+import {
+  type Call,
+  HistoryRecorder,
+  MAX_STALENESS,
+  RecordedClient,
+  SeededRandom,
+  type Violation,
+} from '../faults/history.js'
 import { until } from '../test-support.js'
 import { countPresent, DELETIONS_PER_SECOND, Deletions } from './deletions.js'
 import type { Outcome } from './results.js'
@@ -39,8 +46,8 @@ export async function runTrial(scenario: Scenario, { rate, seed }: TrialOptions)
     const deletions = new Deletions(caches)
     await deletions.store()
     const recorder = new HistoryRecorder(() => performance.now())
-    const clients = names.map((name, i) =>
-      recorder.over(name, caches[i], { lag: NEAR.includes(name) ? MAX_STALENESS : 0 }),
+    const clients = names.map(
+      (name, i) => new RecordedClient(recorder, name, caches[i], { lag: NEAR.includes(name) ? MAX_STALENESS : 0 }),
     )
 
     const stop = new AbortController()

@@ -1,6 +1,6 @@
 import { TTLCache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
-import { HistoryRecorder } from '../faults/history.js'
+import { HistoryRecorder, RecordedClient } from '../faults/history.js'
 import { Deletions } from './deletions.js'
 import { tagsOf } from './traffic.js'
 import { wrongReads } from './verdict.js'
@@ -9,9 +9,12 @@ import { wrongReads } from './verdict.js'
 async function laggingReplica() {
   const recorder = new HistoryRecorder(() => 0)
   const [master, replica] = [new TTLCache<string>(), new TTLCache<string>()]
-  const [writer, reader] = [recorder.over('writer', master), recorder.over('reader', replica)]
+  const [writer, reader] = [
+    new RecordedClient(recorder, 'writer', master),
+    new RecordedClient(recorder, 'reader', replica),
+  ]
   for (const key of ['user:1', 'user:2', 'user:4']) {
-    await writer.set(key, `old ${key}`, tagsOf(key))
+    await writer.set(key, `old ${key}`, { tags: tagsOf(key) })
     await replica.set(key, `old ${key}`)
   }
   const rules = async (client = 'reader') => {

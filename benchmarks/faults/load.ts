@@ -1,5 +1,5 @@
 /** The calls of clients to a cache under attack: every operation, on few keys, each value unique. */
-import type { RecordedClient, SeededRandom } from './history.js'
+import { type RecordedClient, recordGetOrSet, type SeededRandom } from './history.js'
 import type { HotKeys } from './hot-keys.js'
 
 const TAGS = ['red', 'blue']
@@ -14,6 +14,8 @@ const PADDINGS = [0, 0, 0, 300, 40_000]
 
 /** ms */
 const LOAD_TIMES = [0, 5, 100]
+/** A caller that has joined a load which was invalidated waits for one more, ms. */
+export const LOAD_TIME = 2 * Math.max(...LOAD_TIMES)
 
 export interface Worker {
   readonly client: RecordedClient
@@ -31,7 +33,7 @@ export async function work(worker: Worker, isOver: () => boolean): Promise<void>
   }
 }
 
-function makeCall({ client, keys, random, unique }: Worker): Promise<void> {
+function makeCall({ client, keys, random, unique }: Worker): Promise<unknown> {
   const key = random.pick(keys.current)
   const value = `${unique()}${'.'.repeat(random.pick(PADDINGS))}`
   const tags = TAGS.filter(() => random.chance(0.25))
@@ -41,16 +43,17 @@ function makeCall({ client, keys, random, unique }: Worker): Promise<void> {
     case 'getMany':
       return client.getMany(keys.current)
     case 'set':
-      return client.set(key, value, tags)
+      return client.set(key, value, { tags })
     case 'add':
       return client.add(key, value)
     case 'delete':
       return client.delete(key)
     case 'getOrSet': {
       const ms = random.pick(LOAD_TIMES)
-      // It may join the load of another caller, which may be the longest.
-      const longest = Math.max(...LOAD_TIMES)
-      return client.getOrSet(key, value, () => sleep(ms), longest, { tags, namesTagsLate: random.chance(0.5) })
+      const script = { value, work: () => sleep(ms) }
+      return random.chance(0.5)
+        ? recordGetOrSet(client, key, { ...script, lateTags: tags })
+        : recordGetOrSet(client, key, script, { tags })
     }
     case 'commit':
       return client.commit(new Map(keys.pair.map((each) => [each, value])))

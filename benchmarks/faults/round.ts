@@ -2,9 +2,16 @@
 import { DistributedCache } from '@mtaio/distributed'
 import { drawTroubles } from './attack-plan.js'
 import { inflict } from './battle.js'
-import { type Call, HistoryRecorder, MAX_STALENESS, type SeededRandom, type Violation } from './history.js'
+import {
+  type Call,
+  HistoryRecorder,
+  MAX_STALENESS,
+  RecordedClient,
+  type SeededRandom,
+  type Violation,
+} from './history.js'
 import { HotKeys } from './hot-keys.js'
-import { sleep, work } from './load.js'
+import { LOAD_TIME, sleep, work } from './load.js'
 import type { Member } from './member.js'
 import type { Attack, Profile } from './profile.js'
 import type { TimedTrouble } from './trouble.js'
@@ -57,7 +64,9 @@ export async function runRound(options: RoundOptions): Promise<Round> {
   // Fills that found too few nodes: their callers have their values.
   for (const cache of caches) cache.on('error', () => undefined)
   const lag = profile.settings.nearCache ? MAX_STALENESS : 0
-  const clients = caches.map((cache, i) => recorder.over(`c${i + 1}`, cache, { lag }))
+  const clients = caches.map(
+    (cache, i) => new RecordedClient(recorder, `c${i + 1}`, cache, { lag, loadTime: LOAD_TIME }),
+  )
   const found: Violation[] = []
   const onRejection = (reason: unknown) =>
     found.push({ rule: 'rejection', says: String((reason as Error)?.stack ?? reason) })

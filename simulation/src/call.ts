@@ -1,44 +1,92 @@
-/** One call of a client to a cache, as its caller saw it. The checkers judge it. */
+/** What one call of a client did to one key, as its caller saw it. The checkers judge these records. */
 
 /**
- * `write` and `delete` one key; `read` one; `clear` all, or those of a prefix; `invalidate` what carries a tag. A `fill` is
- * the write of a loaded value, which happens only if nothing has changed since its load began.
+ * `write`, `delete`, `touch` or `read` one key; `clear` all, or those of a prefix; `invalidate` what carries a tag. A `fill` is a
+ * load, whose value is written only if nothing has changed since the load began.
  */
-export type CallKind = 'read' | 'write' | 'delete' | 'clear' | 'invalidate' | 'fill'
+export type CallKind = 'read' | 'write' | 'delete' | 'touch' | 'clear' | 'invalidate' | 'fill'
 
-export interface Call {
+/** The value of a read that only learned that the key is there, and of a write whose value is not known. */
+export const SOME_VALUE = 'some value'
+/** What a caller gets of a load that found no row. */
+export const NO_ROW = 'no row'
+
+/** What is known of a call when it begins. Times are in ms. Keys, prefixes and tags begin with their namespace: `n/key`. */
+export interface CallFacts {
   readonly kind: CallKind
-  /** The client that made it. */
-  readonly client: string
   /** `undefined` for all keys: `clear` and `invalidate`. */
   readonly key: string | undefined
-  /** Of a `clear`: it concerns the keys that begin with this; all, where it is empty. */
+  /** Of a `clear`: it concerns the keys that begin with this; all, if it is empty. */
   readonly prefix: string
-  /** The value that was written or read; `undefined` if there was none. Every written value is unique. */
+  /** The value that was written or read; `undefined` if there was none. No value is written twice under one key. */
   value: string | undefined
   /** Tags of what was written; of an invalidation, the one tag. */
   readonly tags: readonly string[]
-  /** The TTL of the written value, ms. */
+  /** How long what was written or touched lives at most. */
   readonly life: number
-  /** The instant of its beginning, and of its end: numbers in the order in which things happened in one process. */
-  readonly start: number
-  /** `Infinity` while it has not ended or where its outcome is unknown: it may take effect at any later time. */
-  end: number
-  /** The same in ms on one clock, for what expires and for deadlines. */
-  readonly startedAt: number
-  endedAt: number
-  /** Whether it failed and certainly did nothing. */
-  isVoid: boolean
-  /** Its error. */
-  error: unknown
+  /** How long it lives at most without a read. */
+  readonly sliding: number
+  /** How long after its TTL a written value is kept, or a read may return one. */
+  readonly staleFor: number
+  /** Whether a deletion or invalidation leaves a stale value: `expire` and `expireByTag`. */
+  readonly isExpiry: boolean
+  readonly fingerprint: string | undefined
+  /** Whether it has its place among the calls of its client from its beginning, also if it is not awaited. */
+  readonly isOrdered: boolean
+  /** Whether a change that fails in an outage is queued, and removes the old value later. */
+  readonly isQueued: boolean
   /** Whether it was made at the end, without faults: then all clients must read the same. */
   readonly isFinal: boolean
   /** How many times the budget of one operation it may take. */
   readonly budgets: number
   /** For a read: it may miss changes of other clients within so many ms before it began. */
   readonly lag: number
-  /** ms that it may take beyond that: what a user's own load takes, and for how long its process was stopped. */
+  /** How long it may take beyond its budgets: what a user's own load takes, and for how long its process was stopped. */
   spare: number
+  /** For a read that may load: how long it waits for a load. `undefined` for all other calls. */
+  readonly timeout: number | undefined
+  /** For a read that loads in any case, and for its fill. */
+  readonly isForced: boolean
+  /** Of a fill. */
+  readonly load: LoadFacts | undefined
+}
+
+export interface LoadFacts {
+  /** The read that has started it. */
+  readonly caller: Call
+  /** `'value'`: it may be stored. `'not stored'`: only for the callers that share the load. `'private'`: only for its own caller. */
+  readonly result: 'value' | 'not stored' | 'failure' | 'private'
+  /** Whether a store may decline its value although nothing has changed. */
+  readonly mayBeDeclined: boolean
+  readonly namesTagsLate: boolean
+  /** Whether the clients take turns: then it waits for the others' loads. */
+  readonly isShared: boolean
+  /** The reads of other keys that its value was made of. */
+  readonly parts: Call[]
+  /** Whether its value also carries the tags of its parts. */
+  readonly inheritsTags: boolean
+}
+
+/** Instants are numbers in the order in which things happened. The fields that end in `At` are the same in ms. */
+export interface Call extends CallFacts {
+  readonly client: string
+  readonly start: number
+  /** `Infinity` while it has not ended or if its outcome is unknown: it may take effect at any later time. */
+  end: number
+  /** When its caller was told that a queued change has failed; else `Infinity`. */
+  queued: number
+  /** When the queue that held it was certainly delivered; else `Infinity`. */
+  delivered: number
+  readonly startedAt: number
+  /** For a fill: when its load was over. */
+  endedAt: number
+  /** Whether it certainly did nothing. */
+  isVoid: boolean
+  error: unknown
+  /** For a read: whether its call replaced in the same step what it had read. */
+  isAtomic: boolean
+  /** For a read that may load: whether it went on without the cache. */
+  isDegraded: boolean
 }
 
 /** The calls that concern a key, in the order of their beginnings. */
@@ -59,10 +107,21 @@ export function hasSaid({ kind, end, isVoid }: Call): boolean {
 }
 
 /** A call in one line. */
-export function describeCall({ kind, client, key, prefix, value, tags, start, end, error }: Call): string {
-  const all = prefix === '' ? 'everything' : `everything from ${prefix}`
-  const what = key === undefined ? (kind === 'invalidate' ? `tag ${tags[0]}` : all) : key
-  const shown = kind === 'delete' || key === undefined ? '' : ` ${kind === 'read' ? '→' : '='} ${value ?? 'nothing'}`
+export function describeCall(call: Call): string {
+  const { kind, client, value, start, end, error } = call
+  const hasValue = kind === 'read' || kind === 'write' || kind === 'fill'
+  const shown = hasValue ? ` ${kind === 'read' ? '→' : '='} ${value ?? 'nothing'}` : ''
   const until = end < Number.POSITIVE_INFINITY ? String(end) : error === undefined ? '…' : `failed`
-  return `${kind} ${what}${shown} by ${client} [${start}–${until}]`
+  return `${verbOf(call)} ${objectOf(call)}${shown} by ${client} [${start}–${until}]`
+}
+
+function verbOf({ kind, isExpiry, staleFor, isForced }: Call): string {
+  if (isExpiry) return 'expire'
+  if (isForced) return `forced ${kind}`
+  return kind === 'read' && staleFor > 0 ? 'read (may be stale)' : kind
+}
+
+function objectOf({ kind, key, prefix, tags }: Call): string {
+  if (kind === 'invalidate') return `tag ${tags[0]}`
+  return key ?? (prefix === '' ? 'everything' : `everything from ${prefix}`)
 }

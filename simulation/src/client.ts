@@ -11,7 +11,8 @@ import {
 import { slotOf } from '../../packages/distributed/src/redis/format/slot.js'
 import type { ReplicaSet } from '../../packages/distributed/src/redis/replicas/replica-set.js'
 import { ClusterClock } from '../../packages/distributed/src/redis/server/cluster-clock.js'
-import { KEYS } from './keys.js'
+import { MAX_HINTS } from '../../packages/distributed/src/redis/server/hints.js'
+import { COUNTER, KEYS, NAMESPACES } from './keys.js'
 import type { SimulatedNetwork } from './network.js'
 import { Process } from './process.js'
 import type { SeededRandom } from './seeded-random.js'
@@ -21,9 +22,15 @@ import type { VirtualTime } from './virtual-time.js'
 export const EPOCH = 1_700_000_000_000
 
 /** Of a Redis Cluster only these slots have entries, which saves each `clear` 16,000 commands. */
-const SLOTS = [...new Set(KEYS.map((key) => slotOf(`mtaio:${key}`)))]
+const SLOTS = [
+  ...new Set(
+    NAMESPACES.flatMap((path) => [...KEYS, COUNTER].map((key) => slotOf(`mtaio${path && `/${path}`}:${key}`))),
+  ),
+]
 
-export type Settings = Omit<DistributedCacheOptions<string>, 'nodes' | 'clock'>
+const FLOOD = Array.from({ length: MAX_HINTS }, (_, number) => `other ${number}`)
+
+export type Settings = Omit<DistributedCacheOptions, 'nodes' | 'clock'>
 
 export class SimulatedClient {
   readonly process: Process
@@ -43,10 +50,7 @@ export class SimulatedClient {
   ) {
     const process = new Process(time)
     this.process = process
-    const clock = {
-      now: () => time.now,
-      setTimer: (fire: () => void, delay: number) => time.schedule(() => process.run(fire), delay),
-    }
+    const { clock } = process
     const { root, store } = assemble(checkDistributedOptions({ ...settings, nodes, clock }), {
       transport: network.transportOf(name, process),
       clock,
@@ -58,5 +62,13 @@ export class SimulatedClient {
     this.near = root.state.entries.client.near
     this.cache = new Front(root) as unknown as ClusterCache<string>
     this.cache.on('error', () => undefined)
+  }
+
+  /** Fills the queue of each node that is away. That many real deletions would cost as much as a thousand histories. */
+  floodQueues(): void {
+    const send = async (): Promise<undefined> => undefined
+    for (const { hints } of this.set.replicas) {
+      if (hints.size > 0) for (const id of FLOOD) hints.add({ id, send })
+    }
   }
 }

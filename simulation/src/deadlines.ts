@@ -1,10 +1,14 @@
 /** Checks that every call ends by its deadline, and fails only with documented errors. */
-import { CacheConnectionError, CacheError, CacheTimeoutError, CacheTransactionError } from '@mtaio/exceptions'
+import { CacheClosedError, CacheConnectionError, CacheError, CacheTransactionError } from '@mtaio/exceptions'
 import { type Call, describeCall } from './call.js'
+import { isNoRow, SourceError } from './recorded-load.js'
 import type { Violation } from './violation.js'
 
 /** A timer may be late by so much in the machine's own terms, ms. */
 const GRACE = 1
+
+/** The reason of the signals that end calls. */
+export class CallerLeft extends Error {}
 
 /** Calls that took longer than their budgets. @param operationTimeout - the budget of one operation, ms */
 export function overdue(calls: readonly Call[], operationTimeout: number): Violation[] {
@@ -20,16 +24,15 @@ export function overdue(calls: readonly Call[], operationTimeout: number): Viola
 /** Calls that failed with an error that is not documented for failing nodes. */
 export function unexpectedErrors(calls: readonly Call[]): Violation[] {
   return calls.flatMap((call) => {
-    if (call.error === undefined || isExpected(call.error)) return []
+    if (call.error === undefined || isExpected(call)) return []
     return [{ rule: 'error', says: `${describeCall(call)}: ${String((call.error as Error)?.stack ?? call.error)}` }]
   })
 }
 
-function isExpected(error: unknown): boolean {
-  if (error instanceof CacheTransactionError) return true
-  return (
-    error instanceof CacheConnectionError ||
-    error instanceof CacheTimeoutError ||
-    (error instanceof CacheError && error.code === 'CONTENDED')
-  )
+function isExpected({ error, timeout }: Call): boolean {
+  const code = error instanceof CacheError ? error.code : undefined
+  const isOfLoad = error instanceof SourceError || isNoRow(error) || code === 'TIMEOUT'
+  if (isOfLoad && timeout !== undefined) return true
+  const expected = [CacheConnectionError, CacheTransactionError, CacheClosedError, CallerLeft]
+  return code === 'CONTENDED' || expected.some((type) => error instanceof type)
 }

@@ -20,7 +20,11 @@ export function disagreements(calls: readonly Call[]): Violation[] {
     seen.set(key, answers)
   }
   for (const [key, answers] of seen) {
-    if (answers.size <= 1) continue
+    // A value may expire between two of the reads.
+    const mayExpire = calls.some(
+      (call) => call.key === key && Math.min(call.life, call.sliding) < Number.POSITIVE_INFINITY,
+    )
+    if (answers.size <= 1 || mayExpire) continue
     const reported = [...answers].map(([value, client]) => `${client} sees ${value}`).join(', ')
     violations.push({ rule: 'convergence', says: `no fault is left, and under ${key} ${reported}` })
   }

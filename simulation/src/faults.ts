@@ -1,40 +1,38 @@
 /** The faults of one history and their times, drawn from its seed within the limits of its scenario. */
 import type { Quorums } from '../../packages/distributed/src/redis/server/quorums.js'
 import type { SimulatedClient } from './client.js'
+import type { Fault, Member, Members } from './deployment.js'
 import type { Cut, NetworkConditions, SimulatedNetwork } from './network.js'
 import type { SimulatedNode } from './node.js'
 import type { Scenario } from './scenarios.js'
 import type { SeededRandom } from './seeded-random.js'
 
-/** The parts that faults affect. */
+/** What the faults of servers are drawn for. */
 export interface Targets {
   readonly network: SimulatedNetwork
   readonly nodes: ReadonlyMap<string, SimulatedNode>
-  client(place: number): SimulatedClient
-  /** The client in this place dies, and another one starts. */
-  replace(place: number): void
-  /** A stopped client goes on. */
-  resume(place: number): void
+  readonly quorums: Quorums
+  readonly clients: number
+  /** When the last call is made, ms. */
+  readonly span: number
 }
 
-export interface Fault {
-  readonly at: number
+/** A time in which the store takes no change. */
+export interface Outage {
   readonly says: string
-  readonly isTrouble: boolean
-  apply(targets: Targets): void
+  begin(members: Members): void
+  end(members: Members): void
+  /** Makes a client queue more changes than it can keep. */
+  flood(member: Member): void
 }
 
 /** The maximum error of a client's date, ms. */
 export const SKEW = 3_600_000
 
-export function drawFaults(
-  random: SeededRandom,
-  { faults, nodes: count, isFull = false, operations }: Scenario,
-  { write }: Quorums,
-  nodes: readonly string[],
-  clients: number,
-  span: number,
-): Fault[] {
+export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Targets): Fault[] {
+  const { faults, isFull = false, operations } = scenario
+  const { network, quorums, clients, span } = targets
+  const nodes = [...targets.nodes.values()]
   const drawn: Fault[] = []
   const at = () => random.between(0, span)
   const add = (when: number, says: string, apply: Fault['apply'], isTrouble = true) =>
@@ -43,13 +41,17 @@ export function drawFaults(
   for (let jumps = random.integer(3); jumps > 0; jumps--) {
     const [place, skew] = [random.integer(clients), random.between(-SKEW, SKEW)]
     add(at(), `the date of client ${place} jumps to ${Math.round(skew)} ms ahead`, (on) => {
-      on.client(place).skew = skew
+      const client = on.at(place) as SimulatedClient
+      client.skew = skew
     })
   }
   if (faults !== 'one-node' && random.chance(0.3)) {
     const place = random.integer(clients)
-    add(at(), `client ${place} dies, and another one starts`, (on) => on.replace(place))
+    add(at(), `client ${place} dies, and another one starts`, (on) => on.replace(place, 'dies'))
   }
+  if (operations === 'all' && faults !== 'one-node' && !isStormy(faults))
+    drawn.push(...drawClosing(random, clients, span))
+  if (faults === 'outage') drawn.push(...drawOutages(random, clients, span, () => drawOutage(random, targets), 0.1))
 
   const trouble = (from: number, until: number, canStop: boolean) => {
     const node = random.pick(nodes)
@@ -57,21 +59,16 @@ export function drawFaults(
     const times = random.between(20, 1000)
     const cut = random.pick<Cut>(['to', 'back', 'both'])
     const pairs: [string, Fault['apply'], Fault['apply']][] = [
-      [`${node} is down`, (on) => on.nodes.get(node)!.goDown(), (on) => on.nodes.get(node)!.comeBack()],
+      [`${node.id} is down`, () => node.goDown(), () => node.comeBack()],
+      [`${node.id} is ${Math.round(times)} times slower`, () => node.slowDown(times), () => node.slowDown(1)],
+      [`${node.id} stops`, () => node.process.stop(), () => void node.process.goOn()],
       [
-        `${node} is ${Math.round(times)} times slower`,
-        (on) => on.nodes.get(node)!.slowDown(times),
-        (on) => on.nodes.get(node)!.slowDown(1),
-      ],
-      [`${node} stops`, (on) => on.nodes.get(node)!.process.stop(), (on) => void on.nodes.get(node)!.process.goOn()],
-      [
-        `client ${place} is cut off (${cut}) from ${node}`,
-        (on) => on.network.cut(on.client(place).name, node, cut),
-        (on) => on.network.cut(on.client(place).name, node, undefined),
+        `client ${place} is cut off (${cut}) from ${node.id}`,
+        (on) => network.cut(on.at(place).name, node.id, cut),
+        (on) => network.cut(on.at(place).name, node.id, undefined),
       ],
     ]
-    if (canStop)
-      pairs.push([`client ${place} stops`, (on) => on.client(place).process.stop(), (on) => on.resume(place)])
+    if (canStop) pairs.push([`client ${place} stops`, (on) => on.at(place).process.stop(), (on) => on.resume(place)])
     const [says, begin, end] = random.pick(pairs)
     add(from, says, begin)
     add(until, `no more: ${says}`, end, false)
@@ -86,8 +83,8 @@ export function drawFaults(
     const [from, shard] = [at(), random.integer(3)]
     const setDown =
       (down: number | undefined): Fault['apply'] =>
-      (on) => {
-        on.nodes.get(nodes[0]!)!.downShard = down
+      () => {
+        nodes[0]!.downShard = down
       }
     add(from, `shard ${shard} is down`, setDown(shard))
     add(from + random.between(1, 4000), 'all shards are up', setDown(undefined), false)
@@ -103,28 +100,85 @@ export function drawFaults(
   }
   for (let more = isFull ? 2 + random.integer(6) : 0; more > 0; more--) {
     const node = random.pick(nodes)
-    const [share, drawn] = [random.pick([0.3, 0.7, 1]), random.fork()]
-    const evict: Fault['apply'] = (on) => on.nodes.get(node)!.evict(() => drawn.chance(share), 'getOrSet' in operations)
-    add(at(), `${node} evicts ${share * 100} % of its keys`, evict)
+    const [share, chooser] = [random.pick([0.3, 0.7, 1]), random.fork()]
+    const hasLoads = operations === 'all' || 'getOrSet' in operations
+    const says = `${node.id} evicts ${share * 100} % of its keys`
+    const apply = (): void => node.evict(() => chooser.chance(share), hasLoads)
+    drawn.push({ at: at(), says, apply, isTrouble: true, losesEntries: true })
   }
-  const losses = faults === 'anything' ? count : faults === 'loss' || faults === 'snapshot' ? write - 1 : 0
+  const losses =
+    faults === 'anything' ? nodes.length : faults === 'loss' || faults === 'snapshot' ? quorums.write - 1 : 0
   const losable = [...nodes].sort(() => random.next() - 0.5).slice(0, losses)
   if (losable.length > 0) {
     for (let more = 1 + random.integer(3); more > 0; more--) {
       const node = random.pick(losable)
       const when = at()
-      add(when, `${node} is down`, (on) => on.nodes.get(node)!.goDown())
+      add(when, `${node.id} is down`, () => node.goDown())
       const hasSnapshot = faults === 'snapshot'
-      if (hasSnapshot)
-        add(random.between(0, when), `${node} saves a snapshot`, (on) => on.nodes.get(node)!.takeSnapshot(), false)
-      add(when + random.between(1, 1500), `${node} restarts ${hasSnapshot ? 'from it' : 'empty'}`, (on) => {
-        if (hasSnapshot) on.nodes.get(node)!.restartFromSnapshot()
-        else on.nodes.get(node)!.restartEmpty()
-        on.nodes.get(node)!.comeBack()
+      if (hasSnapshot) add(random.between(0, when), `${node.id} saves a snapshot`, () => node.takeSnapshot(), false)
+      add(when + random.between(1, 1500), `${node.id} restarts ${hasSnapshot ? 'from it' : 'empty'}`, () => {
+        if (hasSnapshot) node.restartFromSnapshot()
+        else node.restartEmpty()
+        node.comeBack()
       })
     }
   }
   return drawn
+}
+
+/** Now and then a client closes its cache in the middle of its calls. */
+export function drawClosing(random: SeededRandom, clients: number, span: number): Fault[] {
+  if (!random.chance(0.15)) return []
+  const place = random.integer(clients)
+  const says = `client ${place} closes its cache, and another one starts`
+  return [{ at: random.between(0, span), says, isTrouble: true, apply: (on) => on.replace(place, 'closes') }]
+}
+
+/** One or two outages, most of them longer than a call waits. @param floodShare - of the outages in which a queue overflows */
+export function drawOutages(
+  random: SeededRandom,
+  clients: number,
+  span: number,
+  draw: () => Outage,
+  floodShare: number,
+): Fault[] {
+  const faults: Fault[] = []
+  let from = random.between(0, span)
+  for (let more = 1 + random.integer(2); more > 0; more--) {
+    const { says, begin, end, flood } = draw()
+    const until = from + (random.chance(0.2) ? random.between(1, 2000) : random.between(2000, 6000))
+    faults.push({ at: from, says, isTrouble: true, apply: begin })
+    if (random.chance(floodShare)) {
+      const place = random.integer(clients)
+      const overflow = `the queue of client ${place} overflows`
+      const apply = (on: Members): void => flood(on.at(place))
+      const at = random.chance(0.5) ? from : random.between(from, until)
+      faults.push({ at, says: overflow, isTrouble: true, losesEntries: true, apply })
+    }
+    faults.push({ at: until, says: `no more: ${says}`, isTrouble: false, apply: end })
+    from = until + random.between(0, 3000)
+  }
+  return faults
+}
+
+/** All servers are down, or one client reaches none of them. */
+function drawOutage(random: SeededRandom, { nodes, network, clients }: Targets): Outage {
+  const flood = (member: Member): void => (member as SimulatedClient).floodQueues()
+  const forEachNode = (change: (node: SimulatedNode, on: Members) => void) => (on: Members) => {
+    for (const node of nodes.values()) change(node, on)
+  }
+  if (random.chance(0.4)) {
+    const [begin, end] = [forEachNode((node) => node.goDown()), forEachNode((node) => node.comeBack())]
+    return { says: 'all nodes are down', begin, end, flood }
+  }
+  const place = random.integer(clients)
+  const cut = (how: Cut | undefined) => forEachNode((node, on) => network.cut(on.at(place).name, node.id, how))
+  return {
+    says: `client ${place} is cut off`,
+    begin: cut(random.pick<Cut>(['both', 'both', 'back'])),
+    end: cut(undefined),
+    flood,
+  }
 }
 
 function isStormy(faults: Scenario['faults']): boolean {

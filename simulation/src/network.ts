@@ -3,7 +3,7 @@
  * `Transport` documents, and nothing more.
  */
 import type { CancelTimer } from '@mtaio/core'
-import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { CacheClosedError, CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import { errorOfReply } from '../../packages/distributed/src/redis/transport/errors.js'
 import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
 import type { ReplyHandler, SendOptions, Transport } from '../../packages/distributed/src/redis/transport/transport.js'
@@ -63,9 +63,11 @@ export class SimulatedNetwork {
     /** For each node, how often it had restarted when a connection to it was opened. */
     const connected = new Map<string, number>()
     let flushes: (() => void)[] = []
+    let isClosed = false
     return {
       isSlotted: [...this.nodes.values()].some(({ isSlotted }) => isSlotted),
       send: (id, command, options, handler) => {
+        if (isClosed) return queueMicrotask(() => handler.onError(new CacheClosedError('the cache is closed'), false))
         const node = this.nodes.get(id)!
         const { slowAt = Number.POSITIVE_INFINITY } = handler
         let isOver = false
@@ -115,7 +117,9 @@ export class SimulatedNetwork {
       },
       addNode: () => undefined,
       removeNode: () => undefined,
-      close: () => void process.die(),
+      close: () => {
+        isClosed = true
+      },
     }
   }
 

@@ -1,4 +1,5 @@
 /** A process that runs timers and receives messages. It can be stopped for a while, and it can die. */
+import type { Clock } from '@mtaio/core'
 import type { VirtualTime } from './virtual-time.js'
 
 export class Process {
@@ -6,6 +7,12 @@ export class Process {
   private stoppedAt = 0
   /** Events that arrived while it was stopped. */
   private held: (() => void)[] = []
+
+  /** Its timers wait while it is stopped. */
+  readonly clock: Required<Clock> = {
+    now: () => this.time.now,
+    setTimer: (fire, delay) => this.time.schedule(() => this.run(fire), delay),
+  }
 
   constructor(private readonly time: VirtualTime) {}
 

@@ -1,5 +1,7 @@
 /** The scenarios of histories: settings, calls, and the faults under which each guarantee must hold. */
+import type { GetOrSetOptions } from '@mtaio/core'
 import type { Settings } from './client.js'
+import type { OperationName } from './operations.js'
 
 /**
  * `'regular'`: a read sees the latest completed write or a newer one. `'converging'`: clients agree once all faults have
@@ -13,40 +15,28 @@ export type Promised = 'regular' | 'converging'
  * - `'calm'`: messages overtake and repeat each other, dates are wrong, clients die; nodes answer soon.
  * - `'storm'`: also messages are lost or take seconds, connections are cut in either direction, nodes are slow or down and
  *   come back with their data, nodes and clients stop for seconds.
+ * - `'outage'`: as calm, and for some seconds all nodes are down, a client reaches none, or the file is locked. Its queue may overflow.
  * - `'loss'`: as calm, and fewer nodes than a write quorum restart empty.
  * - `'snapshot'`: as calm, and fewer nodes than a write quorum restart from a snapshot.
  * - `'shards'`: as a storm, and shards of a Redis Cluster are down. An entry whose tag is there is a miss.
  * - `'one-node'`: one node at a time is down, cut off or slow, and there is one client.
  * - `'anything'`: all of it.
  */
-export type Faults = 'calm' | 'storm' | 'loss' | 'snapshot' | 'shards' | 'one-node' | 'anything'
-
-export type Operation =
-  | 'get'
-  | 'getMany'
-  | 'set'
-  | 'add'
-  | 'delete'
-  | 'clear'
-  | 'deleteByTag'
-  | 'expireByTag'
-  | 'deleteByPrefix'
-  | 'touch'
-  | 'getOrSet'
-  | 'getOrSetForAll'
-  | 'commit'
+export type Faults = 'calm' | 'outage' | 'storm' | 'loss' | 'snapshot' | 'shards' | 'one-node' | 'anything'
 
 export interface Scenario {
   readonly name: string
   /** How often it is drawn. */
   readonly weight: number
-  readonly nodes: number
+  /** A number is so many servers. */
+  readonly store: number | 'file' | 'memory' | 'reference'
   readonly settings: Settings
   readonly promise: Promised
   readonly faults: Faults
-  /** The TTL of written values, ms. */
-  readonly life: number
-  readonly operations: Readonly<Partial<Record<Operation, number>>>
+  /** How often each of a few plain calls is drawn. With `'all'`, each history draws its own calls and options. */
+  readonly operations: Readonly<Partial<Record<OperationName, number>>> | 'all'
+  /** The options of plain loads. Their `ttl` is that of all writes. */
+  readonly loading?: GetOrSetOptions
   /** Whether no two clients may load a key at the same time. @defaultValue false */
   readonly loadsApart?: boolean
   /** Whether nodes are full, and evict entries and markers at any time: then any key may be absent. @defaultValue false */
@@ -57,7 +47,7 @@ export interface Scenario {
   readonly hasFormat1?: boolean
 }
 
-const ALL = {
+const COMMON = {
   get: 40,
   getMany: 3,
   set: 25,
@@ -75,7 +65,8 @@ const PLAIN = { get: 50, set: 30, delete: 6, getOrSet: 6 }
 const LOADS = { get: 30, set: 8, delete: 6, clear: 2, touch: 4, getOrSet: 35, commit: 8 }
 const TAGS = { get: 40, set: 25, clear: 4, deleteByTag: 12, expireByTag: 4, touch: 3, add: 3 }
 const TAGGED_LOADS = { ...TAGS, set: 10, deleteByPrefix: 4, getOrSet: 30 }
-const SHARED_LOADS = { get: 25, set: 8, delete: 8, getOrSetForAll: 50 }
+const SHARED_LOADS = { get: 25, set: 8, delete: 8, getOrSet: 50 }
+const SHARED = { operations: SHARED_LOADS, loading: { singleFlight: 'cluster' } } as const
 const MAJORITY = { replicationFactor: 3, readQuorum: 2, quorum: 'strict' } as const
 
 export const SCENARIOS: readonly Scenario[] = [
@@ -85,10 +76,10 @@ export const SCENARIOS: readonly Scenario[] = [
   scenario(2, 'two copies, strict', 4, { quorum: 'strict' }, 'storm'),
   scenario(2, 'majority, nodes restart empty', 3, MAJORITY, 'loss'),
   scenario(2, 'two copies, nodes restart empty', 4, { quorum: 'strict' }, 'loss'),
-  { ...scenario(2, 'short TTLs', 3, MAJORITY, 'storm'), life: 1500, operations: BRIEF },
+  { ...scenario(2, 'short TTLs', 3, MAJORITY, 'storm'), loading: { ttl: 1.5 }, operations: BRIEF },
   { ...scenario(2, 'loads', 3, MAJORITY, 'storm'), operations: LOADS },
-  { ...scenario(1, 'one load for all clients', 3, MAJORITY, 'calm'), operations: SHARED_LOADS, loadsApart: true },
-  { ...scenario(1, 'one load for all clients in a storm', 3, MAJORITY, 'storm'), operations: SHARED_LOADS },
+  { ...scenario(1, 'one load for all clients', 3, MAJORITY, 'calm'), ...SHARED, loadsApart: true },
+  { ...scenario(1, 'one load for all clients in a storm', 3, MAJORITY, 'storm'), ...SHARED },
   scenario(3, 'defaults', 3, {}, 'calm'),
   scenario(3, 'defaults, one node fails', 3, {}, 'one-node'),
   { ...scenario(2, 'defaults, full nodes', 3, {}, 'one-node'), operations: PLAIN, isFull: true },
@@ -104,14 +95,40 @@ export const SCENARIOS: readonly Scenario[] = [
   scenario(2, 'two copies, nodes restart from snapshots', 2, { quorum: 'strict' }, 'snapshot'),
   scenario(1, 'majority, nodes restart from snapshots', 3, MAJORITY, 'snapshot'),
   { ...scenario(2, 'slots', 1, {}, 'calm'), isSlotted: true },
-  { ...scenario(2, 'slots, shards fail', 1, {}, 'shards'), operations: { ...ALL, ...TAGGED_LOADS }, isSlotted: true },
+  {
+    ...scenario(2, 'slots, shards fail', 1, {}, 'shards'),
+    operations: { ...COMMON, ...TAGGED_LOADS },
+    isSlotted: true,
+  },
   { ...scenario(1, 'slots, full', 1, {}, 'calm'), operations: TAGS, isSlotted: true, isFull: true },
   { ...scenario(1, 'format 1, majority', 3, MAJORITY, 'storm'), hasFormat1: true },
   { ...scenario(1, 'format 1, one server', 1, {}, 'storm'), hasFormat1: true },
+
+  allCalls(3, 'in memory', 'memory', {}, 'calm'),
+  allCalls(1, 'the reference', 'reference', {}, 'calm'),
+  allCalls(8, 'one server', 1, {}, 'calm'),
+  allCalls(6, 'one server, outages', 1, {}, 'outage'),
+  allCalls(2, 'one server, storm', 1, {}, 'storm'),
+  allCalls(4, 'near cache', 1, { nearCache: true }, 'calm'),
+  allCalls(2, 'near cache, outages', 1, { nearCache: true }, 'outage'),
+  allCalls(6, 'two servers', 2, {}, 'calm'),
+  { ...allCalls(3, 'three full servers, one fails', 3, {}, 'one-node'), isFull: true },
+  allCalls(3, 'majority, outages', 3, MAJORITY, 'outage'),
+  { ...allCalls(4, 'slots', 1, {}, 'calm'), isSlotted: true },
+  { ...allCalls(3, 'slots, outages', 1, {}, 'outage'), isSlotted: true },
+  allCalls(3, 'file', 'file', {}, 'calm'),
+  allCalls(2, 'file, outages', 'file', {}, 'outage'),
+  allCalls(1, 'file, near cache', 'file', { nearCache: true }, 'calm'),
 ]
 
-function scenario(weight: number, name: string, nodes: number, settings: Settings, faults: Faults): Scenario {
-  const life = Number.POSITIVE_INFINITY
-  const withLife = { defaultTtl: '1d', ...settings }
-  return { name, weight, nodes, settings: withLife, promise: 'regular', faults, life, operations: ALL }
+type Store = Scenario['store']
+
+function scenario(weight: number, name: string, store: Store, settings: Settings, faults: Faults): Scenario {
+  // No entry without a TTL of its own expires within a history.
+  const withTtl = { defaultTtl: '1d', ...settings }
+  return { name, weight, store, settings: withTtl, promise: 'regular', faults, operations: COMMON }
+}
+
+function allCalls(weight: number, name: string, store: Store, settings: Settings, faults: Faults): Scenario {
+  return { ...scenario(weight, `all calls: ${name}`, store, settings, faults), operations: 'all' }
 }

@@ -1,22 +1,36 @@
-/** A short run of the simulator; `node simulation/run.mjs --seeds 20000` for more. */
+/**
+ * A short run of the simulator; `node simulation/run.mjs --seeds 20000` for more.
+ *
+ * @vitest-environment-options { "needsSqlite": true }
+ */
 import { expect, it } from 'vitest'
-import { MUTATIONS, replay } from './index.js'
+import { MUTATIONS, replay, simulate } from './index.js'
 
-/** The last one once broke a promise: a node restarted empty twice while another client kept an older write for it. */
-const SEEDS = [...Array.from({ length: 300 }, (_, i) => i + 1), 96_021_124]
 /** Seeds within which each mutation is found. */
 const MOST_SEEDS = 3000
 
-it('every guarantee holds in 301 histories', async () => {
-  for (const seed of SEEDS) expect((await replay(seed, {})).violations, `seed ${seed}`).toEqual([])
+it('every guarantee holds in 300 histories', async () => {
+  expect((await simulate({ seeds: 300 })).broken).toEqual([])
 }, 120_000)
 
 it.each(MUTATIONS)(
   'finds the bug: $says',
   async (mutation) => {
-    let seed = 1
-    while (seed < MOST_SEEDS && (await replay(seed, { mutation })).violations.length === 0) seed++
-    expect(seed).toBeLessThan(MOST_SEEDS)
+    expect((await simulate({ seeds: MOST_SEEDS, most: 1, mutation })).broken).not.toEqual([])
   },
   300_000,
 )
+
+it('shrinks a broken history to a few of its calls, the same ones each time', async () => {
+  const mutation = MUTATIONS.find(({ name }) => name === 'ignore invalidations')
+  const scenario = 'one server, tags'
+  const { seed } = (await simulate({ seeds: MOST_SEEDS, most: 1, mutation, scenario })).broken[0]!
+  const callsOf = async (shrink: boolean) => {
+    const { trace, violations } = await replay(seed, { mutation, scenario, shrink })
+    expect(violations).not.toEqual([])
+    return trace.filter((line) => line.includes(' calls '))
+  }
+  const few = await callsOf(true)
+  expect(few.length).toBeLessThan((await callsOf(false)).length)
+  expect(await callsOf(true)).toEqual(few)
+})

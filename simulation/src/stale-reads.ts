@@ -1,128 +1,161 @@
 /**
- * Checks that a read sees the latest acknowledged write or a newer one. Two special cases: a deleted, cleared or
- * invalidated value does not come back, and a load stores nothing over a change that was made since it began.
+ * Checks that no read returns an old value after a completed change: what was overwritten, deleted, invalidated or has expired.
  *
- * Each value is unique, so a read names the write that it saw. That write may not be one that was certainly overwritten
- * before the read began: by another that began after it had ended, and ended before the read began. Overlapping calls
- * may be ordered either way; a call of unknown outcome never ended. This is regularity for several writers (L. Lamport:
- * On interprocess communication, 1986; C. Shao et al.: Multiwriter consistency conditions for shared memory registers, 2011,
- * the weakest of theirs). O(reads · writes²) a key.
+ * Each value is unique, so a read names the write or load that it saw. No change may come certainly after that and certainly before the
+ * read (`order.ts`). This is regularity for several writers (L. Lamport: On interprocess communication, 1986; C. Shao et al.:
+ * Multiwriter consistency conditions for shared memory registers, 2011, the weakest of theirs). O(reads · changes) per key.
  */
-import { type Call, callsOn, describeCall, hasSaid, keysIn } from './call.js'
-import type { Violation } from './violation.js'
+import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from './call.js'
+import { isOlder, mustReflect, precedes } from './order.js'
+import { broken, type Violation } from './violation.js'
 
-/** What a client's first call waits for the time of the nodes at most, ms: its budget. */
-const LONGEST_WAIT = 2000
+/** The budget of a call, ms. A first call may wait so long for the time of the nodes, and a loaded value for being stored. */
+export const LONGEST_WAIT = 2000
 
-export interface StaleReadOptions {
+export interface Tolerances {
   /** By how much clocks may disagree at most, ms: what lives for a time may end earlier or later by so much. @defaultValue 0 */
   readonly skew?: number | undefined
   /** How long a deletion is remembered, ms. @defaultValue Infinity */
   readonly tombstoneLife?: number | undefined
+  /** Whether changes of other keys may keep a loaded value from being stored, as in record format 1. @defaultValue false */
+  readonly mayDeclineLoads?: boolean | undefined
 }
 
 /** Returns every read of a value that was out of date or never written. */
-export function staleReads(calls: readonly Call[], options: StaleReadOptions = {}): Violation[] {
-  return keysIn(calls).flatMap((key) => new KeyHistory(callsOn(key, calls), options).violations())
+export function staleReads(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
+  return keysIn(calls).flatMap((key) => {
+    const history = new ValueHistory(key, calls, tolerances)
+    const reads = calls.filter((call) => call.kind === 'read' && call.key === key && hasSaid(call))
+    return reads.flatMap((read) => history.judge(read) ?? [])
+  })
 }
 
-class KeyHistory {
-  private readonly reads: Call[]
-  private readonly changes: Call[]
-  private readonly skew: number
-  private readonly tombstoneLife: number
+/** The values of one key. */
+export class ValueHistory {
+  readonly #changes: Call[]
+  readonly #skew: number
+  readonly #tombstoneLife: number
 
-  constructor(calls: readonly Call[], { skew = 0, tombstoneLife = Number.POSITIVE_INFINITY }: StaleReadOptions) {
-    this.skew = skew
-    this.tombstoneLife = tombstoneLife
-    this.reads = calls.filter((call) => call.kind === 'read' && hasSaid(call))
-    this.changes = calls.filter((call) => call.kind !== 'read' && !call.isVoid)
+  constructor(
+    key: string,
+    private readonly calls: readonly Call[],
+    { skew = 0, tombstoneLife = Number.POSITIVE_INFINITY }: Tolerances,
+  ) {
+    this.#skew = skew
+    this.#tombstoneLife = tombstoneLife
+    this.#changes = callsOn(key, calls).filter((call) => call.kind !== 'read' && !call.isVoid)
   }
 
-  violations(): Violation[] {
-    return this.reads.flatMap((read) => this.judge(read) ?? [])
+  /** A read is right if any of the writes that it may have seen was still valid. */
+  judge(read: Call): Violation | undefined {
+    if (read.value === undefined) return undefined
+    const faults = this.#changes.filter((call) => maySee(read, call)).map((source) => this.#faultOf(source, read))
+    if (faults.length === 0) return broken('invention', `${describeCall(read)}: this value was never written`)
+    return faults.includes(undefined) ? undefined : faults.at(-1)
   }
 
-  private judge(read: Call): Violation | undefined {
-    return read.value === undefined ? this.judgeAbsence(read) : this.judgeValue(read, read.value)
-  }
-
-  private judgeValue(read: Call, value: string): Violation | undefined {
-    const source = this.changes.find((call) => call.value === value && call.start < read.end)
-    if (source === undefined) return broken('invention', `${describeCall(read)}: this value was never written`)
-    if (read.startedAt > this.latestExpiry(source)) {
-      return broken('expired', `${describeCall(read)}: ${describeCall(source)} had expired`)
+  #faultOf(source: Call, read: Call): Violation | undefined {
+    const says = (what: string): string => `${describeCall(read)}: ${describeCall(source)} ${what}`
+    if (!isMeantFor(read, source)) return broken('leak', says('was not for this caller'))
+    if (read.startedAt > this.#latestExpiry(source, read) + read.staleFor) return broken('expired', says('had expired'))
+    const by = this.#changes.findLast((change) => this.#overrules(change, source, read))
+    if (by !== undefined) {
+      const isReplaced = by.kind === 'write' || by.kind === 'fill'
+      const rule = isReplaced ? (source.kind === 'fill' ? 'stale-fill' : 'stale-read') : 'resurrection'
+      return broken(rule, says(`was overruled by ${describeCall(by)}`))
     }
-    const by = this.overrulerOf(source, read)
-    if (by === undefined) return undefined
-    const rule = by.kind === 'write' ? (source.kind === 'fill' ? 'stale-fill' : 'stale-read') : 'resurrection'
-    return broken(rule, `${describeCall(read)}: ${describeCall(source)} was overruled by ${describeCall(by)}`)
+    // The callers of a load may get a page with a stale part. It is not stored as fresh.
+    if (mayShareLoad(read, source)) return undefined
+    const tags = tagsOf(source, this.calls)
+    for (const part of partsOf(source, this.calls)) {
+      const shared = tagsOf(part, this.calls).filter((tag) => tags.includes(tag))
+      const by = this.#changes.find((change) => hits(change, shared) && this.#outdates(change, part, read))
+      if (by === undefined) continue
+      return broken('stale-part', says(`was made of ${describeCall(part)}, which ${describeCall(by)} overruled`))
+    }
+    return undefined
   }
 
-  /** Absence is right from the beginning, and from whatever may have removed something. */
-  private judgeAbsence(read: Call): Violation | undefined {
-    const stood = this.overrulerOf(undefined, read)
-    if (stood === undefined) return undefined
-    const mayBeAbsent = this.changes.some((call) => call.start < read.end && this.mayHaveRemoved(call, read))
-    return mayBeAbsent ? undefined : broken('stale-read', `${describeCall(read)}: ${describeCall(stood)} was there`)
+  #overrules(change: Call, source: Call, read: Call): boolean {
+    if (change === source || change.kind === 'touch' || (change.kind === 'fill' && !change.isForced)) return false
+    if (change.kind === 'invalidate' && !hits(change, tagsOf(source, this.calls))) return false
+    if (change.kind === 'delete' && read.endedAt >= change.startedAt + this.#tombstoneLife - this.#skew) return false
+    // Without the cache, a caller cannot know what other clients have done to a load that it joins.
+    if (read.isDegraded && change.client !== read.client && mayShareLoad(read, source)) return false
+    const changes = change.isForced ? this.#rivalsOf(change) : [change]
+    return changes.every((each) => each !== undefined && this.#outdates(each, source, read))
   }
 
-  /** Whether nothing may be there since `call`, as far as the read can tell. */
-  private mayHaveRemoved(call: Call, read: Call): boolean {
-    if (call.kind === 'fill') return false
-    // A write that has failed deletes the value that it was to replace, when the nodes are back.
-    if (call.kind === 'write' && call.error !== undefined) return true
-    if (call.kind === 'write') return this.mayHaveExpired(call, read) && this.overrulerOf(call, read) === undefined
-    if (call.kind !== 'invalidate') return this.overrulerOf(call, read) === undefined
-    // It removes only what carried the tag.
-    return this.changes.some(
-      (write) =>
-        write.tags.includes(call.tags[0]!) &&
-        write.kind !== 'invalidate' &&
-        // A write under way may be tried again under a later version; its first try was invalidated, then.
-        (write.start < call.end || write.end > read.start) &&
-        write.start < read.end &&
-        this.overrulersOf(write, read).every(({ kind }) => kind === 'invalidate'),
-    )
+  /**
+   * A forced load gives way to one that is called before it ends, and the old value stays until that one has replaced it.
+   * Returns the fill with all that it may have given way to; `undefined` for a call that has not loaded.
+   */
+  #rivalsOf(fill: Call): (Call | undefined)[] {
+    const forced = this.calls.filter((call) => call.kind === 'read' && call.isForced && call.key === fill.key)
+    const rivals = new Set<Call | undefined>([fill])
+    for (const each of rivals) {
+      if (each === undefined) continue
+      const { caller } = each.load!
+      for (const other of forced) {
+        const own = this.#changes.find(({ load }) => load?.caller === other)
+        const isEarlier = own === undefined ? other.endedAt + LONGEST_WAIT < caller.startedAt : own.start < caller.start
+        const endedAt = caller.endedAt + (each.error === undefined ? 0 : LONGEST_WAIT)
+        if (!isEarlier && other.startedAt <= endedAt) rivals.add(own)
+      }
+    }
+    return [...rivals]
   }
 
-  /** The last of them. */
-  private overrulerOf(source: Call | undefined, read: Call): Call | undefined {
-    return this.overrulersOf(source, read).at(-1)
+  #outdates(change: Call, source: Call, read: Call): boolean {
+    if (!isOlder(source, change) || !mustReflect(read, change)) return false
+    // An expired value is still there for the readers that take stale ones.
+    return !change.isExpiry || read.staleFor === 0 || read.startedAt > change.endedAt + read.staleFor + this.#skew
   }
 
-  /** What certainly came after `source` (the beginning, if undefined), and before the read, and still counts. */
-  private overrulersOf(source: Call | undefined, read: Call): Call[] {
-    // What a load stores was true when the load began.
-    const settled = source === undefined ? -1 : source.kind === 'fill' ? source.start : source.end
-    return this.changes.filter((call) => {
-      if (call === source || call.start <= settled || call.end >= read.start || mayBeNews(call, read)) return false
-      if (call.kind === 'write') return !this.mayHaveExpired(call, read)
-      if (call.kind === 'delete') return !this.mayBeForgotten(call, read)
-      if (call.kind === 'invalidate') return source?.tags.includes(call.tags[0]!) === true
-      return call.kind === 'clear' && source !== undefined
-    })
-  }
-
-  private mayHaveExpired(write: Call, read: Call): boolean {
-    return read.endedAt >= write.startedAt + write.life - this.skew
-  }
-
-  private mayBeForgotten(removal: Call, read: Call): boolean {
-    return read.endedAt >= removal.startedAt + this.tombstoneLife - this.skew
-  }
-
-  private latestExpiry({ startedAt, endedAt, spare, life }: Call): number {
-    // A write says when it expires once its client knows the time, a fill when its load has ended.
-    return Math.min(startedAt + LONGEST_WAIT, endedAt) + spare + life + this.skew
+  #latestExpiry(source: Call, read: Call): number {
+    const touches = this.#changes.filter((call) => call.kind === 'touch' && call.start < read.end)
+    const lifetimes = [source, ...touches.filter((touch) => !precedes(touch, source))]
+    return Math.max(...lifetimes.map((call) => storedAt(call) + call.life)) + this.#skew
   }
 }
 
-/** Whether a reader may not have received a change yet. It always knows its own. */
-function mayBeNews(change: Call, read: Call): boolean {
-  return read.client !== change.client && change.endedAt + read.lag > read.startedAt
+function maySee(read: Call, { kind, start, value }: Call): boolean {
+  if ((kind !== 'write' && kind !== 'fill') || start > read.end) return false
+  return value === read.value || value === SOME_VALUE || read.value === SOME_VALUE
 }
 
-function broken(rule: Violation['rule'], says: string): Violation {
-  return { rule, says }
+function isMeantFor(read: Call, source: Call): boolean {
+  if (read.fingerprint !== undefined && read.fingerprint !== source.fingerprint) return false
+  if (source.load === undefined || source.load.result === 'value') return true
+  if (source.load.result === 'private') return source.load.caller === read
+  return read.client === source.client && read.timeout !== undefined
+}
+
+/** Whether a read may have its value from a load itself, and not from the cache. */
+function mayShareLoad(read: Call, source: Call): boolean {
+  if (source.load === undefined || read.timeout === undefined || read.client !== source.client) return false
+  return read.startedAt <= source.endedAt + LONGEST_WAIT + (source.load.result === 'value' ? 0 : source.life)
+}
+
+/** From when the TTL of a value counts at the latest, ms. */
+function storedAt({ kind, startedAt, endedAt, spare }: Call): number {
+  return (kind === 'fill' ? endedAt + LONGEST_WAIT : Math.min(startedAt + LONGEST_WAIT, endedAt)) + spare
+}
+
+export function hits(change: Call, tags: readonly string[]): boolean {
+  return change.kind === 'invalidate' && tags.includes(change.tags[0]!)
+}
+
+/** The writes and loads whose values a load has used, also through others. */
+function partsOf({ load }: Call, calls: readonly Call[]): Call[] {
+  return (load?.parts ?? []).filter(hasSaid).flatMap((read) => {
+    const [source, other] = calls.filter((call) => call.key === read.key && !call.isVoid && maySee(read, call))
+    return source === undefined || other !== undefined ? [] : [source, ...partsOf(source, calls)]
+  })
+}
+
+/** The tags that a value certainly carries. */
+function tagsOf(source: Call, calls: readonly Call[]): readonly string[] {
+  if (!source.load?.inheritsTags) return source.tags
+  return [source, ...partsOf(source, calls)].flatMap(({ tags }) => tags)
 }

@@ -1,5 +1,6 @@
 /** A history as readable lines: calls of clients, commands to nodes, and faults. */
 
+import { inspect } from 'node:util'
 import { hasVersion } from '../../packages/distributed/src/redis/format/envelope.js'
 import { decodeMarker } from '../../packages/distributed/src/redis/format/marker.js'
 import { APPLY, INCREMENT } from '../../packages/distributed/src/redis/format/scripts.js'
@@ -7,6 +8,7 @@ import { versionAt } from '../../packages/distributed/src/redis/format/version.j
 import { SET_IF_NEWEST } from '../../packages/distributed/src/redis/legacy/format-1-scripts.js'
 import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
 import { type Call, describeCall } from './call.js'
+import type { Step } from './step.js'
 
 const MOST_SHOWN = 60
 const SCRIPTS = new Map([
@@ -22,6 +24,28 @@ export class Trace {
 
   note(what: string): void {
     this.lines.push(`${this.now().toFixed(1).padStart(9)} ms  ${what}`)
+  }
+
+  settings(settings: object): void {
+    this.note(`all clients have ${shownOptions(settings)}`)
+  }
+
+  /** Shows the arguments that most calls of its kind take. */
+  step(client: string, step: Step): void {
+    const { operation, namespace, view, writing, loading, cached, load, leavesAfter } = step
+    const isDecorated = /^(withCache|refresh|cachePut)$/.test(operation)
+    const loads = /getOrSet|force|fetch|withCache|refresh/.test(operation)
+    const options = isDecorated
+      ? cached
+      : loads
+        ? loading
+        : /set|add|touch|commit|transaction/.test(operation)
+          ? writing
+          : {}
+    const { part, ...script } = load
+    const how = { namespace: namespace || undefined, view, ...options, ...(loads && { ...script, leavesAfter }) }
+    this.note(`${client} calls   ${operation} v${step.number} ${shownOptions(how)}`)
+    if (loads && part !== undefined) this.step(`${client}, in that load,`, part)
   }
 
   began(call: Call): void {
@@ -43,6 +67,16 @@ export class Trace {
     if (name !== 'TIME' && name !== 'INFO')
       this.note(`    ${client} → ${node}  ${shown.map(shownPart).join(' ')}  ${outcome}${answer}`)
   }
+}
+
+function shownOptions(options: object): string {
+  const given = Object.entries(options).filter(([, value]) => value !== undefined)
+  return inspect(Object.fromEntries(given), {
+    breakLength: Number.POSITIVE_INFINITY,
+    compact: true,
+    depth: 1,
+    maxArrayLength: 2,
+  })
 }
 
 function shownPart(part: string | Uint8Array): string {

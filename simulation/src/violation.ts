@@ -8,6 +8,16 @@ export type Rule =
   | 'resurrection'
   /** A read saw a loaded value whose key was changed after the load had begun. */
   | 'stale-fill'
+  /** A read saw a page that was made of a part which was invalidated before. */
+  | 'stale-part'
+  /** A read saw a value that was not to be stored, or that had another fingerprint. */
+  | 'leak'
+  /** A read missed a value, or a stale value, that nothing had removed. */
+  | 'lost-write'
+  /** Two atomic calls have replaced the same value. */
+  | 'lost-update'
+  /** No second load began beside one that was overdue. */
+  | 'hung-load'
   /** A read saw a value that was never written. */
   | 'invention'
   /** A read saw what had expired. */
@@ -27,4 +37,8 @@ export interface Violation {
   readonly rule: Rule
   /** One sentence. */
   readonly says: string
+}
+
+export function broken(rule: Rule, says: string): Violation {
+  return { rule, says }
 }

@@ -1,86 +1,114 @@
 /** The calls of all clients in one history and their times, drawn from its seed. */
-import { KEYS } from './keys.js'
-import type { RecordedClient } from './recorder.js'
-import type { Operation, Scenario } from './scenarios.js'
+import { KEYS, PREFIXES, TAGS } from './keys.js'
+import { PART_OPERATIONS } from './loading-operations.js'
+import type { OperationName } from './operations.js'
+import { LONG_LOAD, type Profile } from './profile.js'
 import type { SeededRandom } from './seeded-random.js'
+import type { Step } from './step.js'
 
-const TAGS = ['red', 'blue'] as const
-
-export interface PlannedCall {
+/** The calls that one client makes in one turn. */
+export interface Turn {
   readonly at: number
   /** Whose, by place. */
   readonly client: number
-  make(client: RecordedClient, sleep: (ms: number) => Promise<void>): Promise<void>
+  readonly steps: readonly Step<OperationName>[]
 }
 
-const PREFIXES = ['{t}', '{t}b', 'a'] as const
-/** How long loads take, ms. Callers of one client share them, so that any may take the longest. */
-const LOADS = [0, 5, 100, 1000] as const
+export interface Workload {
+  readonly turns: readonly Turn[]
+  /** When the last call is made, ms. */
+  readonly span: number
+  /** How long a caller waits for loads at most, ms. */
+  readonly loadTime: number
+}
 
-/** Half of what is usually between two calls, ms. */
+/** Half of what is usually between two turns, ms. */
 const PACES = [3, 30, 300]
 /** So many calls are a history. */
 const FEWEST = 6
 const MOST = 20
+/** How often a repeated call comes: more often than any small limit allows for. */
+const REPETITIONS = 9
+/** The common multiple of the numbers of forms that calls have. */
+const VARIANTS = 60
 
-export function drawCalls(
-  random: SeededRandom,
-  scenario: Scenario,
-  clients: number,
-): { calls: PlannedCall[]; span: number } {
-  const calls: PlannedCall[] = []
+export function drawWorkload(random: SeededRandom, profile: Profile, clients: number): Workload {
+  const { shares, loadTimes, loadShares } = profile
+  const steps = new StepSource(random, profile)
+  const turns: Turn[] = []
   const pace = random.pick(PACES)
-  // With one key, calls conflict all the time.
-  const keys = random.chance(0.6) ? KEYS.slice(0, 1) : KEYS
+  const longest = Math.max(...loadTimes)
   let at = 0
-  for (let left = FEWEST + random.integer(MOST - FEWEST); left > 0; left--) {
-    calls.push({ at, client: random.integer(clients), make: drawCall(random, scenario, keys, `v${calls.length}`) })
-    at += random.chance(0.05) ? random.between(500, 4000) : random.between(0, 2 * pace)
+  const addTurn = (own: Step<OperationName>[]): void => {
+    turns.push({ at, client: random.integer(clients), steps: own })
+    const pause = longest === LONG_LOAD && random.chance(0.2) ? LONG_LOAD : 4000
+    at += random.chance(0.05) ? random.between(500, pause) : random.between(0, 2 * pace)
   }
-  return { calls, span: Math.max(at, 1) }
+  for (const count = FEWEST + random.integer(MOST - FEWEST); steps.count < count; ) {
+    const own = [steps.draw()]
+    while (own.length < 4 && random.chance(shares.unawaited)) own.push(steps.draw())
+    addTurn(own)
+    if (random.chance(shares.repeated)) for (let i = 1; i < REPETITIONS; i++) addTurn([steps.repeat(own[0]!)])
+  }
+  // A caller that has joined a load which was invalidated waits for one more. A page waits so for its part, too.
+  const loadTime = 2 * (loadShares.nested > 0 ? 3 * longest + PART_CALLS : longest)
+  return { turns, span: Math.max(at, 1), loadTime }
 }
 
-function drawCall(
-  random: SeededRandom,
-  { operations }: Scenario,
-  keys: readonly string[],
-  value: string,
-): PlannedCall['make'] {
-  const key = random.pick(keys)
-  const operation = random.weighted(operations as Record<Operation, number>)
-  const tag = random.chance(0.7) ? TAGS[0] : TAGS[1]
-  const tagged = (operations.deleteByTag ?? 0) / (operations.set ?? 1)
-  const tags = tagged > 0 && random.chance(Math.min(0.8, 0.3 + tagged)) ? (random.chance(0.2) ? TAGS : [tag]) : []
-  switch (operation) {
-    case 'get':
-      return (client) => client.get(key)
-    case 'getMany':
-      return (client) => client.getMany(KEYS)
-    case 'set':
-      return (client) => client.set(key, value, tags)
-    case 'add':
-      return (client) => client.add(key, value)
-    case 'delete':
-      return (client) => client.delete(key)
-    case 'clear':
-      return (client) => client.clear()
-    case 'deleteByTag':
-      return (client) => client.deleteByTag(tag)
-    case 'expireByTag':
-      return (client) => client.expireByTag(tag)
-    case 'deleteByPrefix': {
-      const prefix = random.pick(PREFIXES)
-      return (client) => client.deleteByPrefix(prefix)
+/** What the cache may take of the time of a load that calls it, ms. */
+const PART_CALLS = 60_000
+
+class StepSource {
+  count = 0
+
+  constructor(
+    private readonly random: SeededRandom,
+    private readonly profile: Profile,
+  ) {}
+
+  draw(): Step<OperationName> {
+    const { random, profile } = this
+    const operation = random.weighted(profile.operations as Record<OperationName, number>)
+    const step = this.#stepOf(operation, random.pick(profile.keys), random.pick(profile.namespaces))
+    // Only the first key has parts, so no load waits for itself.
+    const isPage = step.key === KEYS[0] && !operation.endsWith('Many') && random.chance(profile.loadShares.nested)
+    if (!isPage) return step
+    const keys = KEYS.slice(1)
+    const part = { ...this.#stepOf(random.pick(PART_OPERATIONS), random.pick(keys), step.namespace), keys }
+    return { ...step, load: { ...step.load, part } }
+  }
+
+  repeat(step: Step<OperationName>): Step<OperationName> {
+    return { ...step, number: this.count++, load: { ...step.load, part: undefined } }
+  }
+
+  #stepOf(operation: OperationName, key: string, namespace: string): Step<OperationName> {
+    const { random, profile } = this
+    const { shares, loadShares } = profile
+    const tags = random.chance(0.15) ? TAGS : [random.chance(0.75) ? TAGS[0] : TAGS[1]]
+    const own = random.chance(shares.tagged) ? tags : undefined
+    const namesTagsLate = random.chance(0.4)
+    return {
+      operation,
+      namespace,
+      view: random.pick(profile.views),
+      key,
+      keys: KEYS.filter((each) => each === key || random.chance(0.7)),
+      prefix: random.chance(0.6) ? key.slice(0, 3) : random.pick(PREFIXES),
+      tags,
+      number: this.count++,
+      variant: random.integer(VARIANTS),
+      writing: { ...random.pick(profile.writing), tags: own },
+      loading: { ...random.pick(profile.loading), tags: namesTagsLate ? undefined : own },
+      cached: profile.cached,
+      load: {
+        takes: random.pick(profile.loadTimes),
+        outcome: random.pick(profile.outcomes),
+        lateTags: namesTagsLate ? own : undefined,
+        lateTtl: random.chance(loadShares.lateTtl) ? 3 : undefined,
+        part: undefined,
+      },
+      leavesAfter: random.chance(shares.left) ? random.pick([1, 50, 1500]) : undefined,
     }
-    case 'touch':
-      return (client) => client.touch(key)
-    case 'getOrSet':
-    case 'getOrSetForAll': {
-      const ms = random.pick(LOADS)
-      const how = { isShared: operation === 'getOrSetForAll', tags, namesTagsLate: random.chance(0.5) }
-      return (client, sleep) => client.getOrSet(key, value, () => sleep(ms), LOADS.at(-1)!, how)
-    }
-    case 'commit':
-      return (client) => client.commit(new Map([KEYS[1], KEYS[2]].map((each) => [each, value])))
   }
 }

@@ -1,0 +1,191 @@
+/** The rules, each on the smallest history that breaks it and on one beside it that does not. */
+import { CacheLoadError } from '@mtaio/exceptions'
+import { describe, expect, it } from 'vitest'
+import { type Call, type CallKind, type LoadFacts, NO_ROW, SOME_VALUE } from './call.js'
+import { hungLoads } from './hung-loads.js'
+import { lostUpdates, lostWrites } from './lost-writes.js'
+import { HistoryRecorder } from './recorder.js'
+import { staleReads } from './stale-reads.js'
+
+const never = Number.POSITIVE_INFINITY
+let clients = 0
+
+/** Each call has a client of its own, and its instants are also its times. */
+function call(kind: CallKind, value: string | undefined, start: number, end: number, more: Partial<Call> = {}): Call {
+  const key = kind === 'clear' || kind === 'invalidate' ? undefined : 'k'
+  const plain = new HistoryRecorder(() => start).begin(`c${clients++}`, { kind, key, value })
+  return { ...plain, start, end, endedAt: end, ...more }
+}
+
+/** A call that loads at once, and its fill. It has ended if `end` is finite. */
+function load(value: string, start: number, end: number, more: Partial<Call> = {}, facts: Partial<LoadFacts> = {}) {
+  const caller = call('read', value, start, end, { timeout: never, ...more })
+  const plain = { mayBeDeclined: false, namesTagsLate: false, isShared: false, parts: [], inheritsTags: false }
+  const own = { client: caller.client, isOrdered: false, ...more, timeout: undefined }
+  const fill = call('fill', value, start + 0.1, end, { ...own, load: { caller, result: 'value', ...plain, ...facts } })
+  return [caller, fill]
+}
+
+const rulesOf = (...calls: Call[]) =>
+  [staleReads, lostWrites, lostUpdates, hungLoads].flatMap((check) => check(calls).map(({ rule }) => rule))
+
+describe('plain calls', () => {
+  it('lets a read see the latest write, and one that overlaps it', () => {
+    expect(rulesOf(call('write', 'a', 0, 1), call('write', 'b', 2, 5), call('read', 'a', 3, 4))).toEqual([])
+    expect(rulesOf(call('write', 'a', 0, 1), call('write', 'b', 2, 5), call('read', 'b', 3, 4))).toEqual([])
+  })
+
+  it('finds a read of what was overwritten, and of nothing where there was a value', () => {
+    const writes = [call('write', 'a', 0, 1), call('write', 'b', 2, 3)]
+    expect(rulesOf(...writes, call('read', 'a', 4, 5))).toEqual(['stale-read'])
+    expect(rulesOf(...writes, call('read', undefined, 4, 5))).toEqual(['lost-write'])
+  })
+
+  it('does not take a write of unknown outcome for one that overwrote', () => {
+    expect(rulesOf(call('write', 'a', 0, 1), call('write', 'b', 2, never), call('read', 'a', 4, 5))).toEqual([])
+    expect(rulesOf(call('write', 'b', 2, never), call('write', 'a', 3, 4), call('read', 'b', 5, 6))).toEqual([])
+  })
+
+  it('finds what came back after a deletion, a clear or the invalidation of its tag', () => {
+    const write = call('write', 'a', 0, 1, { tags: ['t'] })
+    const read = call('read', 'a', 4, 5)
+    expect(rulesOf(write, call('delete', undefined, 2, 3), read)).toEqual(['resurrection'])
+    expect(rulesOf(write, call('clear', undefined, 2, 3), read)).toEqual(['resurrection'])
+    expect(rulesOf(write, call('invalidate', undefined, 2, 3, { tags: ['t'] }), read)).toEqual(['resurrection'])
+    expect(rulesOf(write, call('invalidate', undefined, 2, 3, { tags: ['u'] }), read)).toEqual([])
+  })
+
+  it('lets an invalidation explain absence only where something carried the tag', () => {
+    const invalidation = call('invalidate', undefined, 2, 3, { tags: ['t'] })
+    const read = call('read', undefined, 4, 5)
+    expect(rulesOf(call('write', 'a', 0, 1, { tags: ['t'] }), invalidation, read)).toEqual([])
+    expect(rulesOf(call('write', 'a', 0, 1), invalidation, read)).toEqual(['lost-write'])
+    const [, fill] = load('b', 1.5, never, { tags: ['t'] })
+    expect(rulesOf(call('write', 'a', 0, 1), fill, invalidation, read)).toEqual([])
+    const tagged = call('write', 'a', -2, -1, { tags: ['t'] })
+    expect(rulesOf(tagged, call('write', 'b', 0, 1), invalidation, read)).toEqual(['lost-write'])
+  })
+
+  it('holds a fill to the instant at which its load began', () => {
+    const [, fill] = load('old', 0, never)
+    expect(rulesOf(fill, call('write', 'new', 1, 2), call('read', 'old', 3, 4))).toEqual(['stale-fill'])
+    expect(rulesOf(call('write', 'new', -2, -1), fill, call('read', 'old', 3, 4))).toEqual([])
+    // Whether it was stored is not known: it overrules nothing.
+    expect(rulesOf(call('write', 'new', -2, -1), fill, call('read', 'new', 3, 4))).toEqual([])
+  })
+
+  it('finds values that were never written, and expired ones', () => {
+    expect(rulesOf(call('read', 'x', 0, 1))).toEqual(['invention'])
+    const brief = call('write', 'a', 0, 1, { life: 10 })
+    expect(rulesOf(brief, call('read', 'a', 9, 10))).toEqual([])
+    expect(rulesOf(brief, call('read', 'a', 12, 13))).toEqual(['expired'])
+    expect(rulesOf(brief, call('read', undefined, 11, 12))).toEqual([])
+    expect(rulesOf(brief, call('read', undefined, 5, 6))).toEqual(['lost-write'])
+    expect(staleReads([brief, call('read', 'a', 11, 12)], { skew: 5 })).toEqual([])
+  })
+
+  it('ignores deletions that nodes may have forgotten', () => {
+    const calls = [call('write', 'a', 0, 1), call('delete', undefined, 2, 3), call('read', 'a', 90, 100)]
+    expect(staleReads(calls, { tombstoneLife: 99 })).toHaveLength(1)
+    expect(staleReads(calls, { tombstoneLife: 98 })).toEqual([])
+  })
+
+  it('ignores what certainly did nothing', () => {
+    expect(rulesOf(call('write', 'a', 0, 1, { isVoid: true }), call('read', undefined, 2, 3))).toEqual([])
+  })
+})
+
+describe('order', () => {
+  it('holds for the calls of one client that are not awaited', () => {
+    const own = { client: 'c' }
+    const [removal, write] = [call('delete', undefined, 0, 5, own), call('write', 'a', 1, 4, own)]
+    expect(rulesOf(removal, write, call('read', undefined, 6, 7))).toEqual(['lost-write'])
+    expect(rulesOf({ ...removal, client: 'other' }, write, call('read', undefined, 6, 7))).toEqual([])
+    expect(rulesOf(write, call('read', undefined, 2, 3, own))).toEqual(['lost-write'])
+  })
+
+  it('lets a change that failed count for its own client at once, and for others when it is delivered', () => {
+    const write = call('write', 'a', 0, 1)
+    const failed = call('delete', undefined, 2, never, { client: 'c', queued: 3, error: new Error('down') })
+    expect(rulesOf(write, failed, call('read', 'a', 4, 5, { client: 'c' }))).toEqual(['resurrection'])
+    expect(rulesOf(write, failed, call('read', 'a', 7, 8))).toEqual([])
+    expect(rulesOf(write, { ...failed, delivered: 6 }, call('read', 'a', 7, 8))).toEqual(['resurrection'])
+  })
+
+  it('lets one of two atomic calls have a value', () => {
+    const take = (start: number) => call('read', 'a', start, 9, { isAtomic: true })
+    expect(rulesOf(call('write', 'a', 0, 1), take(2), take(3))).toEqual(['lost-update'])
+    const add = (start: number) => call('read', undefined, start, 9, { isAtomic: true })
+    expect(rulesOf(add(2), add(3))).toEqual(['lost-update'])
+    expect(rulesOf(add(2), add(3), call('delete', undefined, 4, 5))).toEqual([])
+  })
+})
+
+describe('lifetimes', () => {
+  const write = call('write', 'a', 0, 1)
+  const expiry = call('delete', undefined, 2, 3, { isExpiry: true })
+
+  it('leave an expired value to the readers that take stale ones, and only to them', () => {
+    expect(rulesOf(write, expiry, call('read', SOME_VALUE, 4, 5))).toEqual(['resurrection'])
+    expect(rulesOf(write, expiry, call('read', 'a', 4, 5, { staleFor: 1000 }))).toEqual([])
+    expect(rulesOf(write, expiry, call('read', undefined, 4, 5, { staleFor: 1000 }))).toEqual(['lost-write'])
+  })
+
+  it('are moved by touch, which brings nothing back', () => {
+    const touch = call('touch', undefined, 2, 3)
+    expect(rulesOf({ ...write, life: 10 }, touch, call('read', 'a', 20, 21))).toEqual([])
+    expect(rulesOf(write, expiry, touch, call('read', 'a', 4, 5))).toEqual(['resurrection'])
+  })
+})
+
+describe('loads', () => {
+  it('have to be stored if nothing else happens to their key', () => {
+    const miss = call('read', undefined, 4, 5)
+    expect(rulesOf(...load('a', 0, 3), miss)).toEqual(['lost-write'])
+    expect(rulesOf(...load('a', 0, 3), call('delete', undefined, 1, 2), miss)).toEqual([])
+  })
+
+  it('replace the old value if they are forced, unless they give way to a later forced load', () => {
+    const calls = [call('write', 'old', 0, 1), ...load('new', 2, 4, { isForced: true }), call('read', 'old', 5, 6)]
+    expect(rulesOf(...calls)).toEqual(['stale-read'])
+    expect(rulesOf(...calls, ...load('newer', 3, 7, { isForced: true }))).toEqual([])
+  })
+
+  it('answer no caller that came after a change, not even with the lack of a row', () => {
+    const own = { client: 'c', timeout: never }
+    const calls = [...load(NO_ROW, 0, 9, own, { result: 'not stored' }), call('delete', undefined, 1, 2)]
+    expect(rulesOf(...calls, call('read', NO_ROW, 3, 9, own))).toEqual(['resurrection'])
+    expect(rulesOf(...calls, call('read', NO_ROW, 3, 9, { ...own, isDegraded: true }))).toEqual([])
+  })
+
+  it('keep to themselves what is not to be stored', () => {
+    expect(rulesOf(...load('a', 0, 1, {}, { result: 'not stored' }), call('read', 'a', 2, 3))).toEqual(['leak'])
+    expect(rulesOf(...load('a', 0, 1), call('read', 'a', 2, 3, { fingerprint: 'other' }))).toEqual(['leak'])
+  })
+
+  it('store no page as fresh whose part was invalidated', () => {
+    const part = call('read', 'part', 5, 6, { key: 'p', staleFor: 1000 })
+    const before = [
+      call('write', 'part', 0, 1, { key: 'p', tags: ['t'] }),
+      call('invalidate', undefined, 2, 3, { tags: ['t'], isExpiry: true }),
+    ]
+    const rulesWith = (tags: string[], inheritsTags: boolean) =>
+      rulesOf(
+        ...before,
+        ...load('page', 4, 7, { tags }, { parts: [part], inheritsTags }),
+        part,
+        call('read', 'page', 8, 9),
+      )
+    expect(rulesWith(['t'], false)).toEqual(['stale-part'])
+    expect(rulesWith([], true)).toEqual(['stale-part'])
+    expect(rulesWith([], false)).toEqual([])
+  })
+
+  it('get a second one beside them when they hang', () => {
+    const own = { client: 'c', timeout: 10 }
+    const late = (start: number) =>
+      call('read', undefined, start, never, { ...own, endedAt: start + 10, error: new CacheLoadError('late') })
+    expect(rulesOf(...load('a', 0, never, own), late(20))).toEqual(['hung-load'])
+    expect(rulesOf(...load('a', 0, never, own), late(5))).toEqual([])
+  })
+})

@@ -1,0 +1,48 @@
+/** Where the entries of a history are, and what can go wrong there: on servers, in a file, or in memory. */
+import type { Cache } from '@mtaio/core'
+import type { Settings } from './client.js'
+import type { Process } from './process.js'
+
+/** A process with a cache. */
+export interface Member {
+  readonly name: string
+  readonly process: Process
+  readonly cache: Cache
+}
+
+/** The clients of a history, by their places. */
+export interface Members {
+  at(place: number): Member
+  /** The client in this place dies or closes its cache, and another one starts. */
+  replace(place: number, how: 'dies' | 'closes'): void
+  /** A stopped client goes on. */
+  resume(place: number): void
+}
+
+export interface Fault {
+  /** ms */
+  readonly at: number
+  readonly says: string
+  readonly isTrouble: boolean
+  /** Whether it excuses any miss. */
+  readonly losesEntries?: boolean
+  apply(members: Members): void
+}
+
+export interface Deployment {
+  /** Commands that were sent, and messages that were lost or came twice. */
+  readonly counts: { readonly commands: number; readonly mishaps: number }
+  /** How far the times of its clients are apart at most, ms. */
+  readonly skew: number
+  /** How long after its deadline a call may end, ms. */
+  readonly lateness?: number
+  start(name: string, settings: Settings): Member
+  /** @param span - when the last call is made, ms */
+  drawFaults(clients: number, span: number): Fault[]
+  /** Ends all faults. */
+  heal(): void
+  /** Does what an operator does after the faults. */
+  repair(member: Member): Promise<unknown>
+  /** Frees what it holds outside of the simulation. */
+  end(): void
+}

@@ -1,0 +1,88 @@
+/** Processes that share a real SQLite file, in virtual time. In an outage another program holds its lock. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { Cache } from '@mtaio/core'
+import { Front, rootOf } from '../../packages/distributed/src/front/front.js'
+import { MAX_BACKLOG } from '../../packages/distributed/src/sqlite/backlog.js'
+import { type Connection, loadDriver } from '../../packages/distributed/src/sqlite/driver.js'
+import { checkSqliteOptions, type SqliteCacheOptions } from '../../packages/distributed/src/sqlite/options.js'
+import { SqliteStore } from '../../packages/distributed/src/sqlite/sqlite-store.js'
+import { EPOCH, type Settings } from './client.js'
+import type { Deployment, Fault, Member } from './deployment.js'
+import { drawClosing, drawOutages } from './faults.js'
+import { Process } from './process.js'
+import type { Scenario } from './scenarios.js'
+import type { SeededRandom } from './seeded-random.js'
+import type { VirtualTime } from './virtual-time.js'
+
+/** How long a turn of the event loop takes at most, and the pause between two attempts to get the lock, ms. Real pauses are shorter. */
+const LONGEST_TURN = 3
+const LONGEST_PAUSE = 100
+
+export class SharedFile implements Deployment {
+  readonly counts = { commands: 0, mishaps: 0 }
+  /** Times in the file are whole ms. */
+  readonly skew = 1
+  readonly lateness = LONGEST_PAUSE
+  readonly #folder = mkdtempSync(join(tmpdir(), 'mtaio-simulation-'))
+  readonly #path = join(this.#folder, 'cache.db')
+  #lock: Connection | undefined
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly time: VirtualTime,
+    private readonly random: SeededRandom,
+  ) {}
+
+  start(name: string, settings: Settings): Member {
+    const { time, random } = this
+    const process = new Process(time)
+    const options = checkSqliteOptions({ ...settings, path: this.#path, clock: process.clock } as SqliteCacheOptions)
+    const store = new SqliteStore({
+      ...options,
+      root: options.namespace,
+      now: () => Math.floor(EPOCH + time.now),
+      loop: {
+        now: () => time.now,
+        schedule: (turn, isLocked) =>
+          process.clock.setTimer(turn, random.between(0, isLocked ? LONGEST_PAUSE : LONGEST_TURN)),
+      },
+      onError: () => undefined,
+    })
+    const cache = new Front(rootOf({ kind: 'SqliteCache', store, options, random: () => random.next() }))
+    cache.on('error', () => undefined)
+    return { name, process, cache: cache as unknown as Cache }
+  }
+
+  drawFaults(clients: number, span: number): Fault[] {
+    const { random } = this
+    const closing = drawClosing(random, clients, span)
+    if (this.scenario.faults === 'calm') return closing
+    const outage = { says: 'the file is locked', begin: () => this.#takeLock(), end: () => this.heal(), flood }
+    return [...closing, ...drawOutages(random, clients, span, () => outage, 0.03)]
+  }
+
+  heal(): void {
+    this.#lock?.close()
+    this.#lock = undefined
+  }
+
+  async repair(): Promise<void> {}
+
+  end(): void {
+    this.heal()
+    rmSync(this.#folder, { recursive: true })
+  }
+
+  #takeLock(): void {
+    this.#lock ??= loadDriver()(this.#path, false)
+    this.#lock.exec('BEGIN IMMEDIATE')
+  }
+}
+
+const FLOOD = Array.from({ length: MAX_BACKLOG }, (_, number) => `other ${number}`)
+
+function flood({ cache }: Member): void {
+  cache.deleteByTag(FLOOD).catch(() => undefined)
+}

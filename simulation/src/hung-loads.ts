@@ -1,0 +1,29 @@
+/** Checks that a load which hangs does not block its key: once its `timeout` is over, the next caller that needs a value starts another. */
+import { CacheLoadError } from '@mtaio/exceptions'
+import { type Call, describeCall, hasSaid } from './call.js'
+import { type Tolerances, ValueHistory } from './stale-reads.js'
+import { broken, type Violation } from './violation.js'
+
+/** Returns the callers that got a stale value or a timeout, and left the key to a load that was overdue. */
+export function hungLoads(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
+  return calls.flatMap((read) => {
+    if (read.timeout === undefined || read.isDegraded) return []
+    const isForKey = ({ kind, client, key, fingerprint, load }: Call): boolean =>
+      kind === 'fill' &&
+      load!.result !== 'private' &&
+      client === read.client &&
+      key === read.key &&
+      fingerprint === read.fingerprint
+    const newest = calls.findLast((call) => isForKey(call) && call.startedAt <= read.endedAt)
+    if (newest === undefined || newest.endedAt <= read.endedAt || newest.load!.isShared) return []
+    const isOverdue = newest.startedAt + newest.load!.caller.timeout! + newest.spare < read.startedAt
+    if (!isOverdue || !hasNoFreshValue(read, calls, tolerances)) return []
+    return [broken('hung-load', `${describeCall(read)} started no load, though ${describeCall(newest)} was overdue`)]
+  })
+}
+
+function hasNoFreshValue(read: Call, calls: readonly Call[], tolerances: Tolerances): boolean {
+  if (read.error instanceof CacheLoadError) return true
+  const mayBeStale = read.staleFor > 0 && hasSaid(read)
+  return mayBeStale && new ValueHistory(read.key!, calls, tolerances).judge({ ...read, staleFor: 0 }) !== undefined
+}

@@ -1,0 +1,160 @@
+/** The calls that may load, and the decorators: how each is made, and what the history records of it. */
+import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
+import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
+import type { Call } from './call.js'
+import { CallerLeft } from './deadlines.js'
+import type { Operation } from './plain-operations.js'
+import { invalidationsOf, WALK_BUDGETS, writeOf } from './recorded-client.js'
+import { type LoadScript, RecordedLoad, recordGetOrSet, type ScriptedLoad } from './recorded-load.js'
+import type { CallStart } from './recorder.js'
+import { type Actor, formOf, isValueOf, type Step, valueFor } from './step.js'
+
+type Reads = Promise<readonly Call[]>
+
+/** The calls that a load can make for a part of its value. */
+const PARTS = { getOrSet, getOrSetMany, withCache: callCached, get: getPart }
+export const PART_OPERATIONS = Object.keys(PARTS) as (keyof typeof PARTS)[]
+
+export const LOADING_OPERATIONS = {
+  getOrSet,
+  force: (actor, step) => getOrSet(actor, { ...step, loading: { ...step.loading, force: true } }),
+  getOrSetMany,
+  fetch: (actor, step) => loadByCache(actor, step, [step.key], () => actor.client.cache.fetch(step.key)),
+  fetchMany: (actor, step) => loadByCache(actor, step, step.keys, () => actor.client.cache.fetchMany(step.keys)),
+  withCache: callCached,
+  refresh(actor, step) {
+    const load = new RecordedLoad(actor.client, [step.key], plainScriptOf(actor, step), { ...step.cached, force: true })
+    return load.run((run) => cachedFunction(actor, step, run).refresh(idOf(step)))
+  },
+  invalidate: (actor, step) =>
+    actor.client.record([{ kind: 'delete', key: step.key }], () => cachedFunction(actor, step).invalidate(idOf(step))),
+  cachePut: put,
+  cacheEvict: evict,
+} satisfies Record<string, Operation>
+
+function getOrSet(actor: Actor, step: Step): Reads {
+  return recordGetOrSet(actor.client, step.key, scriptOf(actor, step), optionsOf(actor, step))
+}
+
+function getOrSetMany(actor: Actor, step: Step): Reads {
+  const { client } = actor
+  const options = optionsOf(actor, step)
+  return new RecordedLoad(client, step.keys, scriptOf(actor, step), options).run((load) =>
+    client.cache.getOrSetMany(step.keys, manyOf(load), options),
+  )
+}
+
+async function getPart({ client }: Actor, { key }: Step): Reads {
+  let reads: readonly Call[] = []
+  await client.record([{ kind: 'read', key }], (calls) => {
+    reads = calls
+    return client.cache.get(key)
+  })
+  return reads
+}
+
+/** A loader of many keys that runs a load for each. */
+export function manyOf(load: ScriptedLoad): LoadMany<unknown> {
+  return async (keys, { of }) => {
+    const pairs = await Promise.all(keys.map(async (key) => [key, await load(of(key))] as const))
+    return pairs.filter(([, value]) => value !== undefined)
+  }
+}
+
+/** A call without a loader of its own. Only the cache itself has one. */
+function loadByCache(actor: Actor, step: Step, keys: readonly string[], call: () => Promise<unknown>): Reads {
+  if (step.namespace !== '') return getOrSet(actor, step)
+  return new RecordedLoad(actor.client, keys, { ...scriptOf(actor, step), isOfCache: true }, {}).run((load) => {
+    for (const key of keys) actor.loads.set(key, load)
+    return call()
+  })
+}
+
+function scriptOf(actor: Actor, step: Step): LoadScript {
+  const { takes, part, ...script } = step.load
+  const work = async (): Reads => {
+    const reads = part && (await PARTS[part.operation as keyof typeof PARTS](actor, part))
+    await actor.sleep(takes)
+    return reads ?? []
+  }
+  return { ...script, value: `v${step.number}`, work }
+}
+
+/** A decorated function has no context by which it could name tags or a TTL. */
+function plainScriptOf(actor: Actor, step: Step): LoadScript {
+  return { ...scriptOf(actor, step), lateTags: undefined, lateTtl: undefined }
+}
+
+function optionsOf(actor: Actor, step: Step): GetOrSetOptions {
+  return step.leavesAfter === undefined ? step.loading : { ...step.loading, signal: signalOf(actor, step.leavesAfter) }
+}
+
+export function signalOf({ sleep }: Actor, abortsAfter: number): AbortSignal {
+  const controller = new AbortController()
+  void sleep(abortsAfter).then(() => controller.abort(new CallerLeft('the caller has left')))
+  return controller.signal
+}
+
+function callCached(actor: Actor, step: Step): Reads {
+  const isPrivate = formOf(step, false, false, false, false, true)
+  const script = { ...plainScriptOf(actor, step), isPrivate }
+  // A call that `when` keeps from the cache cannot leave.
+  const { signal } = isPrivate ? step.cached : optionsOf(actor, step)
+  return new RecordedLoad(actor.client, [step.key], script, step.cached).run((load) =>
+    cachedFunction(actor, step, load, !isPrivate)(idOf(step), signal),
+  )
+}
+
+/** The application's function that reads the key. */
+function cachedFunction({ client }: Actor, step: Step, load?: ScriptedLoad, isUsed = true) {
+  const { tags, ...options } = step.cached
+  const decorate = withCache(client.cache, {
+    ...options,
+    ...addressOf(step),
+    tags: tags && (() => tags),
+    when: () => isUsed,
+    unless: (result) => load !== undefined && step.load.outcome === 'noStore' && isValueOf(step, result),
+  })
+  return decorate(async (_id: string, _signal?: AbortSignal) => load!({ key: step.key }))
+}
+
+function put(actor: Actor, step: Step): Promise<void> {
+  const { client } = actor
+  const { key, cached } = step
+  const { ttl, tags = [] } = step.writing
+  const hasRow = step.load.outcome !== 'no row'
+  const value = valueFor(step, key)
+  const write = writeOf(key, value, { ...cached, ttl: ttl ?? cached.ttl, tags: [...(cached.tags ?? []), ...tags] })
+  // A writer takes the options of the readers that its process has wrapped.
+  cachedFunction(actor, step)
+  const save = cachePut(client.cache, { ...addressOf(step), ttl, tags: () => tags })
+  const start: CallStart = { ...(hasRow ? write : { kind: 'delete', key }), isOrdered: false, budgets: 2 }
+  return client.record([start], () => save(async (_id: string) => (hasRow ? value : undefined))(idOf(step)))
+}
+
+function evict({ client }: Actor, step: Step): Promise<void> {
+  const { key, tags } = step
+  const { namespace } = addressOf(step)
+  const ofKey: CallStart = { kind: 'delete', key }
+  const [options, starts] = formOf<[object, CallStart[]]>(
+    step,
+    [addressOf(step), [ofKey]],
+    [{ tags: () => tags }, invalidationsOf(tags)],
+    [{ ...addressOf(step), tags: () => tags }, [ofKey, ...invalidationsOf(tags)]],
+    [{ namespace, all: true }, [{ kind: 'clear', prefix: `${namespace}:` }]],
+  )
+  const remove = cacheEvict(client.cache, options)(async (_id: string) => undefined)
+  return client.record(
+    starts.map((start) => ({ ...start, isOrdered: false, budgets: WALK_BUDGETS })),
+    () => remove(idOf(step)),
+  )
+}
+
+/** The options by which a decorator arrives at the step's key. */
+function addressOf({ key }: Step): { namespace: string; key: (id: string) => string } {
+  return { namespace: key.slice(0, key.indexOf(':')), key: (id) => id }
+}
+
+function idOf({ key }: Step): string {
+  return key.slice(key.indexOf(':') + 1)
+}

@@ -1,0 +1,131 @@
+/**
+ * Checks that a read finds a value unless something excuses the miss: a removal, the end of a TTL, or a failure. The same holds for the
+ * stale value of a reader that takes one. Also checks that atomic calls take turns. O(reads · changes²) per key.
+ */
+import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from './call.js'
+import { beginningOf, isOlder, mustReflect, precedes } from './order.js'
+import { hits, LONGEST_WAIT, type Tolerances } from './stale-reads.js'
+import { broken, type Violation } from './violation.js'
+
+/** How long before a load an invalidation of a tag that the load names late may still keep it from being stored, ms. */
+const LATE_TAG_MARGIN = 500
+/** `expire` dates the end of a TTL back by so many ms. */
+const EXPIRY_MARGIN = 250
+
+/** Returns every miss that nothing excuses. */
+export function lostWrites(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
+  return keysIn(calls).flatMap((key) => {
+    const own = callsOn(key, calls).filter(hasSaid)
+    const history = new MissHistory(own, tolerances)
+    return own.flatMap((call) => (call.kind === 'read' && call.value === undefined && history.judge(call)) || [])
+  })
+}
+
+/** Returns the pairs of `take`, `add`, `increment` and transactions that have both replaced one state of a key. */
+export function lostUpdates(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
+  const atomic = calls.filter((call) => call.isAtomic && hasSaid(call) && call.value !== SOME_VALUE)
+  return atomic.flatMap((read, index) => {
+    const rival = atomic.slice(0, index).find(({ key, value }) => key === read.key && value === read.value)
+    if (rival === undefined) return []
+    const history = new MissHistory(callsOn(read.key!, calls).filter(hasSaid), tolerances)
+    if (history.mayRecur(rival, read)) return []
+    return [broken('lost-update', `${describeCall(read)} and ${describeCall(rival)} have both replaced what they read`)]
+  })
+}
+
+class MissHistory {
+  readonly #changes: Call[]
+  /** The changes that have certainly put a value there. */
+  readonly #stored: Call[]
+  readonly #skew: number
+
+  constructor(calls: readonly Call[], { skew = 0, mayDeclineLoads = false }: Tolerances) {
+    this.#skew = skew
+    const tags = calls.flatMap((call) => (call.kind === 'invalidate' ? [] : call.tags))
+    const mayHaveAnyTag = calls.some(mayInherit)
+    const mayMatter = (call: Call): boolean => call.kind !== 'invalidate' || mayHaveAnyTag || hits(call, tags)
+    this.#changes = calls.filter((call) => call.kind !== 'read' && mayMatter(call))
+    this.#stored = this.#changes.filter(
+      (call) => call.kind === 'write' || (!mayDeclineLoads && this.#isStoredFill(call)),
+    )
+  }
+
+  /** A miss is right before the first value, and after a change that may leave nothing and was not followed by a value. */
+  judge(read: Call): Violation | undefined {
+    const standing = this.#stored.filter((call) => call.end < Number.POSITIVE_INFINITY && mustReflect(read, call))
+    if (standing.length === 0) return undefined
+    const isLast = (change: Call): boolean => !standing.some((later) => later !== change && isOlder(change, later))
+    if (this.#changes.some((change) => this.#mayLeaveNothing(change, read) && isLast(change))) return undefined
+    return broken('lost-write', `${describeCall(read)}: ${describeCall(standing.at(-1)!)} was there`)
+  }
+
+  /** Whether the key may have been in the state that both reads saw again, after one of them had replaced it. */
+  mayRecur(one: Call, other: Call): boolean {
+    const mayBeAbsent = (change: Call): boolean => [one, other].some((read) => this.#mayLeaveNothing(change, read))
+    if (one.value === undefined) return this.#changes.some(mayBeAbsent)
+    // A write that is under way may be tried again.
+    return this.#changes.some(({ value, end }) => value === one.value && end > Math.min(one.start, other.start))
+  }
+
+  #mayLeaveNothing(change: Call, read: Call): boolean {
+    if (change.start > read.end) return false
+    // A change that has failed removes the old value when the store is back.
+    if (change.error !== undefined && change.kind !== 'invalidate') return true
+    switch (change.kind) {
+      case 'delete':
+      case 'clear':
+        return this.#hides(change, read)
+      case 'touch':
+        return read.endedAt >= change.startedAt + change.life - this.#skew
+      case 'write':
+      case 'fill':
+        return this.#mayBeGone(change, read)
+      default:
+        // An invalidation removes only what carries its tag.
+        return false
+    }
+  }
+
+  #mayBeGone(source: Call, read: Call): boolean {
+    const { load } = source
+    if (load?.result === 'failure' || load?.result === 'private') return false
+    // A load that stores nothing removes the value that it was to replace.
+    if (load !== undefined && !this.#stored.includes(source) && (source.isForced || !isPlainValue(source))) return true
+    if (read.fingerprint !== undefined && read.fingerprint !== source.fingerprint) return true
+    const life = Math.min(source.life, source.sliding) + Math.min(source.staleFor, read.staleFor)
+    if (read.endedAt >= source.startedAt + life - this.#skew) return true
+    return this.#changes.some((change) => {
+      const hasTag = change.kind === 'invalidate' && (hits(change, source.tags) || mayInherit(source))
+      if (!hasTag || change.start > read.end || !this.#hides(change, read)) return false
+      // A write under way may be tried again under a later version; its first try was invalidated, then.
+      return !precedes(change, source) || source.end > read.start
+    })
+  }
+
+  /** Whether a removal takes a value from this reader. An expiry leaves it to those who take stale ones. */
+  #hides(removal: Call, read: Call): boolean {
+    if (!removal.isExpiry || removal.error !== undefined) return true
+    return read.endedAt >= removal.startedAt + read.staleFor - EXPIRY_MARGIN - this.#skew
+  }
+
+  /** A loaded value has to be stored if nothing else happened to its key during its call. */
+  #isStoredFill(fill: Call): boolean {
+    if (fill.kind !== 'fill' || fill.end === Number.POSITIVE_INFINITY || !isPlainValue(fill)) return false
+    const { caller, namesTagsLate } = fill.load!
+    const isOverBefore = (other: Call): boolean => {
+      if (other.kind === 'fill' && other.end > fill.end) return other.endedAt + LONGEST_WAIT < caller.startedAt
+      const isRecent = other.endedAt + LATE_TAG_MARGIN + this.#skew > caller.startedAt
+      return other.end < caller.start && !(namesTagsLate && other.kind === 'invalidate' && isRecent)
+    }
+    return this.#changes.every((other) => other === fill || beginningOf(other) > fill.end || isOverBefore(other))
+  }
+}
+
+/** Whether only a change can keep a loaded value from being stored. A page may have been made of a stale part. */
+function isPlainValue({ load }: Call): boolean {
+  return load!.result === 'value' && !load!.mayBeDeclined && load!.parts.length === 0
+}
+
+function mayInherit({ load }: Call): boolean {
+  return load?.inheritsTags === true && load.parts.length > 0
+}

@@ -1,0 +1,50 @@
+/** Every call that a history can make, and how a client makes several of them without awaiting any. */
+import type { StandardSchema } from '@mtaio/core'
+import type { SharedCache } from '../../packages/distributed/src/front/types.js'
+import { LOADING_OPERATIONS, signalOf } from './loading-operations.js'
+import { type Operation, PLAIN_OPERATIONS, prepareCommit } from './plain-operations.js'
+import type { RecordedClient } from './recorded-client.js'
+import type { Actor, Step } from './step.js'
+
+const OPERATIONS = { ...PLAIN_OPERATIONS, ...LOADING_OPERATIONS }
+
+export type OperationName = keyof typeof OPERATIONS | 'commit'
+export const OPERATION_NAMES = [...Object.keys(OPERATIONS), 'commit'] as OperationName[]
+
+/** Schemas that accept every value as it is. */
+export const SCHEMA = schemaOf((value) => ({ value }))
+const ASYNC_SCHEMA = schemaOf(async (value) => ({ value }))
+
+/** Makes the calls in one turn, in their order. Resolves when all have ended. */
+export async function perform(actor: Actor, steps: readonly Step<OperationName>[]): Promise<void> {
+  const calls: (() => Promise<unknown>)[] = []
+  for (const step of steps) {
+    const client = handleOf(actor, step)
+    if (step.operation === 'commit') calls.push(await prepareCommit(client, step))
+    else {
+      const operation: Operation = OPERATIONS[step.operation]
+      calls.push(() => operation({ ...actor, client }, step))
+    }
+  }
+  await Promise.all(calls.map((call) => call()))
+}
+
+function handleOf(actor: Actor, { namespace, view, leavesAfter = 1 }: Step): RecordedClient {
+  const client = actor.client.within(namespace)
+  if (view === undefined) return client
+  if (view === 'schema' || view === 'async schema') {
+    if (namespace === '' || namespace.includes('/')) return client
+    const handle = actor.client.cache.namespace(namespace, { schema: view === 'schema' ? SCHEMA : ASYNC_SCHEMA })
+    // A write takes its place among the other calls only when its schema has answered.
+    return client.through(handle, view === 'schema')
+  }
+  // A cache in memory has no such options.
+  if (!('with' in client.cache)) return client
+  const cache = client.cache as SharedCache
+  if (view === 'signal') return client.through(cache.with({ signal: signalOf(actor, leavesAfter) }))
+  return client.through(cache.with(view === 'timeout' ? { timeout: 1 } : { consistency: 'all' }))
+}
+
+function schemaOf(validate: StandardSchema['~standard']['validate']): StandardSchema {
+  return { '~standard': { version: 1, validate } }
+}

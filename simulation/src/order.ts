@@ -1,0 +1,34 @@
+/**
+ * Which of two calls certainly came first. Calls that overlap may take effect either way, unless one client made both: its calls keep
+ * their order, also if they are not awaited. A call of unknown outcome never ends.
+ *
+ * The source of truth is in this order, too. Each change of the cache follows a change of the source, and a load reads the source
+ * when it begins. So a loaded value is out of date once a change has begun after its load.
+ */
+import type { Call } from './call.js'
+
+/** The instant from which a change counts. A forced load replaces what was there when it was called. */
+export function beginningOf(change: Call): number {
+  return (change.load?.caller ?? change).start
+}
+
+/** Whether `first` had taken effect before `second` began. */
+export function precedes(first: Call, second: Call): boolean {
+  if (first.end < beginningOf(second)) return true
+  const isInOrder = first.client === second.client && first.isOrdered && second.isOrdered
+  return isInOrder && first.start < second.start && first.end < Number.POSITIVE_INFINITY
+}
+
+/** Whether the value of a write or a load is older than a change. */
+export function isOlder(source: Call, change: Call): boolean {
+  return source.kind === 'fill' ? source.start < beginningOf(change) : precedes(source, change)
+}
+
+/** Whether a read has to reflect a change. A change that failed counts for its own client at once, and for others once it is delivered. */
+export function mustReflect(read: Call, change: Call): boolean {
+  if (change.delivered < read.start) return true
+  if (read.client === change.client) return change.queued < read.start || precedes(change, read)
+  // A load is over before its value is stored.
+  const changedAt = (change.load?.caller ?? change).endedAt
+  return precedes(change, read) && changedAt + read.lag <= read.startedAt
+}

@@ -1,0 +1,219 @@
+/** The calls that load nothing: how each is made, and what the history records of it. */
+import type { Cache, Transaction } from '@mtaio/core'
+import { CacheKeyError } from '@mtaio/exceptions'
+import { type Call, SOME_VALUE } from './call.js'
+import { CallerLeft } from './deadlines.js'
+import { COUNTER, KEYS } from './keys.js'
+import {
+  invalidationsOf,
+  msOf,
+  nameOf,
+  presence,
+  type RecordedClient,
+  WALK_BUDGETS,
+  writeOf,
+} from './recorded-client.js'
+import type { CallStart } from './recorder.js'
+import { type Actor, formOf, keyIn, type Step, valueFor } from './step.js'
+
+/** Never rejects. */
+export type Operation = (actor: Actor, step: Step) => Promise<unknown>
+
+const ABSENT = Symbol('absent')
+
+export const PLAIN_OPERATIONS = {
+  get: reading(async (cache, step) => {
+    const value = await formOf(
+      step,
+      () => cache.get(step.key),
+      () => cache.get(step.key, ABSENT),
+    )()
+    return value === ABSENT ? undefined : value
+  }),
+  getOrThrow: reading((cache, { key }) => cache.getOrThrow(key).catch(ignoreAbsence)),
+  getEntry: reading(async (cache, { key }) => (await cache.getEntry(key))?.value),
+  peek: reading((cache, { key }) => cache.peek(key)),
+  has: reading(async (cache, { key }) => presence(await cache.has(key))),
+  ttl: reading(async (cache, { key }) => presence((await cache.ttl(key)) !== undefined)),
+  getMany: ({ client }, { keys }) => client.getMany(keys),
+  entries: walking(
+    (cache, prefix) => (prefix === '' ? cache : cache.entries({ prefix })),
+    (entry) => entry,
+  ),
+  keys: walking(
+    (cache, prefix) => cache.keys({ prefix }),
+    (key) => [key, SOME_VALUE],
+  ),
+  values: walking(
+    (cache, prefix) => cache.values({ prefix }),
+    (value) => [keyIn(nameOf(value)!), value],
+  ),
+
+  set: ({ client }, step) => client.set(step.key, valueFor(step, step.key), step.writing),
+  add: ({ client }, step) => client.add(step.key, valueFor(step, step.key), step.writing),
+  setMany({ client }, step) {
+    const pairs = step.keys.map((key) => [key, valueFor(step, key)] as const)
+    const starts = pairs.map(([key, value]) => writeOf(key, value, step.writing))
+    return client.record(starts, () => client.cache.setMany(pairs, step.writing))
+  },
+  increment,
+  touch: ({ client }, { key, writing }) => client.touch(key, writing),
+
+  delete: ({ client }, { key }) => client.delete(key),
+  deleteMany({ client }, step) {
+    const { cache } = client
+    const remove = formOf<() => Promise<unknown>>(
+      step,
+      () => cache.deleteMany(step.keys),
+      () => cache.deleteMany(step.keys, { each: true }),
+    )
+    return client.record(
+      step.keys.map((key) => ({ kind: 'delete', key })),
+      remove,
+    )
+  },
+  take: ({ client }, { key }) =>
+    client.record(
+      [
+        { kind: 'read', key },
+        { kind: 'delete', key, isQueued: false },
+      ],
+      async ([read]) => {
+        const value = await client.cache.take(key)
+        read!.isAtomic = value !== undefined
+        return value
+      },
+    ),
+  expire: ({ client }, { key }) =>
+    client.record([{ kind: 'delete', key, isExpiry: true }], () => client.cache.expire(key)),
+  clear: ({ client }) => client.clear(),
+  deleteByPrefix: ({ client }, { prefix }) => client.deleteByPrefix(prefix),
+  deleteByTag: ({ client }, { tags }) => client.deleteByTag(...tags),
+  deleteByTags: ({ client }, { tags }) => client.record(invalidationsOf(tags), () => client.cache.deleteByTags(tags)),
+  expireByTag: ({ client }, { tags }) => client.expireByTag(...tags),
+
+  transaction,
+  /** The calls that must not change any entry. */
+  upkeep: ({ client }) =>
+    client.record([], async () => {
+      const { cache } = client
+      cache.on('set', () => undefined)()
+      await cache.stop()
+      await cache.start()
+    }),
+} satisfies Record<string, Operation>
+
+function reading(read: (cache: Cache, step: Step) => Promise<unknown>): Operation {
+  return ({ client }, step) => client.record([{ kind: 'read', key: step.key }], () => read(client.cache, step))
+}
+
+function ignoreAbsence(error: unknown): undefined {
+  if (!(error instanceof CacheKeyError && error.code === 'KEY_NOT_FOUND')) throw error
+}
+
+/** An iteration is a read of each key that it could return. */
+function walking<Item>(
+  walk: (cache: Cache, prefix: string) => AsyncIterable<Item>,
+  entryOf: (item: Item) => readonly [key: string, value: unknown],
+): Operation {
+  return ({ client }, step) => {
+    const prefix = formOf(step, '', step.prefix)
+    const keys = KEYS.filter((key) => key.startsWith(prefix))
+    const starts = keys.map((key): CallStart => ({ kind: 'read', key, budgets: WALK_BUDGETS, isOrdered: false }))
+    return client.record(starts, async () => {
+      const found = new Map<string, unknown>()
+      for await (const item of walk(client.cache, prefix)) found.set(...entryOf(item))
+      return found
+    })
+  }
+}
+
+/** Each step adds another power of two, so a sum names the sum that it has replaced. */
+function increment({ client }: Actor, step: Step): Promise<void> {
+  const by = 2 ** step.number
+  const write: CallStart = { kind: 'write', key: COUNTER, value: SOME_VALUE, isQueued: false }
+  // It outlasts the history.
+  const ttl = '1h'
+  return client.record([{ kind: 'read', key: COUNTER }, write], async ([read, written]) => {
+    const { cache } = client
+    const sum = await formOf(
+      step,
+      () => cache.increment(COUNTER, by, { ttl }),
+      async () => (await cache.increment(COUNTER, by, { ttl, entry: true })).value,
+    )()
+    written!.value = String(sum)
+    read!.isAtomic = true
+    return sum === by ? undefined : sum - by
+  })
+}
+
+/** The keys that one transaction may use with this one in any store. */
+function keysBeside(key: string): readonly string[] {
+  return key === KEYS[0] ? [key] : KEYS.slice(1)
+}
+
+/** Reads a key, waits, and then replaces it and changes the key beside it. */
+async function transaction({ client, sleep }: Actor, step: Step): Promise<void> {
+  const { recorder, cache } = client
+  const { key } = step
+  const retries = formOf(step, 0, 2)
+  let read: Call | undefined
+  let changes: Call[] = []
+  const body = async (txn: Transaction<unknown>): Promise<void> => {
+    // The attempt before this one was in conflict.
+    for (const call of changes.splice(0)) recorder.discard(call)
+    await client.record([{ kind: 'read', key, isOrdered: false }], ([call]) => {
+      read = call
+      return formOf<() => Promise<unknown>>(
+        step,
+        () => txn.get(key),
+        () => txn.getMany([key]),
+        async () => presence(await txn.has(key)),
+      )()
+    })
+    if (read!.error !== undefined) throw read!.error
+    await sleep(Math.min(step.load.takes, 100))
+    const staged = await stage(txn, step)
+    if (step.load.outcome === 'failure') throw new CallerLeft('the transaction is rolled back')
+    changes = staged.map((start) => client.begin({ ...start, isOrdered: false, isQueued: false }))
+  }
+  try {
+    await cache.transaction(body, { retries })
+    read!.isAtomic = true
+    for (const call of changes) recorder.end(call)
+  } catch (error) {
+    for (const call of changes) recorder.fail(call, error)
+  }
+}
+
+/** Resolves to what a commit is going to do. */
+async function stage(txn: Transaction<unknown>, step: Step): Promise<CallStart[]> {
+  const { key, writing } = step
+  await txn.set(key, valueFor(step, key), writing)
+  const write = writeOf(key, valueFor(step, key), writing)
+  const other = keysBeside(key).find((each) => each !== key)
+  if (other === undefined) return [write]
+  const changeOther = formOf<() => Promise<CallStart>>(
+    step,
+    () => txn.setMany([[other, valueFor(step, other)]]).then(() => writeOf(other, valueFor(step, other))),
+    () =>
+      txn
+        .setMany({ [other]: valueFor(step, other) }, writing)
+        .then(() => writeOf(other, valueFor(step, other), writing)),
+    () => txn.touch(other, writing.ttl).then(() => ({ kind: 'touch', key: other, life: msOf(writing.ttl) })),
+    () => txn.delete(other).then(() => ({ kind: 'delete', key: other })),
+  )
+  return [write, await changeOther()]
+}
+
+/** Opens a transaction and stages its writes. Resolves to the call that ends it, which takes its place among calls that are not awaited. */
+export async function prepareCommit(client: RecordedClient, step: Step): Promise<() => Promise<unknown>> {
+  try {
+    const txn = client.cache.transaction()
+    const starts = (await stage(txn, step)).map((start) => ({ ...start, isQueued: false }))
+    if (step.load.outcome === 'failure') return () => client.record([], () => txn.rollback())
+    return () => client.record(starts, () => txn.commit())
+  } catch (error) {
+    return () => client.record([{ kind: 'read', key: step.key }], () => Promise.reject(error))
+  }
+}

@@ -1,0 +1,169 @@
+/**
+ * What the calls of one history are drawn from. A history of all features takes only a few of them, so that these meet again and again
+ * (A. Groce et al.: Swarm testing, ISSTA 2012). Durations in options are seconds.
+ */
+import type { GetOrSetOptions, SetOptions } from '@mtaio/core'
+import type { Settings } from './client.js'
+import { KEYS, NAMESPACES, TAGS } from './keys.js'
+import { OPERATION_NAMES, type OperationName, SCHEMA } from './operations.js'
+import type { Outcome } from './recorded-load.js'
+import type { Scenario } from './scenarios.js'
+import type { SeededRandom } from './seeded-random.js'
+import type { View } from './step.js'
+
+export interface Profile {
+  /** Options of all clients, beside those of the scenario. */
+  readonly settings: Settings
+  /** How often each is drawn. */
+  readonly operations: Readonly<Partial<Record<OperationName, number>>>
+  readonly keys: readonly string[]
+  readonly namespaces: readonly string[]
+  readonly views: readonly (View | undefined)[]
+  readonly writing: readonly SetOptions[]
+  readonly loading: readonly GetOrSetOptions[]
+  readonly cached: GetOrSetOptions
+  /** ms */
+  readonly loadTimes: readonly number[]
+  readonly outcomes: readonly Outcome[]
+  /** The shares of calls that have tags, are followed by another in their turn, come many times, or are left by their caller. */
+  readonly shares: Readonly<Record<'tagged' | 'unawaited' | 'repeated' | 'left', number>>
+  /** The shares of loads that call another cached function, and that name their own TTL. */
+  readonly loadShares: Readonly<Record<'nested' | 'lateTtl', number>>
+}
+
+/** The values that each option takes. */
+type Choices<Options> = { readonly [Name in keyof Options]?: readonly Options[Name][] }
+
+/** Longer than a server keeps a short-lived record, ms. */
+export const LONG_LOAD = 33_000
+
+export const WRITING: Choices<SetOptions> = {
+  ttl: [2, 5, 20],
+  expiresAt: [new Date(0), new Date('2100-01-01')],
+  sliding: [3, 20],
+  weight: [2],
+  fingerprint: ['one', 'two'],
+}
+
+export const LOADING: Choices<GetOrSetOptions> = {
+  ttl: [2, 5, 20],
+  sliding: [3, 20],
+  timeout: [0.05, 0.3, 3],
+  softTimeout: [0.01, 0.2],
+  staleWhileRevalidate: [3, 3600],
+  staleIfError: [3, 3600],
+  refreshAhead: [1, 3600],
+  errorTtl: [0.5, 5],
+  allowUndefined: [true],
+  singleFlight: ['cluster'],
+  waitUntil: [() => undefined],
+  fingerprint: ['one', 'two'],
+  schema: [SCHEMA],
+  // It draws from `Math.random`, so only TTLs that outlast the history get it.
+  jitter: [0.1],
+}
+
+/** Options that applications use together. */
+const RECIPES: readonly GetOrSetOptions[] = [
+  {},
+  {},
+  { staleIfError: 3600 },
+  { staleWhileRevalidate: 3600 },
+  { softTimeout: 0.01, timeout: 0.3, staleIfError: 3600 },
+  { ttl: 2, staleWhileRevalidate: 3600, timeout: 0.3 },
+  { sliding: 3 },
+]
+
+export const SETTINGS: Choices<Settings> = {
+  waitForWrite: [false],
+  codec: ['json'],
+  encryption: [new Uint8Array(32).fill(7)],
+  compression: [true],
+  maxBatchSize: [2],
+  loading: [{ staleIfError: 3600 }, { timeout: 0.3 }],
+}
+
+const VIEWS: readonly View[] = ['timeout', 'signal', 'consistency', 'schema', 'async schema']
+const OUTCOMES: readonly Outcome[] = ['no row', 'failure', 'noStore', 'unstorable']
+const SHORT_LOADS = [0, 5, 100, 1000]
+
+export function drawProfile(random: SeededRandom, scenario: Scenario): Profile {
+  // With one key, calls conflict all the time.
+  const keys = random.chance(0.6) ? [random.pick(KEYS)] : KEYS
+  return scenario.operations === 'all' ? drawFeatures(random, keys) : plainProfile(scenario, scenario.operations, keys)
+}
+
+/** For the scenarios that are about failing servers: plain calls, one after the other. */
+function plainProfile({ loading = {} }: Scenario, operations: Profile['operations'], keys: readonly string[]): Profile {
+  const { deleteByTag = 0, set = 1 } = operations
+  return {
+    settings: {},
+    operations,
+    keys,
+    namespaces: [''],
+    views: [undefined],
+    writing: [{ ttl: loading.ttl }],
+    loading: [loading],
+    cached: {},
+    loadTimes: SHORT_LOADS,
+    outcomes: ['value'],
+    shares: {
+      tagged: deleteByTag > 0 ? Math.min(0.8, 0.3 + deleteByTag / set) : 0,
+      unawaited: 0,
+      repeated: 0,
+      left: 0,
+    },
+    loadShares: { nested: 0, lateTtl: 0 },
+  }
+}
+
+function drawFeatures(random: SeededRandom, keys: readonly string[]): Profile {
+  const sometimes = (share: number, value: number): number => (random.chance(share) ? value : 0)
+  const some = <V>(values: readonly V[], share: number): V[] => values.filter(() => random.chance(share))
+  const nested = sometimes(0.2, 0.6)
+  const { fingerprint, allowUndefined, ...cached } = drawLoading(random)
+  return {
+    settings: drawOptions(random, SETTINGS, 0.08),
+    operations: drawOperations(random),
+    keys: nested > 0 ? KEYS : keys,
+    namespaces: random.chance(0.75) ? [''] : [random.pick(NAMESPACES), random.pick(NAMESPACES)],
+    views: [undefined, undefined, ...some(VIEWS, 0.06)],
+    writing: [{}, drawOptions(random, WRITING, 0.2), drawOptions(random, WRITING, 0.2)],
+    loading: [drawLoading(random), drawLoading(random)],
+    cached: { ...cached, tags: random.chance(0.7) ? [TAGS[0]] : undefined },
+    loadTimes: [random.pick(SHORT_LOADS), random.pick(SHORT_LOADS), ...some([LONG_LOAD], 0.25)],
+    outcomes: ['value', 'value', ...some(OUTCOMES, 0.2)],
+    shares: {
+      tagged: random.pick([0, 0.5, 0.9]),
+      unawaited: random.pick([0, 0, 0.3, 0.7]),
+      repeated: sometimes(0.15, 0.15),
+      left: sometimes(0.1, 0.3),
+    },
+    loadShares: { nested, lateTtl: sometimes(0.1, 0.5) },
+  }
+}
+
+/** Something reads, something stores, and two to five other calls come between them. */
+function drawOperations(random: SeededRandom): Profile['operations'] {
+  const operations: Partial<Record<OperationName, number>> = { get: 1 }
+  operations[random.pick(['getOrSet', 'getOrSet', 'withCache'] as const)] = random.pick([0.5, 2])
+  if (random.chance(0.6)) operations.set = 1
+  const frequent: OperationName[] = ['delete', 'deleteByTag', 'expireByTag', 'expire', 'force', 'touch']
+  operations[random.pick(frequent)] = 1
+  for (let more = 1 + random.integer(4); more > 0; more--) operations[random.pick(OPERATION_NAMES)] = 1
+  return operations
+}
+
+function drawLoading(random: SeededRandom): GetOrSetOptions {
+  const options = { ...random.pick(RECIPES), ...drawOptions(random, LOADING, 0.08) }
+  return options.ttl === undefined && options.sliding === undefined ? options : { ...options, jitter: 0 }
+}
+
+/** @param share - how likely each option is given */
+function drawOptions<Options extends object>(random: SeededRandom, choices: Choices<Options>, share: number): Options {
+  const given = Object.entries(choices).filter(() => random.chance(share))
+  const options = Object.fromEntries(given.map(([name, values]) => [name, random.pick(values as unknown[])]))
+  // The two exclude each other.
+  if ('expiresAt' in options) delete options.ttl
+  return options as Options
+}

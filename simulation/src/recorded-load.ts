@@ -1,0 +1,226 @@
+/**
+ * Records a call that may load: the read of each key, each load that it starts, and what a load tells of the cache. A load that
+ * starts shows that the key was absent, and its context shows the stale value.
+ */
+import type { GetOrSetOptions, LoadContext } from '@mtaio/core'
+import { CacheConnectionError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
+import { type Call, type LoadFacts, NO_ROW } from './call.js'
+import { msOf, nameOf, type RecordedClient } from './recorded-client.js'
+
+/** `'unstorable'`: a value that no codec takes. `'no row'`: `undefined`. */
+export type Outcome = 'value' | 'no row' | 'failure' | 'noStore' | 'unstorable'
+
+/** What a load does. */
+export interface LoadScript {
+  /** Unique. The value of each key is made of it. */
+  readonly value: string
+  /** Takes the time of the load. It resolves to the reads of other keys that it has made, if any. */
+  work(): Promise<readonly Call[] | void>
+  /** @defaultValue 'value' */
+  readonly outcome?: Outcome
+  /** What it passes to `setTags` at its end. */
+  readonly lateTags?: readonly string[] | undefined
+  /** What it passes to `setTtl`, in seconds. */
+  readonly lateTtl?: number | undefined
+  /** Whether the call does not use the cache. */
+  readonly isPrivate?: boolean
+  /** Whether the constructor's loader runs it, which may do so for another caller. */
+  readonly isOfCache?: boolean
+}
+
+/** What a decorated function knows of its load. */
+type Context = Pick<LoadContext<unknown>, 'key'> & Partial<LoadContext<unknown>>
+export type ScriptedLoad = (context: Context) => Promise<unknown>
+
+/** What a load throws when the source is down. The message is the value that it would have had. */
+export class SourceError extends Error {}
+
+/** What the loads of other clients may take beside their own time, ms: a client that dies holds its lease for ten seconds. */
+const LEASES = 40_000
+const FOREVER = Number.POSITIVE_INFINITY
+
+/** `getOrSet` of one key. Resolves to its read. */
+export function recordGetOrSet(
+  client: RecordedClient,
+  key: string,
+  script: LoadScript,
+  options: GetOrSetOptions = {},
+): Promise<readonly Call[]> {
+  return new RecordedLoad(client, [key], script, options).run((load) => client.cache.getOrSet(key, load, options))
+}
+
+export class RecordedLoad {
+  readonly #options: GetOrSetOptions
+  readonly #reads = new Map<string, Call>()
+  readonly #fills: Call[] = []
+  readonly #degradedBefore: number
+
+  /** @param options - those that the call passes */
+  constructor(
+    private readonly client: RecordedClient,
+    private readonly keys: readonly string[],
+    private readonly script: LoadScript,
+    options: GetOrSetOptions,
+  ) {
+    this.#options = script.isPrivate ? {} : { ...client.traits.loading, ...options }
+    this.#degradedBefore = this.#degraded
+  }
+
+  /**
+   * Resolves to the reads. Never rejects.
+   *
+   * @param call - calls the cache with the load. It resolves to the value, or to a `Map` with that of each key.
+   */
+  async run(call: (load: ScriptedLoad) => Promise<unknown>): Promise<readonly Call[]> {
+    for (const key of this.keys) this.#reads.set(key, this.#beginRead(key))
+    try {
+      const answer = await call((context) => this.#load(context))
+      for (const key of this.keys) this.#answered(key, answer instanceof Map ? answer.get(key) : answer)
+    } catch (error) {
+      for (const key of this.keys) this.#rejected(key, error)
+    }
+    return [...this.#reads.values()]
+  }
+
+  #beginRead(key: string): Call {
+    const { timeout, singleFlight, fingerprint, staleWhileRevalidate, staleIfError, force } = this.#options
+    const { loadTime } = this.client.traits
+    const waits =
+      singleFlight === 'cluster' ? { budgets: 6, spare: loadTime + LEASES } : { budgets: 2, spare: loadTime }
+    return this.client.begin({
+      kind: 'read',
+      key,
+      fingerprint,
+      staleFor: Math.max(force ? 0 : msOf(staleWhileRevalidate, 0), msOf(staleIfError, 0)),
+      timeout: msOf(timeout),
+      isForced: force === true,
+      budgets: waits.budgets,
+      spare: Math.min(msOf(timeout), waits.spare),
+    })
+  }
+
+  async #load(context: Context): Promise<unknown> {
+    const { client, script } = this
+    const { outcome = 'value', lateTags, lateTtl } = script
+    const read = this.#reads.get(context.key)!
+    const { force, refreshAhead } = this.#options
+    if (context.stale !== undefined) this.#saw(context.key, nameOf(context.stale), FOREVER)
+    if (!force && !refreshAhead && !script.isPrivate && read.endedAt === FOREVER) this.#saw(context.key, undefined, 0)
+    const fill = this.#beginFill(context.key, read)
+    try {
+      fill.load!.parts.push(...((await script.work()) ?? []))
+    } finally {
+      client.recorder.stopClock(fill)
+    }
+    if (outcome === 'failure') throw new SourceError(fill.value)
+    if (lateTags !== undefined) context.setTags!(lateTags)
+    if (lateTtl !== undefined) context.setTtl!(lateTtl)
+    if (outcome === 'noStore') context.noStore?.()
+    if (outcome === 'no row') return undefined
+    return outcome === 'unstorable' ? Symbol(fill.value) : fill.value
+  }
+
+  #beginFill(key: string, caller: Call): Call {
+    const { client, script } = this
+    const { outcome = 'value', lateTags = [], lateTtl } = script
+    const { tags = [], ttl, sliding, fingerprint, errorTtl, negativeTtl } = this.#options
+    const { staleWhileRevalidate, staleIfError, singleFlight } = this.#options
+    const result = script.isPrivate ? 'private' : RESULTS[outcome]
+    // The life of what is not stored is the time for which callers may still get it.
+    const remembered = msOf(errorTtl ?? negativeTtl, 0)
+    const fill = client.begin({
+      kind: 'fill',
+      key,
+      value: outcome === 'no row' ? NO_ROW : `${script.value}${"'".repeat(this.#fillsOf(caller).length)}@${key}`,
+      tags: outcome === 'failure' ? tags : [...tags, ...lateTags],
+      life: result === 'value' ? msOf(lateTtl ?? ttl) : remembered,
+      sliding: msOf(sliding),
+      staleFor: Math.max(msOf(staleWhileRevalidate, 0), msOf(staleIfError, 0)),
+      fingerprint,
+      isOrdered: false,
+      isForced: caller.isForced,
+      load: {
+        caller,
+        result,
+        mayBeDeclined: outcome === 'unstorable' || script.isOfCache === true,
+        namesTagsLate: lateTags.length > 0,
+        isShared: singleFlight === 'cluster',
+        parts: [],
+        inheritsTags: client.traits.inheritsTags,
+      },
+    })
+    this.#fills.push(fill)
+    return fill
+  }
+
+  #answered(key: string, answer: unknown): void {
+    const { recorder, traits } = this.client
+    const read = this.#reads.get(key)!
+    read.value = nameOf(answer) ?? NO_ROW
+    read.isDegraded = this.#isDegraded
+    recorder.end(read)
+    // A caller that has the value of its own load has waited until that was stored.
+    const fill = this.#fillsOf(read).find(({ value, endedAt }) => value === read.value && endedAt < FOREVER)
+    if (fill === undefined) return
+    if (fill.load!.result === 'failure') this.#hadNoStale(key, this.#options.staleIfError)
+    else if (!read.isDegraded && traits.waitsForWrite) recorder.end(fill)
+    else if (fill.isForced) recorder.fail(fill, new CacheConnectionError('the loaded value may not be stored yet'))
+  }
+
+  /** The failure of a load, and its lack of a row, are answers like values: they may be out of date. */
+  #rejected(key: string, error: unknown): void {
+    const read = this.#reads.get(key)!
+    const isOwn = this.keys.length === 1
+    if (isOwn && error instanceof SourceError) this.#answered(key, `${error.message.split('@')[0]}@${key}`)
+    else if (isOwn && isNoRow(error)) this.#answered(key, undefined)
+    else {
+      read.isDegraded = this.#isDegraded
+      this.client.recorder.fail(read, error)
+    }
+  }
+
+  /** @param staleFor - seconds for which the call would have returned a stale value */
+  #hadNoStale(key: string, staleFor: unknown): void {
+    if (staleFor && !this.#options.force && !this.script.isPrivate) this.#saw(key, undefined, msOf(staleFor))
+  }
+
+  /** Records what the cache has shown between the beginning of the call and now. */
+  #saw(key: string, value: string | undefined, staleFor: number): void {
+    if (this.#isDegraded || this.script.isOfCache) return
+    const { client } = this
+    const read = this.#reads.get(key)!
+    const { fingerprint, lag } = read
+    client.recorder.end(client.begin({ kind: 'read', key, value, staleFor, fingerprint, lag, spare: FOREVER }, read))
+  }
+
+  #fillsOf(read: Call): Call[] {
+    return this.#fills.filter(({ load }) => load!.caller === read)
+  }
+
+  /** Whether a call of this namespace has gone on without the cache since this one began. */
+  get #isDegraded(): boolean {
+    return this.#degraded !== this.#degradedBefore
+  }
+
+  get #degraded(): number {
+    try {
+      return (this.client.cache.getStats() as { degraded?: number }).degraded ?? 0
+    } catch {
+      // The cache is closed.
+      return Number.NaN
+    }
+  }
+}
+
+/** Whether it is the error of a caller that needs a value, and whose load or batch has found none. */
+export function isNoRow(error: unknown): boolean {
+  return error instanceof CacheValueError || (error instanceof CacheKeyError && error.code === 'KEY_NOT_FOUND')
+}
+
+const RESULTS: Readonly<Record<Outcome, LoadFacts['result']>> = {
+  value: 'value',
+  unstorable: 'value',
+  'no row': 'not stored',
+  noStore: 'not stored',
+  failure: 'failure',
+}

@@ -1,0 +1,75 @@
+/** Simulated servers, their network and their clients. */
+import { repair } from '../../packages/distributed/src/redis/replicas/repair.js'
+import { resolveQuorums } from '../../packages/distributed/src/redis/server/quorums.js'
+import { EPOCH, type Settings, SimulatedClient } from './client.js'
+import type { Deployment, Fault, Member } from './deployment.js'
+import { drawConditions, drawFaults, SKEW } from './faults.js'
+import type { Mutation } from './mutations.js'
+import { SimulatedNetwork } from './network.js'
+import { SimulatedNode } from './node.js'
+import type { Scenario } from './scenarios.js'
+import type { SeededRandom } from './seeded-random.js'
+import type { Trace } from './trace.js'
+import type { VirtualTime } from './virtual-time.js'
+
+/** Maximum error of the nodes' dates, ms. */
+const NODE_SKEW = 50
+
+export class Servers implements Deployment {
+  /** Clients measure the time of the nodes over a network that delays. */
+  readonly skew = 800
+  readonly #nodes = new Map<string, SimulatedNode>()
+  readonly #network: SimulatedNetwork
+  readonly #clients: SimulatedClient[] = []
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly time: VirtualTime,
+    private readonly random: SeededRandom,
+    private readonly mutation: Mutation | undefined,
+    trace: Trace | undefined,
+  ) {
+    for (let number = 1; number <= Number(scenario.store); number++) {
+      const skew = random.between(-NODE_SKEW, NODE_SKEW)
+      const node = new SimulatedNode(`n${number}:1`, time, () => EPOCH + time.now + skew, scenario.isSlotted)
+      if (scenario.hasFormat1) node.execute(['SET', 'mtaio#//format', 'mixed 1'])
+      mutation?.node?.(node)
+      this.#nodes.set(node.id, node)
+    }
+    this.#network = new SimulatedNetwork(time, random, this.#nodes, trace)
+    this.#network.conditions = drawConditions(random, scenario)
+  }
+
+  get counts(): Deployment['counts'] {
+    return this.#network.counts
+  }
+
+  start(name: string, settings: Settings): Member {
+    const { time, random, mutation } = this
+    const own = { ...settings, ...mutation?.settings }
+    const skew = random.between(-SKEW, SKEW)
+    const client = new SimulatedClient(name, own, [...this.#nodes.keys()], time, this.#network, random, skew)
+    mutation?.client?.(client)
+    this.#clients.push(client)
+    return client
+  }
+
+  drawFaults(clients: number, span: number): Fault[] {
+    const { scenario } = this
+    const quorums = resolveQuorums(this.#nodes.size, scenario.settings)
+    return drawFaults(this.random, scenario, { nodes: this.#nodes, network: this.#network, quorums, clients, span })
+  }
+
+  heal(): void {
+    this.#network.heal()
+  }
+
+  repair(member: Member): Promise<unknown> {
+    return repair((member as SimulatedClient).set)
+  }
+
+  end(): void {
+    // It has a timer of the real clock.
+    for (const { near } of this.#clients) near?.close()
+  }
+}

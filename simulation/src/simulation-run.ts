@@ -1,0 +1,236 @@
+/** One history: its clients, calls and faults, all drawn from a seed, from the first call to the verdict of the checkers. */
+import { INVALIDATION_TTL } from '../../packages/distributed/src/redis/format/marker.js'
+import { MAX_STALENESS } from '../../packages/distributed/src/store/cache-store.js'
+import type { Settings } from './client.js'
+import { overdue, unexpectedErrors } from './deadlines.js'
+import type { Deployment, Fault, Member, Members } from './deployment.js'
+import { disagreements } from './disagreements.js'
+import { SharedFile } from './file.js'
+import { hungLoads } from './hung-loads.js'
+import { COUNTER, KEYS } from './keys.js'
+import { manyOf } from './loading-operations.js'
+import { overlappingLoads } from './loads-apart.js'
+import { lostUpdates, lostWrites } from './lost-writes.js'
+import { Memory } from './memory.js'
+import type { Mutation } from './mutations.js'
+import { perform } from './operations.js'
+import { drawProfile, type Profile } from './profile.js'
+import { RecordedClient } from './recorded-client.js'
+import { recordGetOrSet, type ScriptedLoad } from './recorded-load.js'
+import { HistoryRecorder } from './recorder.js'
+import type { Scenario } from './scenarios.js'
+import { SeededRandom } from './seeded-random.js'
+import { Servers } from './servers.js'
+import { staleReads } from './stale-reads.js'
+import type { Actor } from './step.js'
+import { Trace } from './trace.js'
+import { broken, type Violation } from './violation.js'
+import { VirtualTime } from './virtual-time.js'
+import { drawWorkload, type Turn, type Workload } from './workload.js'
+
+/** The time between the last fault and the final check, ms. */
+const HEALING = 25_000
+/** Maximum number of events in one history: more means an endless loop. */
+const MOST_EVENTS = 100_000
+const OPERATION_TIMEOUT = 2000
+
+export interface RunOptions {
+  readonly mutation?: Mutation | undefined
+  readonly isTraced?: boolean
+  /** The calls and faults that do not happen, by their places in `parts`. */
+  readonly omitted?: ReadonlySet<number>
+}
+
+export class SimulationRun implements Members {
+  readonly time = new VirtualTime()
+  readonly deployment: Deployment
+  readonly recorder: HistoryRecorder
+  readonly violations: Violation[] = []
+  readonly trace: Trace | undefined
+  /** How many calls and troubles were drawn. */
+  parts = 0
+  troubles = 0
+  isOver = false
+  readonly #profile: Profile
+  readonly #workload: Workload
+  readonly #clients: (Member & Actor)[] = []
+  /** With those that were replaced. */
+  readonly #started: Member[] = []
+  /** Whether a fault has happened after which any entry may be gone. */
+  #mayHaveLostEntries = false
+
+  constructor(
+    readonly seed: number,
+    readonly scenario: Scenario,
+    private readonly options: RunOptions,
+  ) {
+    const { time } = this
+    const random = new SeededRandom(seed)
+    this.trace = options.isTraced ? new Trace(() => time.now) : undefined
+    this.recorder = new HistoryRecorder(() => time.now, this.trace)
+    const isAlone = scenario.faults === 'one-node' || scenario.store === 'memory' || scenario.store === 'reference'
+    const clients = isAlone ? 1 : 2 + random.integer(2)
+    this.#profile = drawProfile(random, scenario)
+    this.#workload = drawWorkload(random, this.#profile, clients)
+    this.trace?.settings(this.#profile.settings)
+    this.deployment = this.#deploy(random)
+    for (let place = 0; place < clients; place++) this.#start(place)
+    this.#plan(this.deployment.drawFaults(clients, this.#workload.span))
+  }
+
+  /** Takes the next event; after the last one, judges. */
+  step(): void {
+    if (this.isOver) return
+    if (this.time.happened > MOST_EVENTS) this.#finish([broken('deadline', 'the clients never become idle')])
+    else if (!this.time.step()) this.#finish([])
+  }
+
+  at(place: number): Member {
+    return this.#clients[place]!
+  }
+
+  replace(place: number, how: 'dies' | 'closes'): void {
+    const { name, process, cache } = this.at(place)
+    if (how === 'closes') void cache.close()
+    else {
+      this.recorder.excuse(name, process.die())
+      this.recorder.abandon(name)
+    }
+    this.#start(place)
+  }
+
+  resume(place: number): void {
+    const { process, name, client } = this.#clients[place]!
+    const stopped = process.goOn()
+    if (stopped === 0) return
+    this.recorder.excuse(name, stopped)
+    const { traits } = client
+    if (traits.lag === 0) return
+    // What was to run meanwhile runs first: the near cache has not heard of changes yet.
+    traits.lag += stopped
+    this.time.schedule(() => (traits.lag -= stopped), 0)
+  }
+
+  #deploy(random: SeededRandom): Deployment {
+    const { scenario, time } = this
+    if (scenario.store === 'file') return new SharedFile(scenario, time, random)
+    if (typeof scenario.store === 'string') return new Memory(time, scenario.store === 'reference')
+    return new Servers(scenario, time, random, this.options.mutation, this.trace)
+  }
+
+  #start(place: number): void {
+    const name = `c${place + 1}${this.#clients[place] === undefined ? '' : `.${this.#started.length}`}`
+    const loads = new Map<string, ScriptedLoad>()
+    const load: ScriptedLoad = (context) => loads.get(context.key)!(context)
+    const loader = place % 2 === 0 || 'maxBatchSize' in this.#profile.settings ? { loadMany: manyOf(load) } : { load }
+    const settings: Settings = { ...this.scenario.settings, ...this.#profile.settings, ...loader }
+    const member = this.deployment.start(name, settings)
+    const { cache, process } = member
+    const client = new RecordedClient(this.recorder, name, cache, {
+      // What a silent connection may hide.
+      lag: settings.nearCache ? MAX_STALENESS : 0,
+      loadTime: this.#workload.loadTime,
+      loading: settings.loading ?? {},
+      waitsForWrite: settings.waitForWrite !== false,
+    })
+    for (const namespace of this.#profile.namespaces) client.within(namespace)
+    const sleep = (ms: number): Promise<void> => new Promise((resolve) => process.clock.setTimer(resolve, ms))
+    this.#clients[place] = Object.assign(member, { client, sleep, loads })
+    this.#started.push(member)
+  }
+
+  #plan(faults: readonly Fault[]): void {
+    const { time } = this
+    const { turns, span } = this.#workload
+    const { omitted = new Set() } = this.options
+    const happens = (): boolean => !omitted.has(this.parts++)
+    for (const turn of turns) {
+      const steps = turn.steps.filter(happens)
+      time.schedule(() => this.#take({ ...turn, steps }), turn.at)
+    }
+    for (const fault of faults) if (!fault.isTrouble || happens()) time.schedule(() => this.#happen(fault), fault.at)
+    const last = Math.max(span, ...faults.map(({ at }) => at))
+    time.schedule(() => {
+      this.trace?.note('all faults have ended')
+      this.deployment.heal()
+      for (const place of this.#clients.keys()) this.resume(place)
+      time.schedule(() => this.#concludeWhenQuiet(), HEALING)
+    }, last)
+  }
+
+  #take({ client, steps }: Turn): void {
+    const actor = this.#clients[client]!
+    actor.process.run(() => {
+      for (const step of steps) this.trace?.step(actor.name, step)
+      void perform({ client: actor.client, sleep: actor.sleep, loads: actor.loads }, steps)
+    })
+  }
+
+  #happen(fault: Fault): void {
+    this.trace?.note(fault.says)
+    if (fault.isTrouble) this.troubles++
+    this.#mayHaveLostEntries ||= fault.losesEntries === true
+    fault.apply(this)
+  }
+
+  /** Waits for the calls and loads that may still be under way. What has outlasted its time is left to the checkers. */
+  #concludeWhenQuiet(): void {
+    const { now } = this.time
+    const living = this.#clients.map(({ name }) => name)
+    const isBusy = this.recorder.calls.some(({ client, startedAt, endedAt }) => {
+      const dueAt = startedAt + this.#workload.loadTime + 2 * HEALING
+      return living.includes(client) && Math.min(endedAt + 2 * MAX_STALENESS, dueAt) > now
+    })
+    if (isBusy) this.time.schedule(() => this.#concludeWhenQuiet(), 2 * MAX_STALENESS)
+    else void this.#conclude()
+  }
+
+  /** Copies are compared; then all clients are to see the same. */
+  async #conclude(): Promise<void> {
+    const clients = this.#clients
+    for (const { name } of clients) this.recorder.noteDelivery(name)
+    try {
+      await this.deployment.repair(this.at(0))
+    } catch (error) {
+      this.violations.push(broken('convergence', `no fault is left, and the repair fails: ${String(error)}`))
+    }
+    const { keys, namespaces, operations } = this.#profile
+    const all = 'increment' in operations ? [...KEYS, COUNTER] : KEYS
+    for (const namespace of new Set(namespaces)) {
+      await Promise.all(clients.map(({ client }) => client.within(namespace).getMany(all, true)))
+      if (this.scenario.operations !== 'all') continue
+      // Only a load that fails brings a stale value to light.
+      const failing = { value: 'last', outcome: 'failure', work: async () => undefined } as const
+      const last = clients.at(-1)!.client.within(namespace)
+      await Promise.all(keys.map((key) => recordGetOrSet(last, key, failing, { staleIfError: 3600 })))
+    }
+    if (this.scenario.store === 'file') await Promise.all(clients.map(({ cache }) => cache.close()))
+    this.#finish([])
+  }
+
+  #finish(found: readonly Violation[]): void {
+    if (this.isOver) return
+    this.isOver = true
+    for (const { process } of this.#started) process.die()
+    this.deployment.end()
+    this.violations.push(...found, ...this.#judge())
+  }
+
+  #judge(): Violation[] {
+    const { promise, isFull, faults, loadsApart, hasFormat1 } = this.scenario
+    const { calls } = this.recorder
+    const tolerances = { skew: this.deployment.skew, tombstoneLife: INVALIDATION_TTL, mayDeclineLoads: hasFormat1 }
+    const stale = staleReads(calls, tolerances)
+    const isRegular = promise === 'regular'
+    const mayMiss = faults === 'shards' || this.#mayHaveLostEntries
+    return [
+      ...overdue(calls, OPERATION_TIMEOUT + (this.deployment.lateness ?? 0)),
+      ...unexpectedErrors(calls),
+      ...(isRegular ? stale : stale.filter(({ rule }) => rule === 'invention')),
+      ...(isRegular && !mayMiss ? [...lostWrites(calls, tolerances), ...lostUpdates(calls, tolerances)] : []),
+      ...(isRegular ? hungLoads(calls, tolerances) : []),
+      ...(loadsApart ? overlappingLoads(calls) : []),
+      ...(isFull ? [] : disagreements(calls)),
+    ]
+  }
+}
