@@ -11,7 +11,7 @@ import {
 import { slotOf } from '../../packages/distributed/src/redis/format/slot.js'
 import type { ReplicaSet } from '../../packages/distributed/src/redis/replicas/replica-set.js'
 import { ClusterClock } from '../../packages/distributed/src/redis/server/cluster-clock.js'
-import { MAX_HINTS } from '../../packages/distributed/src/redis/server/hints.js'
+import { MAX_MISSED_WRITES } from '../../packages/distributed/src/redis/server/missed-writes.js'
 import { COUNTER, KEYS, NAMESPACES } from './keys.js'
 import type { SimulatedNetwork } from './network.js'
 import { Process } from './process.js'
@@ -28,7 +28,7 @@ const SLOTS = [
   ),
 ]
 
-const FLOOD = Array.from({ length: MAX_HINTS }, (_, number) => `other ${number}`)
+const FLOOD = Array.from({ length: MAX_MISSED_WRITES }, (_, number) => `other ${number}`)
 
 export type Settings = Omit<DistributedCacheOptions, 'nodes' | 'clock'>
 
@@ -67,8 +67,8 @@ export class SimulatedClient {
   /** Fills the queue of each node that is away. That many real deletions would cost as much as a thousand histories. */
   floodQueues(): void {
     const send = async (): Promise<undefined> => undefined
-    for (const { hints } of this.set.replicas) {
-      if (hints.size > 0) for (const id of FLOOD) hints.add({ id, send })
+    for (const { missedWrites } of this.set.all) {
+      if (missedWrites.size > 0) for (const id of FLOOD) missedWrites.add({ id, send })
     }
   }
 }
