@@ -46,7 +46,7 @@ export interface SetOptions {
   expiresAt?: number | Date | undefined
   /** The entry expires when it has not been read for this long. `ttl` or `expiresAt` is then the absolute limit; without them there is none. */
   sliding?: Duration | undefined
-  /** Labels by which `deleteByTag` and `expireByTag` find the entry. */
+  /** Labels by which `deleteByTag` and `expireByTag` find the entry. Up to 1,000 work in every store. */
   tags?: readonly string[] | undefined
   /** What the entry counts against `maxWeight`, 0 or more. No effect in a cluster. */
   weight?: number | undefined
@@ -93,6 +93,7 @@ export interface LoadContext<T> {
   readonly stale: T | undefined
   /** Sets the TTL of the loaded value. 0 and less are the same as `noStore()`. */
   setTtl(ttl: Duration): void
+  /** Adds tags to those of the call. */
   setTags(tags: readonly string[]): void
   /** Returns the loaded value without storing it. An old value is removed. */
   noStore(): void
@@ -123,7 +124,7 @@ export interface LoadingOptions extends DeprecatedLoadingOptions {
   ttl?: Duration | undefined
   /** The loaded value expires when it has not been read for this long. `ttl` is then the absolute limit; without it there is none. */
   sliding?: Duration | undefined
-  /** Tags of the loaded value. */
+  /** Tags of the loaded value. Up to 1,000 work in every store. */
   tags?: readonly string[] | undefined
   /** How long this caller waits; then `CacheLoadError` with code `TIMEOUT`. The load goes on and may still fill the cache. @defaultValue no limit */
   timeout?: Duration | undefined
@@ -225,6 +226,8 @@ export interface CacheStats {
   readonly loadFailures: number
   /** Expired values that `getOrSet` returned, as `staleWhileRevalidate` and `staleIfError` allow. */
   readonly staleHits: number
+  /** Stale entries that `verifyHits` has found. Absent until it checks a hit. */
+  readonly mismatches?: number
 }
 
 /**

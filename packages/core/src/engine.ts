@@ -10,14 +10,13 @@ export { type Fence, Fences } from './fences.js'
 export { closedError, Handle, HandleCollector } from './handle.js'
 export { KeyMap } from './key-index.js'
 export { valuesOf } from './loading/batches.js'
-export { withinThisLoad } from './loading/cycles.js'
 export { DefaultLoading } from './loading/defaults.js'
 export { loadSync } from './loading/load-sync.js'
 export { Loader } from './loading/loader.js'
-export { type CheckedLoading, checkLoading } from './loading/options.js'
+export { type CheckedLoading, checkLoading, optionsInScope } from './loading/options.js'
 export { isRefreshDue, matchesFingerprint, ORIGIN_MARK } from './loading/rules.js'
 export * from './loading/stale-windows.js'
-export type { LoadTarget, Stale, Storing } from './loading/target.js'
+export type { CacheNamespace, HitListener, LiveEntry, LoadTarget, Stale, Storing } from './loading/target.js'
 export { NO_COUNTS } from './local/store.js'
 export type { SyncTTLCache } from './local/sync-cache.js'
 export * from './maybe-promise.js'
@@ -32,6 +31,14 @@ export {
   checkSetOptions,
 } from './options.js'
 export { checkSchema, parseStored, parseValue } from './schema.js'
+export {
+  checkInheritTags,
+  type DeferredCall,
+  type Invalidator,
+  type ScopedTransaction,
+  scopes,
+  withinThisLoad,
+} from './scope.js'
 export * from './transaction.js'
 
 /** With a type of its own: older settings of TypeScript do not resolve `#runtime`. */

@@ -28,3 +28,8 @@ export function inSequence<I, R>(items: readonly I[], step: (item: I) => MaybePr
   }
   return results
 }
+
+/** Returns a value, or a real promise for any thenable. The query builders of ORMs begin only then, and in the caller's scope. */
+export function started<V>(value: MaybePromise<V>): MaybePromise<V> {
+  return isPromise(value) ? Promise.resolve(value) : value
+}

@@ -35,6 +35,7 @@ import {
 import { type Clock, setBackgroundTimer, systemClock } from './clock.js'
 import { FOREVER, parseDuration, untilInstant } from './duration.js'
 import { checkSchema } from './schema.js'
+import { checkInheritTags } from './scope.js'
 
 /** Earlier options of `TTLCache`: see docs/upgrading.md. */
 export interface DeprecatedCacheOptions {
@@ -77,6 +78,8 @@ export interface TTLCacheOptions<T = any> extends DeprecatedCacheOptions {
   maxBatchSize?: number | string | undefined
   /** Defaults for all calls that load. */
   loading?: LoadingOptions | undefined
+  /** With `true` a loaded value also gets the tags of the cached calls that its loader makes. Needs `AsyncLocalStorage`. @defaultValue false */
+  inheritTags?: boolean | string | undefined
   /** With `false` nothing is stored: reads miss, and each `getOrSet` loads. @defaultValue true */
   enabled?: boolean | string | undefined
   /** Names the cache in logs and metrics. @defaultValue 'cache' */
@@ -101,6 +104,7 @@ const DEFAULTS = {
   maxBatchSize: undefined as TTLCacheOptions['maxBatchSize'],
   keyTemplate: undefined as TTLCacheOptions['keyTemplate'],
   loading: undefined as TTLCacheOptions['loading'],
+  inheritTags: false,
   enabled: true,
   name: 'cache',
   clock: systemClock,
@@ -117,6 +121,7 @@ const CHECKS: OptionChecks<CheckedOptions> = {
     return numberOf(value)
   },
   evictionPolicy: (value) => (typeof value === 'string' ? policyNamed(value) : value),
+  inheritTags: checkInheritTags,
   enabled: checkBoolean,
   weigher: checkFunction,
   keyTemplate: checkFunction,

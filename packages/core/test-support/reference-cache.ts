@@ -586,7 +586,7 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
         if (storing.ttlMs === 0) storing.isStored = false
       },
       setTags: (tags) => {
-        run.tags = tagsOf(tags)
+        run.tags = [...new Set([...run.tags, ...tagsOf(tags)])]
       },
       noStore: () => {
         storing.isStored = false

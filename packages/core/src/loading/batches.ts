@@ -4,7 +4,7 @@ import type { Load, LoadContext, LoadMany, SetOptions } from '../cache.js'
 import { checkFound, checkKey, pairsOf, valid } from '../checks.js'
 import { onAbort } from '../clock.js'
 import { FOREVER } from '../duration.js'
-import { loadScope } from './cycles.js'
+import { type Scope, scopes } from '../scope.js'
 import { isNotFound } from './rules.js'
 import type { Context } from './run.js'
 
@@ -12,26 +12,32 @@ import type { Context } from './run.js'
 interface Batch<T> {
   readonly contexts: Map<string, LoadContext<T>>
   readonly values: Promise<Map<string, T>>
+  /** The scope of its first load, in which `loadMany` runs. */
+  readonly scope: Scope | undefined
 }
 
 /** Returns a function that loads one key. Loads that begin in the same turn share calls of `loadMany`. */
 export function batched<T>(loadMany: LoadMany<T>, maxBatchSize = FOREVER): Load<T> {
   let open: Batch<T> | undefined
-  const openBatch = (): Batch<T> => {
+  const openBatch = (scope: Scope | undefined): Batch<T> => {
     const contexts = new Map<string, LoadContext<T>>()
-    // `undefined` after an `await`, as where a cluster's lease was waited for.
-    const first = loadScope.getStore()
     const values = Promise.resolve().then(() => {
       open = undefined
-      if (first?.run) first.run.together = contexts
-      return loadScope.run(first, () => loadBatch(loadMany, contexts))
+      if (scope?.load?.run) scope.load.run.together = contexts
+      return scopes.run(scope, () => loadBatch(loadMany, contexts))
     })
-    return { contexts, values }
+    return { contexts, values, scope }
   }
   return async (context) => {
     const { key } = context
+    const scope = scopes.current
+    // A transaction shares no call with other callers: it sees rows that they must not.
+    if (open?.scope?.transaction !== scope?.transaction) open = undefined
     // A second load of a key needs a call of its own, or one of both would not get the TTL and tags of its entry.
-    if (!open || open.contexts.has(key) || open.contexts.size >= maxBatchSize) open = openBatch()
+    if (!open || open.contexts.has(key) || open.contexts.size >= maxBatchSize) open = openBatch(scope)
+    const [run, first] = [scope?.load?.run, open.scope?.load?.run]
+    // Nothing tells for which of its keys `loadMany` makes a cached call.
+    if (run && first) run.parts = first.parts
     open.contexts.set(key, context)
     return checkFound(key, (await open.values).get(key))
   }

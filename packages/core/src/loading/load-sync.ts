@@ -2,6 +2,7 @@
 import type { SyncLoadContext } from '../cache.js'
 import { atOnce, neededFunction } from '../checks.js'
 import type { MaybePromise } from '../maybe-promise.js'
+import { scopes } from '../scope.js'
 import { cycleOf } from './cycles.js'
 import type { CheckedLoading } from './options.js'
 import { isAbsence } from './rules.js'
@@ -10,7 +11,7 @@ import type { LoadTarget } from './target.js'
 
 /** Loads a value at once, fenced against changes that `load` itself makes. */
 export function loadSync<T>(
-  target: Pick<LoadTarget<T>, 'clock' | 'defaultTtl' | 'fences' | 'fill' | 'delete' | 'loadFailed'>,
+  target: LoadTarget<T>,
   key: string,
   load: (context: SyncLoadContext<T>) => T,
   options: CheckedLoading,
@@ -21,20 +22,22 @@ export function loadSync<T>(
   const run = new Run<T, undefined>(target, { key, options, found: undefined, stale: undefined })
   run.isSync = true
   const fence = target.fences.open(key)
+  if (options.isPrivate) fence.isBroken = true
   try {
     const value = atOnce<T>('load', run.call(load))
     atOnce('schema', run.validate(value))
     run.accept(value)
-    if (!run.isStored && !fence.isBroken) target.delete(key)
+    if (run.mustRemoveOld(fence)) target.delete(key)
     return target.fill(key, value, run, fence, undefined)
   } catch (error) {
     const isAbsent = isAbsence(error, key)
-    if (isAbsent && !fence.isBroken) target.delete(key)
+    if ((isAbsent || run.outdatesOld) && !fence.isBroken) target.delete(key)
     if (isAbsent && options.allowUndefined) return undefined as T
     target.loadFailed(key, error, run.seconds, false)
     throw error
   } finally {
     run.leaveScope()
+    scopes.load?.usePart(target, run.tags, run.parts.isStale)
     target.fences.close(fence)
   }
 }

@@ -14,6 +14,9 @@ function open(overrides: Partial<LoadTarget<string, number>> = {}) {
   const clock = new ManualClock()
   const log = { loads: 0, reads: 0, filled: [] as unknown[], wrapped: [] as number[] }
   const loader = new Loader<string, number>({
+    shared: { inheritsTags: false, hitListeners: undefined },
+    path: '',
+    reportError: () => undefined,
     clock,
     defaultTtl: 1000,
     fences: new Fences(),

@@ -7,11 +7,12 @@ import { FOREVER } from '../duration.js'
 import { closedError, type Handle } from '../handle.js'
 import { andThen, type MaybePromise } from '../maybe-promise.js'
 import { parseStored } from '../schema.js'
+import { type LoadScope, scopes } from '../scope.js'
 import { cycleOf } from './cycles.js'
 import type { CheckedLoading } from './options.js'
 import { isAbsence, matchesFingerprint } from './rules.js'
 import type { LoadRequest } from './run.js'
-import { type Caller, type Flight, type Outcome, SingleFlight } from './single-flight.js'
+import { type Answer, type Caller, type Flight, type Outcome, SingleFlight } from './single-flight.js'
 import type { LoadTarget, Stale } from './target.js'
 
 /** A load that seems to wait for itself, but does not, is over within this time, ms. */
@@ -24,8 +25,10 @@ interface Wait<T, Found> {
   readonly load: Load<T>
   request: LoadRequest<T, Found>
   flight: Flight<T, Found>
-  /** `undefined` once the call is over. */
   caller: Caller<T, Found> | undefined
+  /** The load that the call was made in. */
+  readonly outer: LoadScope | undefined
+  hasLeft?: true
   resolve(value: T): void
   reject(error: unknown): void
 }
@@ -47,37 +50,38 @@ export class Loader<T, Found = undefined> {
    *
    * @param handle - of the caller's namespace: closing it ends this wait
    */
-  async load(key: string, load: Load<T>, options: CheckedLoading, found: Found, handle?: Handle): Promise<T> {
+  async load(key: string, load: Load<T>, given: CheckedLoading, found: Found, handle?: Handle): Promise<T> {
     const target = this.#target
+    const outer = scopes.current?.load
+    const options = outer?.run ? forPart(given) : given
     // React Native has no `throwIfAborted`.
     if (options.signal?.aborted) throw options.signal.reason
-    const usable = this.#ifUsable(key, options, target.stale(key, found))
+    const usable = options.isPrivate ? undefined : this.#ifUsable(key, options, target.stale(key, found))
     const stale = isPromise(usable) ? await usable : usable
     this.#checkOpen(handle)
-    // The answer of an older load is not stored.
-    if (options.force || target.isDisabled) target.fences.breakKey(key)
-    else if (stale && stale.age < options.staleWhileRevalidate) {
+    if (options.force || target.isDisabled) {
+      // The answer of an older load is not stored.
+      if (!options.isPrivate) target.fences.breakKey(key)
+    } else if (stale && stale.age < options.staleWhileRevalidate) {
       this.refresh(key, load, options, found, stale.value)
-      target.servedStale(key)
-      return stale.value
+      return this.#serve(key, stale, outer)
     }
     const request = { key, options, found, stale: stale?.value }
     try {
-      return await this.#wait(load, request, handle)
+      return await this.#wait(load, request, handle, outer)
     } catch (error) {
       if (handle?.isClosed) throw error
-      if (!isAbsence(error, key)) return this.#staleOr(error, request)
+      if (!isAbsence(error, key)) return this.#staleOr(error, request, outer)
       if (options.allowUndefined) return undefined as T
       throw error
+    } finally {
+      outer?.run?.usePart(target, options.tags)
     }
   }
 
   /** Loads a value in the background, unless that is happening or has just failed. */
   refresh(key: string, load: Load<T>, options: CheckedLoading, found: Found, value: T | undefined): void {
-    const flights = this.#flights
-    const request = { key, options, found, stale: value }
-    const flight = flights.flightOf(request, true)
-    if (flight.runs.length === 0 && flight.errorUntil === -FOREVER) void flights.start(flight, load, request, true)
+    this.#flights.refresh(load, { key, options, found, stale: value })
   }
 
   /** Aborts all loads, as the cache closes; callers get `reason`. */
@@ -87,12 +91,17 @@ export class Loader<T, Found = undefined> {
   }
 
   /** Waits for a load as long as the options say. */
-  #wait(load: Load<T>, request: LoadRequest<T, Found>, handle: Handle | undefined): Promise<T> {
+  #wait(
+    load: Load<T>,
+    request: LoadRequest<T, Found>,
+    handle: Handle | undefined,
+    outer: LoadScope | undefined,
+  ): Promise<T> {
     const { signal, timeout, softTimeout } = request.options
     const cycle = cycleOf(this.#target, request.key, false)
     let wait!: Wait<T, Found>
     const answer = new Promise<T>((resolve, reject) => {
-      wait = { load, request, flight: this.#flights.flightOf(request), caller: undefined, resolve, reject }
+      wait = { load, request, flight: this.#flights.flightOf(request), caller: undefined, outer, resolve, reject }
     })
     if (handle || cycle || signal || timeout < FOREVER || softTimeout < FOREVER) {
       return this.#waitOrLeave(wait, answer, handle, cycle)
@@ -126,12 +135,12 @@ export class Loader<T, Found = undefined> {
       cancel?.()
       forget?.()
       const { flight } = wait
-      const hasLeft = flight.callers.delete(wait.caller!)
-      wait.caller = undefined
-      if (hasLeft && signal?.aborted) {
+      const wasWaiting = flight.callers.delete(wait.caller!)
+      wait.hasLeft = true
+      if (wasWaiting && signal?.aborted) {
         if (signal.reason?.name === 'TimeoutError' || clock.now() - began >= LONG_WAIT) flight.isAbandoned = true
         this.#abortIfUnwanted(flight, signal.reason)
-      } else if (hasLeft && handle?.isClosed) this.#abortIfUnwanted(flight, closedError())
+      } else if (wasWaiting && handle?.isClosed) this.#abortIfUnwanted(flight, closedError())
     }
   }
 
@@ -139,39 +148,56 @@ export class Loader<T, Found = undefined> {
   #join(wait: Wait<T, Found>, isRepeated: boolean, cycle?: CacheLoadError): void {
     const { flight, request } = wait
     // Most have no error, and need not know the time.
-    if (flight.errorUntil > -FOREVER && flight.errorUntil > this.#target.clock.now()) return wait.reject(flight.error)
+    if (flight.errorUntil > -FOREVER && flight.errorUntil > this.#target.clock.now()) {
+      const outcome = isRepeated ? flight.failure : this.#flights.forJoiner(flight.failure)
+      return this.#settleWhen(wait, Promise.resolve(outcome))
+    }
     const newest = flight.runs.at(-1)
-    // A refresh in the background is overdue when it has outlived the stale value.
-    const isOverdue = flight.isOverdue || flight.isAbandoned || (newest?.isBackground && request.stale === undefined)
+    // No caller times a load in the background. It is overdue when it has outlived the stale value, or a `timeout`.
+    const isHung = newest?.isBackground && (request.stale === undefined || newest.isOverdueFor(request.options))
+    const isOverdue = flight.isOverdue || flight.isAbandoned || isHung
     if (cycle && (!newest || flight.isOverdue)) {
       // Here it would run forever.
       if (!newest) this.#flights.end(flight)
       return wait.reject(cycle)
     }
-    // Through a promise, so that a second load runs in the `AsyncLocalStorage` of its own caller.
-    new Promise<Outcome<T, Found>>((settle) => {
+    const outcome = new Promise<Outcome<T, Found>>((settle) => {
       wait.caller = this.#flights.join(flight, settle, isRepeated)
     })
-      .then((outcome) => this.#settle(wait, outcome))
-      .catch(wait.reject)
+    this.#settleWhen(wait, outcome)
     if (!newest || isOverdue) void this.#flights.start(flight, wait.load, request, false)
   }
 
+  /** Through a promise, so that a second load runs in the `AsyncLocalStorage` of its own caller. */
+  #settleWhen(wait: Wait<T, Found>, outcome: Promise<Outcome<T, Found>>): void {
+    outcome.then((known) => this.#settle(wait, known)).catch(wait.reject)
+  }
+
   #settle(wait: Wait<T, Found>, outcome: Outcome<T, Found>): MaybePromise<void> {
-    if ('value' in outcome) return wait.resolve(outcome.value)
-    if ('error' in outcome) return wait.reject(outcome.error)
+    if (!('found' in outcome)) return this.#answer(wait, outcome)
     const target = this.#target
     const { key, options } = wait.request
-    outcome.found ??= target.findAgain?.(key, wait.request.found)
+    const answer = outcome.unlessChanged
+    // The tags of the call were checked when it joined.
+    if (answer?.tags?.every((tag) => options.tags?.includes(tag))) return this.#answer(wait, answer)
+    outcome.found ??= target.findAgain?.(key, wait.request.found, answer?.tags)
     return andThen(outcome.found ?? wait.request.found, (found) => {
+      if (answer && !target.hasChanged!(wait.flight.found, found)) return this.#answer(wait, answer)
+      wait.flight.isBroken = true
       return andThen(this.#ifUsable(key, options, target.stale(key, found)), (stale) => {
         this.#checkOpen()
-        if (!wait.caller) return
+        if (wait.hasLeft) return
         wait.request = { key, options, found, stale: stale?.value }
         wait.flight = this.#flights.flightOf(wait.request)
         this.#join(wait, true)
       })
     })
+  }
+
+  #answer(wait: Wait<T, Found>, answer: Answer<T>): void {
+    if (!wait.hasLeft) wait.outer?.run?.usePart(this.#target, answer.tags, answer.isStale)
+    if ('value' in answer) wait.resolve(answer.value)
+    else wait.reject(answer.error)
   }
 
   #checkOpen(handle?: Handle): void {
@@ -191,19 +217,30 @@ export class Loader<T, Found = undefined> {
       for (const run of wait.flight.runs) run.isBackground = true
       wait.resolve(value)
     }
-    this.#staleOr(undefined, wait.request).then(take, () => undefined)
+    this.#staleOr(undefined, wait.request, wait.outer).then(take, () => undefined)
   }
 
   /** Returns the stale value where the options allow it, else throws `error`. */
-  async #staleOr(error: unknown, { key, options, found }: LoadRequest<T, Found>): Promise<T> {
+  async #staleOr(
+    error: unknown,
+    { key, options, found }: LoadRequest<T, Found>,
+    outer: LoadScope | undefined,
+  ): Promise<T> {
     const { staleIfError, signal, force } = options
     const target = this.#target
     if (staleIfError === 0 || signal?.aborted) throw error
     const kept = await (target.staleNow?.(key, found) ?? target.stale(key, found, force))
     const stale = await this.#ifUsable(key, options, kept)
     if (!stale || stale.age >= staleIfError) throw error
-    target.servedStale(key)
-    return stale.value
+    return this.#serve(key, stale, outer)
+  }
+
+  /** Returns a stale value, and keeps the load around the call from being stored. */
+  #serve(key: string, { value }: Stale<T>, outer: LoadScope | undefined): T {
+    this.#target.servedStale(key)
+    if (outer) outer.run?.usePart(this.#target, undefined, true)
+    else if (scopes.isFollowing) scopes.untracedStaleValues++
+    return value
   }
 
   /** Returns a stale value unless it has another fingerprint, or the schema refuses it. */
@@ -215,4 +252,11 @@ export class Loader<T, Found = undefined> {
     const presented = target.present ? target.present(key, stale.value, schema) : parseStored(schema, stale.value)
     return andThen(presented, (value) => (value === undefined ? undefined : stale))
   }
+}
+
+/** Returns the options of a call inside a load. It waits for a new value, and takes a stale one only if that fails. */
+function forPart(options: CheckedLoading): CheckedLoading {
+  const { staleWhileRevalidate, staleIfError } = options
+  if (staleWhileRevalidate === 0) return options
+  return { ...options, staleWhileRevalidate: 0, staleIfError: Math.max(staleIfError, staleWhileRevalidate) }
 }

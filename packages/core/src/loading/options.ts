@@ -13,6 +13,7 @@ import {
 } from '../checks.js'
 import { FOREVER, parseDuration, parseDurationOrZero } from '../duration.js'
 import { checkSchema } from '../schema.js'
+import { type ScopedNamespace, scopes } from '../scope.js'
 
 const DEFAULTS = {
   ttl: undefined as number | undefined,
@@ -39,7 +40,10 @@ const DEFAULTS = {
 }
 
 /** Options of a call that loads. Times in milliseconds. */
-export type CheckedLoading = Readonly<typeof DEFAULTS>
+export type CheckedLoading = Readonly<typeof DEFAULTS> & {
+  /** Set within a database transaction: the load is this caller's alone, and leaves the cache as it is. */
+  readonly isPrivate?: true
+}
 
 const CHECKS: OptionChecks<CheckedLoading> = {
   ttl: parseDuration,
@@ -72,7 +76,15 @@ const CHECKS: OptionChecks<CheckedLoading> = {
 /** @throws CacheConfigError that names the option and its value */
 export function checkLoading(options: GetOrSetOptions = {}, defaults: CheckedLoading = DEFAULTS): CheckedLoading {
   const checked = assignOptions({ ...defaults }, options, CHECKS, 'getOrSet')
+  // A load must learn of the stale values that it uses, also after an `await`.
+  if (checked.staleWhileRevalidate > 0 || checked.staleIfError > 0) scopes.follow()
   // The earlier name of `errorTtl`.
   const isRenamed = options.negativeTtl !== undefined && options.errorTtl === undefined
   return isRenamed ? { ...checked, errorTtl: checked.negativeTtl! } : checked
+}
+
+/** Returns the options that hold for this caller. Within a database transaction it loads, and reads, shares and stores nothing. */
+export function optionsInScope(namespace: ScopedNamespace, options: CheckedLoading): CheckedLoading {
+  if (!scopes.transactionOver(namespace)) return options
+  return { ...options, isPrivate: true, force: true, staleIfError: 0, errorTtl: 0 }
 }

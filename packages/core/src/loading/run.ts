@@ -1,14 +1,15 @@
 /** One call of a load function: the context that it gets, and how its value is stored. */
-import { CacheConfigError } from '@mtaio/exceptions'
+import { CacheConfigError, CacheValueError } from '@mtaio/exceptions'
 import type { Duration, LoadContext, SetOptions } from '../cache.js'
-import { quoted, tagsOf } from '../checks.js'
-import { parseDurationOrZero } from '../duration.js'
-import type { MaybePromise } from '../maybe-promise.js'
+import { quoted, tagsOf, warn } from '../checks.js'
+import { FOREVER, parseDurationOrZero } from '../duration.js'
+import type { Fence } from '../fences.js'
+import { type MaybePromise, started } from '../maybe-promise.js'
 import { type GivenSetOptions, mergeSetOptions, ttlOf } from '../options.js'
 import { parseValue } from '../schema.js'
-import { type LoadScope, loadScope, type ScopedRun } from './cycles.js'
+import { type LoadScope, type NamespaceName, type Parts, type ScopedRun, scopes } from '../scope.js'
 import type { CheckedLoading } from './options.js'
-import { NoValueError } from './rules.js'
+import { MAX_TAGS, NoValueError } from './rules.js'
 import type { LoadTarget, Storing } from './target.js'
 
 /** What a caller wants loaded. */
@@ -33,18 +34,23 @@ export class Run<T, Found> implements Storing, ScopedRun {
   readonly staleFor: number
   readonly refreshAhead: number
   isStored = true
-  wasInvalidated = false
+  wasInvalidated: boolean | undefined
+  /** Whether the source has answered in a way that forbids keeping the old value, also if the new one is not stored. */
+  outdatesOld = false
   /** Whether its callers, if it had any, have taken the stale value. */
   isBackground = false
   isSync = false
-  readonly scope: LoadScope = { run: this }
+  readonly scope: LoadScope = { run: undefined }
   outer: LoadScope | undefined
   together: ReadonlyMap<string, unknown> | undefined
+  parts: Parts = {}
   readonly #startedAt: number
+  /** `Infinity` unless its scope ends at its first `await`. */
+  readonly #untracedBefore = scopes.isFollowing ? FOREVER : scopes.untracedStaleValues
   #controller: AbortController | undefined
 
   constructor(
-    readonly target: Pick<LoadTarget<T>, 'clock' | 'defaultTtl'>,
+    readonly target: Pick<LoadTarget<T>, 'clock' | 'defaultTtl' | 'shared' | 'path' | 'reportError'>,
     readonly request: LoadRequest<T, Found>,
     /** How many callers of its key had come when it started. */
     readonly callersBefore = 0,
@@ -64,15 +70,43 @@ export class Run<T, Found> implements Storing, ScopedRun {
     return (this.target.clock.now() - this.#startedAt) / 1000
   }
 
+  /** Whether it has taken longer than its own `timeout`, or than that of a later call. */
+  isOverdueFor({ timeout }: CheckedLoading): boolean {
+    const limit = Math.min(timeout, this.request.options.timeout)
+    return this.target.clock.now() - this.#startedAt >= limit
+  }
+
   get controller(): AbortController {
     this.#controller ??= new AbortController()
     return this.#controller
   }
 
-  call<R>(load: (context: LoadContext<T>) => R): R {
+  /** Calls the load function in a scope of its own, which lasts until `leaveScope`. */
+  call<R>(load: (context: LoadContext<T>) => MaybePromise<R>): MaybePromise<R> {
     const context = new Context<T>(this)
-    if (!this.isBackground) this.outer = loadScope.getStore()
-    return loadScope.run(this.scope, () => load(context))
+    const { current } = scopes
+    if (!this.isBackground) this.outer = current?.load
+    this.scope.run = this
+    scopes.open()
+    return scopes.run({ load: this.scope, transaction: current?.transaction }, () => started(load(context)))
+  }
+
+  addTags(tags: Iterable<string> | undefined): void {
+    if (tags) this.tags = [...new Set([...(this.tags ?? []), ...tags])]
+  }
+
+  usePart(from: NamespaceName, tags: readonly string[] | undefined, isStale = false): void {
+    const { parts, target } = this
+    parts.isStale ||= isStale
+    if (!target.shared.inheritsTags || !tags?.length) return
+    if (from.shared !== target.shared || from.path !== target.path) {
+      return warn(
+        'inheritTags',
+        `${quoted(this.key)} inherits no tags from another cache or namespace: use one for both`,
+      )
+    }
+    parts.tags ??= new Set()
+    for (const tag of tags) parts.tags.add(tag)
   }
 
   /** @throws CacheValueError if the call's schema refuses what the load returned */
@@ -87,14 +121,36 @@ export class Run<T, Found> implements Storing, ScopedRun {
     this.ttl = ttlOf(this, this.target.defaultTtl)
     if (this.ttl <= 0) this.isStored = false
     if (this.isStored && value === undefined) throw new NoValueError(this.key)
+    const { key, parts } = this
+    // What was built from a stale value is no newer than the old value, which stays.
+    this.outdatesOld = !parts.isStale || this.request.options.force
+    if (parts.isStale) this.isStored = false
+    if (this.isStored && parts.tags && this.tags!.length > MAX_TAGS) {
+      this.isStored = false
+      const text = `${quoted(key)} is not stored, because it has over ${MAX_TAGS} tags: give its parts fewer`
+      this.target.reportError(new CacheValueError(text, { key }))
+    }
     const { jitter } = this.request.options
     // Never longer: the value may know its end, as an access token does.
     if (jitter > 0) this.ttl *= 1 - jitter * Math.random()
   }
 
-  /** Connections that the load has opened stay in its scope, and must not keep the cache. */
+  /** Whether the accepted value is not stored, and the old one has to go for that. */
+  mustRemoveOld(fence: Fence): boolean {
+    // A forced load may name a tag that was invalidated while it ran, and that the old entry lacks.
+    const isRefused = !this.isStored || (this.request.options.force && !fence.holds(this.tags))
+    return isRefused && this.outdatesOld && !fence.isBroken
+  }
+
+  /** Ends the load's scope, and takes the tags of its parts. */
   leaveScope(): void {
+    if (!this.scope.run) return
+    // Connections that the load has opened stay in its scope, and must not keep the cache.
     this.scope.run = undefined
+    scopes.close()
+    this.addTags(this.parts.tags)
+    // The process began to follow scopes during this load. Any stale value since then may have gone to this load, unnoticed.
+    if (scopes.untracedStaleValues > this.#untracedBefore) this.parts.isStale = true
   }
 }
 
@@ -119,7 +175,7 @@ export class Context<T> implements LoadContext<T> {
   }
 
   get setTags(): (tags: readonly string[]) => void {
-    return (tags) => this.#change({ tags: tagsOf(tags) })
+    return (tags) => this.#running().addTags(tagsOf(tags))
   }
 
   get noStore(): () => void {
@@ -128,12 +184,18 @@ export class Context<T> implements LoadContext<T> {
 
   /** Takes the options that one of many loaded entries came with. */
   take(options: SetOptions): void {
-    const { ttlMs, slidingMs, tags, fingerprint } = this.#run
-    this.#change(mergeSetOptions(options, { ttlMs, slidingMs, tags, fingerprint }))
+    const { ttlMs, slidingMs, fingerprint } = this.#run
+    const { tags, ...others } = mergeSetOptions(options, { ttlMs, slidingMs, fingerprint })
+    this.#change(others)
+    this.#run.addTags(tags)
   }
 
   #change(storing: GivenSetOptions | { isStored: false }): void {
-    if (!this.#run.scope.run) throw new CacheConfigError(`loading ${quoted(this.key)} is over: set TTL and tags before`)
-    Object.assign(this.#run, storing)
+    Object.assign(this.#running(), storing)
+  }
+
+  #running(): Run<T, unknown> {
+    if (this.#run.scope.run) return this.#run
+    throw new CacheConfigError(`loading ${quoted(this.key)} is over: set TTL and tags before`)
   }
 }

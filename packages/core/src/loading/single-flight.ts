@@ -7,6 +7,8 @@
  * - A hung load blocks no key forever. Once it is overdue, the next caller starts a second load beside it. The first answer
  *   goes to all callers, and the other load is aborted. When the second one is overdue, too, the next caller replaces it: at
  *   most two run for one key.
+ * - Only a store knows what other processes have invalidated. It tells when it refuses the value. If it was given none, those who
+ *   joined ask it about the load's tags before they take the outcome.
  * - A failure goes to all callers, and is remembered for `errorTtl`.
  */
 import type { Load } from '../cache.js'
@@ -23,13 +25,21 @@ const MAX_FLIGHTS = 50_000
 /** How long after a failure is over no load begins in the background, ms. */
 const REFRESH_PAUSE = 1000
 
-/** One object for all callers that have to load again. The first of them reads the key again for all. */
-export interface LoadAgain<Found> {
-  found: MaybePromise<Found> | undefined
+/** What a load gives its callers: a value or a failure, and what the loads around them have to know of it. */
+export type Answer<T> = ({ readonly value: T } | { readonly error: unknown }) & {
+  readonly tags?: readonly string[] | undefined
+  readonly isStale?: boolean | undefined
 }
 
-/** How a wait ends: with the value, with a failure, or with the need to load again. */
-export type Outcome<T, Found> = { readonly value: T } | { readonly error: unknown } | LoadAgain<Found>
+/** One object for all callers that have to load again. The first of them reads the key again for all. */
+export interface LoadAgain<T, Found> {
+  found: MaybePromise<Found> | undefined
+  /** What they get instead, if that read shows no change since the load began. */
+  readonly unlessChanged?: Answer<T>
+}
+
+/** How a wait ends: with an answer, or with the need to load again. */
+export type Outcome<T, Found> = Answer<T> | LoadAgain<T, Found>
 
 export interface Caller<T, Found> {
   /** Each has a promise of its own: a shared one would keep those who have left for as long as a load hangs. */
@@ -50,12 +60,14 @@ export class Flight<T, Found> extends Fence {
   /** What its first caller found. */
   found!: Found
   fingerprint: string | undefined
+  /** Whether it belongs to one caller within a database transaction. Such a flight is broken from the start. */
+  isPrivate = false
   /** Whether the next caller starts another load: a `timeout` has ended, the newest load has failed, or it begins just now. */
   isOverdue = true
   /** The same because the signal of a caller has ended a long wait. */
   isAbandoned = false
   /** What the latest load has failed with, and until when callers get that, ms. */
-  error: unknown
+  failure!: Answer<T> & { readonly error: unknown }
   errorUntil = -FOREVER
 }
 
@@ -70,7 +82,8 @@ export class SingleFlight<T, Found> {
   flightOf({ key, options, found }: LoadRequest<T, Found>, isBackground = false): Flight<T, Found> {
     const target = this.#target
     const { fences } = target
-    const flights: Flight<T, Found>[] = fences.of(key).filter((fence) => fence instanceof Flight)
+    const isShared = (fence: Fence): fence is Flight<T, Found> => fence instanceof Flight && !fence.isPrivate
+    const flights = options.isPrivate ? [] : fences.of(key).filter(isShared)
     const known = flights.findLast(({ fingerprint }) => fingerprint === options.fingerprint)
     if (known) {
       const newest = known.runs.at(-1)
@@ -84,6 +97,7 @@ export class SingleFlight<T, Found> {
     const flight = new Flight<T, Found>(key, fences.log)
     flight.found = found
     flight.fingerprint = options.fingerprint
+    if (options.isPrivate) flight.isPrivate = flight.isBroken = true
     fences.open(key, flight)
     fences.watch(flight, options.tags)
     fences.watch(flight, target.replacedTags?.(key, found))
@@ -95,6 +109,19 @@ export class SingleFlight<T, Found> {
     const caller = { settle, number: takesAny ? 0 : ++flight.arrivals, joinedAt: this.#target.fences.log.end }
     flight.callers.add(caller)
     return caller
+  }
+
+  /** Loads in the background, unless a load is under way and within its `timeout`, or has just failed. */
+  refresh(load: Load<T>, request: LoadRequest<T, Found>): void {
+    const flight = this.flightOf(request, true)
+    const newest = flight.runs.at(-1)
+    const isPaused = flight.errorUntil + REFRESH_PAUSE > this.#target.clock.now()
+    if (!isPaused && (!newest || newest.isOverdueFor(request.options))) void this.start(flight, load, request, true)
+  }
+
+  /** Returns the outcome for a caller that came after the load had begun, and after no invalidation by this process. */
+  forJoiner(answer: Answer<T>): Outcome<T, Found> {
+    return this.#target.hasChanged && answer.tags?.length ? { found: undefined, unlessChanged: answer } : answer
   }
 
   /** Calls the load function in this turn. Never rejects: callers get the value or the error. */
@@ -123,11 +150,12 @@ export class SingleFlight<T, Found> {
       const filled = target.fill(key, value, run, flight, found)
       // Callers get the value in the turn in which it is stored.
       const stored = isPromise(filled) ? await filled : filled
-      if (!run.isStored) this.#removeOld(flight, run)
-      this.#answer(flight, run, { value: stored }, run.isStored)
+      if (run.mustRemoveOld(flight)) this.#removeOld(flight, run)
+      this.#answer(flight, run, { value: stored, tags: run.tags, isStale: run.parts.isStale }, run.isStored)
       if (runs.includes(run)) runs.splice(runs.indexOf(run), 1)
       this.end(flight)
     } catch (error) {
+      run.leaveScope()
       if (runs.includes(run)) this.#failed(flight, run, error)
     } finally {
       run.leaveScope()
@@ -162,14 +190,16 @@ export class SingleFlight<T, Found> {
    * @param isKept - whether the outcome is stored or remembered. If not, the load may not have got as far as naming its tags,
    *   so any tag may be one of them.
    */
-  #answer(flight: Flight<T, Found>, run: Run<T, Found>, outcome: Outcome<T, Found>, isKept: boolean): void {
+  #answer(flight: Flight<T, Found>, run: Run<T, Found>, answer: Answer<T>, isKept: boolean): void {
     const invalidatedAt = isKept ? flight.firstInvalidation(run.tags) : flight.openedAt
-    const again: LoadAgain<Found> = { found: undefined }
+    const again: LoadAgain<T, Found> = { found: undefined }
+    const joined = run.wasInvalidated === undefined ? this.forJoiner(answer) : answer
     for (const { settle, number, joinedAt } of flight.callers) {
-      const isLate = number > run.callersBefore && (run.wasInvalidated || joinedAt > invalidatedAt)
+      const hasJoined = number > run.callersBefore
+      const isLate = hasJoined && (run.wasInvalidated || joinedAt > invalidatedAt)
       // They must not join this flight again.
       if (isLate) flight.isBroken = true
-      settle(isLate ? again : outcome)
+      settle(isLate ? again : hasJoined ? joined : answer)
     }
     flight.callers.clear()
   }
@@ -186,14 +216,15 @@ export class SingleFlight<T, Found> {
     flight.errorUntil = -FOREVER
     const isAbsent = isAbsence(error, key)
     const isFailure = !isNotFound(error, key) && !(isAbsent && allowUndefined)
-    if (isAbsent) this.#removeOld(flight, run)
-    this.#answer(flight, run, { error }, isFailure && errorTtl > 0)
+    if (isAbsent || run.outdatesOld) this.#removeOld(flight, run)
+    flight.failure = { error, tags: run.tags, isStale: run.parts.isStale }
+    this.#answer(flight, run, flight.failure, isFailure && errorTtl > 0)
     if (isFailure && (isBackground || errorTtl > 0)) this.#remember(flight, run, error)
     if (flight.errorUntil === -FOREVER && runs.length === 0) this.end(flight)
     if (isFailure) this.#target.loadFailed(key, error, run.seconds, isBackground)
   }
 
-  /** Removes the old value, which the source no longer has. */
+  /** Removes the old value, which the load has outdated and does not replace. */
   #removeOld(flight: Flight<T, Found>, { request }: Run<T, Found>): void {
     const { key, options, found, stale } = request
     if (!flight.isBroken && (stale !== undefined || options.force)) this.#target.delete(key, found)
@@ -209,7 +240,6 @@ export class SingleFlight<T, Found> {
       // `Error.prepareStackTrace` of the application.
     }
     const { errorTtl } = run.request.options
-    flight.error = error
     flight.errorUntil = clock.now() + errorTtl
     fences.watch(flight, run.tags)
     this.#forgetLater(flight, errorTtl + REFRESH_PAUSE)

@@ -3,6 +3,7 @@ import type { Load, StandardSchema } from '../cache.js'
 import type { Clock } from '../clock.js'
 import type { Fence, Fences } from '../fences.js'
 import type { MaybePromise } from '../maybe-promise.js'
+import type { ScopedNamespace } from '../scope.js'
 import type { CheckedLoading } from './options.js'
 
 /** How a loaded value is stored. Times in milliseconds. */
@@ -23,10 +24,10 @@ export interface Storing {
   /** How long the load has taken, s. */
   readonly seconds: number
   /**
-   * For `fill` to set, where it learns that another process invalidated the value during its load. Callers that joined after
-   * the load had started then share one new load.
+   * For `fill` to set, if it learns whether another process invalidated the value during its load. After `true`, callers that
+   * joined the running load share one new load. While it is `undefined`, they ask the cache: see `hasChanged`.
    */
-  wasInvalidated: boolean
+  wasInvalidated: boolean | undefined
 }
 
 /** A value whose TTL is over, and for how long, ms. */
@@ -37,8 +38,19 @@ export interface Stale<T> {
   readonly fingerprint?: string | undefined
 }
 
+/** A hit of a call that could have loaded the value. */
+export type HitListener = <T>(namespace: CacheNamespace<T>, key: string, load: Load<T>, options: CheckedLoading) => void
+
+/** What the namespaces of one cache share. */
+export interface SharedByNamespaces {
+  readonly inheritsTags: boolean
+  /** Those of `verifyHits`; `undefined` while there is none. */
+  hitListeners: readonly HitListener[] | undefined
+}
+
 /** `Found` is what the cache's read found out, for the write that follows. */
-export interface LoadTarget<T, Found = undefined> {
+export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
+  readonly shared: SharedByNamespaces
   readonly clock: Required<Clock>
   readonly defaultTtl: number
   readonly fences: Fences
@@ -51,7 +63,7 @@ export interface LoadTarget<T, Found = undefined> {
   /** The same, read again: after a load has failed. @defaultValue `stale` */
   staleNow?(key: string, found: Found): Promise<Stale<T> | undefined>
   /** Returns what a call with this schema would get of a stale value, `undefined` if nothing. @defaultValue `parseStored` */
-  present?(key: string, value: T, schema: StandardSchema): MaybePromise<T | undefined>
+  present?(key: string, value: T, schema: StandardSchema | undefined): MaybePromise<T | undefined>
   /** Returns the tags of the entry that a load replaces: invalidating one of them invalidates the load, too. */
   replacedTags?(key: string, found: Found): readonly string[] | undefined
   /** Whether a caller that found `found` must not share the loads that began with `begun`, as the key has changed in between. */
@@ -59,14 +71,36 @@ export interface LoadTarget<T, Found = undefined> {
   /**
    * Reads the key again for callers that have to load again. Called once for all of them, with what the first one had found.
    * If it rejects, so do their calls. @defaultValue each caller keeps what it had found
+   *
+   * @param tags - tags that `hasChanged` has to consider beside those of the call
    */
-  findAgain?(key: string, found: Found): MaybePromise<Found>
+  findAgain?(key: string, found: Found, tags?: readonly string[]): MaybePromise<Found>
   /** Returns the function to call for a load that starts now: `load` under a lease, for example. @defaultValue `load` */
   wrapLoad?(load: Load<T>, options: CheckedLoading, found: Found): Load<T>
   /** Called once for each load that has started, when it is over in any way and its value is stored. */
   loadEnded?(found: Found): void
   servedStale(key: string): void
-  /** Removes a value that the source no longer has, unless it has changed since. */
+  /** Removes a value that a load has outdated and does not replace, unless it has changed since. */
   delete(key: string, found?: Found): unknown
   loadFailed(key: string, error: unknown, seconds: number, isBackground: boolean): void
+}
+
+/** A live entry with its value as it is stored. */
+export interface LiveEntry<T> {
+  readonly value: T
+  readonly tags: readonly string[]
+  readonly fingerprint: string | undefined
+  /** When it expires at the latest, which reads do not change. */
+  readonly endsAt: number
+}
+
+/** A namespace of any cache, for the functions that are no methods of it. */
+export interface CacheNamespace<T>
+  extends Pick<LoadTarget<T>, keyof ScopedNamespace | 'clock' | 'defaultTtl' | 'present'> {
+  /** Its statistics. */
+  readonly counts: { mismatches?: number }
+  /** Reads a key without counting a use, and past any near cache. */
+  liveEntry(key: string): MaybePromise<LiveEntry<T> | undefined>
+  /** Returns what `liveEntry` would return of a value once it was stored. Throws if it cannot be stored. */
+  asStored(key: string, value: T): MaybePromise<T>
 }

@@ -4,6 +4,7 @@ import type { CacheEvents } from '../cache.js'
 import { CallbackQueue, type Emitter } from '../events.js'
 import { HandleCollector } from '../handle.js'
 import { type CheckedLoading, checkLoading } from '../loading/options.js'
+import type { HitListener, SharedByNamespaces } from '../loading/target.js'
 import { type CheckedOptions, type Limits, withLimits } from '../options.js'
 import { Store } from './store.js'
 import { Sweeper } from './sweeper.js'
@@ -22,7 +23,7 @@ interface Listening<T> {
   tell(event: 'evict' | 'expire', key: string, value: T): void
 }
 
-export class CacheState<T> {
+export class CacheState<T> implements SharedByNamespaces {
   readonly store: Store<T>
   readonly sweeper: Sweeper
   readonly callbacks: CallbackQueue
@@ -31,6 +32,7 @@ export class CacheState<T> {
   readonly loading: CheckedLoading
   /** The cache that a user made: its class may have hooks. */
   hooks: Hooks<T>
+  hitListeners: readonly HitListener[] | undefined
   isClosed = false
 
   /** @param defaultHooks - those that change nothing, and so need not be called */
@@ -45,6 +47,10 @@ export class CacheState<T> {
     this.sweeper = new Sweeper(this.store, clock, cleanupInterval, () => this.settle())
     this.callbacks = new CallbackQueue((error) => (this.store.root.view as Listening<T>).events.emit('error', error))
     if (onEvicted) this.store.removals = []
+  }
+
+  get inheritsTags(): boolean {
+    return this.options.inheritTags
   }
 
   get hasPreSet(): boolean {

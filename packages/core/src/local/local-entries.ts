@@ -15,17 +15,18 @@ import { closedError } from '../handle.js'
 import { Loader } from '../loading/loader.js'
 import type { CheckedLoading } from '../loading/options.js'
 import { isRefreshDue, matchesFingerprint } from '../loading/rules.js'
-import type { LoadTarget, Stale, Storing } from '../loading/target.js'
+import type { CacheNamespace, LiveEntry, LoadTarget, Stale, Storing } from '../loading/target.js'
 import { andThen, type MaybePromise } from '../maybe-promise.js'
 import type { CheckedSetOptions, Prepared } from '../options.js'
 import { parseStored, parseValue } from '../schema.js'
+import { scopes } from '../scope.js'
 import type { CacheState } from './cache-state.js'
 import type { Extra, Namespace, Store } from './store.js'
 
 /** TTLs from here on may start from the coarse time, ms. Where the event loop was busy, they end earlier by as long. */
 const COARSE_TTL = 60_000
 
-export class LocalEntries<T> implements LoadTarget<T> {
+export class LocalEntries<T> implements LoadTarget<T>, CacheNamespace<T> {
   readonly store: Store<T>
   readonly clock: Required<Clock>
   readonly defaultTtl: number
@@ -57,6 +58,16 @@ export class LocalEntries<T> implements LoadTarget<T> {
     this.#coarse = this.clock === systemClock ? coarse : NEVER_COARSE
   }
 
+  get path(): string {
+    const { parent, name } = this.view.space
+    const outer = (parent?.view as LocalEntries<T> | undefined)?.path
+    return outer ? `${outer}/${name}` : name
+  }
+
+  get counts(): CacheNamespace<T>['counts'] {
+    return this.space.counts as object
+  }
+
   checkOpen(): void {
     if (this.isClosed || this.shared.isClosed) throw closedError()
   }
@@ -84,7 +95,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
         counts.hits = hits
         store.policy.onHit(slot)
         const value = store.pairs[2 * slot + 1] as T
-        if (store.removals || store.hasSliding) this.#hit(key, value, slot)
+        if (store.removals || store.hasSliding || scopes.inheritsTags) this.#hit(key, value, slot)
         return value
       }
     }
@@ -129,7 +140,13 @@ export class LocalEntries<T> implements LoadTarget<T> {
   /** Returns a live value as it is stored. */
   stored(key: string): T | undefined {
     // Slot 0 is that of absent keys, and holds nothing.
-    return this.store.valueOf(this.slotOf(key))
+    return this.store.valueOf(this.passTags(this.slotOf(key)))
+  }
+
+  /** Gives the tags of an entry that was read to the load that the caller is in. Returns the slot. */
+  passTags(slot: number): number {
+    if (scopes.inheritsTags) scopes.load?.usePart(this, this.store.tagsOf(slot))
+    return slot
   }
 
   secondsLeft(slot: number): number {
@@ -264,6 +281,18 @@ export class LocalEntries<T> implements LoadTarget<T> {
     return isKept ? { value: store.valueOf(slot), age, fingerprint: store.extraOf(slot)?.fingerprint } : undefined
   }
 
+  liveEntry(key: string): LiveEntry<T> | undefined {
+    const { store } = this
+    const slot = this.slotOf(key)
+    if (slot === 0) return undefined
+    const { tags = [], fingerprint, sliding } = store.extraOf(slot) ?? {}
+    return { value: store.valueOf(slot), tags, fingerprint, endsAt: sliding?.limit ?? store.deadlines[slot]! }
+  }
+
+  asStored(key: string, value: T): MaybePromise<T> {
+    return andThen(this.prepare(key, value, { ttlMs: FOREVER }), (entry) => entry.value)
+  }
+
   replacedTags(key: string): readonly string[] | undefined {
     return this.stale(key, undefined, true) && this.store.tagsOf(this.space.find(key))
   }
@@ -284,12 +313,14 @@ export class LocalEntries<T> implements LoadTarget<T> {
     this.space.counts.loadFailures++
     this.report('loadError', key, error, seconds)
     // A failure that no caller gets.
-    if (isBackground) {
-      this.events.emit('error', new CacheLoadError(`refreshing ${quoted(key)} failed`, { key, cause: error }))
-    }
+    if (isBackground) this.reportError(new CacheLoadError(`refreshing ${quoted(key)} failed`, { key, cause: error }))
   }
 
   // Events.
+
+  reportError(error: unknown): void {
+    this.events.emit('error', error)
+  }
 
   /** Leaves an event for after the call. */
   tell<E extends keyof CacheEvents<T>>(event: E, ...args: CacheEvents<T>[E]): void {
@@ -302,6 +333,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
   }
 
   #hit(key: string, value: T, slot: number): void {
+    this.passTags(slot)
     if (this.store.extraOf(slot)?.sliding) this.store.renew(slot, this.clock.now())
     if (this.events.size !== 0) this.report('hit', key, value)
   }

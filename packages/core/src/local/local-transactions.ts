@@ -62,7 +62,8 @@ function apply<T>(cache: SyncTTLCache<T>, writes: Changes<T>['writes'], kept: re
   store.maxSize = store.maxWeight = FOREVER
   try {
     for (const [key, write] of writes) {
-      if (write.kind === 'set') cache.apply({ options: write.options, key, value: write.value, weight: write.payload })
+      if (write.kind === 'set')
+        cache.setPrepared({ options: write.options, key, value: write.value, weight: write.payload })
       else if (write.kind === 'touch') cache.extend(key, write.ttlMs)
       else cache.delete(key)
     }

@@ -11,6 +11,7 @@ import type {
   Expiry,
   IncrementOptions,
   IterationOptions,
+  Load,
   NamespaceOptions,
   SetOptions,
   StandardSchema,
@@ -32,7 +33,7 @@ import {
 import { parseDuration } from '../duration.js'
 import { closedError, Handle } from '../handle.js'
 import { loadSync } from '../loading/load-sync.js'
-import { type CheckedLoading, checkLoading } from '../loading/options.js'
+import { type CheckedLoading, checkLoading, optionsInScope } from '../loading/options.js'
 import { showingStaleWindow, withStaleWindows } from '../loading/stale-windows.js'
 import { andThen, inSequence, type MaybePromise } from '../maybe-promise.js'
 import {
@@ -44,6 +45,7 @@ import {
   type Prepared,
 } from '../options.js'
 import { parseValue } from '../schema.js'
+import { type DeferredCall, scopes } from '../scope.js'
 import type { CacheState } from './cache-state.js'
 import { LocalEntries } from './local-entries.js'
 import { Namespace, NO_COUNTS } from './store.js'
@@ -80,7 +82,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   entryOf(key: string): MaybePromise<CacheEntry<T> | undefined> {
-    const slot = this.slotOf(key)
+    const slot = this.passTags(this.slotOf(key))
     if (slot === 0) return undefined
     const entry = { value: this.store.valueOf(slot), ttl: this.secondsLeft(slot), tags: [...this.store.tagsOf(slot)] }
     const staleFor = this.store.extraOf(slot)?.staleFor
@@ -116,15 +118,21 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     // A listener of the hit must not find the value.
     this.shared.callbacks.after(() => {
       value = this.read(key, true)
-      this.delete(key)
+      super.delete(key)
     })
     return value
   }
 
   set(key: string, value: T, ttl?: Duration | SetOptions): void {
     const { shared } = this
-    if (typeof ttl === 'object' || shared.hasPreSet || shared.options.weigher || this.schema) {
-      return this.apply(immediate(this.prepareSet(key, value, ttl)))
+    if (
+      typeof ttl === 'object' ||
+      shared.hasPreSet ||
+      shared.options.weigher ||
+      this.schema ||
+      scopes.transactions > 0
+    ) {
+      return this.setPrepared(immediate(this.prepareSet(key, value, ttl)))
     }
     // Most entries need no object on their way into the store.
     this.check(key)
@@ -134,6 +142,17 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   prepareSet(key: string, value: T, ttl: Duration | SetOptions | undefined): MaybePromise<Prepared<T>> {
     return this.prepare(key, value, withStaleWindows(checkSetOptions(ttl, this.defaultTtl), ttl, this.loading))
+  }
+
+  /** Stores a prepared entry. Within a database transaction that counts as a deletion. */
+  setPrepared(entry: Prepared<T>): void {
+    if (!this.#defer('deleteMany', [entry.key])) this.apply(entry)
+  }
+
+  override delete(key: string): boolean {
+    if (scopes.transactions === 0) return super.delete(key)
+    const isLive = this.has(key)
+    return this.#defer('deleteMany', [key]) ? isLive : super.delete(key)
   }
 
   add(key: string, value: T, ttl?: Duration | SetOptions): boolean {
@@ -179,6 +198,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   expire(key: string): boolean {
     const slot = this.slotOf(key)
+    if (this.#defer('expire', [key])) return slot !== 0
     this.fences.breakKey(key)
     if (slot !== 0) this.store.expireNow(slot, this.clock.now())
     return slot !== 0
@@ -195,7 +215,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   applyAll(entries: readonly Prepared<T>[]): void {
-    this.shared.callbacks.after(() => entries.forEach((entry) => void this.apply(entry)))
+    this.shared.callbacks.after(() => entries.forEach((entry) => void this.setPrepared(entry)))
   }
 
   deleteMany(keys: Iterable<string>, options: { each?: boolean | undefined } = {}): any {
@@ -208,6 +228,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   clear(): void {
     this.checkOpen()
+    if (this.#defer('clear', [])) return
     // Before the store forgets namespaces that are then empty.
     for (const { fences } of viewsIn(this.space)) fences.breakPrefix('')
     this.store.clear(this.space)
@@ -215,27 +236,36 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   deleteByTag(tags: string | Iterable<string>): void {
-    for (const slot of this.#tagged(tags)) this.remove(this.store.keyOf(slot))
+    for (const slot of this.#tagged('deleteByTag', tags)) this.remove(this.store.keyOf(slot))
     this.shared.settle()
   }
 
   expireByTag(tags: string | Iterable<string>): void {
-    for (const slot of this.#tagged(tags)) this.expire(this.store.keyOf(slot))
+    for (const slot of this.#tagged('expireByTag', tags)) this.expire(this.store.keyOf(slot))
   }
 
   deleteByPrefix(prefix: string): void {
     this.checkOpen()
     checkPrefix(prefix)
+    if (this.#defer('deleteByPrefix', [prefix])) return
     for (const key of this.#keysWith(prefix)) this.remove(key)
     this.fences.breakPrefix(prefix)
     this.shared.settle()
   }
 
   getOrSet(key: string, load: (context: SyncLoadContext<any>) => any, given?: SyncGetOrSetOptions): any {
-    const options = given === undefined ? this.loading : checkLoading(given, this.loading)
+    const options = optionsInScope(this, given === undefined ? this.loading : checkLoading(given, this.loading))
     const cached = this.isPlainFor(options) ? this.read(key) : immediate(this.cachedFor(key, options))
-    if (cached !== undefined) return cached
-    return immediate(this.presentLoaded(key, immediate(loadSync<T>(this.view, key, load, options)), options))
+    if (cached === undefined) {
+      return immediate(this.presentLoaded(key, immediate(loadSync<T>(this.view, key, load, options)), options))
+    }
+    if (this.shared.hitListeners) this.tellHit(key, load, options)
+    return cached
+  }
+
+  /** Lets `verifyHits` see a hit. */
+  tellHit(key: string, load: Load<T>, options: CheckedLoading): void {
+    for (const listener of this.shared.hitListeners!) listener<T>(this.view, key, load, options)
   }
 
   /** Whether a call that loads takes any value as it is stored. */
@@ -365,10 +395,19 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     return Array.from(this.space.slots(), (slot) => this.store.keyOf(slot)).filter((key) => key.startsWith(prefix))
   }
 
-  /** Returns the slots that carry any of the tags; loads under way will not store a value with one of them. */
-  #tagged(given: string | Iterable<string>): Set<number> {
+  /** Leaves an invalidation to the database transaction that the caller is in. Returns `false` if there is none. */
+  #defer(call: DeferredCall, names: readonly string[]): boolean {
+    const { view } = this
+    const transaction = scopes.transactionOver(view)
+    transaction?.defer(view, call, names, () => new SyncTTLCache(view.shared, view.space, undefined, openHandle(view)))
+    return transaction !== undefined
+  }
+
+  /** Returns the slots that the call changes now; loads under way will not store a value with one of the tags. */
+  #tagged(call: DeferredCall, given: string | Iterable<string>): Set<number> {
     this.checkOpen()
     const tags = tagsOf(typeof given === 'string' ? [given] : given)
+    if (this.#defer(call, tags)) return new Set()
     this.fences.invalidate(tags)
     return new Set(tags.flatMap((tag) => [...(this.space.tags?.get(tag) ?? [])]))
   }

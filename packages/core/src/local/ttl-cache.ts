@@ -27,7 +27,7 @@ import { checkFound, isPromise, showAsJson } from '../checks.js'
 import { CacheAliases } from '../compat/cache-aliases.js'
 import { valuesOf } from '../loading/batches.js'
 import { DefaultLoading } from '../loading/defaults.js'
-import type { CheckedLoading } from '../loading/options.js'
+import { type CheckedLoading, optionsInScope } from '../loading/options.js'
 import { allOf, andThen, type MaybePromise } from '../maybe-promise.js'
 import { checkCacheOptions, type Limits, type TTLCacheOptions } from '../options.js'
 import { runTransaction, StagedTransaction } from '../transaction.js'
@@ -101,7 +101,7 @@ class TTLNamespace<T> extends CacheAliases<T> implements Cache<T> {
 
   async getOrSet(key: string, load?: Load<any> | GetOrSetOptions, more?: GetOrSetOptions): Promise<any> {
     const { sync } = this
-    const options = this.#defaults.options(load, more)
+    const options = optionsInScope(sync, this.#defaults.options(load, more))
     if (!sync.isPlainFor(options)) return this.#presentOrLoad(key, load, options)
     return this.#refreshOrLoad(key, load, options, sync.read(key, true))
   }
@@ -116,7 +116,13 @@ class TTLNamespace<T> extends CacheAliases<T> implements Cache<T> {
     if (value === undefined) return this.#load(key, this.#defaults.one(load), options)
     const isDue = options.refreshAhead > 0 && sync.isRefreshDue(key, options)
     if (isDue) sync.loader.refresh(key, this.#defaults.one(load), options, undefined, sync.stored(key))
+    if (sync.shared.hitListeners) this.#tellHit(key, load, options)
     return value
+  }
+
+  #tellHit(key: string, load: unknown, options: CheckedLoading): void {
+    // A hit does not fail for lack of a loader.
+    this.sync.tellHit(key, (context) => this.#defaults.one(load)(context), options)
   }
 
   #load(key: string, load: Load<T>, options: CheckedLoading): Promise<unknown> {
@@ -133,7 +139,7 @@ class TTLNamespace<T> extends CacheAliases<T> implements Cache<T> {
     more?: GetOrSetOptions,
   ): Promise<Map<string, any>> {
     const { sync } = this
-    const options = this.#defaults.options(load, more)
+    const options = optionsInScope(sync, this.#defaults.options(load, more))
     const loadOne = this.#defaults.many(load)
     const all = sync.keysOf(keys)
     // Hook and schema have seen all values before a load begins: those that begin together share one call.
@@ -145,7 +151,7 @@ class TTLNamespace<T> extends CacheAliases<T> implements Cache<T> {
   async set(key: string, value: T, ttl?: Duration | SetOptions): Promise<void> {
     const { sync } = this
     if (!sync.shared.hasPreSet && !sync.schema) return this.#exact().set(key, value, ttl)
-    return andThen(sync.prepareSet(key, value, ttl), (entry) => this.#exact().apply(entry))
+    return andThen(sync.prepareSet(key, value, ttl), (entry) => this.#exact().setPrepared(entry))
   }
 
   async add(key: string, value: T, ttl?: Duration | SetOptions): Promise<boolean> {

@@ -1,7 +1,6 @@
 /** What Node, Bun and Deno offer beyond browsers. `package.json` chooses this file or `other.ts` as `#runtime`. */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
-import type { Scope } from './other.js'
-import * as other from './other.js'
+import type { Storage } from './other.js'
 
 const outside = new AsyncResource('mtaio')
 // It still works, and `jest --detectOpenHandles` does not report it.
@@ -12,10 +11,15 @@ export const runDetached = <R>(start: () => R): R => outside.runInAsyncScope(sta
 
 export const emitWarning = (text: string): void => globalThis.process.emitWarning(text, 'MTAIOWarning')
 
-// Before Node 24 an `AsyncLocalStorage` in use makes every `await` four times slower.
-const isCheap = Number.parseInt(globalThis.process?.versions?.node ?? '0', 10) >= 24
+/** Before Node 24 an `AsyncLocalStorage` in use makes every `await` of the process about three times slower. */
+export const isStorageCheap = Number.parseInt(globalThis.process?.versions?.node ?? '0', 10) >= 24
 
-export const newScope: <S>() => Scope<S> = isCheap ? () => new AsyncLocalStorage() : other.newScope
+export const newStorage = <S>(): Storage<S> | undefined => new AsyncLocalStorage<S>()
+
+/** Ends that slowdown until the next `run`. */
+export function pauseStorage(storage: Storage<unknown>): void {
+  if (!isStorageCheap) storage.disable()
+}
 
 // Here it does not count that a name brings the code of all policies.
 export { policyNamed } from '@mtaio/policies'

@@ -1,27 +1,26 @@
 /** The same as `node.ts` for browsers and workers. */
 import { lru, type PolicyFactory } from '@mtaio/policies'
 
-/** A value for the duration of a call: here until its first `await`, on Node 24 and later also after it. */
-export interface Scope<S> {
+/** What is needed of an `AsyncLocalStorage`. */
+export interface Storage<S> {
   run<R>(store: S, call: () => R): R
   getStore(): S | undefined
+  disable(): void
 }
 
-export function newScope<S>(): Scope<S> {
-  let current: S | undefined
-  return {
-    getStore: () => current,
-    run: (store, call) => {
-      const outer = current
-      current = store
-      try {
-        return call()
-      } finally {
-        current = outer
-      }
-    },
-  }
+interface Builtins {
+  process?: { getBuiltinModule?(name: string): { AsyncLocalStorage?: new <S>() => Storage<S> } | undefined }
 }
+
+export const isStorageCheap = false
+
+/** Browsers have none. Cloudflare Workers have one with `nodejs_compat`, and an import of it would fail without that flag. */
+export function newStorage<S>(): Storage<S> | undefined {
+  const Type = (globalThis as Builtins).process?.getBuiltinModule?.('async_hooks')?.AsyncLocalStorage
+  return Type && new Type<S>()
+}
+
+export function pauseStorage(_storage: Storage<unknown>): void {}
 
 export function runDetached<R>(start: () => R): R {
   return start()

@@ -42,6 +42,12 @@ export const MEASURES: readonly Measure[] = [
     read: ({ staleHits }) => staleHits,
   },
   {
+    name: 'cache.mismatches',
+    kind: 'counter',
+    description: 'Stale entries that verifyHits has found.',
+    read: ({ mismatches = Number.NaN }) => mismatches,
+  },
+  {
     name: 'cache.writes',
     kind: 'counter',
     description: 'Values stored, loaded ones included.',

@@ -29,6 +29,7 @@ export const MEMORY_OPTIONS = [
   'loadMany',
   'maxBatchSize',
   'loading',
+  'inheritTags',
   'enabled',
   'clock',
   'maxSize',

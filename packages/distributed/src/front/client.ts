@@ -1,6 +1,6 @@
 /** What all namespaces of one shared cache have in common: the store, the options, the near cache, and the calls under way. */
 import type { Clock } from '@mtaio/core'
-import { FOREVER, HandleCollector, systemClock, withTimeout } from '@mtaio/core/engine'
+import { FOREVER, HandleCollector, type HitListener, systemClock, withTimeout } from '@mtaio/core/engine'
 import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { CacheStore, StoreCall } from '../store/cache-store.js'
 import { EMPTY_STORE } from './empty-store.js'
@@ -39,6 +39,8 @@ export class Client {
   readonly near: NearCache | undefined
   readonly order: KeyOrder
   readonly handles = new HandleCollector()
+  /** See `verifyHits`. */
+  hitListeners: readonly HitListener[] | undefined
   isClosed = false
   /** The number of changes under way (see `track`), and the calls of `close` that wait for them. */
   #changes = 0
@@ -61,6 +63,10 @@ export class Client {
     if (options.nearCache === undefined || !options.isEnabled) return
     if (store.watch === undefined) throw new CacheConfigError('this store reports no changes: leave nearCache out')
     this.near = new NearCache(store as Required<CacheStore>, this.clock, options.nearCache, onError)
+  }
+
+  get inheritsTags(): boolean {
+    return this.options.inheritsTags
   }
 
   /** Returns the limits of a call that begins now. @throws the signal's reason if the signal has aborted */

@@ -134,14 +134,21 @@ export class Entries<T> implements Scope {
   }
 
   /** Stores a loaded value, unless the key has changed since `found` was read. The store refuses it if its tags were invalidated. */
-  fill(key: string, encoded: EncodedValue, options: EntryOptions, found: Lookup, call: StoreCall): Promise<FillResult> {
+  fill(
+    key: string,
+    encoded: EncodedValue,
+    options: EntryOptions,
+    found: Lookup,
+    call: StoreCall,
+    toDiscard?: KeysToDiscard,
+  ): Promise<FillResult> {
     const fill = (entry: StoredEntry): Promise<FillResult> => this.store.fill(key, entry, found, call)
-    return this.run(this.reserve([key], {}), call, () => this.withEntry(key, encoded, options, fill))
+    return this.run(this.reserve([key], {}), call, () => this.withEntry(key, encoded, options, fill), toDiscard)
   }
 
   /** Deletes a key, unless it has changed since `found` was read. */
-  removeIfUnchanged(key: string, found: Lookup, call: StoreCall): Promise<boolean> {
-    return this.run(this.reserve([key], {}), call, () => this.store.replace(key, undefined, found, call))
+  removeIfUnchanged(key: string, found: Lookup, call: StoreCall, toDiscard?: KeysToDiscard): Promise<boolean> {
+    return this.run(this.reserve([key], {}), call, () => this.store.replace(key, undefined, found, call), toDiscard)
   }
 
   /** Deletes a key, and returns whether it had a live value. */

@@ -41,11 +41,13 @@ import {
   isPromise,
   keysOf,
   type MaybePromise,
+  optionsInScope,
   parseStored,
   parseValue,
   prefixOf,
   runTransaction,
   StagedTransaction,
+  scopes,
   setWaitingTimer,
   showingStaleWindow,
   sumOf,
@@ -57,6 +59,7 @@ import { CacheSerializationError } from '@mtaio/exceptions'
 import type { EncodedValue, Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
 import { Batch, inBatch } from './batch.js'
 import { type CallSettings, Client, type ClientDependencies } from './client.js'
+import { type DeferrableWrites, DeferredChanges } from './deferred-changes.js'
 import { HEAD, WHOLE } from './entries.js'
 import type { LoadCall } from './loading/found.js'
 import { NamespaceState } from './namespace-state.js'
@@ -223,11 +226,12 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { defaults } = this.#dependencies
     try {
       this.#checkOpen()
-      const [one, options] = [defaults.one(load), defaults.options(load, more)]
+      const [one, options] = [defaults.one(load), optionsInScope(loads, defaults.options(load, more))]
       const kept = this.#near && loads.nearHit(key, options, this.#settings)
       if (kept === undefined || options.schema !== undefined)
         return loads.getOrSet(key, this.#loadCall(one, options), kept)
       reporter.count(key, kept.value)
+      if (this.#client.hitListeners) loads.tellHit(key, one, options)
       return Promise.resolve(kept.value)
     } catch (error) {
       return Promise.reject(error)
@@ -238,7 +242,9 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { defaults } = this.#dependencies
     this.#checkOpen()
     const distinct = this.#distinct(keys)
-    return this.#state.loads.getOrSetMany(distinct, this.#loadCall(defaults.many(load), defaults.options(load, more)))
+    const { loads } = this.#state
+    const [many, options] = [defaults.many(load), optionsInScope(loads, defaults.options(load, more))]
+    return loads.getOrSetMany(distinct, this.#loadCall(many, options))
   }
 
   /** The signal and the timeout of `cache.with` apply to the load, too. */
@@ -255,7 +261,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   // Writing.
 
   set(key: string, value: T, ttl?: Duration | SetOptions): Promise<void> {
-    const { entries, writes } = this.#state
+    const { entries } = this.#state
+    const writes = this.#writes()
     return this.#change((call) => {
       checkValue(key, value)
       const checked = checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now)
@@ -283,7 +290,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   setMany(given: GivenEntries<T>, ttl?: Duration | SetOptions): Promise<void> {
-    const { entries, writes } = this.#state
+    const { entries } = this.#state
+    const writes = this.#writes()
     return this.#change((call) => {
       const checked = checkEntries(given, ttl, this.#client.options.defaultTtl, entries.now)
       const keys = this.#distinct(checked.map(({ key }) => key))
@@ -313,10 +321,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   touch(key: string, ttl?: Expiry): Promise<boolean> {
-    const { entries, writes, changes } = this.#state
+    const { entries, changes } = this.#state
     return this.#change((call) => {
       const ttlMs = checkExpiry(ttl, this.#client.options.defaultTtl, entries.now)
-      return ttlMs > 0 ? changes.touch(key, ttlMs, call) : writes.delete(key, call)
+      return ttlMs > 0 ? changes.touch(key, ttlMs, call) : this.#writes().delete(key, call)
     })
   }
 
@@ -325,19 +333,31 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   expire(key: string): Promise<boolean> {
-    return this.#change((call) => this.#state.changes.expire(key, call))
+    return this.#change((call) => this.#deferred()?.expire(key) ?? this.#state.changes.expire(key, call))
   }
 
   delete(key: string): Promise<boolean> {
-    return this.#change((call) => this.#state.writes.delete(key, call))
+    return this.#change((call) => this.#writes().delete(key, call))
   }
 
   deleteMany(keys: Iterable<string>, options: { each?: boolean | undefined } = {}): Promise<any> {
     return this.#change(async (call) => {
       checkKnownOptions(options, ['each'], 'deleteMany')
-      const deleted = await this.#state.writes.deleteMany(this.#distinct(keys), call)
+      const deleted = await this.#writes().deleteMany(this.#distinct(keys), call)
       return options.each ? deleted : [...deleted.values()].filter(Boolean).length
     })
+  }
+
+  #writes(): DeferrableWrites<T> {
+    return this.#deferred() ?? this.#state.writes
+  }
+
+  /** Returns what takes the caller's changes, if the caller is within `aroundTransaction`. */
+  #deferred(): DeferredChanges<T> | undefined {
+    const transaction = scopes.transactionOver(this.#state.loads)
+    if (transaction === undefined) return undefined
+    const open = (): Front<T> => new Front({ ...this.#dependencies, settings: {}, handle: new Handle(undefined) })
+    return new DeferredChanges(this.#state, transaction, open)
   }
 
   /** Checks values against the handle's schema. Returns a promise only for an asynchronous schema. @throws CacheValueError */
@@ -353,6 +373,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   clear(): Promise<void> {
     const state = this.#state
     return this.#change(async (call) => {
+      const deferred = this.#deferred()
+      if (deferred) return deferred.defer('clear', [])
       for (const { loads } of state.withDescendants()) loads.fences.breakPrefix('')
       await state.entries.invalidate({ kind: 'clear' }, call)
       state.reporter.events.emit('clear')
@@ -371,6 +393,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { entries, loads, reporter } = this.#state
     return this.#change((call) => {
       checkPrefix(prefix)
+      const deferred = this.#deferred()
+      if (deferred) return deferred.defer('deleteByPrefix', [prefix])
       loads.fences.breakPrefix(prefix)
       return entries.invalidate({ kind: 'prefix', prefix, onDeleted: (key) => reporter.deleted(key) }, call)
     })
@@ -383,6 +407,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   ): Promise<void> {
     const { entries, loads } = this.#state
     const tags = [...new Set(tagsOf(typeof given === 'string' ? [given] : given))]
+    const deferred = this.#deferred()
+    if (deferred) return deferred.defer(kind === 'delete-tags' ? 'deleteByTag' : 'expireByTag', tags)
     loads.fences.invalidate(tags)
     if (tags.length > 0) await entries.invalidate({ kind, tags }, call)
   }
@@ -473,7 +499,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     body?: (txn: Transaction<T>) => MaybePromise<R>,
     options?: TransactionOptions,
   ): Promise<R> | Transaction<T> {
-    const scope = { ...this.#dependencies, checkOpen: () => this.#checkOpen() }
+    const scope = { ...this.#dependencies, checkOpen: () => this.#checkOpen(), deferred: () => this.#deferred() }
     const open = () => new StagedTransaction(storeBackend(scope))
     if (body === undefined) return open()
     const { clock, dependencies } = this.#client

@@ -1,6 +1,15 @@
 /** The options that every shared cache has, whatever its store, with all defaults. */
 import type { Clock, Duration, Load, LoadingOptions, LoadMany } from '@mtaio/core'
-import { checkBoolean, checkClock, checkText, DefaultLoading, FOREVER, parseDuration, valid } from '@mtaio/core/engine'
+import {
+  checkBoolean,
+  checkClock,
+  checkInheritTags,
+  checkText,
+  DefaultLoading,
+  FOREVER,
+  parseDuration,
+  valid,
+} from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Encryption, type EncryptionKey } from '../codec/encryption.js'
 import { type Classes, type CodecChoice, ValueCodec } from '../codec/value-codec.js'
@@ -21,6 +30,8 @@ export interface SharedCacheOptions<T = any> {
   maxBatchSize?: number | string | undefined
   /** Defaults for all calls that load. */
   loading?: LoadingOptions | undefined
+  /** With `true` a loaded value also gets the tags of the cached calls that its loader makes. Needs `AsyncLocalStorage`. @defaultValue false */
+  inheritTags?: boolean | string | undefined
   /** With `false` a miss returns the loaded value while it is still being stored. Other processes may then miss for one more round trip. @defaultValue true */
   waitForWrite?: boolean | string | undefined
   /** With `false` the store is never used: reads miss, each `getOrSet` loads, and deletions reach no other process. @defaultValue true */
@@ -53,6 +64,7 @@ export const SHARED_OPTIONS: readonly (keyof SharedCacheOptions)[] = [
   'loadMany',
   'maxBatchSize',
   'loading',
+  'inheritTags',
   'waitForWrite',
   'enabled',
   'nearCache',
@@ -69,6 +81,7 @@ export interface CheckedSharedOptions<T> {
   readonly defaultTtl: number
   readonly operationTimeout: number
   readonly loading: DefaultLoading<T>
+  readonly inheritsTags: boolean
   readonly waitsForWrite: boolean
   readonly isEnabled: boolean
   readonly nearCache: CheckedNearOptions | undefined
@@ -80,13 +93,14 @@ export interface CheckedSharedOptions<T> {
 /** @throws CacheConfigError naming the option and its value */
 export function checkSharedOptions<T>(raw: SharedCacheOptions<T>): CheckedSharedOptions<T> {
   const { namespace = 'mtaio', defaultTtl = 300, operationTimeout = 2, waitForWrite = true, enabled = true } = raw
-  const { codec, classes, compression = false } = raw
+  const { codec, classes, compression = false, inheritTags = false } = raw
   valid(!checkText(namespace, 'namespace').includes('/'), 'namespace', "a name without '/'", namespace)
   return {
     namespace,
     defaultTtl: parseDuration(defaultTtl, 'defaultTtl'),
     operationTimeout: checkTimeout(operationTimeout, 'operationTimeout'),
     loading: new DefaultLoading<T>(raw),
+    inheritsTags: checkInheritTags(inheritTags, 'inheritTags'),
     waitsForWrite: checkBoolean(waitForWrite, 'waitForWrite'),
     isEnabled: checkBoolean(enabled, 'enabled'),
     nearCache: checkNearOptions(raw.nearCache),

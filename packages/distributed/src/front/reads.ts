@@ -1,5 +1,5 @@
 /** Reads of values: through the near cache, and with the renewal of sliding entries. No statistics. */
-import { andThen, type MaybePromise } from '@mtaio/core/engine'
+import { andThen, type MaybePromise, scopes } from '@mtaio/core/engine'
 import type { Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import type { CallSettings } from './client.js'
 import { type Entries, WHOLE } from './entries.js'
@@ -38,12 +38,19 @@ export class Reads<T> {
   valueIn(key: string, found: Lookup, isUse: boolean, call: StoreCall, keep?: Keep<T>): MaybePromise<T | undefined> {
     const entry = this.entries.liveIn(key, found)
     if (entry === undefined) return undefined
+    this.passTags(found)
     const decoded = this.entries.decode(key, entry)
     if (keep === undefined && entry.sliding === undefined) return decoded
     return andThen(decoded, (value) => {
       keep?.(value, entry, renewalTime(entry))
       return isUse ? andThen(this.renew(key, found, call), () => value) : value
     })
+  }
+
+  /** Gives the tags of an entry that was read to the load that the caller is in. */
+  passTags(found: Lookup | undefined): void {
+    const { client, path } = this.entries
+    if (scopes.inheritsTags) scopes.load?.usePart({ shared: client, path }, found?.entry?.tags)
   }
 
   /** Moves the expiry of a sliding entry that was used, if a renewal is due. Never rejects. */

@@ -12,6 +12,7 @@ import {
 import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import type { CallSettings } from './client.js'
+import type { DeferredChanges } from './deferred-changes.js'
 import type { Entries } from './entries.js'
 import { entryOf, touched } from './lifetime.js'
 import type { NamespaceState } from './namespace-state.js'
@@ -24,6 +25,8 @@ export interface TransactionScope<T> {
   readonly settings: CallSettings
   readonly schema: StandardSchema | undefined
   checkOpen(): void
+  /** Set within `aroundTransaction`. */
+  deferred(): DeferredChanges<T> | undefined
 }
 
 export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<T, Lookup, EncodedValue> {
@@ -31,6 +34,12 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
   const { entries, reads } = state
   const { client } = entries
   const { codec, defaultTtl } = client.options
+  const commitNow = async (changes: Changes<T>): Promise<void> => {
+    if (changes.reads.size + changes.writes.size === 0) return
+    const call = client.call(settings)
+    await client.limit(client.track(commit(state, changes, call)), settings.signal)
+    await report(state, changes, call)
+  }
   return {
     defaultTtl,
     now: entries.now,
@@ -47,10 +56,12 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
     },
     present: (_key, value) => (schema ? parseStored<T>(schema, value) : value),
     async commit(changes) {
-      if (changes.reads.size + changes.writes.size === 0) return
-      const call = client.call(settings)
-      await client.limit(client.track(commit(state, changes, call)), settings.signal)
-      await report(state, changes, call)
+      const deferred = scope.deferred()
+      if (deferred === undefined) return commitNow(changes)
+      // Within a database transaction, values and deletions become deletions at its end.
+      const touches = new Map([...changes.writes].filter(([, { kind }]) => kind === 'touch'))
+      const outdated = [...changes.writes.keys()].filter((key) => !touches.has(key))
+      await Promise.all([deferred.defer('deleteMany', outdated), commitNow({ ...changes, writes: touches })])
     },
   }
 }

@@ -23,7 +23,7 @@ export function inspectKey<T>(sync: SyncTTLCache<T>, key: string): Inspection {
     key,
     tier: entry.state === 'absent' ? undefined : 'memory',
     isLoading: flights.some(({ runs }) => runs.length > 0),
-    failure: failed && { error: failed.error, ttl: (failed.errorUntil - now) / 1000 },
+    failure: failed && { error: failed.failure.error, ttl: (failed.errorUntil - now) / 1000 },
     age: undefined,
     removal: undefined,
   }

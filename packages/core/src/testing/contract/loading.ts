@@ -62,7 +62,7 @@ export const loading: Checks = {
     equal(await cache.getOrSet('other', () => 'up'), 'up')
   },
 
-  'the loader may set TTL and tags, over those of the call': async (cache, { advance }) => {
+  'the loader may set the TTL, and add tags to those of the call': async (cache, { advance }) => {
     const load = ({ setTtl, setTags }: LoadContext<unknown>) => {
       setTtl(10)
       setTags(['own'])
@@ -77,7 +77,7 @@ export const loading: Checks = {
       equal([ttl > 89, ttl <= 100], [true, true], `${ttl}`)
     }
     await cache.deleteByTag('shared')
-    equal(await valuesOf(cache, 'k', 'call'), [1, undefined])
+    equal(await valuesOf(cache, 'k', 'call', 'tagged'), [undefined, undefined, 1])
     await cache.set('k', 1)
     await cache.deleteByTag('own')
     equal(await valuesOf(cache, 'k', 'tagged'), [1, undefined])

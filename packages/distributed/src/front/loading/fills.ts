@@ -1,10 +1,11 @@
 /**
  * The write after a load. A loaded value is stored only if the store finds the key as it was read, so a change by any client since
- * the load began wins over the value. The caller gets the value even if it cannot be stored.
+ * the load began wins over the value. The caller gets the value even if it cannot be stored, and the old value is
+ * then removed.
  */
 import type { Fence, Storing } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
-import type { EncodedValue, Lookup } from '../../store/cache-store.js'
+import type { EncodedValue } from '../../store/cache-store.js'
 import type { Entries } from '../entries.js'
 import { type EntryOptions, entryOf } from '../lifetime.js'
 import type { Reporter } from '../reporter.js'
@@ -28,31 +29,43 @@ export class Fills<T> {
     const { lookup, keepInOutage } = found
     this.reporter.counts.loads++
     const hasPlace = lookup !== undefined || keepInOutage !== undefined
-    const isWanted = storing.isStored && hasPlace && fence.holds(storing.tags) && !client.isClosed
+    const { force } = found.call.options
+    const isCurrent = storing.isStored && fence.holds(storing.tags) && !client.isClosed
+    const isWanted = isCurrent && hasPlace
     const { value, encoded } = this.#encode(key, loaded, isWanted)
+    if (found.wasLoadedElsewhere) storing.wasInvalidated = false
+    if (isCurrent && (lookup === undefined ? force : encoded === undefined)) await this.#removeOld(key, found)
     if (isWanted && encoded !== undefined && lookup === undefined) {
       await this.#keepInOutage(key, encoded, storing, fence, keepInOutage!)
     } else if (isWanted && encoded !== undefined) {
-      const stored = client.track(this.#store(key, value, encoded, storing, lookup!))
+      const stored = client.track(this.#store(key, value, encoded, storing, found))
       // Only the store can tell whether the callers who have joined the load may have its value.
       const needsVerdict = found.isShared === true && (storing.tags?.length ?? 0) > 0
       const waits = client.options.waitsForWrite || needsVerdict || found.releaseLease !== undefined
-      // While writes fail, loads do not wait for them.
-      if (waits && this.#isStoreReachable) await stored
+      // While writes fail, loads do not wait for them. A forced load is a change, and has to know whether the old value is gone.
+      if (force || (waits && this.#isStoreReachable)) await stored
     }
     if (isWanted) this.recent.add(key)
     this.reporter.events.emit('load', key, value, storing.seconds)
     return value
   }
 
-  /** Removes a value that the source no longer has, unless the key has changed since it was read. */
+  /** Removes a value that a load has outdated, unless the key has changed since it was read. */
   remove(key: string, found: Found<T> | undefined): void {
     const { entries } = this
     const { client } = entries
     const lookup = found?.lookup
-    if (found === undefined || lookup === undefined) return entries.near?.drop(key)
-    const removal = client.track(entries.removeIfUnchanged(key, lookup, client.optionalCall({})))
-    found.removal = removal.catch((error: unknown) => this.reporter.degraded(error))
+    const isForced = found?.call.options.force
+    if (found === undefined || (lookup === undefined && !isForced)) return entries.near?.drop(key)
+    const call = client.optionalCall({})
+    const removal = lookup ? entries.removeIfUnchanged(key, lookup, call, toDiscard(found)) : entries.remove(key, call)
+    found.removal = client.track(removal).catch((error: unknown) => this.reporter.degraded(error))
+  }
+
+  /** For a new value that cannot be stored. Never rejects. */
+  async #removeOld(key: string, found: Found<T>): Promise<void> {
+    if (found.lookup?.entry !== undefined || found.call.options.force) this.remove(key, found)
+    await found.removal
   }
 
   /** Gives a loaded value the shape of a hit, even if it is not stored. A value that the codec refuses stays as it is. */
@@ -86,21 +99,31 @@ export class Fills<T> {
   }
 
   /** Never rejects. */
-  async #store(key: string, value: T, encoded: EncodedValue, storing: Storing, lookup: Lookup): Promise<void> {
+  async #store(key: string, value: T, encoded: EncodedValue, storing: Storing, found: Found<T>): Promise<void> {
     const { entries } = this
+    const { force } = found.call.options
     const call = entries.client.optionalCall({})
     try {
-      const result = await entries.fill(key, encoded, optionsOf(storing), lookup, call)
+      const result = await entries.fill(key, encoded, optionsOf(storing), found.lookup!, call, toDiscard(found))
       if (result === 'stored') this.reporter.stored(key, value)
-      else storing.wasInvalidated = true
+      storing.wasInvalidated = result !== 'stored'
       this.#isStoreReachable = true
+      // The old entry may lack the tag that was invalidated.
+      if (force && result === 'invalidated') await this.#removeOld(key, found)
     } catch (error) {
-      this.#isStoreReachable = !(error instanceof CacheConnectionError)
+      const isRefused = !(error instanceof CacheConnectionError)
+      this.#isStoreReachable = isRefused
       this.reporter.degraded(error)
+      if (isRefused && !force) await this.#removeOld(key, found)
     }
   }
 }
 
 function optionsOf({ ttl, slidingMs, tags, fingerprint, staleFor, refreshAhead }: Storing): EntryOptions {
   return { ttlMs: ttl, slidingMs, tags, fingerprint, staleFor, loadedTtl: refreshAhead > 0 ? ttl : undefined }
+}
+
+/** A forced load is a change like `set`: if its write fails, the old value is deleted, at once or from the store's queue. */
+function toDiscard<T>({ key, call }: Found<T>): (() => string[]) | undefined {
+  return call.options.force ? () => [key] : undefined
 }

@@ -33,7 +33,11 @@ export interface Found<T> {
   isShared?: boolean
   /** Set while this client holds the key's lease: lets other clients load the key. */
   releaseLease?: (() => void) | undefined
-  /** The removal of a value that the source no longer has. */
+  /** True if the holder of the lease has stored the value, and this client has read it. */
+  wasLoadedElsewhere?: boolean
+  /** Set while the store looks for writes of the key. */
+  stopWatching?: (() => void) | undefined
+  /** The removal of a value that the load has outdated and does not replace. */
   removal?: Promise<unknown>
 }
 

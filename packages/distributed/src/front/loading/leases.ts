@@ -34,6 +34,8 @@ export class Leases<T> {
         if (!force && latest.hit !== undefined && isNew) {
           // The value is stored already, and without a lookup it is not stored again.
           found.lookup = undefined
+          found.wasLoadedElsewhere = true
+          context.setTags(latest.lookup!.entry!.tags)
           return latest.live!.value
         }
         signal.throwIfAborted()

@@ -5,9 +5,11 @@
  */
 import type { Clock, Load } from '@mtaio/core'
 import {
+  type CacheNamespace,
   type CheckedLoading,
   type Fence,
   Fences,
+  type LiveEntry,
   Loader,
   type LoadTarget,
   type MaybePromise,
@@ -18,8 +20,8 @@ import {
   withinThisLoad,
 } from '@mtaio/core/engine'
 import { CacheLoadError } from '@mtaio/exceptions'
-import type { CallSettings } from '../client.js'
-import type { Entries } from '../entries.js'
+import type { CallSettings, Client } from '../client.js'
+import { type Entries, WHOLE } from '../entries.js'
 import type { NearEntry } from '../near/near-namespace.js'
 import type { Reads } from '../reads.js'
 import type { Reporter } from '../reporter.js'
@@ -29,7 +31,9 @@ import { Leases } from './leases.js'
 import { Lookups } from './lookups.js'
 import { raceWithStore } from './outages.js'
 
-export class Loads<T> implements LoadTarget<T, Found<T>> {
+export class Loads<T> implements LoadTarget<T, Found<T>>, CacheNamespace<T> {
+  readonly shared: Client
+  readonly path: string
   readonly clock: Required<Clock>
   readonly defaultTtl: number
   readonly isDisabled: boolean
@@ -42,10 +46,12 @@ export class Loads<T> implements LoadTarget<T, Found<T>> {
 
   constructor(
     private readonly entries: Entries<T>,
-    reads: Reads<T>,
+    private readonly reads: Reads<T>,
     private readonly reporter: Reporter<T>,
   ) {
     const { clock, options } = entries.client
+    this.shared = entries.client
+    this.path = entries.path
     this.clock = clock
     this.defaultTtl = options.defaultTtl
     this.isDisabled = !options.isEnabled
@@ -57,6 +63,11 @@ export class Loads<T> implements LoadTarget<T, Found<T>> {
   /** Returns the entry in the near cache, if the call needs neither the store nor a refresh. */
   nearHit(key: string, options: CheckedLoading, settings: CallSettings): NearEntry<T> | undefined {
     return this.#lookups.nearHit(key, options, settings)
+  }
+
+  /** Lets `verifyHits` see a hit. */
+  tellHit(key: string, load: Load<T>, options: CheckedLoading): void {
+    for (const listener of this.shared.hitListeners!) listener(this, key, load, options)
   }
 
   async getOrSet(key: string, call: LoadCall<T>, near: NearEntry<T> | undefined): Promise<T> {
@@ -97,12 +108,19 @@ export class Loads<T> implements LoadTarget<T, Found<T>> {
       if (lookup !== undefined && this.#lookups.isRefreshDue(live!.entry, options)) {
         this.loader.refresh(key, load, options, found, live!.value)
       }
+      this.reads.passTags(lookup)
+      if (this.shared.hitListeners) this.tellHit(key, load, options)
       return hit
     }
     let loaded = this.loader.load(key, load, options, found, handle)
-    if (found.stale !== undefined || live !== undefined) loaded = loaded.finally(() => found.removal)
+    if (options.force || found.stale !== undefined || live !== undefined) loaded = loaded.finally(() => found.removal)
     if (!hasAnswer && !options.force) {
-      loaded = raceWithStore(loaded, () => this.#lookups.retry(key, call), this.entries.client.store.clock)
+      const within = withinThisLoad()
+      loaded = raceWithStore(
+        loaded,
+        () => within(() => this.#lookups.retry(key, call)),
+        this.entries.client.store.clock,
+      )
     }
     const { schema } = options
     if (schema === undefined) return loaded
@@ -134,8 +152,8 @@ export class Loads<T> implements LoadTarget<T, Found<T>> {
       : { value: live.value, age: 0, fingerprint: live.entry.fingerprint }
   }
 
-  findAgain(key: string, { call }: Found<T>): Promise<Found<T>> {
-    return this.#lookups.findAgain(key, call)
+  findAgain(key: string, { call }: Found<T>, tags?: readonly string[]): Promise<Found<T>> {
+    return this.#lookups.findAgain(key, call, tags)
   }
 
   replacedTags(_key: string, { lookup }: Found<T>): readonly string[] | undefined {
@@ -151,11 +169,19 @@ export class Loads<T> implements LoadTarget<T, Found<T>> {
   }
 
   wrapLoad(load: Load<T>, options: CheckedLoading, found: Found<T>): Load<T> {
-    return options.singleFlight === 'cluster' && !this.isDisabled ? this.#leases.around(load, options, found) : load
+    const watched: Load<T> = (context) => {
+      found.stopWatching ??= found.lookup && this.entries.store.watchLoad?.(found.key, found.lookup)
+      return load(context)
+    }
+    return options.singleFlight === 'cluster' && !this.isDisabled
+      ? this.#leases.around(watched, options, found)
+      : watched
   }
 
   loadEnded(found: Found<T>): void {
     found.releaseLease?.()
+    found.stopWatching?.()
+    found.stopWatching = undefined
   }
 
   servedStale(): void {
@@ -169,5 +195,29 @@ export class Loads<T> implements LoadTarget<T, Found<T>> {
     if (!isBackground) return
     const text = `the value of '${key}' could not be refreshed; the old one is returned until it expires`
     reporter.report(new CacheLoadError(text, { key, cause }))
+  }
+
+  reportError(error: unknown): void {
+    this.reporter.report(error)
+  }
+
+  // What `verifyHits` needs; see `CacheNamespace`.
+
+  get counts(): CacheNamespace<T>['counts'] {
+    return this.reporter.counts as object
+  }
+
+  async liveEntry(key: string): Promise<LiveEntry<T> | undefined> {
+    const { entries } = this
+    if (this.shared.isClosed) return undefined
+    const entry = entries.liveIn(key, await entries.read(key, WHOLE, this.shared.optionalCall({})))
+    if (entry === undefined) return undefined
+    const { tags, fingerprint, sliding, expiresAt } = entry
+    return { value: await entries.decode(key, entry), tags, fingerprint, endsAt: sliding?.limit ?? expiresAt }
+  }
+
+  asStored(key: string, value: T): MaybePromise<T> {
+    const { codec } = this.shared.options
+    return codec.decode(key, codec.encode(key, value)) as MaybePromise<T>
   }
 }

@@ -7,14 +7,14 @@ import {
   matchesFingerprint,
   parseStored,
 } from '@mtaio/core/engine'
-import type { Lookup, StoreCall } from '../../store/cache-store.js'
+import type { Lookup, ReadOptions, StoreCall } from '../../store/cache-store.js'
 import { type CallSettings, OPTIONAL_TIMEOUT_FRACTION } from '../client.js'
 import { type Entries, WHOLE } from '../entries.js'
 import { renewalTime } from '../lifetime.js'
 import type { Keep, NearEntry } from '../near/near-namespace.js'
 import type { Reads } from '../reads.js'
 import type { Reporter } from '../reporter.js'
-import { type Found, type Freshness, foundNear, type LoadCall } from './found.js'
+import { type Found, type Freshness, foundNear, type LoadCall, nothingFound } from './found.js'
 import { foundInOutage } from './outages.js'
 
 export class Lookups<T> {
@@ -47,13 +47,16 @@ export class Lookups<T> {
     const { client } = this.entries
     const { settings } = call
     this.entries.checkKey(key)
+    if (call.options.isPrivate) return nothingFound(key, call)
     if (near !== undefined) {
       // A value that the schema refuses is read from the store, so that a load can replace it.
       return andThen(this.#withHit(foundNear(key, call, near)), (found) =>
         found.hit === undefined ? this.find(key, call) : found,
       )
     }
-    const reading = client.limit(this.#read(key, call, client.optionalCall(settings)), settings.signal)
+    const { tags, force } = call.options
+    const options = { withValue: true, purpose: 'load', tags, isForced: force } as const
+    const reading = client.limit(this.#read(key, call, options, client.optionalCall(settings)), settings.signal)
     return reading.catch((error: unknown) => {
       settings.signal?.throwIfAborted()
       this.reporter.degraded(error)
@@ -61,14 +64,20 @@ export class Lookups<T> {
     })
   }
 
-  /** Reads the key again for all callers of a load, so the signal of one caller must not end the read. */
-  async readAgain(key: string, call: LoadCall<T>): Promise<Found<T>> {
-    return this.#read(key, call, this.entries.client.optionalCall({ consistency: call.settings.consistency }))
+  /**
+   * Reads the key again for all callers of a load, so the signal of one caller must not end the read.
+   *
+   * @param moreTags - those of a load that has ended, to learn whether one of them was invalidated
+   */
+  async readAgain(key: string, call: LoadCall<T>, moreTags?: readonly string[]): Promise<Found<T>> {
+    const tags = moreTags ? [...new Set([...(call.options.tags ?? []), ...moreTags])] : call.options.tags
+    const options = { withValue: true, purpose: 'load', tags } as const
+    return this.#read(key, call, options, this.entries.client.optionalCall({ consistency: call.settings.consistency }))
   }
 
   /** Like `readAgain`, but goes on without the store if the read fails. */
-  findAgain(key: string, call: LoadCall<T>): Promise<Found<T>> {
-    return this.readAgain(key, call).catch((error: unknown) => this.withoutStore(key, call, error))
+  findAgain(key: string, call: LoadCall<T>, moreTags?: readonly string[]): Promise<Found<T>> {
+    return this.readAgain(key, call, moreTags).catch((error: unknown) => this.withoutStore(key, call, error))
   }
 
   /** Asks a store that has not answered `find` again, for the rest of the call's timeout. Returns the stored value of a hit. */
@@ -77,7 +86,9 @@ export class Lookups<T> {
     const storeCall = { ...client.optionalCall(call.settings, 1 - OPTIONAL_TIMEOUT_FRACTION), isOptional: false }
     const lookup = await client.limit(this.entries.read(key, WHOLE, storeCall), call.settings.signal)
     const { hit, live } = await this.#foundIn(key, call, lookup, undefined)
-    return hit === undefined ? undefined : live?.value
+    if (hit === undefined) return undefined
+    this.reads.passTags(lookup)
+    return live?.value
   }
 
   /** Returns what a call has to go on with after its read has failed with `error`. */
@@ -85,8 +96,7 @@ export class Lookups<T> {
     return foundInOutage(key, call, this.reads.nearFor(call.settings), error)
   }
 
-  #read(key: string, call: LoadCall<T>, storeCall: StoreCall): Promise<Found<T>> {
-    const options = { withValue: true, purpose: 'load', tags: call.options.tags } as const
+  #read(key: string, call: LoadCall<T>, options: ReadOptions, storeCall: StoreCall): Promise<Found<T>> {
     const read = (keep?: Keep<T>): Promise<Found<T>> =>
       this.entries.read(key, options, storeCall).then((lookup) => this.#foundIn(key, call, lookup, keep))
     const near = this.reads.nearFor(call.settings)

@@ -4,7 +4,7 @@
  * Entries are valid as long as the store reports changes without a gap. After a gap everything is read again.
  */
 import { type Clock, memoryLimit } from '@mtaio/core'
-import { FOREVER, systemClock } from '@mtaio/core/engine'
+import { FOREVER, scopes, systemClock } from '@mtaio/core/engine'
 import {
   type CacheStore,
   type ChangeFeed,
@@ -59,6 +59,8 @@ export class NearCache implements ChangeListener, NearDependencies {
       clock: clock === systemClock ? undefined : clock,
     })
     this.#feed = store.watch(this)
+    // Reads must know whether they are inside a load, also after an `await`.
+    scopes.follow()
   }
 
   /** To be called once per namespace, and again only after `forget`. */

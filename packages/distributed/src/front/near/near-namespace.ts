@@ -1,6 +1,6 @@
 /** The entries of one namespace in the near cache. If a change arrives while its key is being read, the value is not kept. */
 import { type Clock, TTLCache, type TTLCacheOptions } from '@mtaio/core'
-import type { SyncTTLCache } from '@mtaio/core/engine'
+import { type SyncTTLCache, scopes } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { type CacheStore, MAX_STALENESS, type StoredEntry } from '../../store/cache-store.js'
 import type { CheckedNearOptions } from './options.js'
@@ -75,8 +75,10 @@ export class NearNamespace<T> {
     return this.local.size
   }
 
-  /** Returns the entry, if it is certain to be up to date. */
+  /** Returns the entry, unless a change of it was reported or may have been missed. */
   get(key: string): NearEntry<T> | undefined {
+    // The report of a change may be on its way. That costs a reader a moment, but a load would store the old data for a whole TTL.
+    if (scopes.load) return undefined
     const { near } = this
     const entry = this.local.read(key, true)
     if (entry === undefined || entry.period !== near.period) return undefined
@@ -109,6 +111,7 @@ export class NearNamespace<T> {
     } catch (error) {
       const kept = error instanceof CacheConnectionError ? this.getInOutage(key) : undefined
       if (kept === undefined || kept.expiresAt <= near.store.now()) throw error
+      scopes.load?.usePart(local, undefined, true)
       return take(kept)
     } finally {
       local.fences.close(fence)
@@ -154,7 +157,7 @@ export class NearNamespace<T> {
   }
 
   #kept(key: string): NearEntry<T> | undefined {
-    return this.local.stored(key) ?? this.local.stale(key)?.value
+    return this.local.stale(key, undefined, true)?.value
   }
 
   #put(key: string, value: T, facts: EntryFacts, until: number, period: Period): void {

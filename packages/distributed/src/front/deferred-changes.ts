@@ -1,0 +1,72 @@
+/** The changes of one namespace within `aroundTransaction`: each becomes an invalidation that waits for the transaction's end. */
+import type { DeferredCall, Invalidator, ScopedTransaction } from '@mtaio/core/engine'
+import type { StoreCall } from '../store/cache-store.js'
+import { windowsOf } from './batch.js'
+import { HEAD } from './entries.js'
+import type { NamespaceState } from './namespace-state.js'
+import type { NewValue, Writes } from './writes.js'
+
+/** The calls of `Writes`, which a transaction keeps for its end. */
+export type DeferrableWrites<T> = Pick<Writes<T>, 'set' | 'setMany' | 'delete' | 'deleteMany' | 'refuse'>
+
+export class DeferredChanges<T> implements DeferrableWrites<T> {
+  /** @param open - returns the handle that applies the invalidations */
+  constructor(
+    private readonly state: NamespaceState<T>,
+    private readonly transaction: ScopedTransaction,
+    private readonly open: () => Invalidator,
+  ) {}
+
+  async defer(call: DeferredCall, names: Iterable<string>): Promise<void> {
+    this.transaction.defer(this.state.loads, call, names, this.open)
+  }
+
+  /** The value may be rolled back, so only the old one is removed. */
+  set(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<void> {
+    return this.setMany(new Map([[key, next]]), call, validation)
+  }
+
+  async setMany(
+    values: ReadonlyMap<string, NewValue<T>>,
+    _call: StoreCall,
+    validation?: Promise<unknown>,
+  ): Promise<void> {
+    await Promise.all([this.defer('deleteMany', values.keys()), validation])
+  }
+
+  async refuse(keys: readonly string[], _call: StoreCall, error: unknown): Promise<never> {
+    await this.defer('deleteMany', keys)
+    throw error
+  }
+
+  delete(key: string): Promise<boolean> {
+    return this.#deferKey('deleteMany', key)
+  }
+
+  async deleteMany(keys: readonly string[]): Promise<Map<string, boolean>> {
+    await this.defer('deleteMany', keys)
+    const found = new Map<string, boolean>()
+    for (const window of windowsOf(keys)) {
+      const areLive = await Promise.all(window.map((key) => this.#isLive(key)))
+      for (const [index, key] of window.entries()) found.set(key, areLive[index] === true)
+    }
+    return found
+  }
+
+  expire(key: string): Promise<boolean> {
+    return this.#deferKey('expire', key)
+  }
+
+  async #deferKey(call: DeferredCall, key: string): Promise<boolean> {
+    this.state.entries.checkKey(key)
+    await this.defer(call, [key])
+    return this.#isLive(key)
+  }
+
+  /** A store that does not answer must not fail the transaction. */
+  async #isLive(key: string): Promise<boolean> {
+    const { entries } = this.state
+    const found = await entries.read(key, HEAD, entries.client.optionalCall({})).catch(() => undefined)
+    return found?.entry !== undefined && found.staleSince === undefined
+  }
+}

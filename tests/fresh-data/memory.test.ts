@@ -1,0 +1,129 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { aroundTransaction, CacheConfigError, type Mismatch, TTLCache, verifyHits } from '@mtaio/core'
+import { collectCaches } from '@mtaio/core/prometheus'
+import { ManualClock } from '@mtaio/core/testing'
+import { createCache } from '@mtaio/distributed'
+import { Registry } from 'prom-client'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { type Clients, errorsOf, type Open, tagsOf, turn } from './fixture.js'
+import { testOutdatedLoads } from './outdated-loads.js'
+import { testParts } from './parts.js'
+import { testTransactions } from './transactions.js'
+import { testVerification } from './verification.js'
+
+function timeOf(clock: ManualClock): Pick<Clients, 'pass' | 'finish'> {
+  const pass = (ms: number) => turn().then(() => clock.advance(ms))
+  const finish = async <R>(waiting: Promise<R>) => {
+    const pending = Symbol()
+    while ((await Promise.race([waiting, turn().then(() => pending)])) === pending) clock.advance(10)
+    return waiting
+  }
+  return { pass, finish }
+}
+
+describe.each([{}, { codec: 'msgpack' as const }])('in memory, with %o', (codec) => {
+  const open: Open = async (options) => {
+    const clock = new ManualClock()
+    const cache = createCache('memory:', { ...options, ...codec, clock })
+    onTestFinished(() => cache.close())
+    return { cache, other: cache, ...timeOf(clock) }
+  }
+  testOutdatedLoads(open)
+  testParts(open)
+  testTransactions(open)
+  testVerification(open)
+})
+
+describe('TTLCache', () => {
+  it('stores more than 1,000 tags that a call names itself', async () => {
+    const cache = new TTLCache({ inheritTags: true })
+    await cache.getOrSet('k', () => 1, { tags: Array.from({ length: 1500 }, (_, n) => `${n}`) })
+    expect(await tagsOf(cache, 'k')).toHaveLength(1500)
+  })
+
+  it('removes the old value if a forced load or a refresh returns one that cannot be weighed', async () => {
+    const cache = new TTLCache<string>({ maxWeight: 100, weigher: (value) => (value === 'old' ? 1 : -1) })
+    errorsOf(cache)
+    await cache.setMany({ forced: 'old', sync: 'old', stale: 'old' })
+    await cache.expire('stale')
+    await expect(cache.getOrSet('forced', () => 'new', { force: true })).rejects.toThrow('weight')
+    expect(() => cache.sync.getOrSet('sync', () => 'new', { force: true })).toThrow('weight')
+    expect(await cache.getOrSet('stale', () => 'new', { staleWhileRevalidate: '1h' })).toBe('old')
+    await turn()
+    expect(cache.size).toBe(0)
+  })
+
+  it('keeps the new value of a sliding entry that is read and touched during its forced load', async () => {
+    const cache = new TTLCache<string>()
+    await cache.set('k', 'old', { sliding: '1m' })
+    const load = async () => `${await cache.get('k')}, ${await cache.touch('k', '1h')}`
+    await cache.getOrSet('k', load, { force: true })
+    expect(await cache.get('k')).toBe('old, true')
+  })
+
+  it('keeps a stale value through any number of expireByTag, and not through a deleteByTag', async () => {
+    const cache = new TTLCache<string>({ loading: { staleIfError: '1h', tags: ['t'] } })
+    const fails = () => Promise.reject(new Error('down'))
+    await cache.getOrSet('k', () => 'old')
+    for (let times = 0; times < 20; times++) await cache.expireByTag('t')
+    expect(await cache.getOrSet('k', fails)).toBe('old')
+    await Promise.all([cache.deleteByTag('t'), cache.expire('k')])
+    await expect(cache.getOrSet('k', fails)).rejects.toThrow('down')
+  })
+
+  it('does not store a slow load over a write that has expired since', async () => {
+    const clock = new ManualClock()
+    const cache = new TTLCache<string>({ clock })
+    await cache.getOrSet('k', () => cache.set('k', 'new', '5s').then(() => clock.advance(33_000) ?? 'old'))
+    expect(await cache.has('k')).toBe(false)
+  })
+})
+
+describe('the sync API', () => {
+  it('inherits tags, and passes them to an asynchronous load', async () => {
+    const cache = new TTLCache({ inheritTags: true })
+    const { sync } = cache
+    sync.set('a', 1, { tags: ['a'] })
+    const box = () => sync.getOrSet('box', () => sync.get('a') + sync.getOrSet('b', () => 1, { tags: ['b'] }))
+    await cache.getOrSet('page', () => turn().then(box))
+    expect(await tagsOf(cache, 'box')).toEqual(['a', 'b'])
+    expect(await tagsOf(cache, 'page')).toEqual(['a', 'b'])
+  })
+
+  it('ends a synchronous transaction before aroundTransaction returns', () => {
+    const { sync } = new TTLCache<string>()
+    sync.setMany({ a: 'old', b: 'old' })
+    const seen = aroundTransaction(sync, () => {
+      sync.set('a', 'uncommitted')
+      return [sync.get('a'), sync.getOrSet('b', () => 'own')]
+    })
+    expect([seen, sync.get('a'), sync.get('b')]).toEqual([['old', 'own'], undefined, 'old'])
+    const fails = () => sync.delete('b') && JSON.parse('{')
+    expect(() => aroundTransaction(sync, fails)).toThrow(SyntaxError)
+    expect(sync.has('b')).toBe(false)
+  })
+
+  it("has its hits verified, later and in the caller's AsyncLocalStorage, and mismatches are a metric", async () => {
+    const clock = new ManualClock()
+    const cache = new TTLCache<string | undefined>({ clock })
+    const registry = new Registry()
+    collectCaches({ cache }, { registry })
+    const found: Mismatch[] = []
+    const stop = verifyHits(cache.sync, { share: 1, onMismatch: (mismatch) => found.push(mismatch) })
+    const tenant = new AsyncLocalStorage<string>()
+    cache.sync.setMany({ current: 'Ada', stale: 'old' })
+    for (const key of ['current', 'stale']) tenant.run('Ada', () => cache.sync.getOrSet(key, () => tenant.getStore()))
+    await timeOf(clock).finish(stop.flush())
+    expect(found).toEqual([{ key: 'stale', tags: [], paths: [''] }])
+    expect(await registry.metrics()).toContain('cache_mismatches_total{cache_name="cache"} 1')
+  })
+})
+
+it('bad arguments are refused', async () => {
+  const cache = new TTLCache()
+  expect(() => new TTLCache({ inheritTags: 'yes' })).toThrow(CacheConfigError)
+  for (const share of [-1, 2, 'half']) expect(() => verifyHits(cache, { share })).toThrow(/share must be from 0 to 1/)
+  expect(() => verifyHits({} as never)).toThrow(/first argument of verifyHits/)
+  await expect(aroundTransaction(undefined as never, () => 1)).rejects.toThrow(/first argument/)
+  await expect(aroundTransaction(cache, Promise.resolve() as never)).rejects.toThrow(/must be a function/)
+})

@@ -1,0 +1,88 @@
+/** Loads that hang, that cannot be stored, or that another process has outdated. */
+import type { LoadContext } from '@mtaio/core'
+import { describe, expect, it, vi } from 'vitest'
+import { errorsOf, gate, type Open, until } from './fixture.js'
+
+const hangs = (): Promise<string> => new Promise(() => undefined)
+
+export function testOutdatedLoads(open: Open): void {
+  describe('a load that hangs in the background is replaced after its timeout', () => {
+    it.each([
+      ['behind a softTimeout', { softTimeout: '10ms', staleIfError: '1h' }],
+      ['under staleWhileRevalidate', { staleWhileRevalidate: '1h' }],
+      ['under refreshAhead', { refreshAhead: '10m' }],
+    ])('%s', async (_how, stale) => {
+      const { cache, finish, pass } = await open()
+      const options = { ...stale, timeout: '300ms', ttl: '1h' }
+      await cache.getOrSet('k', () => 'old', options)
+      await ('refreshAhead' in stale ? cache.touch('k', '1m') : cache.expire('k'))
+      expect(await finish(cache.getOrSet('k', hangs, options))).toBe('old')
+      await pass(350)
+      await finish(cache.getOrSet('k', async () => 'new', options))
+      await until(async () => expect(await cache.get('k')).toBe('new'))
+    })
+  })
+
+  describe('a forced load', () => {
+    it('removes the old value if its own has a tag that was invalidated meanwhile', async () => {
+      const { cache, other } = await open()
+      await cache.set('k', 'old')
+      const load = async ({ setTags }: LoadContext<string>) => {
+        await other.deleteByTag('late')
+        setTags(['late'])
+        return 'new'
+      }
+      expect(await cache.getOrSet('k', load, { force: true })).toBe('new')
+      expect(await cache.has('k')).toBe(false)
+    })
+  })
+
+  describe('a caller that comes after the invalidation of a tag that the load names late', () => {
+    const outcomes: [string, (context: LoadContext<unknown>) => unknown][] = [
+      ['value', () => 'old'],
+      ['absence', () => undefined],
+      ['error', () => Promise.reject(new Error('old'))],
+      ['value that is not stored', ({ noStore }) => noStore() ?? 'old'],
+    ]
+    const race = async (tag: string, outcome: (typeof outcomes)[number][1]) => {
+      const { cache, other } = await open()
+      const held = gate()
+      const slow = async (context: LoadContext<unknown>) => {
+        await held.wait()
+        context.setTags(['user'])
+        return outcome(context)
+      }
+      const options = { allowUndefined: true, errorTtl: '1h' }
+      const first = cache.getOrSet('k', slow, options).catch(String)
+      await held.reached
+      await other.deleteByTag(tag)
+      const second = cache.getOrSet('k', () => 'new', options).catch(String)
+      await until(() => expect(cache.getStats().misses).toBe(2))
+      held.open()
+      return { first: await first, second: await second, isShared: other !== cache }
+    }
+
+    it.each(outcomes)('does not get its %s', async (_what, outcome) => {
+      expect((await race('user', outcome)).second).toBe('new')
+    })
+
+    it.each(outcomes)('but shares its %s if another process has invalidated another tag', async (_what, outcome) => {
+      const { first, second, isShared } = await race('unrelated', outcome)
+      // Within one process, a load that stores nothing counts as having any tag.
+      expect(isShared ? [first] : [first, 'new']).toContain(second)
+    })
+
+    it('does not get an error that errorTtl remembers', async () => {
+      const { cache, other } = await open()
+      errorsOf(cache)
+      const fails = vi.fn(({ setTags }: LoadContext<string>): string => {
+        setTags(['user'])
+        throw new Error('no such user')
+      })
+      for (const _ of [1, 2, 3]) await expect(cache.getOrSet('k', fails, { errorTtl: '1h' })).rejects.toThrow('no such')
+      expect(fails).toHaveBeenCalledTimes(1)
+      await other.deleteByTag('user')
+      expect(await cache.getOrSet('k', () => 'created', { errorTtl: '1h' })).toBe('created')
+    })
+  })
+}

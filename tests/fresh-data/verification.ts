@@ -1,0 +1,122 @@
+/** `verifyHits`. */
+import { type Cache, type Mismatch, verifyHits } from '@mtaio/core'
+import { withCache } from '@mtaio/decorators'
+import { describe, expect, it, vi } from 'vitest'
+import { errorsOf, gate, type Open, type Options } from './fixture.js'
+
+export function testVerification(open: Open): void {
+  const verified = async (options?: Options) => {
+    const clients = await open(options)
+    const found: Mismatch[] = []
+    const stop = verifyHits(clients.cache, { share: 1, onMismatch: (mismatch) => found.push(mismatch) })
+    const mismatches = () => clients.finish(stop.flush()).then(() => found)
+    return { ...clients, stop, mismatches }
+  }
+
+  describe('verifyHits', () => {
+    it('names the key, tags and stale paths of a forgotten invalidation, counts it, and repairs nothing', async () => {
+      const { cache, mismatches } = await verified()
+      const row = { id: 7, team: { name: 'old' } }
+      let loads = 0
+      const user = () => cache.getOrSet('user', () => ({ ...structuredClone(row), at: loads++ }), { tags: ['u'] })
+      await user()
+      await user()
+      expect(await mismatches()).toEqual([])
+      row.team.name = 'new'
+      await user()
+      expect(await mismatches()).toEqual([{ key: 'user', tags: ['u'], paths: ['team.name'] }])
+      expect(cache.getStats()).toMatchObject({ mismatches: 1, loads: 1, hits: 2 })
+      expect((await cache.get('user')).team.name).toBe('old')
+    })
+
+    it('finds rows that are gone, in namespaces, batches and withCache', async () => {
+      const { cache, mismatches } = await verified()
+      const rows = new Map([['a', 1]])
+      const find = withCache(cache, { namespace: 'find' })(async (id: string) => rows.get(id))
+      const read = () => Promise.all([find('a'), cache.namespace('n').getOrSetMany(['a'], () => rows)])
+      await read()
+      rows.clear()
+      await read()
+      const found = (await mismatches()).map(({ namespace, key, paths }) => [namespace, key, paths])
+      expect(found.sort()).toEqual([
+        [undefined, find.keyOf('a'), ['']],
+        ['n', 'a', ['']],
+      ])
+    })
+
+    it('asks the source for the parts of a page, too, and changes none of them', async () => {
+      const { cache, mismatches } = await verified()
+      let name = 'old'
+      const render = async () => {
+        await cache.set('note', name)
+        return cache.getOrSet('user', () => name)
+      }
+      await cache.getOrSet('page', render)
+      name = 'new'
+      await cache.getOrSet('page', render)
+      expect(await mismatches()).toMatchObject([{ key: 'page' }])
+      expect([await cache.get('user'), await cache.get('note')]).toEqual(['old', 'old'])
+    })
+
+    it('gives no alarm for an invalidation that is still to come', async () => {
+      const { cache, other, finish, mismatches } = await verified()
+      await cache.set('k', 'old')
+      const held = gate()
+      await cache.getOrSet('k', () => held.wait().then(() => 'new'))
+      await finish(held.reached)
+      await other.delete('k')
+      held.open()
+      expect(await mismatches()).toEqual([])
+    })
+
+    it('compares values as a hit returns them', async () => {
+      const { cache, mismatches } = await verified()
+      const validate = (value: unknown) => ({ value: { id: (value as { id: number }).id } })
+      const schema = { '~standard': { version: 1 as const, validate } }
+      const row = {
+        id: 1,
+        hidden: 'old',
+        at: new Date(5),
+        bytes: Uint8Array.of(1),
+        roles: new Set(['a']),
+        no: undefined,
+      }
+      const read = () =>
+        Promise.all([
+          cache.getOrSet('a', () => ({ ...row }), { schema }),
+          cache.getOrSet('b', () => structuredClone({ ...row, hidden: 0 })),
+        ])
+      await read()
+      row.hidden = 'new'
+      await read()
+      expect(await mismatches()).toEqual([])
+    })
+
+    it('fails no caller, and reports only what onMismatch throws', async () => {
+      const { cache, finish } = await open()
+      const errors = errorsOf(cache)
+      const thrown = new Error('thrown')
+      const stop = verifyHits(cache, { share: '1', onMismatch: () => Promise.reject(thrown) })
+      await cache.setMany({ a: 1, b: 1, c: 1 })
+      expect(await cache.getOrSet('a', () => Promise.reject(new Error('down')))).toBe(1)
+      expect(await cache.getOrSet('b', () => new Promise(() => undefined), { timeout: '50ms' })).toBe(1)
+      expect(await cache.getOrSet('c', () => 2)).toBe(1)
+      await finish(stop.flush())
+      expect([errors, cache.getStats().loadFailures]).toEqual([[thrown], 0])
+    })
+
+    it('checks at most 100 hits at a time, and none after its end', async () => {
+      const { cache, stop, mismatches } = await verified()
+      const keys = Array.from({ length: 150 }, (_, n) => `key ${n}`)
+      await cache.setMany(keys.map((key) => [key, 1]))
+      const load = vi.fn((missing: readonly string[]) => missing.map((key) => [key, 1] as const))
+      const read = (from: Cache) => from.getOrSetMany(keys, load)
+      await read(cache)
+      await mismatches()
+      stop()
+      await read(cache)
+      await mismatches()
+      expect(load.mock.calls.flatMap(([missing]) => missing)).toHaveLength(100)
+    })
+  })
+}
