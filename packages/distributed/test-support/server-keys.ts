@@ -15,3 +15,11 @@ export async function infoOf(server: Server, field: string): Promise<number> {
   const info = textOf(await command(server, 'INFO', 'all'))
   return Number(new RegExp(`^${field}:(?:calls=)?(\\d+)`, 'm').exec(info)?.[1] ?? 0)
 }
+
+/** Stores keys of another application. @param hashTag - places them on this server of a Redis Cluster */
+export async function addForeignKeys(server: Server, count: number, hashTag = ''): Promise<void> {
+  const script = "for i = ARGV[1], ARGV[2] - 1 do redis.call('SET', KEYS[1] .. i, '') end"
+  for (let from = 0; from < count; from += 50_000) {
+    await command(server, 'EVAL', script, 1, `${hashTag}other:`, from, Math.min(count, from + 50_000))
+  }
+}

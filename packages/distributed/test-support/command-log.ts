@@ -1,0 +1,19 @@
+/** Counts what clients send to a server. */
+import { FaultProxy } from './fault-proxy.js'
+
+export interface CommandLog {
+  /** Where clients connect. */
+  readonly port: number
+  /** The commands so far. Those that scripts run on the server are not among them. */
+  readonly commands: (readonly string[])[]
+  /** How often this command was sent. */
+  count(name: string): number
+}
+
+/** Starts a proxy that notes each command. It ends with its test. */
+export async function logCommands(server: { readonly port: number }): Promise<CommandLog> {
+  const proxy = await FaultProxy.open(server.port)
+  const commands: (readonly string[])[] = []
+  proxy.refuse = (command) => void commands.push(command)
+  return { port: proxy.port, commands, count: (name) => commands.filter(([first]) => first === name).length }
+}

@@ -1,0 +1,41 @@
+/** Kvrocks for tests. It is too large to install for each run, so without it a Redis server stands in, with the difference that matters. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { type AddressInfo, connect, createServer } from 'node:net'
+import { encodeCommand } from './encode-command.js'
+import { answers, closeAfterTest, findProgram, freePort, startRedisServer, temporaryFolder } from './redis-server.js'
+import { until } from './redis-topologies.js'
+import { RequestReader } from './request-reader.js'
+
+/** Kvrocks 2.14 answers GETRANGE of an absent key with nil, where Redis has an empty string. */
+const GETRANGE_OR_NIL = `if redis.call('EXISTS', KEYS[1]) == 0 then return false end
+return redis.pcall('GETRANGE', KEYS[1], ARGV[1], ARGV[2])`
+
+/** Starts the `kvrocks` on the PATH, or else its stand-in. It ends with its test. */
+export async function startKvrocks(): Promise<{ readonly port: number }> {
+  const path = findProgram('kvrocks')
+  if (path === undefined) return startStandIn()
+  const port = await freePort()
+  const args = ['--bind', '127.0.0.1', '--port', String(port), '--dir', temporaryFolder(), '--workers', '1']
+  const server = spawn(path, args, { stdio: 'ignore' })
+  const gone = once(server, 'exit')
+  closeAfterTest(() => server.kill('SIGKILL') && gone)
+  await until(() => answers(port))
+  return { port }
+}
+
+async function startStandIn(): Promise<{ readonly port: number }> {
+  const redis = await startRedisServer()
+  const proxy = createServer((client) => {
+    const server = connect(redis.port, '127.0.0.1')
+    const requests = new RequestReader((command) =>
+      encodeCommand(String(command[0]) === 'GETRANGE' ? ['EVAL', GETRANGE_OR_NIL, '1', ...command.slice(1)] : command),
+    )
+    client.on('data', (data: Buffer) => server.write(requests.read(data)))
+    client.on('error', () => undefined).on('close', () => server.destroy())
+    server.on('error', () => client.destroy()).pipe(client)
+  })
+  await once(proxy.listen(0, '127.0.0.1'), 'listening')
+  closeAfterTest(() => proxy.close())
+  return { port: (proxy.address() as AddressInfo).port }
+}
