@@ -146,7 +146,7 @@ export const topology: Rule = (graph) => {
     const isForbidden = (name: string): boolean =>
       (name.endsWith('.isSlotted') && path !== CHOOSES_LAYOUT) ||
       (name.endsWith('.slotOf') && path !== KNOWS_SLOTS) ||
-      (name === 'layout.kind' && roomOf(path) !== 'redis/legacy')
+      (name === 'layout.kind' && !path.endsWith('/redis/legacy/old-layout.ts'))
     return [...members].filter(isForbidden).map((name) => `${path}: only the layout asks ${name}`)
   })
   return [...imports, ...questions]

@@ -10,6 +10,7 @@ import type { LayoutChoice } from '../server/layout.js'
 import type { RemoteServer } from '../server/remote-server.js'
 import { latestKeyOf, parseTimestampKey, presenceKeyOf } from './format-1-timestamps.js'
 import { applyFormat1, type OldNodes } from './format-1-writes.js'
+import { oldLayoutOf } from './old-layout.js'
 import { guardIn } from './stored-state.js'
 
 export interface CurrentFormatParts {
@@ -26,29 +27,30 @@ export interface CurrentFormatParts {
 
 export class CurrentFormat extends Format2 {
   override readonly invalidations: InvalidationFormat
-  readonly #guardKey: string
+  readonly #guardKeys: readonly string[]
   readonly #withGuard = new WeakMap<readonly string[], readonly string[]>()
 
   constructor(private readonly parts: CurrentFormatParts) {
     super(parts.root, parts.layouts, { key: presenceKeyOf(parts.root), onFound: parts.onOldClient })
     this.invalidations = parts.invalidations
-    this.#guardKey = latestKeyOf(parts.root)
+    this.#guardKeys = [latestKeyOf(parts.root)]
   }
 
   /** In a Redis Cluster the guard has a slot of its own, and is read with the state. */
   override keysToRead(space: KeySpace, key: string): readonly string[] {
     const keys = super.keysToRead(space, key)
-    if (this.parts.layouts.current.kind === 'slotted') return keys
+    const guardKeys = oldLayoutOf(this.parts.layouts.current).withEntry(this.#guardKeys)
+    if (guardKeys.length === 0) return keys
     let all = this.#withGuard.get(keys)
     if (all === undefined) {
-      all = [this.#guardKey, ...keys]
+      all = [...guardKeys, ...keys]
       this.#withGuard.set(keys, all)
     }
     return all
   }
 
   override decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Map<string, Marker | null> {
-    const guard = keys[0] === this.#guardKey ? guardIn(this.parts.root, values[0]) : 'intact'
+    const guard = keys[0] === this.#guardKeys[0] ? guardIn(this.parts.root, values[0]) : 'intact'
     if (guard === 'missing') this.parts.onMissingGuard()
     else if (guard === 'tripped') this.parts.onOldClient()
     return super.decodeMarkers(keys, values)

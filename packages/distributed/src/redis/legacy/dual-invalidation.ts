@@ -1,4 +1,5 @@
 /** Invalidates in both formats: by markers, and by the timestamps of format 1 until we know that the key space holds only format 2. */
+
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { Version } from '../format/version.js'
@@ -13,20 +14,16 @@ import {
   type Subject,
 } from '../server/invalidation-format.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
+import type { AgreedState } from './agreed-state.js'
 import { timestampWrite, writeTimestamps } from './format-1-invalidation.js'
 import { AHEAD, bucketKeyOf, clearedKeysOf, loadsKeyOf, parseTimestampKey } from './format-1-timestamps.js'
 import type { InvalidationLog } from './invalidation-log.js'
-import type { FormatState } from './stored-state.js'
-
-interface KeySpaceState {
-  readonly state: FormatState
-  readonly hasFormat1: boolean
-}
+import { oldLayoutOf } from './old-layout.js'
 
 export class DualInvalidation implements InvalidationFormat {
   constructor(
     private readonly replicas: ReplicaSet,
-    private readonly keySpace: KeySpaceState,
+    private readonly agreed: AgreedState,
     private readonly log: InvalidationLog,
   ) {}
 
@@ -35,42 +32,38 @@ export class DualInvalidation implements InvalidationFormat {
     call: Call,
     writeMarkers: (version?: Version) => Promise<void>,
   ): Promise<void> {
-    const { replicas, keySpace, log } = this
+    const { replicas, agreed, log } = this
     const timestamps = (): Promise<Version> => {
       const keys = new Set(subjects.map((subject) => timestampKeyOf(space, subject)))
       return writeTimestamps(replicas, log, space, [...keys], isExpiry, call)
     }
-    if (keySpace.hasFormat1) return writeMarkers(await timestamps())
-    // In a Redis Cluster the script cannot look for clients of format 1.
-    await Promise.all([
-      writeMarkers(),
-      replicas.layout.kind === 'slotted' && replicas.formats.refreshNow(call.deadline),
-    ])
-    if (keySpace.hasFormat1) await timestamps()
+    if (agreed.hasFormat1) return writeMarkers(await timestamps())
+    const readState = (): Promise<void> => replicas.formats.refreshNow(call.deadline)
+    await Promise.all([writeMarkers(), oldLayoutOf(replicas.layout).lookForOldClients(readState)])
+    if (agreed.hasFormat1) await timestamps()
     else log.noteWithoutTimestamp()
   }
 
   async fenceLoads(space: KeySpace, call: Call, logPrefix: () => Promise<void>): Promise<void> {
-    if (this.keySpace.state !== 'mixed') await logPrefix()
-    if (this.keySpace.hasFormat1)
-      await writeTimestamps(this.replicas, this.log, space, [loadsKeyOf(space)], false, call)
+    if (this.agreed.state !== 'mixed') await logPrefix()
+    if (this.agreed.hasFormat1) await writeTimestamps(this.replicas, this.log, space, [loadsKeyOf(space)], false, call)
   }
 
   defer(space: KeySpace, version: () => Version): DeferredInvalidation {
-    const { replicas, keySpace } = this
+    const { replicas, agreed } = this
     // Until a server has answered, neither the format nor the layout is known.
-    const isMarkerEnough = replicas.time.isKnown && !keySpace.hasFormat1
+    const isMarkerEnough = replicas.time.isKnown && !agreed.hasFormat1
     const timestamp = isMarkerEnough ? version : versionOfFailure(replicas.time, AHEAD)
     return {
       blockedReads: (marker) => (isMarkerEnough ? { marker: marker() } : { concerns: () => true }),
       writeAfterMarker: (subject) =>
-        keySpace.hasFormat1 ? () => timestampWrite(timestampKeyOf(space, subject), timestamp()) : undefined,
+        agreed.hasFormat1 ? () => timestampWrite(timestampKeyOf(space, subject), timestamp()) : undefined,
     }
   }
 
   /** A record of format 1 is valid unless a timestamp says otherwise. */
   evidenceForAll(cache: KeySpace): readonly string[] | undefined {
-    return this.keySpace.hasFormat1 ? undefined : MARKERS_ONLY.evidenceForAll(cache)
+    return this.agreed.hasFormat1 ? undefined : MARKERS_ONLY.evidenceForAll(cache)
   }
 
   causeOf(rulingKey: string, space: KeySpace, tags: readonly string[]): Cause | undefined {
@@ -89,7 +82,7 @@ export class DualInvalidation implements InvalidationFormat {
   }
 
   publishingRefusal(): CacheConfigError | undefined {
-    if (this.keySpace.state !== 'mixed') return undefined
+    if (this.agreed.state !== 'mixed') return undefined
     const text = 'clients of the earlier release publish no changes: upgrade them, and run mtaio migrate'
     return new CacheConfigError(text, { code: 'NEAR_REFUSED' })
   }

@@ -13,7 +13,6 @@
  */
 
 import { endOfText, hasVersion, textAt, VERSION_AT } from '../format/envelope.js'
-import { murmur3 } from '../format/hash.js'
 import { escapeGlob, type KeySpace } from '../format/keys.js'
 import type { Marker } from '../format/marker.js'
 import { compareVersions, copyVersion, NO_VERSION, newest, VERSION_BYTES, type Version } from '../format/version.js'
@@ -23,6 +22,7 @@ import type { RemoteServer } from '../server/remote-server.js'
 import { isTransient } from '../transport/errors.js'
 import { decodeEnvelope, isEnvelope } from './format-1-envelope.js'
 import { bucketOf, markerOf, pathsOf } from './format-1-timestamps.js'
+import { oldLayoutOf } from './old-layout.js'
 import { sendInBackground } from './stored-state.js'
 
 interface PrefixRule {
@@ -37,7 +37,6 @@ interface Cleared {
   readonly rules: readonly PrefixRule[] | undefined
 }
 
-const COPIES = 16
 const REGISTER_BYTES = 28
 const EXPIRED_AT_BYTES = 12
 /** Bytes of prefixes that are remembered. */
@@ -159,8 +158,7 @@ export class Format0Registers {
 
   /** A register and its list are read from the same copy. */
   #keyOf(kind: string, rest: string): string {
-    const copy = this.layouts.current.kind === 'slotted' ? `{${(murmur3(rest, 0) >>> 0) % COPIES}}` : ''
-    return `${copy}!${kind}:${rest}`
+    return `${oldLayoutOf(this.layouts.current).registerPrefixOf(rest)}!${kind}:${rest}`
   }
 }
 

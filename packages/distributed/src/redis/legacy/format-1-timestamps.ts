@@ -29,7 +29,7 @@ export const Origin = {
   mixed: 1,
   /** One that does not know yet whether the key space is mixed. */
   provisional: 2,
-  /** One that has made it mixed: see `key-space-format.ts`. */
+  /** One that has made it mixed: see `detection.ts`. */
   floor: 3,
 } as const
 export type Origin = (typeof Origin)[keyof typeof Origin]

@@ -1,4 +1,5 @@
 /** Sends writes of format 1 to one node, by the scripts that every embedded node knows. */
+
 import { checksumSeed, hasVersion, MIN_TTL, type StoredRecord, VERSION_AT } from '../format/envelope.js'
 import { Action, keysOf, NO_MARKERS } from '../format/plan.js'
 import {
@@ -36,6 +37,7 @@ import {
   SET_IF_NEWEST,
 } from './format-1-scripts.js'
 import { AHEAD, clearedKeysOf } from './format-1-timestamps.js'
+import { oldLayoutOf } from './old-layout.js'
 
 /** One key of the script, and the index of the write that it belongs to. */
 type Condition = ConditionalWrite & { readonly key: string; readonly index: number; readonly isTimestamp?: true }
@@ -50,7 +52,10 @@ export function applyFormat1(
   oldNodes: OldNodes,
 ): Promise<Applied> {
   const run = (some: readonly Write[]): Promise<Applied> => runScript(node, some, options, oldNodes)
-  return node.layout.kind === 'slotted' ? withTimestamps(node, writes, options, run, timestampsOf) : run(writes)
+  const unseen = (write: Write): readonly string[] => oldLayoutOf(node.layout).apartFromEntry(timestampsOf(write))
+  return writes.some((write) => unseen(write).length > 0)
+    ? withTimestamps(node, writes, options, run, unseen)
+    : run(writes)
 }
 
 /**
@@ -101,10 +106,10 @@ async function runScript(
   options: ApplyOptions,
   oldNodes: OldNodes,
 ): Promise<Applied> {
-  const readsTimestamps = node.layout.kind === 'single'
+  const seen = (write: Write): readonly string[] => oldLayoutOf(node.layout).withEntry(timestampsOf(write))
   const stores = writes.filter(({ action }) => action !== Action.check)
-  const timestamps = readsTimestamps ? [...new Set(stores.flatMap(timestampsOf))] : []
-  const conditions = writes.flatMap((write, index) => conditionsOf(write, index, readsTimestamps))
+  const timestamps = [...new Set(stores.flatMap(seen))]
+  const conditions = writes.flatMap((write, index) => conditionsOf(write, index, seen(write)))
   if (conditions.length === 0) return { outcomes: writes.map(() => DONE) }
   const keys = [...timestamps, ...conditions.map(({ key }) => key)]
   const args = argumentsOf(timestamps.length, options.isAtomic ? 'all' : 'each', conditions)
@@ -140,12 +145,12 @@ function timestampsOf({ markers, isCopy }: Write): readonly string[] {
   return isCopy ? [] : keysOf(markers)
 }
 
-function conditionsOf(write: Write, index: number, readsTimestamps: boolean): Condition[] {
+/** @param timestamps - those of the write that the script can read */
+function conditionsOf(write: Write, index: number, timestamps: readonly string[]): Condition[] {
   const { action, key, envelope, ttl, expected } = write
   if (action !== Action.check) return [{ key, index, envelope, ttl: action === Action.remove ? -1 : ttl, expected }]
   const check = { index, envelope: '', ttl: 0 } as const
   const version = copyVersion(envelope, VERSION_AT)
-  const timestamps = readsTimestamps ? timestampsOf(write) : []
   return [
     ...timestamps.map((timestamp): Condition => ({ ...check, key: timestamp, expected: version, isTimestamp: true })),
     ...(expected === undefined ? [] : [{ ...check, key, expected }]),
@@ -207,13 +212,15 @@ export async function incrementFormat1(
   const { layout } = node
   const { deadline, mayStart } = options
   const timestamps = clearedKeysOf(space)
-  const dead = layout.kind === 'slotted' ? await newestTimestamp(node, timestamps, { deadline }) : undefined
+  const oldLayout = oldLayoutOf(layout)
+  const unseen = oldLayout.apartFromEntry(timestamps)
+  const dead = unseen.length > 0 ? await newestTimestamp(node, unseen, { deadline }) : undefined
   if (dead !== undefined && 'error' in dead) return { kind: 'failed', ...dead }
   const now = Math.floor(time.now())
   const [expiry, ttl] = Number.isFinite(expiresAt) ? [expiresAt, Math.max(MIN_TTL, expiresAt - now)] : [0, 0]
   const numbers = [by, now, expiry, ttl, checksumSeed(key)].map(String)
   const args = [time.nextVersion(), ...numbers, newest(dead, options.deleted) ?? '', mayStart ? '' : 'existing']
-  const keys = layout.kind === 'slotted' ? [key] : [key, ...timestamps]
+  const keys = [key, ...oldLayout.withEntry(timestamps)]
   const answer = await node.runScript(INCREMENT_FORMAT_1, keys, args, { deadline, once: true })
   if (answer.error !== undefined) return { kind: 'failed', ...answer }
   const { reply } = answer

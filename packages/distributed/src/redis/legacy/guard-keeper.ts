@@ -3,6 +3,7 @@
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
 import { isTransient } from '../transport/errors.js'
+import { oldLayoutOf } from './old-layout.js'
 import { type Guard, writeGuard, writeLastInvalidation } from './stored-state.js'
 import { survey } from './survey.js'
 
@@ -15,9 +16,6 @@ export interface GuardEvents {
   /** Reads the node's state again, and resolves with whether the key space may still be current. */
   isNeeded(replica: Replica): Promise<boolean>
 }
-
-/** Until a survey that has failed begins again, ms. */
-const RETRY = 5000
 
 export class GuardKeeper {
   /** For each node that is being surveyed: resolves when the quick part is over. */
@@ -86,7 +84,7 @@ export class GuardKeeper {
         void this.#plant(replica, false)
       }
     } catch {
-      if (replicas.layout.kind === 'slotted') this.#retryAt.set(replica, replicas.deps.clock.now() + RETRY)
+      this.#retryAt.set(replica, replicas.deps.clock.now() + oldLayoutOf(replicas.layout).surveyRetryDelay)
     }
     this.#surveys.delete(replica)
     events.onChange()

@@ -69,7 +69,7 @@ export class MixedFormat implements RecordFormat {
   readonly #format2: Format2
   readonly #writer: Format2
   readonly #owner: number
-  readonly #keysToRead = new WeakMap<KeySpace, readonly string[]>()
+  readonly #withTimestamps = new WeakMap<readonly string[], readonly string[]>()
   /** Records that the registers of format 0 do not concern. */
   readonly #surelyFormat1 = new WeakSet<StoredRecord>()
 
@@ -87,13 +87,12 @@ export class MixedFormat implements RecordFormat {
 
   keysToRead(space: KeySpace, key: string): readonly string[] {
     const { format0 } = this.parts
-    const layout = this.parts.layouts.current
-    const keys = this.#keysToRead.get(space) ?? [
-      ...this.#format2.keysToRead(space, key),
-      ...clearedKeysOf(space),
-      loadsKeyOf(space),
-    ]
-    if (layout.kind === 'single') this.#keysToRead.set(space, keys)
+    const markers = this.#format2.keysToRead(space, key)
+    let keys = this.#withTimestamps.get(markers)
+    if (keys === undefined) {
+      keys = [...markers, ...clearedKeysOf(space), loadsKeyOf(space)]
+      this.#withTimestamps.set(markers, keys)
+    }
     return format0.isPresent ? [...keys, ...format0.keysToRead(space)] : keys
   }
 

@@ -53,7 +53,7 @@ async function removeTimestamps(
   const isUnchecked = (version: Version): boolean =>
     originOf(version) === Origin.oldClient && newestOld !== undefined && compareVersions(version, newestOld) > 0
   if (timestamps.some(({ version }) => isUnchecked(version))) {
-    await replicas.formats.becomeMixed(replica, true)
+    await replicas.formats.detection.becomeMixed(replica, true)
     throw oldClientHasReturned()
   }
   const remove = async ({ key, version }: (typeof timestamps)[number]): Promise<void> => {

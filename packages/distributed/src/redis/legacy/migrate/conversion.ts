@@ -127,7 +127,7 @@ export class Conversion {
     const space = spaceAt(parts.root, path)
     if (head !== undefined && (head.isTombstone || head.owner !== space.owner)) return undefined
     const old =
-      bytes && decodeOldRecord(bytes, key, replica.id, { ...this.#options, encryption: formats.parts.encryption })
+      bytes && decodeOldRecord(bytes, key, replica.id, { ...this.#options, encryption: formats.options.encryption })
     if (old?.format !== undefined) this.seen.add(old.format)
     const record = head ?? formats.migrating.recordOf(old!, bytes!, key)
     const tags = layout.tagMarkersOf(space, record.tags)
@@ -167,7 +167,7 @@ export class Conversion {
     if (old.obstacle !== undefined) return this.#blocked(item, old.obstacle)
     if (old.wire.compressed && !entry.compressed) entry = { ...entry, ...(await this.#compressor.compress(entry)) }
     entry = staleAt(entry, staleSince)
-    const sealed = old.wire.encrypted ? replicas.formats.parts.encryption.encrypt(key, entry) : entry
+    const sealed = old.wire.encrypted ? replicas.formats.options.encryption.encrypt(key, entry) : entry
     // Markers from before the migration have never concerned the record. The lowest version past them is the same on all nodes.
     const earlier = evidence.markersUnder(keysOf(markers)).filter(({ changed }) => changed < this.#beganAt)
     const version = earlier.reduce((last, { invalidated }) => newest(last, versionAt(invalidated))!, record.version)
@@ -201,7 +201,7 @@ export class Conversion {
     const stale = staleAt(entry, staleSince)
     let seal: Uint8Array | undefined
     try {
-      seal = replicas.formats.parts.encryption.reseal(key, entry, stale)
+      seal = replicas.formats.options.encryption.reseal(key, entry, stale)
     } catch {
       return this.#blocked(item, 'key')
     }

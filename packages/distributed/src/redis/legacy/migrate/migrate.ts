@@ -8,6 +8,7 @@
  *
  * Every state in between is one in which clients work, so a run can end anywhere.
  */
+
 import { checkBoolean, checkKnownOptions, valid } from '@mtaio/core/engine'
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import { stateOf } from '../../../front/internals.js'
@@ -15,7 +16,8 @@ import { KeySpace, parseKey } from '../../format/keys.js'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { scanServer } from '../../replicas/walk.js'
 import type { Obstacle } from '../format-1-entries.js'
-import { type KeySpaceFormat, MAX_STATE_AGE, STATE_PATIENCE } from '../key-space-format.js'
+import type { KeySpaceFormat } from '../key-space-format.js'
+import { MAX_STATE_AGE, STATE_TIMEOUT } from '../limits.js'
 import { writeGuard, writeLastInvalidation } from '../stored-state.js'
 import { hasOldValue } from '../survey.js'
 import { cleanUp, format0KeysOn } from './cleanup.js'
@@ -47,7 +49,7 @@ export interface MigrateOptions {
 
 const KNOWN = ['onProgress', 'signal', 'force', 'discard', 'ambiguous', 'codecId']
 /** Until every client that makes calls has read a new state, ms. */
-const NOTICE = MAX_STATE_AGE + 2 * STATE_PATIENCE
+const NOTICE = MAX_STATE_AGE + 2 * STATE_TIMEOUT
 /** Old records that turn up in so many walks are being written by someone. */
 const MAX_WALKS = 10
 
@@ -109,7 +111,7 @@ async function runSteps(run: Run, options: MigrateOptions): Promise<void> {
   await checkNodes(run, options.force === true)
   if (await isConverted(run)) return cleanUp(run, undefined)
   const conversion = new Conversion(run)
-  if (formats.hasSeenOldClient) conversion.seen.add(1)
+  if (formats.detection.hasSeenOldClient) conversion.seen.add(1)
   if (await hasFormat0(run)) conversion.seen.add(0)
   if (formats.state === 'mixed') {
     if (!options.force) await awaitOldClients(run)
@@ -132,13 +134,13 @@ async function isConverted(run: Run): Promise<boolean> {
   while (formats.isInDoubt) {
     run.report('verifying')
     await replicas.timers.pause(WAIT_STEP)
-    await run.everywhere((replica) => formats.readState(replica))
+    await run.everywhere((replica) => formats.detection.readState(replica))
   }
   let scanned = 0
   for (const replica of formats.state === 'current' ? replicas.all : []) {
     for await (const keys of scanServer(replicas, replica, new KeySpace(parts.root).patternBelow, run.call, PAGE)) {
       const entries = keys.filter((key) => parseKey(parts.root, key)?.kind === 'entry')
-      if (await hasOldValue(replica, entries)) await formats.becomeMixed(replica, true)
+      if (await hasOldValue(replica, entries)) await formats.detection.becomeMixed(replica, true)
       if (formats.state !== 'current') return false
       scanned += entries.length
       run.report('verifying', scanned)
@@ -149,7 +151,7 @@ async function isConverted(run: Run): Promise<boolean> {
 
 /** Clients look for a few keys of format 0 only, and a server may have evicted these. */
 async function hasFormat0(run: Run): Promise<boolean> {
-  const { format0 } = run.replicas.formats.parts
+  const { format0 } = run.replicas.formats.detection
   for (const replica of format0.isPresent ? [] : run.replicas.all) {
     for await (const keys of format0KeysOn(run, replica)) format0.isPresent ||= keys.length > 0
   }
@@ -158,7 +160,7 @@ async function hasFormat0(run: Run): Promise<boolean> {
 
 async function changeState(run: Run, state: 'migrating' | 'current'): Promise<void> {
   run.call()
-  const error = await run.replicas.formats.change(state)
+  const error = await run.replicas.formats.agreed.change(state)
   if (error !== undefined) throw error
 }
 
@@ -169,8 +171,8 @@ async function convertAll(run: Run, conversion: Conversion, options: MigrateOpti
   const { formats } = run.replicas
   let generation: number | undefined
   for (let number = 1; number <= MAX_WALKS; number++) {
-    if (generation !== formats.generation) {
-      generation = formats.generation
+    if (generation !== formats.agreed.generation) {
+      generation = formats.agreed.generation
       await run.wait(NOTICE)
     }
     const isFirst = number === 1
@@ -179,8 +181,8 @@ async function convertAll(run: Run, conversion: Conversion, options: MigrateOpti
     const walk = await conversion.walk({ phase: isFirst ? 'converting' : 'verifying', ambiguous, codecIds, discard })
     if (walk === undefined || (await run.checkState()) === 'current') return false
     // With another generation, it was mixed in between, and another migration has begun.
-    if (!walk.hasNews && walk.obstacles.size === 0 && generation === formats.generation) return true
-    if (isFirst) ambiguous ??= ambiguousBy(conversion.seen, formats.parts.writesJson)
+    if (!walk.hasNews && walk.obstacles.size === 0 && generation === formats.agreed.generation) return true
+    if (isFirst) ambiguous ??= ambiguousBy(conversion.seen, formats.options.writesJson)
     else if (walk.obstacles.size > 0) throw unconvertible(walk)
   }
   throw oldClientHasReturned()

@@ -35,7 +35,7 @@ export async function checkNodes(run: Run, isForced: boolean): Promise<void> {
     formats.check(replica)
     return formats.whenChecked(replica)
   })
-  const old = all.find((replica) => formats.oldNodes.has(replica))
+  const old = all.find((replica) => formats.detection.oldNodes.has(replica))
   if (old !== undefined) {
     const text = `${old.id} is an embedded node of the earlier release, which cannot hold today's format: upgrade it first`
     throw new CacheConfigError(text, { node: old.id, code: 'OLD_NODES' })

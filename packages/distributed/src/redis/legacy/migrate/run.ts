@@ -108,7 +108,7 @@ export class Run {
   /** Reads the state from all nodes, and returns it. @throws CacheConfigError if the key space has become mixed again */
   async checkState(): Promise<Exclude<FormatState, 'mixed'>> {
     const { formats } = this.replicas
-    await this.everywhere((replica) => formats.readState(replica))
+    await this.everywhere((replica) => formats.detection.readState(replica))
     if (formats.state === 'mixed') throw oldClientHasReturned()
     return formats.state
   }

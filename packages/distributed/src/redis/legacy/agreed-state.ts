@@ -1,0 +1,79 @@
+/**
+ * The state of a key space as this client knows it, and how clients agree on it. Each change has a higher generation than the last, and
+ * the highest generation on any server wins. No server is in charge, so any client can change the state while others are down.
+ */
+import type { CacheError } from '@mtaio/exceptions'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Replica } from '../server/replica.js'
+import { LONG_AGO } from './limits.js'
+import { type FormatState, type VersionedState, writeState } from './stored-state.js'
+
+export interface StateEvents {
+  /** Called once, when the state first becomes known. */
+  onDecided(state: FormatState): void
+  onAdopted(): void
+}
+
+const UNDECIDED = -1
+
+export class AgreedState {
+  /** `'current'` while it is undecided. */
+  state: FormatState = 'current'
+  generation = UNDECIDED
+  /** ms on the machine's monotonic clock. */
+  #changedAt = LONG_AGO
+
+  constructor(
+    private readonly replicas: ReplicaSet,
+    private readonly events: StateEvents,
+  ) {}
+
+  /** False until a server has shown the state, or all servers were surveyed. */
+  get isDecided(): boolean {
+    return this.generation !== UNDECIDED
+  }
+
+  /** True until we know that the key space holds only format 2. */
+  get hasFormat1(): boolean {
+    return this.state !== 'current' || !this.isDecided
+  }
+
+  /** @param at - ms since the epoch */
+  hasChangedSince(at: number): boolean {
+    const { time } = this.replicas
+    return this.#changedAt !== LONG_AGO && time.now() - at > time.clock.now() - this.#changedAt
+  }
+
+  /** Takes over a state unless this client knows a later one. */
+  adopt({ state, generation }: VersionedState): void {
+    // Of two changes with the same generation, the change to `'mixed'` wins.
+    if (generation < this.generation || (generation === this.generation && state !== 'mixed')) return
+    if (!this.isDecided) this.events.onDecided(state)
+    if (state !== this.state) this.#changedAt = this.replicas.time.clock.now()
+    this.generation = generation
+    this.state = state
+    this.events.onAdopted()
+  }
+
+  /** Changes the state for this client. The generation follows the time, so it wins even if the servers have lost the last one. */
+  advanceTo(state: FormatState): void {
+    this.adopt({ state, generation: Math.max(this.generation + 1, Math.floor(this.replicas.time.now())) })
+  }
+
+  /** Changes the state for all clients. Resolves with the error of a server that has not stored it. */
+  async change(state: FormatState): Promise<CacheError | undefined> {
+    this.advanceTo(state)
+    const errors = await Promise.all(this.replicas.all.map((replica) => this.writeTo(replica, true)))
+    return errors.find((error) => error !== undefined)
+  }
+
+  /** True if a server with this stored state should get ours. */
+  isAheadOf(stored: VersionedState | undefined): boolean {
+    return this.isDecided && (stored?.state !== this.state || stored.generation < this.generation)
+  }
+
+  /** @param replaces - whether to overwrite a state that the server has */
+  writeTo(replica: Replica, replaces: boolean): Promise<CacheError | undefined> {
+    return writeState(replica, this, replaces)
+  }
+}

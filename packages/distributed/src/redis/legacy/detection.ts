@@ -1,0 +1,144 @@
+/**
+ * Reads what a server says about the formats, and makes the key space mixed if it shows an old one.
+ *
+ * The signs are an old embedded server, an old record that a read meets, a tripped guard, and the *presence key* that a client of
+ * format 1 keeps alive. Each read looks at the last two, and each write at the last one. In a Redis Cluster these keys have slots of
+ * their own, and are polled twice a second.
+ *
+ * An old record may have gone unnoticed while an invalidation wrote no timestamp. So a key space that becomes mixed gets a *floor*: a
+ * timestamp of the whole cache at the time of its last invalidation, which concerns only old records.
+ */
+import type { CacheError } from '@mtaio/exceptions'
+import { KeySpace } from '../format/keys.js'
+import { makeVersion, NO_VERSION, newest, type Version } from '../format/version.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Write } from '../server/format.js'
+import type { Replica } from '../server/replica.js'
+import { isTransient } from '../transport/errors.js'
+import type { AgreedState } from './agreed-state.js'
+import { Format0Registers } from './format-0-registers.js'
+import { timestampWrite } from './format-1-invalidation.js'
+import { clearedKeysOf, Origin, PRESENCE_TTL, presenceKeyOf } from './format-1-timestamps.js'
+import type { OldNodes } from './format-1-writes.js'
+import { GuardKeeper } from './guard-keeper.js'
+import type { InvalidationLog } from './invalidation-log.js'
+import { LONG_AGO, STATE_TIMEOUT } from './limits.js'
+import { type NodeState, readNodeState, removeGuard, renewNodeState, sendInBackground } from './stored-state.js'
+import { hasOldValue } from './survey.js'
+
+const RENEW_EVERY = 3_600_000
+
+export class Detection {
+  /** True once a server has shown this client a sign of a client of format 1. */
+  hasSeenOldClient = false
+  readonly oldNodes: OldNodes = new WeakSet()
+  readonly history: { floor: Version } = { floor: NO_VERSION }
+  readonly format0: Format0Registers
+  readonly guards: GuardKeeper
+  /** ms on the machine's monotonic clock. */
+  readonly #renewedAt = new WeakMap<Replica, number>()
+
+  /** @param onChange - called when the format may have to be chosen again */
+  constructor(
+    private readonly replicas: ReplicaSet,
+    private readonly agreed: AgreedState,
+    private readonly log: InvalidationLog,
+    private readonly onChange: () => void,
+  ) {
+    this.format0 = new Format0Registers(replicas.deps.root, replicas.layouts)
+    this.guards = new GuardKeeper(replicas, {
+      onChange,
+      onOldData: (replica) => this.becomeMixed(replica, true),
+      isDecided: () => agreed.isDecided,
+      isNeeded: async (replica) => (await this.readState(replica)) === undefined && agreed.state === 'current',
+    })
+  }
+
+  /** Reads the state from a server, and acts on it. Resolves with the error that prevents it for now. */
+  async readState(replica: Replica): Promise<CacheError | undefined> {
+    const { agreed } = this
+    const found = await readNodeState(replica)
+    const { stored } = found
+    let { error } = found
+    this.hasSeenOldClient ||= found.hasOldClient
+    if ((stored?.state ?? agreed.state) !== 'current') await this.format0.probe(replica)
+    if (stored !== undefined) agreed.adopt(stored)
+    if (agreed.state !== 'mixed' && (found.hasOldClient || this.oldNodes.has(replica))) {
+      error = await this.becomeMixed(replica, false)
+    } else if (error === undefined) this.#maintain(replica, found)
+    else if (!isTransient(error)) this.guards.waive(replica)
+    this.onChange()
+    return error !== undefined && isTransient(error) ? error : undefined
+  }
+
+  /** For a record that begins like one of an old format. */
+  async metOldRecord(replica: Replica, key: string): Promise<void> {
+    if (await hasOldValue(replica, [key]).catch(() => false)) await this.becomeMixed(replica, true)
+  }
+
+  /** For an embedded server that knows only the scripts of format 1. */
+  async metOldServer(replica: Replica): Promise<void> {
+    this.oldNodes.add(replica)
+    if (this.agreed.state !== 'mixed') await this.becomeMixed(replica, false)
+  }
+
+  /**
+   * Makes the key space mixed if the server shows an old client, or is an old server. Resolves with the error that leaves this open.
+   *
+   * @param hasOldData - makes a current key space mixed without those signs
+   */
+  async becomeMixed(replica: Replica, hasOldData: boolean): Promise<CacheError | undefined> {
+    const { replicas, agreed } = this
+    // The state is read once more. `migrate` deletes the signs of old clients before it changes the state, so the caller may have seen
+    // the signs from before a migration and the state from after it.
+    const [found, lastInvalidation] = await Promise.all([
+      readNodeState(replica),
+      this.log.readLast(replica, STATE_TIMEOUT),
+      this.format0.probe(replica),
+    ])
+    if (found.stored !== undefined) agreed.adopt(found.stored)
+    const wasCurrent = agreed.state === 'current'
+    const hasOldClient = found.hasOldClient || this.oldNodes.has(replica)
+    if (agreed.state === 'mixed') return undefined
+    if (!hasOldClient && !(hasOldData && wasCurrent)) return found.error
+    // If the servers of a current key space have lost the time of its last invalidation, that may have been just now.
+    const floorAt = wasCurrent ? (lastInvalidation ?? (found.stored === undefined ? 0 : replicas.time.now())) : 0
+    const floor = floorAt > 0 ? makeVersion(Math.floor(floorAt), 0, 0) : undefined
+    this.history.floor = newest(this.history.floor, floor)!
+    const mayBeTrusted = wasCurrent && (agreed.isDecided || found.guard !== 'missing')
+    agreed.advanceTo('mixed')
+    const announced = replicas.all.map((each) => this.#announceMixed(each, floor, mayBeTrusted))
+    await replicas.timers.until(replicas.deps.clock.now() + STATE_TIMEOUT, Promise.all(announced), undefined)
+    return undefined
+  }
+
+  /** @param mayBeTrusted - true if other clients may still take the key space for current */
+  async #announceMixed(replica: Replica, floor: Version | undefined, mayBeTrusted: boolean): Promise<void> {
+    const { replicas } = this
+    const { root } = replicas.deps
+    if (floor !== undefined) {
+      const write = (): Write => timestampWrite(clearedKeysOf(new KeySpace(root))[0]!, floor, Origin.floor)
+      if (!replica.isUp) return replica.queue(write)
+      await replica.store(write)
+    } else if (!replica.isUp) return
+    if (mayBeTrusted) {
+      // Those clients look for the presence key with each write.
+      const servers = replicas.all.map(({ id }) => id).join(' ')
+      await sendInBackground(replica, ['SET', presenceKeyOf(root), servers, 'PX', `${PRESENCE_TTL}`, 'NX'])
+    }
+    await this.agreed.writeTo(replica, true)
+  }
+
+  /** Brings the guard and the state on a server up to date, and keeps them from expiring. */
+  #maintain(replica: Replica, { stored, guard }: NodeState): void {
+    const { agreed, guards } = this
+    if (agreed.state === 'current') guards.found(replica, guard)
+    else if (agreed.state === 'mixed' && guard === 'intact') void removeGuard(replica)
+    const mayGetState = agreed.state !== 'current' || guards.isClear(replica)
+    if (mayGetState && agreed.isAheadOf(stored)) void agreed.writeTo(replica, stored !== undefined)
+    const now = this.replicas.time.clock.now()
+    if (stored === undefined || now < (this.#renewedAt.get(replica) ?? LONG_AGO) + RENEW_EVERY) return
+    this.#renewedAt.set(replica, now)
+    renewNodeState(replica, guard)
+  }
+}

@@ -1,0 +1,57 @@
+/** Looks at each server when a connection opens and at each check-in: which state it has, and whether it can hold format 2. */
+import type { CacheError } from '@mtaio/exceptions'
+import { formatKeyOf } from '../format/keys.js'
+import { Action, markerStep, NO_MARKERS } from '../format/plan.js'
+import { NO_VERSION } from '../format/version.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Replica } from '../server/replica.js'
+import { isLuaRefusal } from '../server/script-runner.js'
+import { isTransient } from '../transport/errors.js'
+import type { Detection } from './detection.js'
+import { oldLayoutOf } from './old-layout.js'
+import type { StatePoll } from './state-poll.js'
+
+export class ServerChecks {
+  readonly #latest = new WeakMap<Replica, Promise<CacheError | undefined>>()
+
+  constructor(
+    private readonly replicas: ReplicaSet,
+    private readonly detection: Detection,
+    private readonly poll: StatePoll,
+  ) {}
+
+  begin(replica: Replica): void {
+    this.#latest.set(replica, this.#check(replica))
+  }
+
+  /** Resolves with the error of the latest check. The next call repeats a check that has failed. */
+  async whenChecked(replica: Replica): Promise<CacheError | undefined> {
+    if (!this.#latest.has(replica)) this.begin(replica)
+    const check = this.#latest.get(replica)
+    const error = await check
+    if (error !== undefined && this.#latest.get(replica) === check) this.#latest.delete(replica)
+    return error
+  }
+
+  async #check(replica: Replica): Promise<CacheError | undefined> {
+    const { replicas, detection } = this
+    const began = replicas.time.clock.now()
+    const [stateError, scriptError] = await Promise.all([detection.readState(replica), this.#probeScripts(replica)])
+    await detection.guards.quickPartOf(replica)
+    this.poll.noteRead(began)
+    return oldLayoutOf(replicas.layout).blockingError(stateError ?? scriptError)
+  }
+
+  /** Runs the script of format 2 with a step that changes nothing. An embedded server of format 1 refuses it. */
+  async #probeScripts(replica: Replica): Promise<CacheError | undefined> {
+    const probe = markerStep(Action.check, formatKeyOf(this.replicas.deps.root), NO_VERSION, NO_MARKERS)
+    const { error } = await replica.layout.apply(replica, [probe], {
+      deadline: replica.probeDeadline,
+      background: true,
+    })
+    if (error !== undefined && isTransient(error)) return error
+    if (isLuaRefusal(error)) await this.detection.metOldServer(replica)
+    else this.detection.oldNodes.delete(replica)
+    return undefined
+  }
+}

@@ -1,0 +1,82 @@
+/** Keeps this client's knowledge of the state recent enough. Calls trigger the poll instead of a timer, so an idle client sends nothing. */
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Replica } from '../server/replica.js'
+import type { AgreedState } from './agreed-state.js'
+import { LONG_AGO, MAX_CURRENT_AGE, MAX_STATE_AGE, STATE_TIMEOUT } from './limits.js'
+import { oldLayoutOf } from './old-layout.js'
+
+export class StatePoll {
+  /** When the last finished poll began, ms on the machine's monotonic clock. */
+  #readAt = LONG_AGO
+  #running: Promise<void> | undefined
+  /** What calls wait for while the state is too old. One promise for all of them keeps them in their order. */
+  #waiting: Promise<void> | undefined
+
+  constructor(
+    private readonly replicas: ReplicaSet,
+    private readonly agreed: AgreedState,
+    private readonly readState: (replica: Replica) => Promise<unknown>,
+  ) {}
+
+  /**
+   * Polls if that is due. Returns a promise if the state is too old for a call to go on.
+   *
+   * @param isSettled - true if the key space is current, and nothing casts doubt on that
+   */
+  refresh(deadline: number, isSettled: boolean): Promise<void> | undefined {
+    const { replicas } = this
+    if (this.#waiting === undefined) {
+      const age = this.#age
+      if (age < (isSettled ? oldLayoutOf(replicas.layout).pollInterval : MAX_STATE_AGE / 2)) return undefined
+      if (age < (this.agreed.state === 'current' ? MAX_CURRENT_AGE : MAX_STATE_AGE)) return void this.#poll()
+    }
+    if (deadline < replicas.deps.clock.now() + STATE_TIMEOUT) return this.refreshNow(deadline)
+    this.#waiting ??= this.refreshNow(deadline).finally(() => {
+      this.#excuseNextCalls()
+      this.#waiting = undefined
+    })
+    return this.#waiting
+  }
+
+  /** Does not wait long for a server that hangs, and never rejects. */
+  refreshNow(deadline: number): Promise<void> {
+    const { replicas } = this
+    return replicas.timers.until(Math.min(deadline, replicas.deps.clock.now() + STATE_TIMEOUT), this.#poll(), undefined)
+  }
+
+  /** For the first read after a pause, whose call has started a poll. Returns a promise if the read has to wait for that poll. */
+  beforeJudging(deadline: number): Promise<void> | undefined {
+    if (this.#running === undefined || this.#age <= oldLayoutOf(this.replicas.layout).maxAgeForReads) return undefined
+    return this.refreshNow(deadline).then(() => this.#excuseNextCalls())
+  }
+
+  /** Resolves after a poll that begins after this call. */
+  async pollAnew(): Promise<void> {
+    await this.#running
+    await this.#poll()
+  }
+
+  /** @param at - when a read of the state began, ms on the machine's monotonic clock */
+  noteRead(at: number): void {
+    this.#readAt = Math.max(this.#readAt, at)
+  }
+
+  get #age(): number {
+    return this.replicas.time.clock.now() - this.#readAt
+  }
+
+  /** If a server hangs, the calls that follow do not all wait for it again. */
+  #excuseNextCalls(): void {
+    this.noteRead(this.replicas.time.clock.now() - MAX_STATE_AGE / 2)
+  }
+
+  #poll(): Promise<void> {
+    const { replicas } = this
+    const began = replicas.time.clock.now()
+    this.#running ??= Promise.all(replicas.all.map((replica) => replica.isUp && this.readState(replica))).then(() => {
+      this.noteRead(began)
+      this.#running = undefined
+    })
+    return this.#running
+  }
+}
