@@ -34,7 +34,7 @@ export type SignalKind = 'clear' | 'tag-deleted' | 'tag-expired'
 /** What a key under the tracked prefixes stands for. `path` is the names of a namespace, joined by `/`. */
 export type ParsedKey = { readonly kind: 'entry' | SignalKind; readonly path: string; readonly name: string }
 
-const TAG_SEED = 0x746167
+export const TAG_SEED = 0x746167
 
 /** A namespace as it is named on the servers. */
 export class KeySpace {

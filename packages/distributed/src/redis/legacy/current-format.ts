@@ -1,4 +1,4 @@
-/** Format 2 in a key space without an older one. Its reads and writes notice when a client of format 1 turns up. */
+/** Format 2 in a key space without older formats. Its reads and writes notice if a client of format 1 appears. */
 
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
@@ -9,19 +9,19 @@ import type { InvalidationFormat } from '../server/invalidation-format.js'
 import type { LayoutChoice } from '../server/layout.js'
 import type { RemoteServer } from '../server/remote-server.js'
 import { latestKeyOf, parseTimestampKey, presenceKeyOf } from './format-1-timestamps.js'
-import { applyFormat1, type OldNodes } from './format-1-writes.js'
+import { applyFormat1, type OldServers } from './format-1-writes.js'
 import { oldLayoutOf } from './old-layout.js'
 import { guardIn } from './stored-state.js'
 
-export interface CurrentFormatParts {
+export interface CurrentFormatDependencies {
   readonly root: string
   readonly layouts: LayoutChoice
-  readonly oldNodes: OldNodes
+  readonly oldServers: OldServers
   readonly invalidations: InvalidationFormat
   /** A read or a write has found a sign of a client of format 1. */
   onOldClient(): void
   onMissingGuard(): void
-  /** Resolves when such a sign has been followed up, or with the error that prevents it. */
+  /** Resolves when the state was read again after such a sign, or with the error that prevents it. */
   followUp(node: RemoteServer, deadline: number): Promise<CacheError | undefined>
 }
 
@@ -30,16 +30,16 @@ export class CurrentFormat extends Format2 {
   readonly #guardKeys: readonly string[]
   readonly #withGuard = new WeakMap<readonly string[], readonly string[]>()
 
-  constructor(private readonly parts: CurrentFormatParts) {
-    super(parts.root, parts.layouts, { key: presenceKeyOf(parts.root), onFound: parts.onOldClient })
-    this.invalidations = parts.invalidations
-    this.#guardKeys = [latestKeyOf(parts.root)]
+  constructor(private readonly deps: CurrentFormatDependencies) {
+    super(deps.root, deps.layouts, { key: presenceKeyOf(deps.root), onFound: deps.onOldClient })
+    this.invalidations = deps.invalidations
+    this.#guardKeys = [latestKeyOf(deps.root)]
   }
 
   /** In a Redis Cluster the guard has a slot of its own, and is read with the state. */
   override keysToRead(space: KeySpace, key: string): readonly string[] {
     const keys = super.keysToRead(space, key)
-    const guardKeys = oldLayoutOf(this.parts.layouts.current).withEntry(this.#guardKeys)
+    const guardKeys = oldLayoutOf(this.deps.layouts.current).withEntry(this.#guardKeys)
     if (guardKeys.length === 0) return keys
     let all = this.#withGuard.get(keys)
     if (all === undefined) {
@@ -50,20 +50,20 @@ export class CurrentFormat extends Format2 {
   }
 
   override decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Map<string, Marker | null> {
-    const guard = keys[0] === this.#guardKeys[0] ? guardIn(this.parts.root, values[0]) : 'intact'
-    if (guard === 'missing') this.parts.onMissingGuard()
-    else if (guard === 'tripped') this.parts.onOldClient()
+    const guard = keys[0] === this.#guardKeys[0] ? guardIn(this.deps.root, values[0]) : 'intact'
+    if (guard === 'missing') this.deps.onMissingGuard()
+    else if (guard === 'tripped') this.deps.onOldClient()
     return super.decodeMarkers(keys, values)
   }
 
   override async apply(node: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
     const applied = await super.apply(node, writes, options)
     if (applied.error !== undefined || applied.outcomes[0]!.kind !== 'format-changed') return applied
-    const { root, oldNodes } = this.parts
+    const { root, oldServers } = this.deps
     // Provisional timestamps are written and removed in this state, too.
-    if (writes.every(({ key }) => parseTimestampKey(root, key))) return applyFormat1(node, writes, options, oldNodes)
-    // The writes are sent again at once, so the other format has to be known by then.
-    const error = await this.parts.followUp(node, options.deadline)
+    if (writes.every(({ key }) => parseTimestampKey(root, key))) return applyFormat1(node, writes, options, oldServers)
+    // The caller sends the writes again at once, so the new format has to be known by then.
+    const error = await this.deps.followUp(node, options.deadline)
     return error === undefined ? applied : { error, mayHaveRun: false }
   }
 
@@ -74,7 +74,7 @@ export class CurrentFormat extends Format2 {
     mayStart: boolean,
   ): Promise<Incremented> {
     const answer = await super.increment(node, request, deadline, mayStart)
-    const error = answer.kind === 'again' ? await this.parts.followUp(node, deadline) : undefined
+    const error = answer.kind === 'again' ? await this.deps.followUp(node, deadline) : undefined
     return error === undefined ? answer : { kind: 'failed', error, mayHaveRun: false }
   }
 }

@@ -19,11 +19,11 @@ import type { AgreedState } from './agreed-state.js'
 import { Format0Registers } from './format-0-registers.js'
 import { timestampWrite } from './format-1-invalidation.js'
 import { clearedKeysOf, Origin, PRESENCE_TTL, presenceKeyOf } from './format-1-timestamps.js'
-import type { OldNodes } from './format-1-writes.js'
+import type { OldServers } from './format-1-writes.js'
 import { GuardKeeper } from './guard-keeper.js'
 import type { InvalidationLog } from './invalidation-log.js'
 import { LONG_AGO, STATE_TIMEOUT } from './limits.js'
-import { type NodeState, readNodeState, removeGuard, renewNodeState, sendInBackground } from './stored-state.js'
+import { readServerState, removeGuard, renewServerState, type ServerState, sendInBackground } from './stored-state.js'
 import { hasOldValue } from './survey.js'
 
 const RENEW_EVERY = 3_600_000
@@ -31,7 +31,7 @@ const RENEW_EVERY = 3_600_000
 export class Detection {
   /** True once a server has shown this client a sign of a client of format 1. */
   hasSeenOldClient = false
-  readonly oldNodes: OldNodes = new WeakSet()
+  readonly oldServers: OldServers = new WeakSet()
   readonly history: { floor: Version } = { floor: NO_VERSION }
   readonly format0: Format0Registers
   readonly guards: GuardKeeper
@@ -57,13 +57,13 @@ export class Detection {
   /** Reads the state from a server, and acts on it. Resolves with the error that prevents it for now. */
   async readState(replica: Replica): Promise<CacheError | undefined> {
     const { agreed } = this
-    const found = await readNodeState(replica)
+    const found = await readServerState(replica)
     const { stored } = found
     let { error } = found
     this.hasSeenOldClient ||= found.hasOldClient
     if ((stored?.state ?? agreed.state) !== 'current') await this.format0.probe(replica)
     if (stored !== undefined) agreed.adopt(stored)
-    if (agreed.state !== 'mixed' && (found.hasOldClient || this.oldNodes.has(replica))) {
+    if (agreed.state !== 'mixed' && (found.hasOldClient || this.oldServers.has(replica))) {
       error = await this.becomeMixed(replica, false)
     } else if (error === undefined) this.#maintain(replica, found)
     else if (!isTransient(error)) this.guards.waive(replica)
@@ -78,7 +78,7 @@ export class Detection {
 
   /** For an embedded server that knows only the scripts of format 1. */
   async metOldServer(replica: Replica): Promise<void> {
-    this.oldNodes.add(replica)
+    this.oldServers.add(replica)
     if (this.agreed.state !== 'mixed') await this.becomeMixed(replica, false)
   }
 
@@ -92,13 +92,13 @@ export class Detection {
     // The state is read once more. `migrate` deletes the signs of old clients before it changes the state, so the caller may have seen
     // the signs from before a migration and the state from after it.
     const [found, lastInvalidation] = await Promise.all([
-      readNodeState(replica),
+      readServerState(replica),
       this.log.readLast(replica, STATE_TIMEOUT),
       this.format0.probe(replica),
     ])
     if (found.stored !== undefined) agreed.adopt(found.stored)
     const wasCurrent = agreed.state === 'current'
-    const hasOldClient = found.hasOldClient || this.oldNodes.has(replica)
+    const hasOldClient = found.hasOldClient || this.oldServers.has(replica)
     if (agreed.state === 'mixed') return undefined
     if (!hasOldClient && !(hasOldData && wasCurrent)) return found.error
     // If the servers of a current key space have lost the time of its last invalidation, that may have been just now.
@@ -130,7 +130,7 @@ export class Detection {
   }
 
   /** Brings the guard and the state on a server up to date, and keeps them from expiring. */
-  #maintain(replica: Replica, { stored, guard }: NodeState): void {
+  #maintain(replica: Replica, { stored, guard }: ServerState): void {
     const { agreed, guards } = this
     if (agreed.state === 'current') guards.found(replica, guard)
     else if (agreed.state === 'mixed' && guard === 'intact') void removeGuard(replica)
@@ -139,6 +139,6 @@ export class Detection {
     const now = this.replicas.time.clock.now()
     if (stored === undefined || now < (this.#renewedAt.get(replica) ?? LONG_AGO) + RENEW_EVERY) return
     this.#renewedAt.set(replica, now)
-    renewNodeState(replica, guard)
+    renewServerState(replica, guard)
   }
 }

@@ -6,10 +6,12 @@
  * - encryption: u8 length and id of the secret, 16 bytes salt, 12 nonce, the ciphertext, 16 tag; the key is HKDF-SHA-256 of the salt
  * - compression and codecs: see `format-0-values.ts`
  */
+
 import { createDecipheriv, hkdfSync } from 'node:crypto'
 import { BUFFER, CUSTOM_BYTES, CUSTOM_TEXT, type Encoded, MSGPACK } from '../../codec/encoded.js'
 import * as token from '../../codec/msgpack-tokens.js'
 import { asBuffer, decodeUtf8, isWellFormed } from '../../codec/utf8.js'
+import { CHECKSUM_BYTES, GRACE_AT } from './format-1-envelope.js'
 
 /** `'json-or-buffer'`: the codec 3 is JSON in format 0 and a `Buffer` in format 1, and the bytes are JSON. */
 export type PayloadKind = 'format-0' | 'format-1' | 'alike' | 'json-or-buffer'
@@ -17,8 +19,6 @@ export type PayloadKind = 'format-0' | 'format-1' | 'alike' | 'json-or-buffer'
 const SALT = 16
 const NONCE = 12
 const TAG = 16
-const CHECKSUM_BYTES = 4
-const GRACE_AT = 16
 const LAST_SHARED_CODEC = 5
 const JSON_STARTS = Buffer.from('{["tfn')
 const SHARED_EXTENSIONS = [token.UNDEFINED_EXTENSION, token.RECORD_EXTENSION, token.TIMESTAMP_EXTENSION]

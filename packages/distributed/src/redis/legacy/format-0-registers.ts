@@ -1,13 +1,13 @@
 /**
  * How format 0 invalidated: a record that is not newer than a *register* of its namespaces or tags is deleted, or has expired.
- * Registers are tombstones that never expire, on every node. Nothing writes them any more.
+ * Registers are tombstones that never expire, on every server. Nothing writes them any more.
  *
  *   !cleared:mtaio/sessions    when the namespace was cleared. With an edition other than 0: when its list of prefixes changed
  *   !prefixes:mtaio/sessions   that list, under the same version. Each item: 14 bytes of version, u16 length, UTF-8
  *   !tag:mtaio:3f2a            when the tags of this bucket were deleted
  *   !stale:mtaio:3f2a          when they were expired. The envelope is followed by that time (u64, ms) and a checksum
  *   !newest:mtaio              the newest register
- *   !whole:mtaio, !members:mtaio   notes on the nodes
+ *   !whole:mtaio, !members:mtaio   notes on the servers
  *
  * A Redis Cluster has 16 copies of each register, from `{0}!cleared:mtaio` to `{15}!cleared:mtaio`.
  */
@@ -40,7 +40,7 @@ interface Cleared {
 const REGISTER_BYTES = 28
 const EXPIRED_AT_BYTES = 12
 /** Bytes of prefixes that are remembered. */
-const MAX_KNOWN = 8 * 1024 * 1024
+const MAX_CACHED_BYTES = 8 * 1024 * 1024
 const ITEM_WEIGHT = 200
 const KEY = /^(?:\{\d+\})?(!(cleared|prefixes|tag|stale|newest|whole|members):(.*))$/s
 
@@ -55,18 +55,18 @@ export function isFormat0Key(root: string, key: string): boolean {
 }
 
 export class Format0Registers {
-  /** Whether format 0 has left a key of its own. Only then are registers read. */
+  /** True if format 0 has left a key of its own. Only then are registers read. */
   isPresent = false
   readonly #probed = new WeakSet<RemoteServer>()
   /** By the path of the namespace. */
-  readonly #known = new RecentMap<Cleared>(MAX_KNOWN)
+  readonly #known = new RecentMap<Cleared>(MAX_CACHED_BYTES)
 
   constructor(
     private readonly root: string,
     private readonly layouts: LayoutChoice,
   ) {}
 
-  /** Looks for format 0 on a node, once. */
+  /** Looks for format 0 on a server, once. */
   async probe(node: RemoteServer): Promise<void> {
     if (this.#probed.has(node)) return
     const keys = [this.#keyOf('newest', this.root), this.#keyOf('cleared', this.root), `!whole:${this.root}`]
@@ -80,7 +80,7 @@ export class Format0Registers {
     if (!answers.some(({ error }) => isTransient(error))) this.#probed.add(node)
   }
 
-  /** Those that are read with every entry of a namespace. */
+  /** The registers that are read with every entry of a namespace. */
   keysToRead(space: KeySpace): string[] {
     return this.isPresent ? pathsOf(space).map((path) => this.#keyOf('cleared', path)) : []
   }
@@ -90,7 +90,9 @@ export class Format0Registers {
     return tags.flatMap((tag) => ['tag', 'stale'].map((kind) => this.#keyOf(kind, `${path}:${bucketOf(tag)}`)))
   }
 
-  /** The registers of namespaces that concern a record. While a list of prefixes is unknown, that is among them. */
+  /**
+   * The registers of namespaces that concern a record, and the keys of their lists of prefixes while those are unread.
+   */
   rulingKeys(space: KeySpace, name: string, version: Version): string[] {
     if (!this.isPresent) return []
     return pathsOf(space).flatMap((path) => {
@@ -145,7 +147,7 @@ export class Format0Registers {
     this.#known.set(path, { version, rules }, path.length + ITEM_WEIGHT)
   }
 
-  /** Without its list a register deletes everything, as it did then. */
+  /** A register whose list is missing deletes everything, as it did in format 0. */
   #learnList(path: string, name: string, bytes: Uint8Array | null): null {
     const known = this.#known.get(path)
     if (known === undefined || bytes === null || !isEnvelope(bytes, name)) return null

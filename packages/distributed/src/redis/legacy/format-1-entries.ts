@@ -6,6 +6,7 @@
  * - It encrypts the payload together with the rest of the record: 8 bytes id of the secret, 16 salt, the ciphertext, 16 tag. So an
  *   encrypted entry is decrypted and encrypted again, in either direction.
  */
+import { FOREVER } from '@mtaio/core/engine'
 import { BUFFER, CUSTOM_BYTES, CUSTOM_TEXT, type Encoded } from '../../codec/encoded.js'
 import { decryptBytes, type Encryption, encryptBytes, SOURCE_BYTES } from '../../codec/encryption.js'
 import { ValueCodec } from '../../codec/value-codec.js'
@@ -38,7 +39,6 @@ export interface OldRecordOptions {
 }
 
 const EXTENSION_TAG = '\u0000mtaio:'
-const FOREVER = Number.POSITIVE_INFINITY
 const MINUTE = 60_000
 
 type Extension = Pick<StoredEntry, 'sliding' | 'fingerprint' | 'loadedTtl'>

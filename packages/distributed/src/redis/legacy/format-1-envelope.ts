@@ -4,7 +4,7 @@
  *   0        format, 0x01
  *   1        flags: bit 0 tombstone, bit 1 compressed, bit 2 encrypted, bit 3 tagged, bits 4–7 codec
  *   2–15     version
- *   16–17    for how long beyond its expiry nodes keep it, minutes
+ *   16–17    for how long beyond its expiry servers keep it, minutes
  *   18–23    expiry, ms since the epoch; 0 = never
  *   24…      if tagged: u8 count, then for each tag u16 length and UTF-8
  *   …        payload
@@ -39,7 +39,7 @@ export interface WireRecord {
   readonly codec: number
   /** When the value expires, ms since the epoch; 0 = never. */
   readonly expiresAt: number
-  /** For how long beyond that nodes keep it, minutes: for readers who allow it. At most 65,535. */
+  /** For how long beyond that servers keep it, minutes: for readers who allow it. At most 65,535. */
   readonly grace: number
   readonly tags: readonly string[]
   readonly payload: Uint8Array
@@ -50,9 +50,9 @@ const TOMBSTONE = 1
 const COMPRESSED = 2
 const ENCRYPTED = 4
 const TAGGED = 8
-const GRACE_AT = 16
+export const GRACE_AT = 16
 const BODY_AT = 24
-const CHECKSUM_BYTES = 4
+export const CHECKSUM_BYTES = 4
 
 export function tombstoneOf(version: Version, expiresAt: number, payload: Uint8Array = NO_BYTES): WireRecord {
   const plain = { compressed: false, encrypted: false, codec: 0, grace: 0, tags: NO_TAGS }
@@ -62,7 +62,7 @@ export function tombstoneOf(version: Version, expiresAt: number, payload: Uint8A
 /**
  * The record as bytes of its own. O(size).
  *
- * @param key - the key on the nodes: under another one it does not decode
+ * @param key - the key on the servers: under another one it does not decode
  * @throws CacheSerializationError for more than 255 tags, and tags of more than 65,535 bytes
  */
 export function encodeEnvelope(record: WireRecord, key: string): Uint8Array {
@@ -97,7 +97,7 @@ export function isEnvelope(bytes: Uint8Array, key: string): boolean {
  * The record that `bytes` hold. Its payload is a view into `bytes`; its version is a copy. O(size).
  *
  * @param node - where the bytes come from, for the error
- * @throws CacheSerializationError naming key and node when the bytes are no envelope of this key
+ * @throws CacheSerializationError naming key and server when the bytes are no envelope of this key
  */
 export function decodeEnvelope(bytes: Uint8Array, key: string, node?: string): WireRecord {
   const end = bytes.length - CHECKSUM_BYTES

@@ -24,14 +24,15 @@ interface TimestampLog {
   noteTimestamps(keys: readonly string[], version: Version): Origin
 }
 
-/** How often it is repeated if another client invalidates at the same time. */
+/** How often a timestamp is written again if another client invalidates at the same time. */
 const MAX_ATTEMPTS = 10
 
 /**
- * Writes a new timestamp under these keys, on all nodes, and returns its version.
+ * Writes a new timestamp under these keys, on all servers, and returns its version.
  *
- * What is written after it is ahead, too. A later invalidation by another client, whose time is a little behind, has to go past that:
- * so each one also leaves its version under one key for all, where it must be the newest, by a millisecond at least.
+ * The timestamp is ahead of the time, and so are the records that follow it. A later invalidation by a client whose
+ * time is a little behind must still exceed those records. So each invalidation also stores its version under one
+ * shared key, and has to be the newest there by at least a millisecond.
  */
 export async function writeTimestamps(
   replicas: ReplicaSet,
@@ -43,7 +44,7 @@ export async function writeTimestamps(
 ): Promise<Version> {
   const { time } = replicas
   for (let attempt = 1; ; attempt++) {
-    // What was deleted stays deleted.
+    // An expiry keeps the deletion of the timestamp that it replaces.
     const standing = isExpiry ? await readTimestamps(replicas, keys, call) : undefined
     const drawn = time.versionAhead(AHEAD)
     const origin = log.noteTimestamps(keys, drawn)
@@ -72,7 +73,8 @@ export async function writeTimestamps(
       const envelope = encodeTimestamp(key, version, { deleted, at: time.now() })
       return { ...timestampWrite(key, version, origin), envelope, expected }
     })
-    // Sent in one tick, they arrive together. The key of the newest one may still get the guard.
+    // Writes of one tick arrive together. A provisional timestamp leaves the shared key alone, because that key may
+    // still get the guard.
     const stored = await Promise.all((origin === Origin.provisional ? writes : [latest, ...writes]).map(send))
     if (attempt < MAX_ATTEMPTS && stored.includes(false)) continue
     for (const key of keys) replicas.known.learn(key, instantOf(version))
@@ -91,7 +93,7 @@ function hintTimestamp(replica: Replica, write: Write, version: Version): void {
   replica.missedWrites.add({ id: write.key, marker: write.key, version, send })
 }
 
-/** The newest that any node has which can be reached. */
+/** Returns the newest timestamps that any reachable server has. */
 async function readTimestamps(
   replicas: ReplicaSet,
   keys: readonly string[],

@@ -1,5 +1,5 @@
 /**
- * The Lua scripts by which records of format 1 change on a server. Their text must not change: embedded nodes know them
+ * The Lua scripts by which records of format 1 change on a server. Their text must not change: embedded servers know them
  * by digest.
  *
  * Versions are bytes 2–15 of an envelope and are compared as unsigned bytes: Lua's `<` on strings depends on the server's
@@ -11,7 +11,7 @@ import type { Script } from '../format/scripts.js'
 import type { Version } from '../format/version.js'
 
 /**
- * `held` returns the first 16 bytes of an envelope, and fails where it may not read them: any record would replace any other.
+ * `held` returns the first 16 bytes of an envelope, and fails if it may not read them: any record would replace any other.
  * `newer` compares the versions at positions of two strings.
  */
 const VERSIONS = `local call, pcall, unpack, byte, sub = redis.call, redis.pcall, struct.unpack, string.byte, string.sub
@@ -38,21 +38,21 @@ end
  * `KEYS`: first the invalidation timestamps that no stored record may be older than, then the records' keys.
  * `ARGV[1]`: how many timestamps. `ARGV[2]`: `'each'` stores every record that it can; `'all'` stores all or none; `'move'` is
  * `'each'` for large records, which have been stored under keys of their own: these follow in `KEYS`, and of the envelopes the
- * first 16 bytes do. Redis takes 1.4 ms to hand a script a megabyte, for Lua hashes each byte.
+ * first 16 bytes do. Redis takes 1.4 ms to hand a script a megabyte, because Lua hashes each byte.
  * Then three lists with an item for each record:
  * - the envelopes; `''` only checks the key (`'all'`),
- * - the TTLs on the server in ms, `'0'` for ever, `'-1'` to remove what is stored there and store nothing,
+ * - the TTLs on the server in ms, `'0'` forever, `'-1'` to remove what is stored there and store nothing,
  * - the newest versions that may be stored under the keys, 14 bytes each. With `''`, the envelope's own.
- * Where all records have one TTL and none has such a version, that TTL alone follows the envelopes: each argument costs the
+ * If all records have one TTL and none has such a version, that TTL alone follows the envelopes: each argument costs the
  * server time.
  *
  * Returns 1 when everything is stored, else an array: for each record 1, or the 14 bytes of the version in conflict, and a `t`
  * after them if it is that of a timestamp.
- * Idempotent: a record that is there already counts as stored. A tombstone is then not written again, for clients send all
+ * Idempotent: a record that is there already counts as stored. A tombstone is then not written again, because clients send all
  * timestamps with each new connection, and near caches would drop what these rule over.
  *
  * A server that is full (`noeviction`) refuses a script's first write if it may need memory. So a tombstone is written after
- * a DEL, which needs none. A single value that is refused (`'each'`) also deletes the older one, for other replicas may have
+ * a DEL, which needs none. A single value that is refused (`'each'`) also deletes the older one, because other replicas may have
  * the new one, and takes its place if it is no longer.
  */
 export const SET_IF_NEWER: Script = {
@@ -111,7 +111,7 @@ return 1
 
 /**
  * The same, but a record of format 2 has a version, too. For a moment of a migration clients write both formats, and a conditional
- * write must not overlook a newer record of the other one. Embedded nodes of format 1 lack this script, and have no such records.
+ * write must not overlook a newer record of the other one. Embedded servers of format 1 lack this script, and have no such records.
  */
 export const SET_IF_NEWEST: Script = {
   text: SET_IF_NEWER.text.replace('byte(head) == 1', '(byte(head) == 1 or byte(head) == 2)'),
@@ -143,7 +143,7 @@ export function argumentsOf(
  *
  * `KEYS[1]`: the record's key; `KEYS[2…]`: the invalidation timestamps that rule over it.
  * `ARGV`: 1 a new version; 2 what to add; 3 the time now, ms since the epoch; 4 when a new record expires, ms since the epoch,
- * `'0'` for never; 5 the TTL of a new record on the server, ms, `'0'` for ever; 6 the seed of the record's checksum;
+ * `'0'` for never; 5 the TTL of a new record on the server, ms, `'0'` forever; 6 the seed of the record's checksum;
  * 7 `''`, or a version: records that are not newer count as absent; 8 `'existing'` starts no counter where there is no record.
  *
  * Returns the envelope that is stored now (36 bytes: a float64 as its payload). An existing number keeps its expiry. Returns

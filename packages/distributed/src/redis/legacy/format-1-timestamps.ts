@@ -1,17 +1,17 @@
 /**
  * How format 1 invalidates: a record that is older than the *timestamp* of its namespace or of one of its tags is deleted, or has
- * expired. A timestamp is a tombstone that never expires, on every node.
+ * expired. A timestamp is a tombstone that never expires, on every server.
  *
  *   mtaio//cleared     when the namespace was cleared
  *   mtaio//loads       loads that began before this are not stored (`deleteByPrefix`)
  *   mtaio//tag/3f2a    when the tags of this bucket were invalidated: all tags share 65,536 buckets
  *   mtaio//latest      the newest of these timestamps, for all namespaces
- *   mtaio//nodes       the nodes that its clients use; it ends 150 s after their last call
+ *   mtaio//nodes       the servers that its clients use; it ends 150 s after their last call
  *
  * A missing timestamp means "never invalidated", so a server that evicts one brings entries back.
  */
 import { murmur3 } from '../format/hash.js'
-import type { KeySpace } from '../format/keys.js'
+import { type KeySpace, TAG_SEED } from '../format/keys.js'
 import type { Marker } from '../format/marker.js'
 import { instantOf, timeOf, VERSION_BYTES, type Version, writerOf } from '../format/version.js'
 import { decodeEnvelope, encodeEnvelope, tombstoneOf, type WireRecord } from './format-1-envelope.js'
@@ -19,7 +19,10 @@ import { decodeEnvelope, encodeEnvelope, tombstoneOf, type WireRecord } from './
 /** How far timestamps are ahead of the shared time, ms: more than clients can be apart. Later writes move past them. */
 export const AHEAD = 10_000
 
-/** How long the key of its clients lasts, ms. A client renews it with a call, unless it has done so in the last 60 s. */
+/**
+ * The TTL of the presence key, ms. A client of format 1 renews the key with a call, unless it has done so in the last
+ * 60 s.
+ */
 export const PRESENCE_TTL = 150_000
 
 /** Who has written a timestamp: the edition of its version. */
@@ -27,9 +30,9 @@ export const Origin = {
   oldClient: 0,
   /** A client of today, in a mixed key space. */
   mixed: 1,
-  /** One that does not know yet whether the key space is mixed. */
+  /** A client that does not know yet whether the key space is mixed. */
   provisional: 2,
-  /** One that has made it mixed: see `detection.ts`. */
+  /** The client that has made the key space mixed: see `detection.ts`. */
   floor: 3,
 } as const
 export type Origin = (typeof Origin)[keyof typeof Origin]
@@ -42,7 +45,6 @@ export interface Timestamp {
   readonly expiredAt: number | undefined
 }
 
-const TAG_SEED = 0x746167
 const EXPIRY_BYTES = VERSION_BYTES + 8
 
 export function originOf(version: Version): number {
@@ -53,7 +55,7 @@ export function withOrigin(version: Version, origin: Origin): Version {
   return Uint8Array.of(...version.subarray(0, -2), 0, origin)
 }
 
-/** Those of the namespace and of the ones above it, the cache itself first. */
+/** The paths of the namespace and of those above it, the cache itself first. */
 export function pathsOf({ root, names }: KeySpace): string[] {
   return [root, ...names].map((_, depth) => [root, ...names.slice(0, depth)].join('/'))
 }

@@ -1,4 +1,4 @@
-/** Sends writes of format 1 to one node, by the scripts that every embedded node knows. */
+/** Sends writes of format 1 to one server, by the scripts that every embedded server knows. */
 
 import { checksumSeed, hasVersion, MIN_TTL, type StoredRecord, VERSION_AT } from '../format/envelope.js'
 import { Action, keysOf, NO_MARKERS } from '../format/plan.js'
@@ -42,16 +42,16 @@ import { oldLayoutOf } from './old-layout.js'
 /** One key of the script, and the index of the write that it belongs to. */
 type Condition = ConditionalWrite & { readonly key: string; readonly index: number; readonly isTimestamp?: true }
 
-/** Embedded nodes that know only the scripts of format 1. */
-export type OldNodes = WeakSet<RemoteServer>
+/** Embedded servers that know only the scripts of format 1. */
+export type OldServers = WeakSet<RemoteServer>
 
 export function applyFormat1(
   node: RemoteServer,
   writes: readonly Write[],
   options: ApplyOptions,
-  oldNodes: OldNodes,
+  oldServers: OldServers,
 ): Promise<Applied> {
-  const run = (some: readonly Write[]): Promise<Applied> => runScript(node, some, options, oldNodes)
+  const run = (some: readonly Write[]): Promise<Applied> => runScript(node, some, options, oldServers)
   const unseen = (write: Write): readonly string[] => oldLayoutOf(node.layout).apartFromEntry(timestampsOf(write))
   return writes.some((write) => unseen(write).length > 0)
     ? withTimestamps(node, writes, options, run, unseen)
@@ -59,8 +59,9 @@ export function applyFormat1(
 }
 
 /**
- * For a script that cannot read the timestamps of the writes. They are compared before a decision, and after any other write. A loaded
- * value needs both: once it is stored, it can be read, and is in the way of its own next version.
+ * Runs a script that cannot read the timestamps of its writes, and compares them here: before an atomic decision, and
+ * after any other write. A loaded value needs both comparisons, because once it is stored it can be read, and blocks
+ * its own next version.
  */
 export async function withTimestamps(
   node: RemoteServer,
@@ -70,7 +71,7 @@ export async function withTimestamps(
   keysFor: (write: Write) => readonly string[],
 ): Promise<Applied> {
   const keysBefore = (write: Write): readonly string[] => (options.isAtomic || write.fence ? keysFor(write) : [])
-  // Without a needless pause: what is sent next must come after this.
+  // There is no `await` unless it is needed, because later commands must not overtake these writes.
   const isCompared = writes.some((write) => keysBefore(write).length > 0)
   const before = isCompared
     ? await compareTimestamps(node, writes, options, keysBefore)
@@ -84,7 +85,7 @@ export async function withTimestamps(
   if (after.error !== undefined) return { error: after.error, mayHaveRun: true }
   const isOverruled = (i: number): boolean => applied.outcomes[i]!.kind === 'done' && after.outcomes[i] !== DONE
   const refused = passed.filter((write, i) => write.fence !== undefined && isOverruled(i))
-  // The timestamp of a prefix keeps no read from finding them.
+  // Refused loads are withdrawn, because reads ignore the timestamp of a `deleteByPrefix` and would find them.
   if (refused.length > 0) await run(refused.map(withdrawalOf))
   const outcomes = passed.map((_, i) => (isOverruled(i) ? withWriter(after.outcomes[i]!) : applied.outcomes[i]!))
   return { outcomes: before.outcomes.map((outcome) => (outcome === DONE ? outcomes.shift()! : outcome)) }
@@ -104,7 +105,7 @@ async function runScript(
   node: RemoteServer,
   writes: readonly Write[],
   options: ApplyOptions,
-  oldNodes: OldNodes,
+  oldServers: OldServers,
 ): Promise<Applied> {
   const seen = (write: Write): readonly string[] => oldLayoutOf(node.layout).withEntry(timestampsOf(write))
   const stores = writes.filter(({ action }) => action !== Action.check)
@@ -113,11 +114,11 @@ async function runScript(
   if (conditions.length === 0) return { outcomes: writes.map(() => DONE) }
   const keys = [...timestamps, ...conditions.map(({ key }) => key)]
   const args = argumentsOf(timestamps.length, options.isAtomic ? 'all' : 'each', conditions)
-  const script = oldNodes.has(node) ? SET_IF_NEWER : SET_IF_NEWEST
+  const script = oldServers.has(node) ? SET_IF_NEWER : SET_IF_NEWEST
   const answer = await node.runScript(script, keys, args, options, options.onSlow)
   if (script === SET_IF_NEWEST && isLuaRefusal(answer.error)) {
-    oldNodes.add(node)
-    return runScript(node, writes, options, oldNodes)
+    oldServers.add(node)
+    return runScript(node, writes, options, oldServers)
   }
   if (answer.error !== undefined) return answer
   const { reply } = answer
@@ -133,7 +134,7 @@ async function runScript(
       outcomes[index] = olderThan(write, timestampsOf(write), version)
     else {
       // The timestamp may be that of another record in this command.
-      const alone = await runScript(node, [write], options, oldNodes)
+      const alone = await runScript(node, [write], options, oldServers)
       if (alone.error !== undefined) return alone
       outcomes[index] = alone.outcomes[0]!
     }
@@ -157,7 +158,10 @@ function conditionsOf(write: Write, index: number, timestamps: readonly string[]
   ]
 }
 
-/** The outcome of a write that is older than a timestamp. A fenced one may go past it only if it was written before the read. */
+/**
+ * The outcome of a write that is older than a timestamp. A fenced write may retry with a newer version only if the
+ * timestamp was written before its read.
+ */
 function olderThan({ fence }: Write, keys: readonly string[], version: Version): WriteOutcome {
   const isBefore =
     fence === undefined || instantOf(version) <= fence.knownOf(keys) || timeOf(version) - AHEAD < fence.at - UNCERTAINTY
@@ -226,7 +230,7 @@ export async function incrementFormat1(
   const { reply } = answer
   if (!(reply instanceof Uint8Array)) return { kind: !mayStart && Number(reply) === 1 ? 'missing' : 'not-a-number' }
   if (reply.length > VERSION_BYTES) return { kind: 'sum', record: options.decode(reply.slice()) }
-  // A timestamp of another client: a version past it will do.
+  // The reply is the timestamp of another client. The next attempt draws a version past it.
   time.observe(reply)
   return { kind: 'again' }
 }

@@ -1,4 +1,4 @@
-/** Keeps a guard on each node of a current key space. A node that lacks it is surveyed first. */
+/** Keeps a guard on each server of a current key space. A server that lacks it is surveyed first. */
 
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
@@ -11,17 +11,17 @@ export interface GuardEvents {
   /** `isSurveying` or `isClear` has changed. */
   onChange(): void
   onOldData(replica: Replica): Promise<unknown>
-  /** Whether the key space is known to have been current. */
+  /** True if the key space is known to have been current. */
   isDecided(): boolean
-  /** Reads the node's state again, and resolves with whether the key space may still be current. */
+  /** Reads the server's state again, and resolves with whether the key space may still be current. */
   isNeeded(replica: Replica): Promise<boolean>
 }
 
 export class GuardKeeper {
-  /** For each node that is being surveyed: resolves when the quick part is over. */
+  /** For each server that is being surveyed: resolves when the quick part is over. */
   readonly #surveys = new Map<Replica, Promise<void>>()
   readonly #clear = new WeakSet<Replica>()
-  /** Nodes that are full, or forbid writes. They count as guarded. */
+  /** Servers that are full, or forbid writes. They count as guarded. */
   readonly #refusing = new Set<Replica>()
   /** ms on the monotonic clock. */
   readonly #retryAt = new WeakMap<Replica, number>()
@@ -35,12 +35,12 @@ export class GuardKeeper {
     return this.#surveys.size > 0
   }
 
-  /** Whether a missing guard is news. */
+  /** False if a server has refused the guard, so that a missing guard means nothing. */
   get canPlant(): boolean {
     return this.#refusing.size === 0
   }
 
-  /** Whether nothing of an old format is on the node, as far as is known. */
+  /** True if, as far as we know, nothing of an old format is on the server. */
   isClear(replica: Replica): boolean {
     return this.#clear.has(replica)
   }
@@ -49,14 +49,14 @@ export class GuardKeeper {
     return this.#surveys.get(replica)
   }
 
-  /** For a node that does not let this client read the guard. */
+  /** For a server that does not let this client read the guard. */
   waive(replica: Replica): void {
     this.#clear.add(replica)
   }
 
-  /** Takes note of what the node has under the guard's key. */
+  /** Takes note of what the server has under the guard's key. */
   found(replica: Replica, guard: Guard): void {
-    // An invalidation at the very end of a migration has covered it.
+    // An invalidation at the very end of a migration may have overwritten the guard.
     const isCovered = guard === 'covered' && this.events.isDecided()
     if (guard === 'intact') {
       this.#clear.add(replica)
@@ -79,7 +79,8 @@ export class GuardKeeper {
       })
       if (hasOldData) await events.onOldData(replica)
       else if (hasOldData === false) {
-        // The first call does not wait a round trip for the guard. If it gets there first, it only looks at the state again.
+        // The first call does not wait a round trip for the guard. If that call overtakes the guard, it only reads the
+        // state again.
         this.#clear.add(replica)
         void this.#plant(replica, false)
       }

@@ -1,26 +1,29 @@
-/** What a client notes of its invalidations while a key space is not mixed, in case it turns out to be. */
+/** Remembers a client's invalidations while the key space is not mixed, in case it turns out to be mixed. */
+
 import { Action } from '../format/plan.js'
 import type { Version } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
 import { timestampWrite } from './format-1-invalidation.js'
 import { Origin } from './format-1-timestamps.js'
+import { LONG_AGO } from './limits.js'
 import { readLastInvalidation, writeLastInvalidation } from './stored-state.js'
 
 /**
- * The time of an invalidation is stored at most so often, ms. That is exact enough: the key of an old client outlasts its last call
- * by 90 s, so what it has written unnoticed is older by so much than any invalidation without a timestamp.
+ * The time of an invalidation is stored at most this often, ms. That is exact enough: the presence key outlasts an old
+ * client's last call by 90 s, so whatever that client wrote unnoticed is at least that much older than any invalidation
+ * without a timestamp.
  */
 const NOTE_EVERY = 60_000
-/** Timestamps that are remembered for their removal. Further ones stay, and `migrate` removes them. */
+/** How many provisional timestamps are remembered for removal. Further ones stay until `migrate` removes them. */
 const MAX_PROVISIONAL = 100_000
-/** Until those that were under way have arrived, ms. */
+/** The removal waits this long for the timestamps that are still on their way, ms. */
 const REMOVE_AFTER = 1000
 
 export class InvalidationLog {
-  /** Of the last one without a timestamp, ms since the epoch. */
+  /** The time of the last invalidation without a timestamp, ms since the epoch. */
   #lastAt: number | undefined
-  #notedAt = Number.NEGATIVE_INFINITY
+  #notedAt = LONG_AGO
   /** `undefined` once the state is known. */
   #provisional: Map<string, Version> | undefined = new Map()
 
@@ -43,7 +46,7 @@ export class InvalidationLog {
     return Origin.provisional
   }
 
-  /** The state is known. In a current key space the provisional timestamps are removed. */
+  /** Called when the state becomes known. In a current key space it removes the provisional timestamps. */
   decided(isCurrent: boolean): void {
     const provisional = this.#provisional
     this.#provisional = undefined
@@ -51,7 +54,7 @@ export class InvalidationLog {
     this.noteWithoutTimestamp()
     this.replicas.deps.clock.setTimer(() => {
       for (const [key, version] of provisional) {
-        // One that another client has written since stays.
+        // A timestamp that another client has written since then stays.
         const removal = () => ({ ...timestampWrite(key, version, Origin.provisional), action: Action.remove })
         for (const replica of this.replicas.all) if (replica.isUp) void replica.store(removal)
       }
@@ -59,9 +62,9 @@ export class InvalidationLog {
   }
 
   /**
-   * Returns when the last invalidation without a timestamp was, ms since the epoch; `undefined` if no node knows.
+   * Returns the time of the last invalidation without a timestamp, ms since the epoch; `undefined` if no server knows.
    *
-   * @param patience - how long other nodes than `first` are waited for, ms
+   * @param timeout - how long to wait for the servers other than `first`, ms
    */
   async readLast(first: Replica, maxWaitWhileDown: number): Promise<number | undefined> {
     const { replicas } = this

@@ -19,7 +19,7 @@ import { CurrentFormat } from './current-format.js'
 import { Detection } from './detection.js'
 import { DualInvalidation } from './dual-invalidation.js'
 import { InvalidationLog } from './invalidation-log.js'
-import { MixedFormat, type MixedFormatParts } from './mixed-format.js'
+import { MixedFormat, type MixedFormatDependencies } from './mixed-format.js'
 import { ServerChecks } from './server-checks.js'
 import { StatePoll } from './state-poll.js'
 import type { FormatState } from './stored-state.js'
@@ -58,16 +58,16 @@ export class KeySpaceFormat implements FormatSource {
     this.#poll = new StatePoll(replicas, this.agreed, (replica) => this.detection.readState(replica))
     this.#checks = new ServerChecks(replicas, this.detection, this.#poll)
 
-    const { oldNodes, format0, history, guards } = this.detection
+    const { oldServers, format0, history, guards } = this.detection
     const invalidations = new DualInvalidation(replicas, this.agreed, log)
-    const shared = { root: replicas.deps.root, layouts: replicas.layouts, oldNodes, invalidations }
+    const shared = { root: replicas.deps.root, layouts: replicas.layouts, oldServers, invalidations }
     const current = new CurrentFormat({
       ...shared,
       onOldClient: () => this.#suspect(),
       onMissingGuard: () => guards.canPlant && this.#suspect(),
       followUp: (node, deadline) => this.#followUp(node as Replica, deadline),
     })
-    const old: MixedFormatParts = { ...shared, ...options, format0, history }
+    const old: MixedFormatDependencies = { ...shared, ...options, format0, history }
     this.migrating = new MixedFormat(old, 'migrating')
     const doubted = new MixedFormat(old, 'doubted', current)
     this.#formats = { current, doubted, mixed: new MixedFormat(old, 'mixed'), migrating: this.migrating }

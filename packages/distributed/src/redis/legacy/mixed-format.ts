@@ -36,15 +36,15 @@ import {
   Origin,
   originOf,
 } from './format-1-timestamps.js'
-import { applyFormat1, incrementFormat1, newestTimestamp, type OldNodes, withTimestamps } from './format-1-writes.js'
+import { applyFormat1, incrementFormat1, newestTimestamp, type OldServers, withTimestamps } from './format-1-writes.js'
 
-export interface MixedFormatParts {
+export interface MixedFormatDependencies {
   readonly root: string
   readonly layouts: LayoutChoice
   readonly encryption: Encryption
-  /** Whether the cache has `codec: 'json'`. */
+  /** True if the cache has `codec: 'json'`. */
   readonly writesJson: boolean
-  readonly oldNodes: OldNodes
+  readonly oldServers: OldServers
   readonly invalidations: InvalidationFormat
   readonly format0: Format0Registers
   /** Old records below this version may have been invalidated without a timestamp. */
@@ -75,18 +75,18 @@ export class MixedFormat implements RecordFormat {
 
   /** @param writer - sends the writes of format 2 */
   constructor(
-    private readonly parts: MixedFormatParts,
+    private readonly deps: MixedFormatDependencies,
     private readonly mode: Mode,
     writer?: Format2,
   ) {
-    this.invalidations = parts.invalidations
-    this.#format2 = new Format2(parts.root, parts.layouts)
+    this.invalidations = deps.invalidations
+    this.#format2 = new Format2(deps.root, deps.layouts)
     this.#writer = writer ?? this.#format2
-    this.#owner = new KeySpace(parts.root).owner
+    this.#owner = new KeySpace(deps.root).owner
   }
 
   keysToRead(space: KeySpace, key: string): readonly string[] {
-    const { format0 } = this.parts
+    const { format0 } = this.deps
     const markers = this.#format2.keysToRead(space, key)
     let keys = this.#withTimestamps.get(markers)
     if (keys === undefined) {
@@ -97,12 +97,12 @@ export class MixedFormat implements RecordFormat {
   }
 
   tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[] {
-    const registers = this.parts.format0.tagKeysToRead(space, tags)
+    const registers = this.deps.format0.tagKeysToRead(space, tags)
     return [...this.#format2.tagKeysToRead(space, tags), ...bucketsOf(space, tags), ...registers]
   }
 
   decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Markers {
-    const { root, format0 } = this.parts
+    const { root, format0 } = this.deps
     const markers = this.#format2.decodeMarkers(keys, values)
     for (const [i, key] of keys.entries()) {
       const register = format0.decode(key, values[i]!)
@@ -116,35 +116,38 @@ export class MixedFormat implements RecordFormat {
     const timestamp = decodeTimestamp(key, bytes)
     if (timestamp === undefined) return null
     if (originOf(timestamp.version) !== Origin.floor) return markerOf(timestamp)
-    // It does not concern format 2, whose markers have seen all invalidations.
-    const { history } = this.parts
+    // The floor does not concern format 2, whose markers have seen all invalidations.
+    const { history } = this.deps
     history.floor = newest(history.floor, timestamp.version)!
     return null
   }
 
   decode(bytes: Uint8Array, key: string, node: string): StoredRecord {
     if (bytes[0] !== FORMAT_1 || this.mode === 'doubted') return this.#format2.decode(bytes, key, node)
-    const { encryption, format0, writesJson } = this.parts
+    const { encryption, format0, writesJson } = this.deps
     const ambiguous = writesJson || format0.isPresent ? undefined : 'buffer'
     return this.recordOf(decodeOldRecord(bytes, key, node, { encryption, ambiguous }), bytes, key)
   }
 
-  /** An old record as reads judge it. One that cannot be trusted has expired: it is a miss, and only a write replaces it. */
+  /**
+   * Returns an old record as reads judge it. A record that cannot be trusted counts as expired: it is a miss, and only
+   * a write replaces it.
+   */
   recordOf(old: OldRecord, bytes: Uint8Array, key: string): StoredRecord {
     const { wire, obstacle } = old
     let { entry } = old
     if (obstacle === 'key') entry = { ...entry, seal: brokenSealOf(wire.payload) }
-    else if (wire.encrypted) entry = this.parts.encryption.encrypt(key, entry)
+    else if (wire.encrypted) entry = this.deps.encryption.encrypt(key, entry)
     const isUnreadable = obstacle !== undefined && obstacle !== 'key'
     if (isUnreadable || this.isBelowFloor(wire.version)) entry = { ...entry, expiresAt: 1, staleFor: 0 }
     const facts = { format: FORMAT_1, version: wire.version, isTombstone: wire.tombstone, owner: this.#owner }
     const record = { ...entry, ...facts, bytes, hasPayload: true, payloadSum: 0 }
-    if (old.format === 1 && this.parts.format0.isPresent) this.#surelyFormat1.add(record)
+    if (old.format === 1 && this.deps.format0.isPresent) this.#surelyFormat1.add(record)
     return record
   }
 
   isBelowFloor(version: Version): boolean {
-    return compareVersions(version, this.parts.history.floor) < 0
+    return compareVersions(version, this.deps.history.floor) < 0
   }
 
   stampingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[] {
@@ -152,7 +155,7 @@ export class MixedFormat implements RecordFormat {
   }
 
   rulingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[] {
-    const { format0 } = this.parts
+    const { format0 } = this.deps
     const keys = [...this.stampingKeys(space, key, record), ...clearedKeysOf(space), ...bucketsOf(space, record.tags)]
     if (!format0.isPresent || record.format !== FORMAT_1 || this.#surelyFormat1.has(record)) return keys
     const registers = format0.rulingKeys(space, space.nameOf(key)!, record.version)
@@ -161,7 +164,7 @@ export class MixedFormat implements RecordFormat {
 
   encode(entry: StoredEntry, version: Version, place: RecordPlace): Uint8Array {
     if (this.mode !== 'mixed') return this.#format2.encode(entry, version, place)
-    return encodeFormat1(entry, version, place.key, this.parts.encryption, this.parts.format0.isPresent)
+    return encodeFormat1(entry, version, place.key, this.deps.encryption, this.deps.format0.isPresent)
   }
 
   markersForWrite(space: KeySpace, key: string, tags: readonly string[], watched?: readonly string[]): BothMarkers {
@@ -187,10 +190,10 @@ export class MixedFormat implements RecordFormat {
   }
 
   async apply(node: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
-    const { oldNodes } = this.parts
-    if (writes[0]!.envelope[0] === FORMAT_1) return applyFormat1(node, writes, options, oldNodes)
-    if (this.mode === 'mixed' && oldNodes.has(node)) {
-      // Such a node has no markers, and no record of format 2 that they could rule over.
+    const { oldServers } = this.deps
+    if (writes[0]!.envelope[0] === FORMAT_1) return applyFormat1(node, writes, options, oldServers)
+    if (this.mode === 'mixed' && oldServers.has(node)) {
+      // Such a server has no markers, and no record of format 2 that they could rule over.
       return { outcomes: writes.map(({ action }) => (action >= Action.claim ? DONE : { kind: 'format-changed' })) }
     }
     // The script of format 2 knows no timestamps.
@@ -209,13 +212,16 @@ export class MixedFormat implements RecordFormat {
         (await this.#refusalOf(node, request, deadline)) ?? this.#writer.increment(node, request, deadline, mayStart)
       )
     }
-    const deleted = this.parts.format0.isPresent ? await this.#deletedByFormat0(node, request, deadline) : undefined
+    const deleted = this.deps.format0.isPresent ? await this.#deletedByFormat0(node, request, deadline) : undefined
     if (deleted !== undefined && 'error' in deleted) return { kind: 'failed', ...deleted }
     const decode = (bytes: Uint8Array): StoredRecord => this.decode(bytes, request.key, node.id)
     return incrementFormat1(node, request, { deadline, mayStart, deleted, decode })
   }
 
-  /** The script of format 2 would add to a counter that only a timestamp has cleared. The caller replaces that one instead. */
+  /**
+   * The script of format 2 would add to a counter that only a timestamp has cleared. This makes the caller replace such
+   * a counter instead.
+   */
   async #refusalOf(node: RemoteServer, request: IncrementRequest, deadline: number): Promise<Incremented | undefined> {
     const [cleared, head] = await Promise.all([
       newestTimestamp(node, clearedKeysOf(request.space), { deadline }),
@@ -234,7 +240,7 @@ export class MixedFormat implements RecordFormat {
     { space, name }: IncrementRequest,
     deadline: number,
   ): Promise<Version | undefined | Failure> {
-    const { format0 } = this.parts
+    const { format0 } = this.deps
     for (const unread of [() => format0.keysToRead(space), () => format0.unreadLists(space)]) {
       for (const key of unread()) {
         const { reply, error } = await node.request(['GET', key], { deadline })
@@ -256,7 +262,10 @@ function bucketsOf(space: KeySpace, tags: readonly string[]): string[] {
   return [...new Set(tags.map((tag) => bucketKeyOf(space, tag)))]
 }
 
-/** A seal that fails as the payload does, but only for a caller who gets the entry: one that is invalidated is a plain miss. */
+/**
+ * Returns a seal that fails to open, as the payload has. Only a caller who gets the entry sees the error: an
+ * invalidated entry is a plain miss.
+ */
 function brokenSealOf(payload: Uint8Array): Uint8Array {
   const seal = new Uint8Array(SEAL_BYTES)
   seal.set(payload.subarray(0, SOURCE_BYTES))

@@ -51,7 +51,7 @@ export class ServerChecks {
     })
     if (error !== undefined && isTransient(error)) return error
     if (isLuaRefusal(error)) await this.detection.metOldServer(replica)
-    else this.detection.oldNodes.delete(replica)
+    else this.detection.oldServers.delete(replica)
     return undefined
   }
 }

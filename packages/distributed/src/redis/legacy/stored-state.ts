@@ -1,8 +1,8 @@
 /**
- * What a node keeps about the formats of a key space.
+ * What a server keeps about the formats of a key space.
  *
- *   mtaio#//format       the state and its generation: `mixed 1767225600000`. The highest generation on any node counts
- *   mtaio//latest        the *guard*: a text that shows that no client of format 1 has invalidated anything since the node was
+ *   mtaio#//format       the state and its generation: `mixed 1767225600000`. The highest generation on any server counts
+ *   mtaio//latest        the *guard*: a text that shows that no client of format 1 has invalidated anything since the server was
  *                        surveyed. Each invalidation of such a client overwrites this key, and lets it expire
  *   mtaio#//invalidated  about when the last invalidation was that wrote no timestamp, ms since the epoch; 0 if there was none
  */
@@ -19,15 +19,18 @@ export interface VersionedState {
   readonly generation: number
 }
 
-/** `'tripped'`: a client of format 1 has overwritten it. `'covered'`: one of today has, in a mixed key space. */
+/**
+ * `'tripped'`: a client of format 1 has overwritten the guard. `'covered'`: a later client has, while the key space was
+ * mixed.
+ */
 export type Guard = 'intact' | 'missing' | 'tripped' | 'covered'
 
-export interface NodeState {
+export interface ServerState {
   readonly stored: VersionedState | undefined
   readonly guard: Guard
-  /** Whether a client of format 1 is running, or was a moment ago. */
+  /** True if a client of format 1 is running, or was a moment ago. */
   readonly hasOldClient: boolean
-  /** Why a part of this is unknown. */
+  /** The error that has left some of these fields unknown. */
   readonly error: CacheError | undefined
 }
 
@@ -36,7 +39,7 @@ const DAY = 86_400_000
 /** Clients renew these keys. The time of the last invalidation also has to outlast a long rollback. */
 const TTL = { state: DAY, guard: DAY, invalidated: 30 * DAY }
 
-export async function readNodeState(node: RemoteServer): Promise<NodeState> {
+export async function readServerState(node: RemoteServer): Promise<ServerState> {
   const { root } = node.deps
   const [state, presence, latest] = await Promise.all([
     sendInBackground(node, ['GET', formatKeyOf(root)]),
@@ -61,7 +64,7 @@ export function guardIn(root: string, value: Reply | undefined): Guard {
   return timestamp !== undefined && originOf(timestamp.version) === Origin.oldClient ? 'tripped' : 'covered'
 }
 
-/** @param replaces - whether it also takes the place of a state that the node has */
+/** @param replaces - whether to overwrite a state that the server has */
 export function writeState(
   node: RemoteServer,
   { state, generation }: VersionedState,
@@ -78,7 +81,7 @@ export async function removeGuard(node: RemoteServer): Promise<CacheError | unde
   return (await sendInBackground(node, ['DEL', latestKeyOf(node.deps.root)])).error
 }
 
-/** Returns `undefined` if the node does not know. */
+/** Returns `undefined` if the server does not know. */
 export async function readLastInvalidation(node: RemoteServer): Promise<number | undefined> {
   const text = textOf((await sendInBackground(node, ['GET', invalidatedKeyOf(node.deps.root)])).reply)
   return /^\d+$/.test(text) ? Number(text) : undefined
@@ -92,8 +95,8 @@ export function writeLastInvalidation(
   return replicas(node, invalidatedKeyOf(node.deps.root), String(Math.floor(at)), TTL.invalidated, replaces)
 }
 
-/** Starts the TTLs again, in the background. */
-export function renewNodeState(node: RemoteServer, guard: Guard): void {
+/** Restarts the TTLs of the three keys, in the background. */
+export function renewServerState(node: RemoteServer, guard: Guard): void {
   const { root } = node.deps
   void sendInBackground(node, ['PEXPIRE', formatKeyOf(root), String(TTL.state)])
   void sendInBackground(node, ['PEXPIRE', invalidatedKeyOf(root), String(TTL.invalidated)])

@@ -9,7 +9,7 @@ import { timestampWrite } from '../format-1-invalidation.js'
 import { decodeTimestamp, Origin, originOf, parseTimestampKey } from '../format-1-timestamps.js'
 import { oldClientHasReturned, PAGE, type Run } from './run.js'
 
-/** The keys of format 0 on a node, page by page. */
+/** The keys of format 0 on a server, page by page. */
 export async function* format0KeysOn({ replicas, call }: Run, replica: Replica): AsyncGenerator<string[]> {
   const { root } = replicas.deps
   for await (const keys of scanServer(replicas, replica, format0PatternOf(root), call, PAGE)) {
@@ -44,7 +44,8 @@ async function removeTimestamps(
 ): Promise<void> {
   const { replicas, counts } = run
   const values = await readAll(replicas, replica, keys, run.call())
-  // After they were read: then none of them is from a key space that has become mixed again. Newer ones are not removed.
+  // The state is checked after the read, so none of these timestamps is from a key space that has become mixed again.
+  // Newer ones are not removed.
   if ((await run.checkState()) !== 'current') throw oldClientHasReturned()
   const timestamps = [...values].flatMap(([key, bytes]) => {
     const version = decodeTimestamp(key, bytes)?.version

@@ -1,9 +1,9 @@
 /**
- * Walks over the records of all nodes, so that none depends on a timestamp or a register afterwards: dead ones are removed, stale ones
+ * Walks over the records of all servers, so that none depends on a timestamp or a register afterwards: dead ones are removed, stale ones
  * get their staleness as an expiry, and old ones are written again in format 2.
  *
- * A record keeps its version, and is written only if the node has no newer one. So a concurrent change wins, a conditional write that
- * has read the old record still succeeds, and each node is converted on its own.
+ * A record keeps its version, and is written only if the server has no newer one. So a concurrent change wins, a conditional write that
+ * has read the old record still succeeds, and each server is converted on its own.
  *
  * An invalidation during a walk writes its timestamp first and its marker then. A record that is converted in between may escape the
  * marker, but not the timestamp. So the last walk is one that has converted nothing.
@@ -29,7 +29,7 @@ import { PAGE, type Run } from './run.js'
 
 /** What a walk has found. */
 export interface Walk {
-  /** Whether it has met anything that a further one has to check. */
+  /** True if the walk has met anything that another walk has to check. */
   hasNews: boolean
   /** Live entries that could not be converted: how many, and the first few keys. */
   readonly obstacles: Map<Obstacle, { count: number; readonly keys: string[] }>
@@ -54,7 +54,7 @@ interface Item {
 }
 
 const MAX_EXAMPLES = 3
-/** Times that are closer are those of one event, ms. */
+/** Two times that differ by less belong to one event, ms. */
 const TOLERANCE = 5000
 const RESTORES = Flag.RESTAMPS | Flag.REPLACES_ANYWAY
 
@@ -102,7 +102,7 @@ export class Conversion {
       const version = decodeTimestamp(key, bytes)?.version
       if (version === undefined || originOf(version) !== Origin.oldClient) continue
       this.seen.add(1)
-      // It has no marker, and the records that this walk has passed were not checked against it.
+      // This invalidation has no marker, and the records that this walk has already passed were not checked against it.
       this.#walk.hasNews ||= compareVersions(version, this.newestOldTimestamp) > 0
       this.newestOldTimestamp = newest(this.newestOldTimestamp, version)!
     }
@@ -114,7 +114,8 @@ export class Conversion {
     const values = items.filter(({ record }) => !record.isTombstone)
     const rulingKeys = (): string[] => values.flatMap(({ space, key, record }) => format.rulingKeys(space, key, record))
     const evidence = new Evidence(this.run)
-    // Markers first: the timestamp of each invalidation that they show is then found, too. Lists of prefixes are known last.
+    // Markers are read first, so the timestamp of each invalidation that they show is found, too. The third read gets
+    // the lists of prefixes that the second has named.
     await evidence.read(values.flatMap(({ markers }) => keysOf(markers)))
     await evidence.read(rulingKeys())
     await evidence.read(rulingKeys())
@@ -160,7 +161,7 @@ export class Conversion {
     const { replica, space, key, record, markers } = item
     let entry = { ...old.entry, staleFor: await this.#staleForOf(item, old) }
     if (keptUntil(entry) <= replicas.time.now()) {
-      // It has to outlast older writes that are on their way.
+      // The tombstone has to outlast older writes that are on their way.
       if (await run.write(replica, tombstoneOf(item, DELETION, MIN_TTL))) run.counts.removed++
       return
     }
@@ -168,7 +169,7 @@ export class Conversion {
     if (old.wire.compressed && !entry.compressed) entry = { ...entry, ...(await this.#compressor.compress(entry)) }
     entry = staleAt(entry, staleSince)
     const sealed = old.wire.encrypted ? replicas.formats.options.encryption.encrypt(key, entry) : entry
-    // Markers from before the migration have never concerned the record. The lowest version past them is the same on all nodes.
+    // Markers from before the migration have never concerned the record. The lowest version past them is the same on all servers.
     const earlier = evidence.markersUnder(keysOf(markers)).filter(({ changed }) => changed < this.#beganAt)
     const version = earlier.reduce((last, { invalidated }) => newest(last, versionAt(invalidated))!, record.version)
     const envelope = encodeRecord(sealed, version, space.placeOf(key))
@@ -221,11 +222,11 @@ export class Conversion {
     if (found.keys.length < MAX_EXAMPLES && !found.keys.includes(item.key)) found.keys.push(item.key)
   }
 
-  /** On all nodes: an older copy must not take its place. */
+  /** Removes a record from all servers, so that no older copy takes its place. */
   async #remove(item: Item, count: 'removed' | 'discarded'): Promise<void> {
     const { run } = this
     const removal = { ...tombstoneOf(item, DELETION, INVALIDATION_TTL), action: Action.remove }
-    // That node last, so that an interrupted run finds it again.
+    // The server that had the record comes last, so that an interrupted run finds the record again.
     await Promise.all(run.replicas.all.map((each) => each !== item.replica && run.write(each, removal)))
     if (await run.write(item.replica, removal)) run.counts[count]++
   }

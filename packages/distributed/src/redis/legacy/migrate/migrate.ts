@@ -22,7 +22,7 @@ import { writeGuard, writeLastInvalidation } from '../stored-state.js'
 import { hasOldValue } from '../survey.js'
 import { cleanUp, format0KeysOn } from './cleanup.js'
 import { Conversion, type Walk } from './conversion.js'
-import { awaitOldClients, checkNodes, forgetOldClients } from './old-clients.js'
+import { awaitOldClients, checkServers, forgetOldClients } from './old-clients.js'
 import { type MigrationProgress, type MigrationReport, oldClientHasReturned, PAGE, Run, WAIT_STEP } from './run.js'
 
 /** Options of {@link migrate}. */
@@ -32,7 +32,7 @@ export interface MigrateOptions {
   /** Stops it. What is converted stays so, and the next run goes on. */
   signal?: AbortSignal | undefined
   /**
-   * Does not wait for clients of the earlier release to show themselves, nor compare the list of nodes with that of other clients.
+   * Does not wait for clients of the earlier release to show themselves, nor compare the list of servers with that of other clients.
    * Only for when you know that none is running. @defaultValue false
    */
   force?: boolean | undefined
@@ -47,10 +47,10 @@ export interface MigrateOptions {
   codecId?: number | undefined
 }
 
-const KNOWN = ['onProgress', 'signal', 'force', 'discard', 'ambiguous', 'codecId']
-/** Until every client that makes calls has read a new state, ms. */
-const NOTICE = MAX_STATE_AGE + 2 * STATE_TIMEOUT
-/** Old records that turn up in so many walks are being written by someone. */
+const OPTION_NAMES = ['onProgress', 'signal', 'force', 'discard', 'ambiguous', 'codecId']
+/** The time until every client that makes calls has read a new state, ms. */
+const PROPAGATION_TIME = MAX_STATE_AGE + 2 * STATE_TIMEOUT
+/** If old records still turn up after this many walks, some client is writing them. */
 const MAX_WALKS = 10
 
 const ADVICE: Readonly<Record<Obstacle, string>> = {
@@ -64,12 +64,12 @@ const ADVICE: Readonly<Record<Obstacle, string>> = {
  * Converts all that earlier releases have stored in a cache and its namespaces, and ends the costs of a mixed key space.
  *
  * Entries keep their values, TTLs and tags, and what was invalidated stays gone. It is safe beside running applications of this
- * release, and safe to interrupt and to repeat. It needs all nodes, and looks at each of their keys a few times.
+ * release, and safe to interrupt and to repeat. It needs all servers, and looks at each of their keys a few times.
  *
  * @example
  * const { converted } = await migrate(cache, { onProgress: ({ phase, scanned }) => console.log(phase, scanned) })
  *
- * @throws CacheConfigError `'OLD_CLIENTS'` or `'OLD_NODES'` while the earlier release is in use, `'OTHER_NODES'` if nodes are missing
+ * @throws CacheConfigError `'OLD_CLIENTS'` or `'OLD_NODES'` while the earlier release is in use, `'OTHER_NODES'` if servers are missing
  * from the list; CacheSerializationError `'UNCONVERTIBLE'` that says what some entries need; CacheConnectionError; the signal's reason.
  * Nothing is lost in any of these cases
  */
@@ -81,7 +81,7 @@ export async function migrate(cache: object, options: MigrateOptions = {}): Prom
   return migrateNodes(replicas, options)
 }
 
-/** {@link migrate} for the nodes of a cache. */
+/** {@link migrate} for the servers of a cache. */
 export async function migrateNodes(
   replicas: ReplicaSet<KeySpaceFormat>,
   options: MigrateOptions,
@@ -93,7 +93,7 @@ export async function migrateNodes(
 }
 
 function checkMigrateOptions(options: MigrateOptions): void {
-  checkKnownOptions(options, KNOWN, 'migrate')
+  checkKnownOptions(options, OPTION_NAMES, 'migrate')
   const { onProgress, signal, force = false, discard = false, ambiguous, codecId } = options
   valid(onProgress === undefined || typeof onProgress === 'function', 'onProgress', 'a function', onProgress)
   valid(signal === undefined || typeof signal?.throwIfAborted === 'function', 'signal', 'an AbortSignal', signal)
@@ -108,7 +108,7 @@ async function runSteps(run: Run, options: MigrateOptions): Promise<void> {
   const { replicas } = run
   const { formats } = replicas
   await replicas.readiness.wait({ ...run.call(), deadline: replicas.call().deadline })
-  await checkNodes(run, options.force === true)
+  await checkServers(run, options.force === true)
   if (await isConverted(run)) return cleanUp(run, undefined)
   const conversion = new Conversion(run)
   if (formats.detection.hasSeenOldClient) conversion.seen.add(1)
@@ -123,11 +123,14 @@ async function runSteps(run: Run, options: MigrateOptions): Promise<void> {
   await run.everywhere((replica) => writeLastInvalidation(replica, replicas.time.now(), true))
   await run.everywhere((replica) => writeGuard(replica, true))
   await changeState(run, 'current')
-  await run.wait(NOTICE)
+  await run.wait(PROPAGATION_TIME)
   await cleanUp(run, conversion.newestOldTimestamp)
 }
 
-/** Whether the key space is current, by all of its entries. If an old one is found, it becomes mixed. */
+/**
+ * Scans all entries, and returns true if the key space is current. If it finds an old entry, the key space becomes
+ * mixed.
+ */
 async function isConverted(run: Run): Promise<boolean> {
   const { replicas } = run
   const { formats, deps: parts } = replicas
@@ -173,14 +176,14 @@ async function convertAll(run: Run, conversion: Conversion, options: MigrateOpti
   for (let number = 1; number <= MAX_WALKS; number++) {
     if (generation !== formats.agreed.generation) {
       generation = formats.agreed.generation
-      await run.wait(NOTICE)
+      await run.wait(PROPAGATION_TIME)
     }
     const isFirst = number === 1
     // Nothing is discarded before the traces are known that may tell what it is.
     const discard = options.discard === true && !isFirst
     const walk = await conversion.walk({ phase: isFirst ? 'converting' : 'verifying', ambiguous, codecIds, discard })
     if (walk === undefined || (await run.checkState()) === 'current') return false
-    // With another generation, it was mixed in between, and another migration has begun.
+    // If the generation has changed, the key space was mixed in between, and another migration has begun.
     if (!walk.hasNews && walk.obstacles.size === 0 && generation === formats.agreed.generation) return true
     if (isFirst) ambiguous ??= ambiguousBy(conversion.seen, formats.options.writesJson)
     else if (walk.obstacles.size > 0) throw unconvertible(walk)

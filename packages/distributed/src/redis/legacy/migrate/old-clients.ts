@@ -13,29 +13,29 @@ import { latestKeyOf, PRESENCE_TTL, presenceKeyOf } from '../format-1-timestamps
 import { guardIn } from '../stored-state.js'
 import type { Run } from './run.js'
 
-/** The age from which on the key shows no running client, ms. It is above `MAX_CURRENT_AGE`, too. */
-const QUIET = 65_000
-/** Between two looks, ms. */
-const POLL = 500
+/** A presence key that is older than this shows no active client, ms. It must exceed `MAX_CURRENT_AGE`, too. */
+const MAX_RUNNING_AGE = 65_000
+/** ms */
+const POLL_INTERVAL = 500
 /** `CLIENT LIST` has whole seconds. */
 const AGE_TOLERANCE = 2000
 
-/** What a node shows of old clients. */
+/** What a server shows of old clients. */
 interface Signs {
-  /** Of their key, ms; `Infinity` without one, and `undefined` if PTTL is forbidden. */
+  /** The age of the presence key, ms; `Infinity` without one, and `undefined` if PTTL is forbidden. */
   readonly age: number | undefined
   /** Their last invalidation, if it was a moment ago. */
   readonly invalidation: string | undefined
 }
 
-/** @throws CacheConfigError for an embedded node of format 1, and if the clients of the cache have more nodes than this one */
-export async function checkNodes(run: Run, isForced: boolean): Promise<void> {
+/** @throws CacheConfigError for an embedded server of format 1, and if the clients of the cache have more servers than this one */
+export async function checkServers(run: Run, isForced: boolean): Promise<void> {
   const { all, formats, deps: parts } = run.replicas
   await run.everywhere((replica) => {
     formats.check(replica)
     return formats.whenChecked(replica)
   })
-  const old = all.find((replica) => formats.detection.oldNodes.has(replica))
+  const old = all.find((replica) => formats.detection.oldServers.has(replica))
   if (old !== undefined) {
     const text = `${old.id} is an embedded node of the earlier release, which cannot hold today's format: upgrade it first`
     throw new CacheConfigError(text, { node: old.id, code: 'OLD_NODES' })
@@ -64,12 +64,12 @@ export async function awaitOldClients(run: Run): Promise<void> {
         throw stillRunning(replica)
       before.set(replica, signs)
       const age = signs.age ?? 0
-      if (age >= QUIET || !(await mayHaveOldConnection(run, replica, age))) continue
-      left = Math.max(left, signs.age === undefined ? PRESENCE_TTL - waited : QUIET - age, 1)
+      if (age >= MAX_RUNNING_AGE || !(await mayHaveOldConnection(run, replica, age))) continue
+      left = Math.max(left, signs.age === undefined ? PRESENCE_TTL - waited : MAX_RUNNING_AGE - age, 1)
     }
     if (left === 0) return
     run.report('waiting', 0, Math.ceil(left / 1000))
-    await run.replicas.timers.pause(Math.min(POLL, left))
+    await run.replicas.timers.pause(Math.min(POLL_INTERVAL, left))
   }
 }
 
@@ -93,7 +93,10 @@ async function signsOn(run: Run, replica: Replica): Promise<Signs> {
   return { age: ttl === undefined ? undefined : PRESENCE_TTL - Number(ttl), invalidation }
 }
 
-/** An old client renews the key with each new connection, so its own is at least as old. `true` where a server does not tell. */
+/**
+ * An old client renews the presence key when it connects, so its connection is at least as old as the key. True if a
+ * server does not tell.
+ */
 async function mayHaveOldConnection(run: Run, replica: Replica, keyAge: number): Promise<boolean> {
   const call = run.call()
   const transport = run.replicas.deps.transport as Partial<NetworkTransport>

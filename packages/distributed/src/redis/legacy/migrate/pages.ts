@@ -1,4 +1,4 @@
-/** Reads the records under a page of keys, and what all nodes say about them. */
+/** Reads the records under a page of keys, and what all servers say about them. */
 import { decodeHead, decodeRecord, FORMAT, type StoredRecord } from '../../format/envelope.js'
 import type { Marker } from '../../format/marker.js'
 import type { MarkerSource } from '../../format/verdict.js'
@@ -13,7 +13,10 @@ export type RawRecord =
   | { readonly key: string; readonly old: Uint8Array; readonly head?: undefined }
   | { readonly key: string; readonly old?: undefined; readonly head: StoredRecord }
 
-/** So much of each record is read at first. Longer ones are read afterwards, so many at a time, which bounds the memory. */
+/**
+ * The bytes of each record that are read at first. Longer records are read afterwards, a few at a time, which bounds
+ * the memory.
+ */
 const FIRST_BYTES = 4096
 const LONG_AT_ONCE = 8
 
@@ -55,7 +58,7 @@ function recordIn(key: string, bytes: Uint8Array): RawRecord | undefined {
   }
 }
 
-/** The markers, timestamps and registers of all nodes: one of them may have missed an invalidation. */
+/** The markers, timestamps and registers of all servers: one of them may have missed an invalidation. */
 export class Evidence {
   readonly sources: readonly MarkerSource[]
   readonly #read = new Set<string>()
@@ -66,7 +69,7 @@ export class Evidence {
     this.sources = this.#markers.map((markers) => ({ marker: (key) => markers.get(key) }))
   }
 
-  /** Reads those that were not read before. */
+  /** Reads the keys that were not read before. */
   async read(wanted: readonly string[]): Promise<void> {
     const { replicas, call } = this.run
     const keys = [...new Set(wanted)].filter((key) => !this.#read.has(key))

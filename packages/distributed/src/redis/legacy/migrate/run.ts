@@ -1,4 +1,4 @@
-/** What the steps of one migration share: its nodes, its counts, and how it waits and stops. */
+/** What the steps of one migration share: its servers, its counts, and how it waits and stops. */
 
 import { CacheClosedError, CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { Action, markerStep, NO_MARKERS } from '../../format/plan.js'
@@ -41,9 +41,12 @@ export interface MigrationProgress extends MigrationReport {
 
 /** The keys that a server looks at for one command. */
 export const PAGE = 1000
-/** Its commands carry many values, and nobody waits for a single one: each has at least so many ms. */
+/**
+ * The minimum timeout of a command, ms. The commands of a migration carry many values, and no caller waits for a single
+ * one.
+ */
 const MIN_TIMEOUT = 30_000
-/** Between two looks at the signal and two reports while it waits, ms. */
+/** How often a waiting migration checks its signal and reports progress, ms. */
 export const WAIT_STEP = 250
 
 export class Run {
@@ -74,12 +77,12 @@ export class Run {
     }
   }
 
-  /** @throws CacheError if the node does not answer, or refuses it */
+  /** @throws CacheError if the server does not answer, or refuses it */
   request(replica: Replica, command: Command): Promise<Reply> {
     return ask(this.replicas, replica, command, this.call(), (reply) => reply)
   }
 
-  /** Returns whether the node has done it, and holds no newer record. @throws CacheError */
+  /** Returns whether the server has done it, and holds no newer record. @throws CacheError */
   write(replica: Replica, write: Write): Promise<boolean> {
     const call = this.call()
     return firstAnswer(this.replicas, [replica], call, async () => {
@@ -88,7 +91,7 @@ export class Run {
     })
   }
 
-  /** The same for a record of format 2 in the place of a live one, which stays if the server is full. */
+  /** Like `write`, for a record of format 2 that replaces a live one. The live record stays if the server is full. */
   replace(replica: Replica, write: Write): Promise<boolean> {
     const call = this.call()
     // A value that is refused as the only step of a command deletes the older one.
@@ -99,13 +102,13 @@ export class Run {
     })
   }
 
-  /** Does something on all nodes. @throws the error of one */
+  /** Does something on all servers. @throws the error of one */
   async everywhere(act: (replica: Replica) => Promise<CacheError | undefined>): Promise<void> {
     const { replicas } = this
     await Promise.all(replicas.all.map((replica) => firstAnswer(replicas, [replica], this.call(), act)))
   }
 
-  /** Reads the state from all nodes, and returns it. @throws CacheConfigError if the key space has become mixed again */
+  /** Reads the state from all servers, and returns it. @throws CacheConfigError if the key space has become mixed again */
   async checkState(): Promise<Exclude<FormatState, 'mixed'>> {
     const { formats } = this.replicas
     await this.everywhere((replica) => formats.detection.readState(replica))
