@@ -40,7 +40,7 @@ const RENEW_AFTER = 250
 /** Bytes per ms. A server is silent while it receives a large command, also over a slow line. */
 const SLOW_LINE = 2000
 /** How long a connection is silent at least before a command in the background is sent over another one, ms. */
-const BACKGROUND_PATIENCE = 500
+const MIN_BACKGROUND_SILENCE = 500
 /** When a replaced connection is closed, ms after the last deadline of its commands. */
 const CLOSE_AFTER = 100
 /** Bytes that came within so many ms are still arriving. */
@@ -142,9 +142,9 @@ export class Endpoint implements Server {
     }
     const { isOpen, openedAt, receivedAt, waitingSince } = connection
     // What runs in the background may have little time, and is no reason to doubt a connection that others use.
-    const patience = Math.max(quarter, 3 * this.latency, options.background ? BACKGROUND_PATIENCE : 0)
+    const maxSilence = Math.max(quarter, 3 * this.latency, options.background ? MIN_BACKGROUND_SILENCE : 0)
     const silentUntil = isOpen
-      ? Math.max(receivedAt, waitingSince) + patience + bytesToSend / SLOW_LINE
+      ? Math.max(receivedAt, waitingSince) + maxSilence + bytesToSend / SLOW_LINE
       : openedAt + Math.min(CONNECT_AGAIN.base * 2 ** this.attempts, CONNECT_AGAIN.cap)
     // Large replies may begin to hold it up later.
     if (now < silentUntil) return Math.min(silentUntil, now + Math.max(quarter, ARRIVING))

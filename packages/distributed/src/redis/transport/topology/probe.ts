@@ -26,7 +26,7 @@ export type Finding =
   /** `servers` are the addresses of the master and its replicas. */
   | { readonly kind: 'sentinel'; readonly name: string; readonly servers: readonly string[] }
 
-type Outcome = Reply | CacheError
+type ReplyOrError = Reply | CacheError
 
 /** Behind a proxy that spreads keys evenly over two servers, all lead to the same one in one of 2,048 namespaces. */
 const KEY_COUNT = 12
@@ -86,7 +86,7 @@ export class Probe {
   }
 
   /** An endpoint that takes the keys of several masters routes by itself, and those may be out of reach. */
-  private clusterOrProxy(map: SlotMap, routed: readonly Outcome[], isRedirected: boolean): Finding {
+  private clusterOrProxy(map: SlotMap, routed: readonly ReplyOrError[], isRedirected: boolean): Finding {
     const isAccepted = routed.every((outcome) => codeOf(outcome) === undefined || codeOf(outcome) === 'NOSCRIPT')
     if (isAccepted && routed.length > 1) return { kind: 'slotted' }
     return { kind: 'cluster', map, isOnlyMaster: map.masters.length === 1 && !isRedirected }
@@ -131,7 +131,7 @@ export class Probe {
     return Array.from({ length: KEY_COUNT }, (_, i) => `${this.namespace}//probe/${sha1Of(String(i)).slice(0, 16)}`)
   }
 
-  private ask(command: Command): Promise<Outcome> {
+  private ask(command: Command): Promise<ReplyOrError> {
     return this.tracker.request(this.server, command, this.options).catch((error: CacheError) => error)
   }
 }
@@ -142,7 +142,7 @@ export function proxyError(node: string, fault: string): CacheConfigError {
   return new CacheConfigError(text, { node, code: 'UNSUPPORTED_PROXY' })
 }
 
-function hiddenClusterError(node: string, slots: Outcome): CacheConfigError {
+function hiddenClusterError(node: string, slots: ReplyOrError): CacheConfigError {
   const way =
     slots instanceof CacheError
       ? `allow its user +cluster|slots +cluster|nodes +asking (${slots.message})`
@@ -151,7 +151,7 @@ function hiddenClusterError(node: string, slots: Outcome): CacheConfigError {
 }
 
 /** True if the script has run, and a server itself has refused CLUSTER SLOTS. No single key could then show anything new. */
-function isPlainServer(evaluated: Outcome, slots: Outcome): boolean {
+function isPlainServer(evaluated: ReplyOrError, slots: ReplyOrError): boolean {
   if (evaluated instanceof CacheError || !(slots instanceof CacheError)) return false
   return slots.code === 'NOPERM' || NO_CLUSTER.test(slots.message)
 }
@@ -161,11 +161,11 @@ function keysOfTwoMasters(map: SlotMap, keys: readonly string[]): string[] {
   return [...new Map(keys.map((key) => [map.ownerOf(slotOf(key)), key])).values()].slice(0, 2)
 }
 
-function codeOf(outcome: Outcome): string | undefined {
+function codeOf(outcome: ReplyOrError): string | undefined {
   return outcome instanceof CacheError ? outcome.code : undefined
 }
 
-function isInconclusive(outcome: Outcome): boolean {
+function isInconclusive(outcome: ReplyOrError): boolean {
   if (!(outcome instanceof CacheError)) return false
   return INCONCLUSIVE.has(outcome.code) || (isTransient(outcome) && !CONCLUSIVE.has(outcome.code))
 }

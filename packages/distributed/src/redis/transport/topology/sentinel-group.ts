@@ -29,7 +29,7 @@ interface Sentinel {
   subscription?: SideConnection | undefined
 }
 
-interface Report extends MasterLocation {
+interface SentinelReport extends MasterLocation {
   readonly from: Sentinel
   /** The addresses of the other Sentinels. */
   readonly others: readonly string[]
@@ -88,13 +88,13 @@ export class SentinelGroup {
     for (const address of this.sentinels.keys()) this.remove(address)
   }
 
-  private async askAll(knownEpoch: number): Promise<Report> {
-    const reports: Report[] = []
+  private async askAll(knownEpoch: number): Promise<SentinelReport> {
+    const reports: SentinelReport[] = []
     const errors: CacheError[] = []
     const { leader } = this
     const answers = new Map<Sentinel, Promise<void>>()
     await new Promise<unknown>((resolve) => {
-      const onReport = (report: Report): void => {
+      const onReport = (report: SentinelReport): void => {
         reports.push(report)
         if (report.epoch >= knownEpoch) void this.tracker.pause(GRACE).then(resolve)
       }
@@ -113,7 +113,7 @@ export class SentinelGroup {
     return newest
   }
 
-  private async ask(from: Sentinel): Promise<Report> {
+  private async ask(from: Sentinel): Promise<SentinelReport> {
     const { name } = this.given
     const options = this.tracker.within(TIMEOUT)
     const ask = (question: string): Promise<Reply> =>
@@ -159,7 +159,7 @@ export class SentinelGroup {
   }
 
   /** Keeps the given Sentinels and those of a report. Returns whether a new one is among them. */
-  private discover({ from, others }: Report): boolean {
+  private discover({ from, others }: SentinelReport): boolean {
     if (this.isClosed) return false
     const named = others.slice(0, MAX_DISCOVERED)
     const given = this.given.sentinels.map(({ host, port }) => `${host}:${port}`)
