@@ -145,7 +145,7 @@ export class Endpoint implements Server {
     const maxSilence = Math.max(quarter, 3 * this.latency, options.background ? MIN_BACKGROUND_SILENCE : 0)
     const silentUntil = isOpen
       ? Math.max(receivedAt, waitingSince) + maxSilence + bytesToSend / SLOW_LINE
-      : openedAt + Math.min(CONNECT_AGAIN.base * 2 ** this.attempts, CONNECT_AGAIN.cap)
+      : openedAt + this.timeToOpen(connection)
     // Large replies may begin to hold it up later.
     if (now < silentUntil) return Math.min(silentUntil, now + Math.max(quarter, ARRIVING))
     if (!isOpen) this.attempts++
@@ -159,6 +159,12 @@ export class Endpoint implements Server {
     const { receivedAt, waitingSince } = connection
     const isReceiving = receivedAt > sentAt && now - receivedAt < ARRIVING
     return isReceiving || now < Math.max(receivedAt, waitingSince) + bytesToSend / SLOW_LINE
+  }
+
+  private timeToOpen({ isWaitingForPassword }: RespConnection): number {
+    // The server has accepted that connection. Another one would only wait for the same function.
+    if (isWaitingForPassword) return CONNECT_AGAIN.cap
+    return Math.min(CONNECT_AGAIN.base * 2 ** this.attempts, CONNECT_AGAIN.cap)
   }
 
   /** Lets small commands pass large replies: a new connection gets its share of the line. */
@@ -191,7 +197,8 @@ export class Endpoint implements Server {
       () =>
         new RespConnection(this.address, this.tracker.clock.now, {
           onOpen: () => {
-            this.attempts = 0
+            // An attempt that was given up has taken too long, so the one that replaced it must keep its longer time.
+            if (this.connection === connection) this.attempts = 0
             this.connectionCount++
             this.events.onConnected?.()
           },

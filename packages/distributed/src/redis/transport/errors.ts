@@ -128,17 +128,20 @@ const SOCKET_WAYS_OUT: Record<string, string> = {
   ENETUNREACH: 'there is no route to it: check the address and the network',
   EMFILE: 'this process has too many open files: raise `ulimit -n`',
 }
+const UNREACHABLE = new Set(['ECONNREFUSED', 'ENOTFOUND', 'ETIMEDOUT', 'EHOSTUNREACH', 'ENETUNREACH'])
 export const SPEAKS_PLAIN = 'does that port speak TLS? Write redis:// and leave out `tls`, or give the TLS port'
 const SPEAKS_TLS = 'that port speaks TLS: write rediss://, or pass `tls`'
 
 export function connectionError(
-  { id, tls }: NodeAddress,
+  { id, tls, announcement }: NodeAddress,
   cause: NodeJS.ErrnoException | undefined,
   { hasAnswered }: { readonly hasAnswered: boolean },
 ): CacheConnectionError {
   const [code, way] = reasonOf(cause, tls !== undefined, hasAnswered)
   const what = hasAnswered ? 'lost the connection to' : 'cannot connect to'
-  return new CacheConnectionError(`${what} ${id}: ${way}`, { node: id, cause, code })
+  const isUnreachable = announcement !== undefined && !hasAnswered && code !== undefined && UNREACHABLE.has(code)
+  const reason = isUnreachable ? `it is down or out of reach (${code}); ${announcement}` : way
+  return new CacheConnectionError(`${what} ${id}: ${reason}`, { node: id, cause, code })
 }
 
 function reasonOf(

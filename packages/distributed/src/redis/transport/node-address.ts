@@ -2,9 +2,10 @@
 import { isIP } from 'node:net'
 import { type ConnectionOptions, createSecureContext, type SecureContextOptions } from 'node:tls'
 import { checkKnownOptions, invalid, isRecord, quoted } from '@mtaio/core/engine'
-import { CacheConfigError } from '@mtaio/exceptions'
+import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { DEFAULT_PORT, type HostAndPort, parseNodeUrl, splitNodeList } from './node-url.js'
 import { type ClientTraits, isRedisClient, isSlottedClient, keyPrefixOf, type RedisClient } from './redis-client.js'
+import type { Command, Reply } from './reply.js'
 
 /** A password, or a function that returns the current one: it is called for each new connection. */
 export type Password = string | (() => string | Promise<string>)
@@ -39,6 +40,17 @@ export interface NodeAddress {
   readonly isDirect?: boolean | undefined
   /** The Sentinels that know host and port. */
   readonly sentinel?: SentinelAddresses | undefined
+  /** For an address that a server has named: who did, and what to do if it cannot be reached. Error messages end with it. */
+  readonly announcement?: string | undefined
+  /** Asked on each new connection, because an address can pass to another server. */
+  readonly identityCheck?: HandshakeStep | undefined
+}
+
+/** A command that a connection sends before all others. */
+export interface HandshakeStep {
+  readonly command: Command
+  /** Returns why the connection cannot be used, if the reply says so. */
+  refusalIn(reply: Reply): CacheError | undefined
 }
 
 export interface SentinelAddresses {

@@ -1,16 +1,10 @@
 /** One connection to one node: commands are sent together at the end of a tick, and replies arrive in the same order. */
 import { connect as connectTcp, isIP, Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
-import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
-import {
-  connectionError,
-  databaseError,
-  errorOfReply,
-  isInterruptedScript,
-  protocolError,
-  SPEAKS_PLAIN,
-} from './errors.js'
-import type { NodeAddress } from './node-address.js'
+import type { CacheError } from '@mtaio/exceptions'
+import { connectionError, errorOfReply, isInterruptedScript, protocolError, SPEAKS_PLAIN } from './errors.js'
+import { checkedSteps, loginStep, PasswordCall } from './handshake.js'
+import type { HandshakeStep, NodeAddress } from './node-address.js'
 import type { PendingReply } from './pending-reply.js'
 import { type Reply, ReplyError } from './reply.js'
 import { ReplyDecoder } from './reply-decoder.js'
@@ -55,10 +49,9 @@ export class RespConnection {
   isFlushDue = false
   /** Why it is not open yet, where that is known. */
   obstacle: string | undefined
-  /** Whether the first reply is that to AUTH. */
-  private isAuthenticating = false
-  /** Whether the next reply after that is the one to SELECT. */
-  private isSelecting = false
+  /** The steps of the handshake that were sent and have no reply yet. */
+  private handshake: HandshakeStep[] = []
+  private passwordCall: PasswordCall | undefined
   private isClosed = false
   /** Received since the last reply was complete. */
   private bytesOfReply = 0
@@ -79,6 +72,7 @@ export class RespConnection {
   ) {
     this.openedAt = this.receivedAt = now()
     this.decoder = events.onPush ? this.pushDecoder(events.onPush) : new ReplyDecoder((reply) => this.replied(reply))
+    this.obstacle = address.announcement && `nothing answers at ${address.id}; ${address.announcement}`
     this.socket = this.connect()
     this.socket.setNoDelay(true)
     this.socket.setKeepAlive(true, KEEP_ALIVE_AFTER)
@@ -93,6 +87,10 @@ export class RespConnection {
   /** The IP address that it is connected to. */
   get remoteAddress(): string | undefined {
     return this.socket.remoteAddress
+  }
+
+  get isWaitingForPassword(): boolean {
+    return this.passwordCall !== undefined
   }
 
   get unanswered(): readonly PendingReply[] {
@@ -138,6 +136,7 @@ export class RespConnection {
     if (this.isClosed) return
     this.isClosed = true
     this.isOpen = false
+    this.passwordCall?.abandon()
     this.socket.destroy()
     this.events.onClosed(error, this.unanswered)
   }
@@ -182,31 +181,27 @@ export class RespConnection {
   }
 
   private async connected(): Promise<void> {
-    const { id, username, password, db } = this.address
-    let secret: unknown = password
-    if (typeof password === 'function') {
-      this.obstacle = 'the function `password` has not returned yet'
-      try {
-        secret = await password()
-        if (typeof secret !== 'string') throw new TypeError(`it returned ${secret && typeof secret}`)
-      } catch (cause) {
-        const reason = cause instanceof Error ? cause.message : String(cause)
-        const text = `cannot connect to ${id}: the function \`password\` failed: ${reason}`
-        return this.close(new CacheConnectionError(text, { node: id, cause, code: 'PASSWORD' }))
-      }
-      if (this.isClosed) return
-    }
-    if (typeof secret === 'string') {
-      this.isAuthenticating = true
-      // In one write with the first commands: a server that refuses this client is gone before a second one.
-      this.outgoing.command(username === undefined ? ['AUTH', secret] : ['AUTH', username, secret])
-    }
-    if (db === undefined) return this.opened()
-    // Commands wait for its reply: after a SELECT that fails, they would run in database 0.
-    this.isSelecting = true
-    this.obstacle = 'it has not answered SELECT'
-    this.outgoing.command(['SELECT', String(db)])
+    const { address } = this
+    const password = typeof address.password === 'function' ? await this.askFor(address.password) : address.password
+    if (this.isClosed) return
+    const checked = checkedSteps(address)
+    this.handshake = password === undefined ? checked : [loginStep(address, password), ...checked]
+    for (const { command } of this.handshake) this.outgoing.command(command)
+    // AUTH leaves in one write with the first commands: a server that refuses this client is gone before a second one.
+    if (checked.length === 0) return this.opened()
+    this.obstacle = `it has not answered ${checked[0]!.command[0]}`
     this.write()
+  }
+
+  /** Closes the connection if the function fails. */
+  private async askFor(password: () => unknown): Promise<string | undefined> {
+    this.obstacle = 'the function `password` has not returned yet'
+    this.passwordCall = PasswordCall.of(password)
+    const result = await this.passwordCall.passwordFor(this.address.id).catch((error: CacheError) => error)
+    this.passwordCall = undefined
+    if (typeof result === 'string') return result
+    this.close(result)
+    return undefined
   }
 
   private opened(): void {
@@ -230,7 +225,7 @@ export class RespConnection {
 
   private replied(reply: Reply): void {
     if (this.isClosed) return
-    const pending = this.isAuthenticating ? undefined : this.queue[this.answered]
+    const pending = this.handshake.length > 0 ? undefined : this.queue[this.answered]
     if (pending === undefined) return this.greeted(reply)
     this.hasAnswered = true
     this.bytesOfReply = 0
@@ -251,21 +246,17 @@ export class RespConnection {
     else pending.fail(error)
   }
 
-  /** The reply to AUTH or SELECT, or an error before the server closes the connection, such as too many clients. */
+  /** A reply to the handshake, or an error before the server closes the connection, such as too many clients. */
   private greeted(reply: Reply): void {
-    const isAuthenticating = this.isAuthenticating
-    this.isAuthenticating = false
-    if (this.isSelecting && !isAuthenticating) {
-      this.isSelecting = false
-      if (reply instanceof ReplyError) this.close(databaseError(this.address, reply))
-      else this.opened()
-    } else if (reply instanceof ReplyError) {
-      // A server without a password accepts every client.
-      if (isAuthenticating && /without any password configured|no password is set/.test(reply.message)) return
-      this.close(errorOfReply(reply, this.address.id))
-    } else if (!isAuthenticating) {
-      this.close(protocolError(this.address.id, new Error('a reply without a command'), undefined))
-    }
+    const { id } = this.address
+    const step = this.handshake.shift()
+    this.bytesOfReply = 0
+    if (step !== undefined) {
+      const refusal = step.refusalIn(reply)
+      if (refusal !== undefined) this.close(refusal)
+      else if (!this.isOpen && this.handshake.length === 0) this.opened()
+    } else if (reply instanceof ReplyError) this.close(errorOfReply(reply, id))
+    else this.close(protocolError(id, new Error('a reply without a command'), undefined))
   }
 
   private lost(cause: Error | undefined): void {

@@ -5,6 +5,7 @@ import { changedError } from '../errors.js'
 import type { NodeAddress } from '../node-address.js'
 import type { SendOptions } from '../transport.js'
 import { announcedAddress } from './announced-address.js'
+import { membershipCheck, onlyShardCheck } from './cluster-identity.js'
 import { ClusterServer } from './cluster-server.js'
 import { firstAnswer } from './first-answer.js'
 import { readSlotMap, SlotMap } from './slot-map.js'
@@ -43,6 +44,8 @@ export class ClusterLayout {
   /** By slot. MOVED changes it ahead of `map`. */
   private readonly owners = new Array<ClusterServer | undefined>(SLOT_COUNT).fill(undefined)
   private readonly seeds: readonly ClusterServer[]
+  /** The master that is reached by the given address, for as long as the Cluster has no other. */
+  private onlyMaster: ClusterServer | undefined
   private refreshedAt = Number.NEGATIVE_INFINITY
   private isRefreshing = false
   private isClosed = false
@@ -54,7 +57,10 @@ export class ClusterLayout {
   ) {
     this.seeds = seeds.map((seed) => this.createServer({ ...seed, id: `${seed.host}:${seed.port}` }))
     const [master] = map.masters
-    if (isOnlyMaster) this.servers.set(master!, this.createServer({ ...seeds[0]!, id: master! }))
+    if (isOnlyMaster) {
+      this.onlyMaster = this.createServer({ ...seeds[0]!, id: master!, identityCheck: onlyShardCheck(seeds[0]!.id) })
+      this.servers.set(master!, this.onlyMaster)
+    }
     this.useMap(map)
   }
 
@@ -95,7 +101,15 @@ export class ClusterLayout {
   }
 
   private addressOf(address: string): NodeAddress {
-    return announcedAddress(address, this.seeds[0]!.address, this.map.members.get(address)?.hostname)
+    const given = this.seeds[0]!
+    const announced = announcedAddress(address, given.address, this.map.members.get(address)?.hostname)
+    // The user vouches for a given address, whichever Cluster answers there.
+    if (this.seeds.some(({ name }) => name === address)) return announced
+    return {
+      ...announced,
+      identityCheck: membershipCheck(address, () => this.map),
+      announcement: `the Redis Cluster at ${given.name} has announced that address: if the server is up, set its \`cluster-announce-ip\` and \`cluster-announce-port\` to what this machine can reach, or pass a Cluster client with \`natMap\``,
+    }
   }
 
   private createServer(address: NodeAddress): ClusterServer {
@@ -160,6 +174,7 @@ export class ClusterLayout {
   private useMap(map: SlotMap): void {
     const before = this.map
     this.map = map
+    if (map.masters.length > 1) this.leaveGivenAddress()
     let hasChanged = false
     for (const { first, last, master } of map.ranges) {
       const owner = this.serverAt(master.address)
@@ -175,6 +190,13 @@ export class ClusterLayout {
     if (before.masters.length === 0) return
     if (hasChanged) this.context.onChanged(changedError(this.context.node, 'has a new slot map'))
     if (map.masters.some((address) => !before.masters.includes(address))) this.context.onConnected()
+  }
+
+  /** The given name may lead to any master from now on, so the first one is reached by its own address, too. */
+  private leaveGivenAddress(): void {
+    const { onlyMaster } = this
+    this.onlyMaster = undefined
+    if (onlyMaster !== undefined && this.servers.has(onlyMaster.name)) this.reconnect(onlyMaster.name)
   }
 
   private demote(address: string): void {

@@ -97,7 +97,9 @@ export class ClusterServer implements Server {
       await this.tracker.request(this.endpoint, ['PING'], this.tracker.within(PROBE_TIMEOUT))
     } catch (cause) {
       const hangs = cause instanceof CacheTimeoutError && cause.code !== 'CONGESTED'
-      const text = `${this.name}, the master of this key in the Redis Cluster, does not answer; nothing was sent`
+      const { announcement } = this.address
+      const origin = announcement !== undefined && this.connectionCount === 0 ? `; ${announcement}` : ''
+      const text = `${this.name}, the master of this key in the Redis Cluster, does not answer; nothing was sent${origin}`
       this.failure = hangs ? new CacheConnectionError(text, { node: this.name, cause, code: 'SHARD_DOWN' }) : undefined
       if (hangs) this.events.onTrouble()
     }

@@ -7,7 +7,7 @@
 import { CacheConfigError, CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from '../command-tracker.js'
 import { Endpoint } from '../endpoint.js'
-import { isTransient, wrongReply } from '../errors.js'
+import { changedError, isTransient, wrongReply } from '../errors.js'
 import type { NodeAddress, SentinelAddresses } from '../node-address.js'
 import { type Command, fieldsOf, type Reply, textOf } from '../reply.js'
 import { SideConnection } from '../side-connection.js'
@@ -18,21 +18,31 @@ import { announcedAddress, isPort } from './announced-address.js'
 export interface MasterLocation {
   /** `host:port`. */
   readonly address: string
+  /** The server's own id, whatever its address is called. `undefined` until a Sentinel has talked to it. */
+  readonly runId: string | undefined
   /** Grows with each failover. */
   readonly epoch: number
   /** Whether a replica is about to take its place. What is written to the master from then on is lost. */
   readonly isBeingReplaced: boolean
+  /** Whether all Sentinels that know of each other have answered, and have named this server. */
+  readonly isUnanimous: boolean
 }
 
 interface Sentinel {
   readonly endpoint: Endpoint
+  /** Whether the user has named it. The others were discovered. */
+  readonly isGiven: boolean
   subscription?: SideConnection | undefined
 }
 
-interface SentinelReport extends MasterLocation {
+interface SentinelReport extends Omit<MasterLocation, 'isUnanimous'> {
   readonly from: Sentinel
-  /** The addresses of the other Sentinels. */
+  /** The addresses of the other Sentinels that are up. */
   readonly others: readonly string[]
+  /** The ids of the other Sentinels, up or down. */
+  readonly otherIds: readonly string[]
+  /** How many Sentinels there are, by its account. */
+  readonly groupSize: number
 }
 
 /** The first comes two ticks of the leader's timer, about 150 ms, before it promotes the replica. */
@@ -56,6 +66,8 @@ export class SentinelGroup {
   private readonly sentinels = new Map<string, Sentinel>()
   /** The one that was last heard of in a failover. */
   private leader: Sentinel | undefined
+  /** What was last agreed on, by which a discovered Sentinel is recognized. */
+  private known: { readonly master: string; readonly ids: ReadonlySet<string> } | undefined
   private isClosed = false
 
   /** @param onEvent - called when a failover of the master begins or ends */
@@ -64,7 +76,7 @@ export class SentinelGroup {
     private readonly tracker: CommandTracker,
     private readonly onEvent: () => void,
   ) {
-    for (const address of given.sentinels) this.add(`${address.host}:${address.port}`, address)
+    for (const address of given.sentinels) this.add(`${address.host}:${address.port}`, address, true)
   }
 
   get endpoints(): Endpoint[] {
@@ -88,7 +100,7 @@ export class SentinelGroup {
     for (const address of this.sentinels.keys()) this.remove(address)
   }
 
-  private async askAll(knownEpoch: number): Promise<SentinelReport> {
+  private async askAll(knownEpoch: number): Promise<SentinelReport & MasterLocation> {
     const reports: SentinelReport[] = []
     const errors: CacheError[] = []
     const { leader } = this
@@ -110,7 +122,9 @@ export class SentinelGroup {
     const [newest] = reports.sort((a, b) => b.epoch - a.epoch || Number(b.isBeingReplaced) - Number(a.isBeingReplaced))
     if (newest === undefined) throw this.unreachableError(errors)
     if (this.leader === leader) this.leader = newest.isBeingReplaced ? newest.from : undefined
-    return newest
+    this.remember(newest.address, reports)
+    const isUnanimous = reports.every((report) => reports.length >= report.groupSize && isSameServer(report, newest))
+    return { ...newest, isUnanimous }
   }
 
   private async ask(from: Sentinel): Promise<SentinelReport> {
@@ -127,15 +141,38 @@ export class SentinelGroup {
     if (master === null) throw unknownMasterError(from.endpoint.name, name)
     const [host, port] = Array.isArray(master) ? master.map(textOf) : []
     if (!isPort(Number(port))) throw wrongReply(from.endpoint.name)
-    this.subscribe(from)
     const fields = fieldsOf(state)
-    return {
-      address: `${host}:${port}`,
+    const address = `${host}:${port}`
+    const report: SentinelReport = {
+      address,
+      // In a failover, the state still describes the old master when the address is already that of the new one.
+      runId: (address === `${fields.get('ip')}:${fields.get('port')}` && fields.get('runid')) || undefined,
       epoch: Number(fields.get('config-epoch')) || 0,
       isBeingReplaced: REPLACING.has(fields.get('failover-state') ?? ''),
       from,
       others: instancesIn(others),
+      otherIds: (Array.isArray(others) ? others : []).map((other) => fieldsOf(other).get('runid') ?? ''),
+      groupSize: Array.isArray(others) ? others.length + 1 : this.sentinels.size,
     }
+    if (this.isStranger(report)) throw changedError(from.endpoint.name, `watches over another master called ${name}`)
+    this.subscribe(from)
+    return report
+  }
+
+  /**
+   * The address of a former Sentinel may pass to one that watches over another master of the same name. So a Sentinel that the user
+   * has not given counts only if it names the known master, or knows one of the known Sentinels.
+   */
+  private isStranger({ from, address, otherIds }: SentinelReport): boolean {
+    const { known } = this
+    if (from.isGiven || known === undefined) return false
+    return address !== known.master && !otherIds.some((id) => known.ids.has(id))
+  }
+
+  /** Keeps earlier ids, too, because a Sentinel does not list itself, and the others may be down. */
+  private remember(master: string, reports: readonly SentinelReport[]): void {
+    const ids = new Set([...reports.flatMap(({ otherIds }) => otherIds), ...(this.known?.ids ?? [])])
+    this.known = { master, ids: new Set([...ids].slice(0, 2 * MAX_DISCOVERED)) }
   }
 
   /** Subscribing again changes nothing, and shows whether the connection still works. */
@@ -162,19 +199,18 @@ export class SentinelGroup {
   private discover({ from, others }: SentinelReport): boolean {
     if (this.isClosed) return false
     const named = others.slice(0, MAX_DISCOVERED)
-    const given = this.given.sentinels.map(({ host, port }) => `${host}:${port}`)
     const fresh = named.filter((address) => !this.sentinels.has(address))
-    if (this.sentinels.size + fresh.length > given.length + MAX_DISCOVERED) {
+    if (this.sentinels.size + fresh.length > this.given.sentinels.length + MAX_DISCOVERED) {
       for (const [address, sentinel] of this.sentinels) {
-        if (sentinel !== from && !given.includes(address) && !named.includes(address)) this.remove(address)
+        if (sentinel !== from && !sentinel.isGiven && !named.includes(address)) this.remove(address)
       }
     }
-    for (const address of fresh) this.add(address, announcedAddress(address, this.given.sentinels[0]!))
+    for (const address of fresh) this.add(address, announcedAddress(address, this.given.sentinels[0]!), false)
     return fresh.length > 0
   }
 
-  private add(name: string, address: NodeAddress): void {
-    this.sentinels.set(name, { endpoint: new Endpoint(address, this.tracker) })
+  private add(name: string, address: NodeAddress, isGiven: boolean): void {
+    this.sentinels.set(name, { endpoint: new Endpoint(address, this.tracker), isGiven })
   }
 
   private remove(address: string): void {
@@ -201,6 +237,10 @@ export async function readReplicas(
   options: SendOptions,
 ): Promise<string[]> {
   return instancesIn(await request(['SENTINEL', 'REPLICAS', name], options))
+}
+
+function isSameServer(a: SentinelReport, b: SentinelReport): boolean {
+  return a.address === b.address || (a.runId !== undefined && a.runId === b.runId)
 }
 
 /** The addresses in a list of replicas or Sentinels, without those that are down. */

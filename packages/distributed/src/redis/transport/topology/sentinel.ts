@@ -34,6 +34,7 @@ export class SentinelMaster implements Topology, Route {
   private readonly group: SentinelGroup
   private master: Endpoint | undefined
   private epoch = 0
+  private runId: string | undefined
   /** Whether the master has confirmed its role since its connection was opened. */
   private isConfirmed = false
   /** Whether commands go to the master. Otherwise they are held. */
@@ -156,19 +157,28 @@ export class SentinelMaster implements Topology, Route {
     return true
   }
 
-  private follow({ address, epoch }: MasterLocation): void {
-    // An older epoch comes from a Sentinel that has missed a failover, or from Sentinels that were set up anew.
-    if (epoch < this.epoch && this.isConfirmed) return
-    this.epoch = epoch
+  private follow({ address, runId, epoch, isUnanimous }: MasterLocation): void {
+    // An older epoch comes from a Sentinel that has missed a failover. If all agree on it, they were set up anew.
+    if (epoch < this.epoch && this.isConfirmed && !isUnanimous) return
+    // Sentinels may spell the address of one server differently.
+    const isSameServer = this.isConfirmed && runId !== undefined && runId === this.runId
     const old = this.master
+    this.epoch = epoch
+    if (isSameServer) return
+    if (old?.name !== address || runId !== undefined) this.runId = runId
     if (old?.name === address) return
-    const master: Endpoint = new Endpoint(announcedAddress(address, this.address), this.context.tracker, {
-      onConnected: () => {
-        this.current.connectionCount++
-        this.context.onConnected()
+    const announcement = `the Sentinels of ${this.sentinels.name} have announced that address: if the server is up, write one that this machine can reach into their \`sentinel monitor\` lines and the replicas' \`replica-announce-ip\``
+    const master: Endpoint = new Endpoint(
+      { ...announcedAddress(address, this.address), announcement },
+      this.context.tracker,
+      {
+        onConnected: () => {
+          this.current.connectionCount++
+          this.context.onConnected()
+        },
+        onDisconnected: (reason) => this.doubtMaster(reason),
       },
-      onDisconnected: (reason) => this.doubtMaster(reason),
-    })
+    )
     this.master = master
     const reason = changedError(this.context.node, `has a new master, ${address}`)
     this.doubtMaster(reason)
@@ -184,7 +194,8 @@ export class SentinelMaster implements Topology, Route {
   /** @throws CacheError unless the server is a master, or does not say */
   private async checkRole(master: Endpoint): Promise<void> {
     const { tracker } = this.context
-    this.obstacle = `its master ${master.name} does not answer`
+    const origin = master.connectionCount === 0 ? `; ${master.address.announcement}` : ''
+    this.obstacle = `its master ${master.name} does not answer${origin}`
     const reply = await tracker.request(master, ['ROLE'], tracker.within(ROLE_TIMEOUT)).catch((error: CacheError) => {
       if (!isForbidden(error)) throw error
     })

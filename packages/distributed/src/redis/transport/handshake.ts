@@ -1,0 +1,75 @@
+/** What a new connection sends before its first command: the credentials, the database, and a check of who answers. */
+import { CacheConnectionError } from '@mtaio/exceptions'
+import { databaseError, errorOfReply } from './errors.js'
+import type { HandshakeStep, NodeAddress } from './node-address.js'
+import { ReplyError } from './reply.js'
+
+type PasswordFunction = () => unknown
+
+/** For how long after its call a password that no connection has used may go to another connection, ms. */
+const UNUSED_PASSWORD_TTL = 30_000
+/** The last call of each `password` function whose connection was closed before the function returned. */
+const unusedPasswords = new WeakMap<PasswordFunction, PasswordCall>()
+
+/**
+ * One call of a `password` function. If the function is slower than a connection may wait, the next connection takes over the
+ * call. Otherwise each attempt would begin anew, and none would succeed.
+ */
+export class PasswordCall {
+  private readonly calledAt = performance.now()
+  private readonly result: Promise<unknown>
+
+  private constructor(private readonly password: PasswordFunction) {
+    this.result = new Promise((resolve) => resolve(password()))
+  }
+
+  static of(password: PasswordFunction): PasswordCall {
+    const unused = unusedPasswords.get(password)
+    unusedPasswords.delete(password)
+    return unused && performance.now() - unused.calledAt < UNUSED_PASSWORD_TTL ? unused : new PasswordCall(password)
+  }
+
+  /** Leaves the password to a later connection, once the function has returned it. */
+  abandon(): void {
+    this.result.then(
+      () => unusedPasswords.set(this.password, this),
+      () => undefined,
+    )
+  }
+
+  /** @throws CacheConnectionError if the function fails or returns no string */
+  async passwordFor(node: string): Promise<string> {
+    try {
+      const secret = await this.result
+      if (typeof secret === 'string') return secret
+      throw new TypeError(`it returned ${secret && typeof secret}`)
+    } catch (cause) {
+      const reason = cause instanceof Error ? cause.message : String(cause)
+      const text = `cannot connect to ${node}: the function \`password\` failed: ${reason}`
+      throw new CacheConnectionError(text, { node, cause, code: 'PASSWORD' })
+    }
+  }
+}
+
+/** Commands need not wait for its reply: a server that refuses the password refuses them, too. */
+export function loginStep({ id, username }: NodeAddress, password: string): HandshakeStep {
+  return {
+    command: username === undefined ? ['AUTH', password] : ['AUTH', username, password],
+    refusalIn(reply) {
+      // A server without a password accepts every client.
+      const isRefused =
+        reply instanceof ReplyError && !/without any password configured|no password is set/.test(reply.message)
+      return isRefused ? errorOfReply(reply, id) : undefined
+    },
+  }
+}
+
+/** The steps whose replies commands wait for, because they would otherwise run in database 0, or on a stranger's server. */
+export function checkedSteps(address: NodeAddress): HandshakeStep[] {
+  const { db, identityCheck } = address
+  const select: HandshakeStep = {
+    command: ['SELECT', String(db)],
+    refusalIn: (reply) => (reply instanceof ReplyError ? databaseError(address, reply) : undefined),
+  }
+  return [...(db === undefined ? [] : [select]), ...(identityCheck === undefined ? [] : [identityCheck])]
+}

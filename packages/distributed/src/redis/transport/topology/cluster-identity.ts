@@ -1,0 +1,37 @@
+/** Checks of who answers at an address. In clouds and containers, the address of a removed server soon belongs to another one. */
+import { changedError, errorOfReply } from '../errors.js'
+import type { HandshakeStep } from '../node-address.js'
+import { ReplyError, textOf } from '../reply.js'
+import { splitAddress } from './announced-address.js'
+import { parseHoldings } from './slot-holdings.js'
+import { parseSlotMap, type SlotMap } from './slot-map.js'
+
+/** Refuses a server that knows no member of our Cluster. A server that knows no slots at all serves no key, and passes. */
+export function membershipCheck(address: string, knownMap: () => SlotMap): HandshakeStep {
+  return {
+    command: ['CLUSTER', 'SLOTS'],
+    refusalIn(reply) {
+      if (reply instanceof ReplyError && !/cluster support disabled/.test(reply.message))
+        return errorOfReply(reply, address)
+      const map = parseSlotMap(reply, splitAddress(address).host)
+      const isMember = map !== undefined && (map.masters.length === 0 || map.sharesMemberWith(knownMap()))
+      return isMember ? undefined : changedError(address, 'no longer belongs to this Redis Cluster')
+    },
+  }
+}
+
+/**
+ * For the name of a Cluster with one shard: refuses a master that has joined it and has no slots yet. That master is in no slot map,
+ * and a near cache that listened there would hear of no change.
+ */
+export function onlyShardCheck(name: string): HandshakeStep {
+  return {
+    command: ['CLUSTER', 'NODES'],
+    refusalIn(reply) {
+      // The user need not have the right to this command.
+      const nodes = reply instanceof ReplyError ? '' : textOf(reply)
+      const isEmptyMaster = /myself,master/.test(nodes) && parseHoldings(nodes, name)?.owned === 0n
+      return isEmptyMaster ? changedError(name, 'has led to a master without slots') : undefined
+    },
+  }
+}

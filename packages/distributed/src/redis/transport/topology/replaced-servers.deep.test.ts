@@ -1,0 +1,177 @@
+/** Servers that are slow to connect to, out of reach, set up anew, or whose addresses have passed to strangers. */
+import { setTimeout as pause } from 'node:timers/promises'
+import { describe, expect, it, vi } from 'vitest'
+import { FaultProxy } from '../../../../test-support/fault-proxy.js'
+import { openCache } from '../../../../test-support/open-cache.js'
+import { openTransport } from '../../../../test-support/open-transport.js'
+import { freePort, IN_MEMORY, requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
+import {
+  command,
+  startOneShardCluster,
+  startRedisCluster,
+  startSentinels,
+  until,
+} from '../../../../test-support/redis-topologies.js'
+import { fieldsOf, textOf } from '../reply.js'
+
+const HOST = '127.0.0.1'
+const SOON = { timeout: 30_000, interval: 100 }
+/** A key in the upper half of the slots, which the second of two masters owns. */
+const UPPER = 'a'
+/** The Sentinels are asked every two seconds. */
+const SOME_POLLS = 7000
+
+describe.runIf(requireRedis())('a slow start of a connection', () => {
+  it('connects once although the password takes longer than a call may', async () => {
+    const server = await startRedisServer({ args: [...IN_MEMORY, '--requirepass', 'secret'] })
+    const proxy = await FaultProxy.open(server.port)
+    const password = vi.fn(() => pause(1200, 'secret'))
+    const cache = openCache([proxy], { password })
+    cache.on('error', () => undefined)
+    let loads = 0
+    await vi.waitFor(async () => {
+      const before = loads
+      await cache.getOrSet('key', () => ++loads)
+      expect(loads).toBe(before)
+    }, SOON)
+    expect([proxy.accepted, password.mock.calls.length]).toEqual([1, 1])
+  })
+
+  it('gives a near cache its subscription, too', async () => {
+    const server = await startRedisServer({ args: [...IN_MEMORY, '--requirepass', 'secret'] })
+    const cache = openCache([server], { password: () => pause(2500, 'secret'), nearCache: true })
+    cache.on('error', () => undefined)
+    await vi.waitFor(() => cache.set('key', {}), SOON)
+    await vi.waitFor(async () => expect(await cache.get('key')).toBe(await cache.get('key')), SOON)
+  })
+
+  it('keeps a connection whose handshake takes over a second', async () => {
+    const proxy = await FaultProxy.open((await startRedisServer()).port)
+    proxy.delay = 650
+    const { send } = openTransport(`redis://${HOST}:${proxy.port}/1`)
+    expect(await send(['SET', 'key', 'value'], { within: 30_000 })).toBe('OK')
+    expect(proxy.accepted).toBeLessThanOrEqual(4)
+  })
+})
+
+describe.runIf(requireRedis())('a Redis Cluster', () => {
+  it('is not mistaken for another one that takes over the address of a master', async () => {
+    const [ours, theirs] = await Promise.all([
+      startRedisCluster({ masters: 2, replicas: false }),
+      startOneShardCluster(),
+    ])
+    const second = ours.masters[1]!
+    const address = await FaultProxy.open(second.port)
+    await command(second, 'CONFIG', 'SET', 'cluster-announce-port', address.port)
+    await until(async () => textOf(await command(ours.masters[0]!, 'CLUSTER', 'NODES')).includes(`:${address.port}@`))
+    const { send } = openTransport(ours.url)
+    await send(['SET', UPPER, 'ours'])
+    await command(theirs.masters[0]!, 'SET', UPPER, 'theirs')
+
+    address.target = theirs.masters[0]!.port
+    address.reset()
+    await expect(send(['GET', UPPER])).rejects.toThrow(/no longer belongs to this Redis Cluster/)
+    await expect(send(['SET', UPPER, 'written'])).rejects.toThrow()
+    await command(second, 'CONFIG', 'SET', 'cluster-announce-port', 0)
+    await vi.waitFor(async () => expect(await send(['GET', UPPER])).toBe('ours'), SOON)
+    expect(textOf(await command(theirs.masters[0]!, 'GET', UPPER))).toBe('theirs')
+  })
+
+  it('says who announced an address that is out of reach, and what to do', async () => {
+    const cluster = await startRedisCluster({ masters: 2, replicas: false })
+    const port = await freePort()
+    await command(cluster.masters[1]!, 'CONFIG', 'SET', 'cluster-announce-port', port)
+    await until(async () => textOf(await command(cluster.masters[0]!, 'CLUSTER', 'NODES')).includes(`:${port}@`))
+    await expect(openTransport(cluster.url).send(['GET', UPPER])).rejects.toThrow(
+      new RegExp(`${port}: .* Cluster at ${HOST}:${cluster.masters[0]!.port} has announced .*cluster-announce-ip`),
+    )
+  })
+
+  it('keeps a near cache current when its one shard grows behind one name', async () => {
+    const cluster = await startOneShardCluster()
+    const name = await FaultProxy.open(cluster.masters[0]!.port)
+    const reader = openCache([name], { nearCache: true })
+    reader.on('error', () => undefined)
+    const writer = openCache([cluster.masters[0]!])
+    const isSeenNear = async (version: number) => {
+      await writer.set('key', { version })
+      await vi.waitFor(async () => {
+        const value = await reader.get('key')
+        expect(value).toEqual({ version })
+        expect(await reader.get('key')).toBe(value)
+      }, SOON)
+    }
+    await isSeenNear(1)
+    const added = await cluster.addMaster()
+    name.target = added.port
+    await cluster.moveSlot(0, added)
+    for (const version of [2, 3, 4]) {
+      await pause(1000)
+      await isSeenNear(version)
+    }
+  })
+
+  it('does not listen for changes at a master that has no slots yet', async () => {
+    const cluster = await startOneShardCluster()
+    const name = await FaultProxy.open(cluster.masters[0]!.port)
+    const { send, track } = openTransport(`${HOST}:${name.port}`)
+    await send(['SET', 'key', 'value'])
+    name.target = (await cluster.addMaster()).port
+    await expect(track('key')).rejects.toThrow(/master without slots/)
+  })
+})
+
+describe.runIf(requireRedis())('Sentinels', () => {
+  it('are followed to a new master after they were set up anew', async () => {
+    const [group, next] = await Promise.all([startSentinels(), startRedisServer()])
+    await group.failover()
+    const { send } = openTransport(group.url)
+    await send(['SET', 'key', 'old'])
+    await command(next, 'SET', 'key', 'new')
+    for (const sentinel of group.sentinels) await command(sentinel, 'SENTINEL', 'REMOVE', group.name)
+    for (const sentinel of group.sentinels)
+      await command(sentinel, 'SENTINEL', 'MONITOR', group.name, HOST, next.port, 2)
+    await vi.waitFor(async () => expect(await send(['GET', 'key'])).toBe('new'), SOON)
+  })
+
+  it('are not believed at a discovered address that has passed to another group', async () => {
+    const [ours, theirs] = await Promise.all([startSentinels(), startSentinels()])
+    // Its epoch is now above ours.
+    await theirs.failover()
+    const [given, , former] = ours.sentinels
+    const address = await FaultProxy.open(former!.port)
+    await command(former!, 'SENTINEL', 'CONFIG', 'SET', 'announce-port', address.port)
+    const listed = async () => (await command(given!, 'SENTINEL', 'SENTINELS', ours.name)) as never[]
+    await until(async () => (await listed()).some((other) => fieldsOf(other).get('port') === String(address.port)))
+    const { send } = openTransport(`redis+sentinel://${HOST}:${given!.port}/${ours.name}`)
+    await send(['SET', 'key', 'ours'])
+
+    await ours.servers.at(-1)!.kill()
+    // The other Sentinels forget it, or they would introduce the two groups to each other.
+    for (const sentinel of ours.sentinels.slice(0, 2)) await command(sentinel, 'SENTINEL', 'RESET', ours.name)
+    const before = address.accepted
+    address.target = theirs.sentinels[0]!.port
+    await pause(SOME_POLLS)
+    expect(address.accepted).toBeGreaterThan(before)
+    expect(await send(['GET', 'key'])).toBe('ours')
+  })
+
+  it('may spell the address of their master differently', async () => {
+    const group = await startSentinels()
+    const [first, second] = group.sentinels
+    for (const setting of ['resolve-hostnames', 'announce-hostnames']) {
+      await command(first!, 'SENTINEL', 'CONFIG', 'SET', setting, 'yes')
+    }
+    await command(first!, 'SENTINEL', 'REMOVE', group.name)
+    await command(first!, 'SENTINEL', 'MONITOR', group.name, 'localhost', group.master.port, 2)
+    await until(async () => Boolean(fieldsOf(await command(first!, 'SENTINEL', 'MASTER', group.name)).get('runid')))
+    const proxies = await Promise.all([first!, second!].map(({ port }) => FaultProxy.open(port)))
+    const { send } = openTransport(`redis+sentinel://${proxies.map(({ port }) => `${HOST}:${port}`)}/${group.name}`)
+    const client = await send(['CLIENT', 'ID'])
+    for (const slow of [0, 1, 0]) {
+      for (const [i, proxy] of proxies.entries()) proxy.delay = i === slow ? 20 : 0
+      await pause(2200)
+      expect(await send(['CLIENT', 'ID'])).toBe(client)
+    }
+  })
+})
