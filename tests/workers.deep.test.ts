@@ -1,11 +1,13 @@
-/** The built core in workerd, the runtime of Cloudflare Workers, which npm brings. Needs `npm run build`. */
+/** The built packages in workerd, the runtime of Cloudflare Workers, which npm brings. Needs `npm run build`. */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { builtinModules } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { requireRedis, startRedisServer } from '../packages/distributed/test-support/redis-server.js'
 
 const worker = `
   import { TTLCache } from '@mtaio/core'
@@ -63,5 +65,71 @@ it.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
       fresh: 'new',
       short: null,
     })
+  },
+)
+
+const redisWorker = `
+  import { DistributedCache } from '@mtaio/distributed'
+  const use = async (cache) => {
+    await cache.set('user', { name: 'Ada' })
+    const loaded = await cache.getOrSet('page', async () => 'loaded', { tags: ['pages'] })
+    return Response.json([await cache.get('user'), loaded, await cache.increment('requests')])
+  }
+  export class Room {
+    constructor(_state, env) { this.cache = new DistributedCache({ nodes: env.REDIS }) }
+    fetch() { return use(this.cache) }
+  }
+  let shared
+  export default {
+    async fetch(request, env) {
+      const { pathname } = new URL(request.url)
+      if (pathname === '/room') return env.ROOM.get(env.ROOM.idFromName('one')).fetch(request)
+      if (pathname === '/shared') {
+        shared ??= new DistributedCache({ nodes: env.REDIS })
+        return use(shared).catch((error) => Response.json(error.message))
+      }
+      const cache = new DistributedCache({ nodes: env.REDIS })
+      return use(cache).finally(() => cache.close())
+    },
+  }`
+
+const runWithRedis = `
+  import { Miniflare } from 'miniflare'
+  const miniflare = new Miniflare({
+    modules: [{ type: 'ESModule', path: 'redis-worker.mjs' }],
+    compatibilityDate: '2026-04-01',
+    compatibilityFlags: ['nodejs_compat'],
+    durableObjects: { ROOM: 'Room' },
+    bindings: { REDIS: process.argv[2] },
+    cf: false,
+  })
+  const answers = []
+  for (const path of ['own', 'own', 'room', 'room', 'shared', 'shared']) {
+    answers.push(await (await miniflare.dispatchFetch('http://localhost/' + path)).json())
+  }
+  console.log(JSON.stringify(answers))
+  await miniflare.dispose()`
+
+it.runIf(requireRedis())(
+  'Redis works per request and in a Durable Object, and a shared cache says why not',
+  async () => {
+    const { port } = await startRedisServer()
+    writeFileSync(join(folder, 'run-with-redis.mjs'), runWithRedis)
+    await build({
+      stdin: { contents: redisWorker, resolveDir: fileURLToPath(new URL('.', import.meta.url)) },
+      outfile: join(folder, 'redis-worker.mjs'),
+      bundle: true,
+      format: 'esm',
+      conditions: ['workerd', 'worker', 'browser'],
+      // As wrangler does with `nodejs_compat`: the built files import Node's modules with and without the prefix.
+      external: ['node:*', ...builtinModules],
+      // Without the `paths` of the workspace, which lead to the sources.
+      tsconfigRaw: '{}',
+    })
+    const args = ['run-with-redis.mjs', `redis://127.0.0.1:${port}`]
+    expect(JSON.parse(execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8' }))).toEqual([
+      ...[1, 2, 3, 4, 5].map((count) => [{ name: 'Ada' }, 'loaded', count]),
+      expect.stringMatching(/create the cache in each request, or keep it in a Durable Object/),
+    ])
   },
 )

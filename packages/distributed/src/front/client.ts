@@ -8,6 +8,7 @@ import { type KeepAlive, NO_KEEP_ALIVE, PROCESS } from './keep-alive.js'
 import { NearCache } from './near/near-cache.js'
 import type { CheckedSharedOptions } from './options.js'
 import { KeyOrder } from './order/key-order.js'
+import { IS_WORKERD, RequestGuard } from './workerd.js'
 
 /** Options of single calls, from `cache.with`. */
 export interface CallSettings {
@@ -46,6 +47,7 @@ export class Client {
   #changes = 0
   readonly #waiting: (() => void)[] = []
   readonly #keepAlive: KeepAlive
+  readonly #requestGuard = IS_WORKERD ? new RequestGuard() : undefined
   #closing: Promise<void> | undefined
 
   /** @throws CacheConfigError for a near cache over a store that reports no changes */
@@ -72,6 +74,7 @@ export class Client {
   /** Returns the limits of a call that begins now. @throws the signal's reason if the signal has aborted */
   call({ signal, timeout = this.options.operationTimeout, consistency }: CallSettings): StoreCall {
     signal?.throwIfAborted()
+    this.#requestGuard?.check()
     return { deadline: this.store.clock.now() + timeout, timeout, isOptional: false, consistency, signal }
   }
 
@@ -80,6 +83,7 @@ export class Client {
     const timeout = (settings.timeout ?? this.options.operationTimeout) * fraction
     const { signal, consistency } = settings
     signal?.throwIfAborted()
+    this.#requestGuard?.check()
     return { deadline: this.store.clock.now() + timeout, timeout, isOptional: true, consistency, signal }
   }
 

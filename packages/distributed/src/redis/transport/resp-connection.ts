@@ -2,6 +2,7 @@
 import { connect as connectTcp, isIP, Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import type { CacheError } from '@mtaio/exceptions'
+import { IS_WORKERD } from '../../front/workerd.js'
 import { connectionError, errorOfReply, isInterruptedScript, protocolError, SPEAKS_PLAIN } from './errors.js'
 import { checkedSteps, loginStep, PasswordCall } from './handshake.js'
 import type { HandshakeStep, NodeAddress } from './node-address.js'
@@ -158,6 +159,8 @@ export class RespConnection {
   private connect(): Socket {
     const { host, port, path, family = 0, tls } = this.address
     const to = path ? { path } : { host, port, family, autoSelectFamilyAttemptTimeout: ATTEMPT_TIMEOUT }
+    // workerd's `onread` fails with ENOBUFS.
+    if (tls === undefined && IS_WORKERD) return connectTcp(to).on('data', (chunk: Buffer) => this.received(chunk))
     if (tls === undefined) {
       const callback = (length: number) => {
         this.received(buffer.slice(0, length))
