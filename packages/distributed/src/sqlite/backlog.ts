@@ -3,6 +3,7 @@
  * counts as a deletion: its caller has replaced the value at its source.
  *
  * They are written before anything else as soon as that is possible. Until then reads of this process miss what they concern.
+ * A backlog that overflows no longer knows what has to go, and becomes the deletion of the whole cache.
  */
 import type { Database } from './database.js'
 import { deleteKey } from './entry-rows.js'
@@ -20,27 +21,31 @@ export class Backlog {
     'expire-tag': new Set<string>(),
   }
   #size = 0
-  #hasOverflowed = false
 
-  /** @param onOverflow - called once until the backlog was written */
-  constructor(private readonly onOverflow: () => void) {}
+  /**
+   * @param cachePrefix - what all names of the cache start with
+   * @param onOverflow - called once until the backlog was written
+   */
+  constructor(
+    private readonly cachePrefix: string,
+    private readonly onOverflow: () => void,
+  ) {}
 
   get isEmpty(): boolean {
     return this.#size === 0
   }
 
   add(kind: InvalidationKind | 'key', names: readonly string[]): void {
+    if (this.#names.prefix.has(this.cachePrefix)) return
     const own = this.#names[kind]
-    for (const name of names) {
-      if (own.has(name)) continue
-      if (this.#size < MAX_BACKLOG) {
-        own.add(name)
-        this.#size++
-      } else if (!this.#hasOverflowed) {
-        this.#hasOverflowed = true
-        this.onOverflow()
-      }
-    }
+    this.#size -= own.size
+    for (const name of names) own.add(name)
+    this.#size += own.size
+    if (this.#size <= MAX_BACKLOG) return
+    for (const each of Object.values(this.#names)) each.clear()
+    this.#names.prefix.add(this.cachePrefix)
+    this.#size = 1
+    this.onOverflow()
   }
 
   concerns(key: string, tags: readonly string[]): boolean {
@@ -63,7 +68,6 @@ export class Backlog {
         this.#size -= names.length
       }
     }
-    this.#hasOverflowed = false
   }
 }
 

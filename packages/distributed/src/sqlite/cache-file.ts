@@ -11,7 +11,7 @@ import { Database } from './database.js'
 import { type Connection, loadDriver } from './driver.js'
 import { asCacheError, fileError } from './errors.js'
 import type { Limits } from './limits.js'
-import { createTables, hasTables, PAGE_BYTES } from './schema.js'
+import { completeTables, hasTables, PAGE_BYTES } from './schema.js'
 
 export interface CacheFileOptions {
   /** Absolute. */
@@ -99,7 +99,7 @@ export class CacheFile {
       // Only a database without a page accepts these.
       if (isNew) connection.exec(`PRAGMA page_size = ${PAGE_BYTES}; PRAGMA auto_vacuum = INCREMENTAL`)
       configure(connection, path, limits)
-      if (isNew) createTables(connection, path)
+      completeTables(connection, path)
     } catch (error) {
       connection.close()
       throw error

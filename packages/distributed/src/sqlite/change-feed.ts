@@ -84,7 +84,7 @@ export class PollingFeed implements ChangeFeed {
       if (since === undefined || since < Math.max(horizon, rewriteHorizon))
         return { database, position, changes: undefined }
       const query = database.sql(`
-        SELECT kind, name FROM changes WHERE id > ?
+        SELECT kind, name FROM changes WHERE id > ? AND kind != 'load'
         UNION ALL SELECT 'key', key FROM entries WHERE id > ?
         UNION ALL SELECT 'key', key FROM rewrites JOIN entries ON id = entry WHERE rewrites.version > ?
         LIMIT ${MAX_CHANGES + 1}`)

@@ -6,7 +6,8 @@
  */
 import type { Database } from './database.js'
 
-export type ChangeKind = 'key' | 'tag' | 'prefix'
+/** `'load'` is the start of a forced load. It changes no entry, and only refuses the fills of earlier loads. */
+export type ChangeKind = 'key' | 'load' | 'tag' | 'prefix'
 
 /** How long a change is remembered, ms: as long as on Redis. A load that takes longer may not be stored. */
 const CHANGE_TTL = 300_000
@@ -35,7 +36,12 @@ export function rememberWrite(
 }
 
 /** Whether the key or tag has a change after `position`. */
-export function isChangedSince(database: Database, kind: 'key' | 'tag', name: string, position: number): boolean {
+export function isChangedSince(
+  database: Database,
+  kind: Exclude<ChangeKind, 'prefix'>,
+  name: string,
+  position: number,
+): boolean {
   return database.number('SELECT 1 FROM changes WHERE kind = ? AND name = ? AND id > ?', kind, name, position) === 1
 }
 

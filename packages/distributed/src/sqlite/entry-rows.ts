@@ -6,6 +6,7 @@ import { type Database, SEQUENCE } from './database.js'
 import type { Names } from './names.js'
 import { decodeRecord, encodeRecord } from './record.js'
 import { logRewrite } from './rewrites.js'
+import { PAGE_BYTES } from './schema.js'
 
 export interface Found extends Lookup {
   /** Numbers of the sequence only compare within one file. */
@@ -14,6 +15,8 @@ export interface Found extends Lookup {
   readonly id: number
   /** Of that row. */
   readonly version: number
+  /** The version that stored the row's value. A `touch` since then has not changed it. */
+  readonly valueVersion: number
   /** No change up to this number is newer than the read. */
   readonly position: number
   /** ms since the epoch. */
@@ -26,15 +29,18 @@ export interface Found extends Lookup {
 export interface NewRow {
   readonly key: string
   readonly record: Uint8Array
+  /** The record without its payload, if the payload is large. */
+  readonly head: Uint8Array | undefined
   readonly keptUntil: number
   readonly tags: readonly string[]
   /** About how much room it takes. */
   readonly bytes: number
 }
 
-/** What the row of a loaded value records for the other loads of its key. */
-export interface LoadOrigin {
-  readonly beganAt: number
+/** What the row of a loaded or touched value records for the loads of its key, because neither counts as a write. */
+export interface Origin {
+  /** When the load began; `null` for a touch. */
+  readonly beganAt: number | null
   readonly lastWrite: number
 }
 
@@ -45,33 +51,49 @@ export const OLD_ROW = 'id, key, written_at, length(record), version'
 type Columns = [
   id: number,
   version: number,
+  valueVersion: number,
   record: Uint8Array,
   staleSince: number | null,
   hasUnfinished: number,
   position: number,
 ]
 
-const COLUMNS = 'id, version, record, stale_since, EXISTS (SELECT 1 FROM unfinished)'
-const SELECT = `SELECT ${COLUMNS}, 0 AS position FROM entries WHERE key = ?`
-/** The second row is for an absent key. As a `LEFT JOIN` this takes three times as long in SQLite 3.54. */
-const SELECT_WITH_POSITION = `
-  SELECT ${COLUMNS}, (SELECT ${SEQUENCE} FROM state) FROM entries WHERE key = ?
-  UNION ALL SELECT 0, 0, NULL, NULL, 0, ${SEQUENCE} FROM state`
-const NO_ROW: Columns = [0, 0, new Uint8Array(), null, 0, 0]
+const VALUE_VERSION = 'iif(load_began_at IS NULL, coalesce(last_write, version), version)'
+const SELECT_WHOLE = selectsOf('record')
+const SELECT_HEAD = selectsOf('coalesce((SELECT head FROM heads WHERE entry = id AND of_version = version), record)')
+const NO_ROW: Columns = [0, 0, 0, new Uint8Array(), null, 0, 0]
+/** An entry with a longer payload gets a row in `heads`. */
+const LARGE_PAYLOAD = 2 * PAGE_BYTES
 /** The other columns and the index entry. */
 const ROW_BYTES = 32
 
 export interface FindOptions {
   /** Whether `position` has to be the present one, for a later fill or change. Otherwise it is the version of the row. */
   readonly withPosition?: boolean
-  /** An unfinished invalidation that is not to count. */
+  /** An unfinished deletion of a prefix that is not to count. */
   readonly ignoring?: number
+  /** Whether a large payload may be left out. */
+  readonly isHeadEnough?: boolean
+}
+
+export const HEAD_ONLY: FindOptions = { isHeadEnough: true }
+
+function selectsOf(record: string): { readonly plain: string; readonly withPosition: string } {
+  const columns = `id, version, ${VALUE_VERSION}, ${record}, stale_since, EXISTS (SELECT 1 FROM unfinished)`
+  return {
+    plain: `SELECT ${columns}, 0 AS position FROM entries WHERE key = ?`,
+    // The second row is for an absent key. As a `LEFT JOIN` this takes three times as long in SQLite 3.54.
+    withPosition: `
+      SELECT ${columns}, (SELECT ${SEQUENCE} FROM state) FROM entries WHERE key = ?
+      UNION ALL SELECT 0, 0, 0, NULL, NULL, 0, ${SEQUENCE} FROM state`,
+  }
 }
 
 /** What a key holds at `now`. One statement, unless an invalidation is unfinished. */
 export function findEntry(database: Database, key: string, now: number, options: FindOptions = {}): Found {
-  const row = database.sql(options.withPosition ? SELECT_WITH_POSITION : SELECT).get<Columns>(key) ?? NO_ROW
-  const [id, version, record, expiredByTag, hasUnfinished, sequence] = row
+  const select = options.isHeadEnough ? SELECT_HEAD : SELECT_WHOLE
+  const row = database.sql(options.withPosition ? select.withPosition : select.plain).get<Columns>(key) ?? NO_ROW
+  const [id, version, valueVersion, record, expiredByTag, hasUnfinished, sequence] = row
   const position = options.withPosition ? Math.max(sequence, database.uncommittedSequence) : version
   const absent: Found = {
     entry: undefined,
@@ -80,6 +102,7 @@ export function findEntry(database: Database, key: string, now: number, options:
     database,
     id,
     version,
+    valueVersion,
     position,
     readAt: now,
   }
@@ -98,7 +121,7 @@ export function findEntry(database: Database, key: string, now: number, options:
   if (now >= entry.expiresAt + entry.staleFor) return absent
   const isLive = expiredAt === undefined && now < entry.expiresAt
   const staleSince = isLive ? undefined : Math.min(expiredAt ?? now, entry.expiresAt, now)
-  return { entry, staleSince, error: undefined, database, id, version, position, readAt: now }
+  return { entry, staleSince, error: undefined, database, id, version, valueVersion, position, readAt: now }
 }
 
 export function liveEntryIn({ entry, staleSince }: Lookup): StoredEntry | undefined {
@@ -109,7 +132,9 @@ export function newRow(names: Names, key: string, entry: StoredEntry): NewRow {
   const record = encodeRecord(key, entry)
   const tags = entry.tags.map((tag) => names.stored(tag))
   const bytes = tags.reduce((sum, tag) => sum + rowBytes(tag, 0), rowBytes(key, record.length))
-  return { key, record, keptUntil: entry.expiresAt + entry.staleFor, tags, bytes }
+  const isLarge = entry.payload.length > LARGE_PAYLOAD
+  const head = isLarge ? encodeRecord(key, { ...entry, payload: new Uint8Array() }) : undefined
+  return { key, record, head, keptUntil: entry.expiresAt + entry.staleFor, tags, bytes }
 }
 
 export function rowBytes(key: string, recordBytes: number): number {
@@ -117,12 +142,12 @@ export function rowBytes(key: string, recordBytes: number): number {
 }
 
 /** Replaces what the key holds. An existing row is changed in its place: moving it would leave pages half empty. */
-export function storeRow(database: Database, row: NewRow, now: number, load?: LoadOrigin): void {
-  const { key, record, keptUntil, tags, bytes } = row
+export function storeRow(database: Database, row: NewRow, now: number, origin?: Origin): void {
+  const { key, record, head, keptUntil, tags, bytes } = row
   const version = database.nextVersion()
   const id = database.number('SELECT id FROM entries WHERE key = ?', key) ?? version
   const end = Number.isFinite(keptUntil) ? Math.ceil(keptUntil) : null
-  const [beganAt, lastWrite] = [load?.beganAt ?? null, load?.lastWrite ?? null]
+  const [beganAt, lastWrite] = [origin?.beganAt ?? null, origin?.lastWrite ?? null]
   if (id === version) {
     const insert = database.sql('INSERT INTO entries VALUES (?, ?, ?, ?, ?, NULL, ?, ?, ?)')
     insert.run(id, key, version, now, end, beganAt, lastWrite, record)
@@ -135,6 +160,7 @@ export function storeRow(database: Database, row: NewRow, now: number, load?: Lo
     database.sql('DELETE FROM tags WHERE entry = ?').run(id)
     logRewrite(database, version, id, now)
   }
+  if (head !== undefined) database.sql('INSERT OR REPLACE INTO heads VALUES (?, ?, ?)').run(id, version, head)
   for (const tag of tags) database.sql('INSERT OR IGNORE INTO tags VALUES (?, ?)').run(id, tag)
   database.storedBytes += bytes
 }
@@ -160,11 +186,10 @@ export function retireRow(
 function unfinishedFor(database: Database, { id, version }: Found, key: string, ignoring: number): [string, number][] {
   const query = database.sql(`
     SELECT kind, made_at FROM unfinished
-    WHERE id > ? AND id != ? AND CASE kind
-      WHEN 'prefix' THEN name = substr(?, 1, length(name))
-      ELSE EXISTS (SELECT 1 FROM tags WHERE entry = ? AND tag = name)
-    END`)
-  return query.all<[string, number]>(version, ignoring, key, id)
+    WHERE kind = 'prefix' AND name = substr(?, 1, length(name)) AND id > ? AND id != ?
+    UNION ALL SELECT kind, made_at FROM tags CROSS JOIN unfinished
+    WHERE entry = ? AND kind IN ('delete-tag', 'expire-tag') AND name = tag AND id > ?`)
+  return query.all<[string, number]>(key, version, ignoring, id, version)
 }
 
 function damaged({ path }: Database, key: string): CacheSerializationError {

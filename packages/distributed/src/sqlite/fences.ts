@@ -2,7 +2,7 @@
 import type { FillResult } from '../store/cache-store.js'
 import { isChangedSince, isPrefixDeletedSince } from './change-log.js'
 import type { Database } from './database.js'
-import { type Found, findEntry, type NewRow, storeRow } from './entry-rows.js'
+import { type FindOptions, type Found, findEntry, HEAD_ONLY, type NewRow, storeRow } from './entry-rows.js'
 
 /**
  * Stores the value of a load that began with `found`, unless the key has changed since. The fill of another load is no change: of two
@@ -21,7 +21,7 @@ export function fillRow(
   const [version, lastWrite, otherBeganAt] = query.get<[number, number, number | null]>(row.key) ?? [0, 0, null]
   const change = changeSince(database, row.key, tags, found, lastWrite)
   if (change !== undefined) return change
-  const isOvertaken = version > found.position && otherBeganAt! >= found.readAt
+  const isOvertaken = version > found.position && otherBeganAt !== null && otherBeganAt >= found.readAt
   if (!isOvertaken) storeRow(database, row, now, { lastWrite, beganAt: found.readAt })
   return 'stored'
 }
@@ -42,15 +42,22 @@ export function changeSince(
   if (found.database !== database) return 'changed'
   if (database.state.sequence === position) return undefined
   if (lastWrite > position || isRemovedSince(database, key, position)) return 'changed'
+  if (isChangedSince(database, 'load', key, position)) return 'changed'
   const isInvalidated =
     tags.some((tag) => isChangedSince(database, 'tag', tag, position)) || isPrefixDeletedSince(database, key, position)
   return isInvalidated ? 'invalidated' : undefined
 }
 
 /** What the key holds, if that is what was found: the same entry, no staler than it was, or still nothing. */
-export function findUnchanged(database: Database, key: string, found: Found, now: number): Found | undefined {
+export function findUnchanged(
+  database: Database,
+  key: string,
+  found: Found,
+  now: number,
+  options: FindOptions = HEAD_ONLY,
+): Found | undefined {
   if (found.database !== database) return undefined
-  const current = findEntry(database, key, now)
+  const current = findEntry(database, key, now, options)
   if (found.entry === undefined) {
     return current.version > found.position || isRemovedSince(database, key, found.position) ? undefined : current
   }

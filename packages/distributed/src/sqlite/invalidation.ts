@@ -23,6 +23,8 @@ export interface Step {
   readonly deleted: string[]
 }
 
+/** The tags that one commit takes. A longer list takes effect with several commits. */
+export const MAX_NAMES = 256
 /** For so long after a step others leave the next one to the same process, which reports the deleted keys, ms. */
 const CLAIM = 2000
 /** With a bare parameter, SQLite compiles the statement anew for each value. */
@@ -57,7 +59,7 @@ export function resume(database: Database, ids: readonly number[], now: number, 
   const budget = new StepBudget()
   const deleted: string[] = []
   let finished = 0
-  for (const id of ids) {
+  for (const id of ids.slice(0, MAX_NAMES)) {
     const task = database.sql(`SELECT ${TASK} FROM unfinished WHERE id = ?`).get<Task>(id)
     const resumeAt = task && advance(database, task, budget, now, listsKeys ? deleted : undefined)
     if (resumeAt !== undefined) {
@@ -106,7 +108,8 @@ function advancePrefix(
   )) {
     if (!budget.spend(recordBytes)) return key
     if (version > taskId) continue
-    if (deleted && liveEntryIn(findEntry(database, key, now, { ignoring: taskId }))) deleted.push(key)
+    if (deleted && liveEntryIn(findEntry(database, key, now, { ignoring: taskId, isHeadEnough: true })))
+      deleted.push(key)
     // The row leaves no trace of its own: the change of the prefix is newer, and covers its key.
     database.sql('DELETE FROM entries WHERE id = ?').run(id)
   }

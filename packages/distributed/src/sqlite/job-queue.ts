@@ -4,6 +4,7 @@
  * - The writes of one turn of the event loop share a transaction, and are answered after its commit.
  * - A read runs at once, unless it has to come after a write that waits.
  * - While another process has the lock, jobs wait on a timer until their deadlines. Reads of other keys go on.
+ * - Waiting behind the jobs of this process is no reason to fail: each commit gives the jobs that are left their time anew.
  */
 import { performance } from 'node:perf_hooks'
 import timers from 'node:timers'
@@ -17,8 +18,12 @@ import { PendingWrites, type Scope } from './pending-writes.js'
 
 export interface Job<R> extends Scope {
   readonly deadline: number
+  /** How long it waits for the lock after the latest commit of this process, also beyond its deadline, ms. */
+  readonly timeout?: number | undefined
   /** May be rolled back and run again, so it changes nothing but the database. */
   run(database: Database): R
+  /** For a read of keys: the tags whose invalidation would change its result. Without them it waits for that of any tag. */
+  tagsOf?(result: R): readonly string[] | undefined
   /** Called when it has failed for good, before any later job runs. */
   onFailure?(): void
 }
@@ -48,6 +53,9 @@ interface Queued {
   reject(error: unknown): void
 }
 
+/** In place of the result of a read that has to come after a write. */
+const MUST_WAIT = Symbol('must wait')
+
 // Taken now, so that fake timers in a user's test do not stop writes.
 const { setImmediate, setTimeout } = timers
 
@@ -74,6 +82,7 @@ export class JobQueue {
   #readsInARow = 0
   /** So many of the next jobs get a transaction each, to find out which of them fails. */
   #suspects = 0
+  #committedAt = Number.NEGATIVE_INFINITY
   #isClosed = false
 
   constructor(
@@ -85,11 +94,10 @@ export class JobQueue {
 
   /** A job of several statements has to use `Database.read`. */
   read<R>(job: Job<R>): Promise<R> {
-    if (this.#isClosed || this.#readsInARow++ >= MAX_READS_IN_A_ROW || this.#pending.overlaps(job)) {
-      return this.#enqueue(job, false)
-    }
+    if (this.#isClosed || this.#readsInARow++ >= MAX_READS_IN_A_ROW) return this.#enqueue(job, false)
     try {
-      return Promise.resolve(job.run(this.file.database()))
+      const result = this.#readBefore(this.#pending, job)
+      return result === MUST_WAIT ? this.#enqueue(job, false) : Promise.resolve(result)
     } catch (cause) {
       const error = this.file.failure(cause)
       return error.code === 'BUSY' ? this.#enqueue(job, false) : Promise.reject(error)
@@ -105,6 +113,15 @@ export class JobQueue {
     const ends = this.#queue.map((queued) => endOf(queued))
     this.#isClosed = true
     await Promise.all(ends)
+  }
+
+  /** Runs a read ahead of the writes that wait, unless one of them concerns it. */
+  #readBefore<R>(writes: PendingWrites, job: Job<R>): R | typeof MUST_WAIT {
+    if (writes.overlaps(job)) return MUST_WAIT
+    const result = job.run(this.file.database())
+    if (!writes.hasTags || job.keys === undefined) return result
+    const isConcerned = job.tagsOf?.(result)?.some((tag) => writes.hasTag(tag)) ?? true
+    return isConcerned ? MUST_WAIT : result
   }
 
   #enqueue<R>(job: Job<R>, isWrite: boolean): Promise<R> {
@@ -162,6 +179,7 @@ export class JobQueue {
     hooks.beforeBegin(database)
     const results = database.write(runJobs)
     hooks.afterCommit(database)
+    this.#committedAt = this.clock.now()
     return results
   }
 
@@ -171,13 +189,14 @@ export class JobQueue {
     const earlierWrites = new PendingWrites()
     let timeout: CacheError | undefined
     const jobs = this.#queue
+    const hasReads = jobs.some(({ isWrite }) => !isWrite)
     this.#queue = []
     for (const queued of jobs) {
       const { job, isWrite } = queued
-      if (!isWrite && !earlierWrites.overlaps(job) && this.#tryRead(queued)) continue
-      if (now < job.deadline) {
+      if (!isWrite && this.#tryRead(queued, earlierWrites)) continue
+      if (now < Math.max(job.deadline, this.#committedAt + (job.timeout ?? 0))) {
         this.#queue.push(queued)
-        if (isWrite) earlierWrites.add(job)
+        if (isWrite && hasReads) earlierWrites.add(job)
         continue
       }
       if (isWrite) this.#pending.delete(job)
@@ -187,10 +206,12 @@ export class JobQueue {
   }
 
   /** Returns whether the read is over. */
-  #tryRead({ job, resolve, reject }: Queued): boolean {
+  #tryRead({ job, resolve, reject }: Queued, earlierWrites: PendingWrites): boolean {
     if (!this.file.isOpen) return false
     try {
-      resolve(job.run(this.file.database()))
+      const result = this.#readBefore(earlierWrites, job)
+      if (result === MUST_WAIT) return false
+      resolve(result)
     } catch (cause) {
       const error = this.file.failure(cause)
       if (error.code === 'BUSY') return false

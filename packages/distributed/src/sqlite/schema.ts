@@ -1,5 +1,6 @@
 /**
- * The tables of a cache file. Files of this schema must open in every later release: a change needs a new version and a migration.
+ * The tables of a cache file. Files of this schema must open in every later release: a change needs a new version and a migration,
+ * unless the earlier releases can ignore it.
  *
  * Every change takes the next number of one *sequence*: a write as the version of its entry, a deletion or invalidation as the id of a
  * row in `changes`. So "has this changed since I read it?" is a comparison of numbers, and the rows after a number are what a near
@@ -27,7 +28,8 @@ const TABLES = `
     kept_until INTEGER,     -- its expiry plus its stale time; NULL for never
     stale_since INTEGER,    -- the first expireByTag that concerned it
     load_began_at INTEGER,  -- of a loaded value
-    last_write INTEGER,     -- of a loaded value: the key's latest version that was not loaded, or 0
+    last_write INTEGER,     -- of a loaded value: the key's latest version that was not loaded, or 0;
+                            -- after a touch: the version that stored the value
     record BLOB NOT NULL    -- last, so that the other columns can be read without a large value
   );
 
@@ -51,10 +53,10 @@ const TABLES = `
     made_at INTEGER NOT NULL
   );
 
-  -- The latest deletion of a key, and the latest invalidation of a tag or prefix.
+  -- The latest deletion and the latest forced load of a key, and the latest invalidation of a tag or prefix.
   CREATE TABLE changes (
     id INTEGER PRIMARY KEY,
-    kind TEXT NOT NULL,   -- key, tag or prefix
+    kind TEXT NOT NULL,   -- key, load, tag or prefix
     name TEXT NOT NULL,
     made_at INTEGER NOT NULL,
     cause TEXT,           -- for explain, of a key that was not deleted by its name: expired, evicted, or the tag
@@ -90,6 +92,18 @@ const TABLES = `
   PRAGMA user_version = ${SCHEMA_VERSION};
 `
 
+/** The first release of schema 1 does not know these. It keeps them valid all the same, so it can share a file that has them. */
+const ADDITIONS = `
+  -- A large record without its payload, because SQLite cannot read a part of a column. It counts only for the entry of that version.
+  CREATE TABLE IF NOT EXISTS heads (
+    entry INTEGER PRIMARY KEY REFERENCES entries ON DELETE CASCADE,
+    of_version INTEGER NOT NULL,
+    head BLOB NOT NULL
+  );
+
+  CREATE INDEX IF NOT EXISTS unfinished_by_name ON unfinished (kind, name);
+`
+
 /**
  * Whether the database has our tables; `false` if it is empty. Only reads.
  *
@@ -114,9 +128,11 @@ export function checkVersion(version: number, path: string): void {
   throw fileError(path, version > SCHEMA_VERSION ? 'NEWER_SCHEMA' : 'FILE_DAMAGED', cause)
 }
 
-/** Of several processes that find the file empty, one creates the tables. Closing the connection rolls a failure back. */
-export function createTables(connection: Connection, path: string): void {
+/** Creates the tables that are missing. Of several processes, one does it. Closing the connection rolls a failure back. */
+export function completeTables(connection: Connection, path: string): void {
+  if (connection.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'heads'").get() !== undefined) return
   connection.exec('BEGIN IMMEDIATE')
   if (!hasTables(connection, path)) connection.exec(TABLES)
+  connection.exec(ADDITIONS)
   connection.exec('COMMIT')
 }

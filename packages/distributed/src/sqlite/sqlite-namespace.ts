@@ -19,11 +19,21 @@ import type {
 import type { KeyReport, ReportOptions } from '../store/key-report.js'
 import type { Backlog } from './backlog.js'
 import type { CacheFile } from './cache-file.js'
+import { logChange } from './change-log.js'
 import type { Database } from './database.js'
-import { deleteKey, type Found, findEntry, liveEntryIn, type NewRow, newRow, storeRow } from './entry-rows.js'
+import {
+  deleteKey,
+  type Found,
+  findEntry,
+  HEAD_ONLY,
+  liveEntryIn,
+  type NewRow,
+  newRow,
+  storeRow,
+} from './entry-rows.js'
 import { changeSince, fillRow, findUnchanged } from './fences.js'
 import type { Housekeeping } from './housekeeping.js'
-import { type InvalidationKind, invalidate, resume, type Step } from './invalidation.js'
+import { type InvalidationKind, invalidate, MAX_NAMES, resume, type Step } from './invalidation.js'
 import type { JobQueue } from './job-queue.js'
 import { reportOnKey } from './key-report.js'
 import { releaseLease, takeLease } from './leases.js'
@@ -43,7 +53,6 @@ export interface SqliteContext {
 }
 
 const SCAN_STEP = 256
-const WITH_POSITION = { withPosition: true }
 
 const NEW_COUNTER: Omit<StoredEntry, 'payload' | 'expiresAt'> = {
   codec: NUMBER,
@@ -62,11 +71,12 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     private readonly names: Names,
   ) {}
 
-  read(name: string, { withValue, purpose, tags }: ReadOptions, { deadline }: StoreCall): Promise<Found> {
+  read(name: string, { withValue, purpose, tags, isForced }: ReadOptions, call: StoreCall): Promise<Found> {
     const { queue, backlog, housekeeping, now } = this.context
     const key = this.names.stored(name)
+    const options = { withPosition: purpose !== 'look', isHeadEnough: !withValue }
     const run = (database: Database): Found => {
-      const found = findEntry(database, key, now(), purpose === 'look' ? undefined : WITH_POSITION)
+      const found = findEntry(database, key, now(), options)
       if (tags !== undefined) found.callerTags = tags
       if (found.entry === undefined) return found
       if (!backlog.isEmpty && backlog.concerns(key, this.#storedTags(found.entry.tags))) {
@@ -75,15 +85,27 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       if (withValue) housekeeping.noteUse(found.id)
       return found
     }
-    return queue.read({ keys: [key], deadline, run })
+    // A load or a change that follows may store tags that are not known yet.
+    const tagsOf = (found: Found): string[] | undefined =>
+      purpose === 'look' || (purpose === 'load' && liveEntryIn(found) !== undefined)
+        ? this.#storedTags([...(found.entry?.tags ?? []), ...(tags ?? [])])
+        : undefined
+    const job = { keys: [key], deadline: call.deadline, run, tagsOf }
+    if (!isForced) return queue.read(job)
+    const beginLoad = (database: Database, at: number): Found => {
+      logChange(database, 'load', key, at)
+      return run(database)
+    }
+    // Without the lock the earlier loads are not refused, but the fill of this one still replaces their values.
+    return this.#change(key, call, beginLoad).catch(() => queue.read(job))
   }
 
-  async write(name: string, entry: StoredEntry, { deadline }: StoreCall): Promise<void> {
+  async write(name: string, entry: StoredEntry, { deadline, timeout }: StoreCall): Promise<void> {
     const { queue, backlog, now } = this.context
     const row = this.#rowOf(name, entry)
     const keys = [row.key]
     const onFailure = (): void => backlog.add('key', keys)
-    await queue.write({ keys, deadline, run: (database) => storeRow(database, row, now()), onFailure })
+    await queue.write({ keys, deadline, timeout, run: (database) => storeRow(database, row, now()), onFailure })
   }
 
   async fill(name: string, entry: StoredEntry, found: Found, call: StoreCall): Promise<FillResult> {
@@ -99,21 +121,21 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     try {
       // The row is that of the later read: a fill since then is the one of the very load that the caller could share.
       const key = this.names.stored(name)
-      return database.read(() => changeSince(database, key, tags, earlier, later.version)) !== undefined
+      return database.read(() => changeSince(database, key, tags, earlier, later.valueVersion)) !== undefined
     } catch {
       return false
     }
   }
 
-  remove(name: string, { deadline }: StoreCall): Promise<boolean> {
+  remove(name: string, { deadline, timeout }: StoreCall): Promise<boolean> {
     const { queue, backlog, now } = this.context
     const key = this.names.stored(name)
     const run = (database: Database): boolean => {
-      const found = findEntry(database, key, now())
+      const found = findEntry(database, key, now(), HEAD_ONLY)
       deleteKey(database, key, now())
       return liveEntryIn(found) !== undefined || found.error !== undefined
     }
-    return queue.write({ keys: [key], deadline, run, onFailure: () => backlog.add('key', [key]) })
+    return queue.write({ keys: [key], deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
   }
 
   async replace(name: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean> {
@@ -130,10 +152,12 @@ export class SqliteNamespace implements StoreNamespace<Found> {
   touch(name: string, lifetime: Lifetime, found: Found, call: StoreCall): Promise<boolean> {
     const key = this.names.stored(name)
     return this.#change(key, call, (database, now) => {
-      const current = findUnchanged(database, key, found, now)
+      const current = findUnchanged(database, key, found, now, { isHeadEnough: false })
       const entry = current && liveEntryIn(current)
-      if (entry !== undefined) storeRow(database, newRow(this.names, key, { ...entry, ...lifetime }), now)
-      return entry !== undefined
+      if (current === undefined || entry === undefined) return false
+      const origin = { beganAt: null, lastWrite: current.valueVersion }
+      storeRow(database, newRow(this.names, key, { ...entry, ...lifetime }), now, origin)
+      return true
     })
   }
 
@@ -155,7 +179,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
   async commit(
     reads: ReadonlyMap<string, Found>,
     writes: ReadonlyMap<string, StoredEntry | undefined>,
-    { deadline }: StoreCall,
+    { deadline, timeout }: StoreCall,
   ): Promise<readonly string[] | undefined> {
     const { names } = this
     const { queue, limits, file } = this.context
@@ -178,7 +202,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       }
       return undefined
     }
-    return queue.write({ keys: rows.map(({ key }) => key), deadline, run })
+    return queue.write({ keys: rows.map(({ key }) => key), deadline, timeout, run })
   }
 
   async invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void> {
@@ -186,12 +210,23 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     const [kind, names] = this.#targetOf(invalidation)
     const onDeleted = invalidation.kind === 'prefix' ? invalidation.onDeleted : undefined
     const listsKeys = onDeleted !== undefined
-    let step: Step = await queue.write({
-      prefix: kind === 'prefix' ? names[0] : this.names.ownPrefix,
-      deadline: call.deadline,
-      run: (database) => invalidate(database, kind, names, now(), listsKeys),
-      onFailure: () => backlog.add(kind, names),
-    })
+    const firstSteps: Promise<Step>[] = []
+    for (let at = 0; at < names.length; at += MAX_NAMES) {
+      const some = names.slice(at, at + MAX_NAMES)
+      const firstStep = queue.write({
+        ...(kind === 'prefix' ? { prefix: some[0] } : { tags: some }),
+        deadline: call.deadline,
+        timeout: call.timeout,
+        run: (database) => invalidate(database, kind, some, now(), listsKeys),
+        onFailure: () => backlog.add(kind, some),
+      })
+      firstSteps.push(firstStep)
+    }
+    const steps = await Promise.all(firstSteps)
+    let step: Step = {
+      unfinished: steps.flatMap((each) => each.unfinished),
+      deleted: steps.flatMap((each) => each.deleted),
+    }
     progress?.tookEffect()
     // The remaining steps free the room, and what half of the call's time is not enough for is left to housekeeping.
     const end = listsKeys ? Number.POSITIVE_INFINITY : call.deadline - call.timeout / 2
@@ -244,9 +279,13 @@ export class SqliteNamespace implements StoreNamespace<Found> {
   }
 
   /** A write that depends on what the key holds. If it fails, the key stays as it is. */
-  #change<R>(key: string, { deadline }: StoreCall, change: (database: Database, now: number) => R): Promise<R> {
+  #change<R>(
+    key: string,
+    { deadline, timeout }: StoreCall,
+    change: (database: Database, now: number) => R,
+  ): Promise<R> {
     const { queue, now } = this.context
-    return queue.write({ keys: [key], deadline, run: (database) => change(database, now()) })
+    return queue.write({ keys: [key], deadline, timeout, run: (database) => change(database, now()) })
   }
 
   /** @throws CacheValueError for an entry that would leave no room for others */

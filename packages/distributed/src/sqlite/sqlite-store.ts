@@ -37,7 +37,7 @@ export class SqliteStore implements CacheStore<Found> {
   constructor(parts: SqliteStoreParts) {
     const { limits, now, onError, clock = new LoopClock() } = parts
     const file = new CacheFile(parts, () => this.#background.start())
-    const backlog = new Backlog(() => onError(backlogFull(file.path)))
+    const backlog = new Backlog(new Names([parts.root]).treePrefix, () => onError(backlogFull(file.path)))
     const housekeeping = new Housekeeping(file, limits, backlog, now)
     const queue = new JobQueue(file, clock, housekeeping, parts.loop)
     this.clock = clock
@@ -70,6 +70,6 @@ export class SqliteStore implements CacheStore<Found> {
 }
 
 function backlogFull(path: string): CacheConnectionError {
-  const text = `more than ${MAX_BACKLOG} deletions and writes could not be made in the cache file ${path}, which is all that is queued, so it may return deleted or replaced values: call clear() when it can be written again`
+  const text = `more than ${MAX_BACKLOG} deletions and writes could not be made in the cache file ${path}, which is all that is queued, so the whole cache is cleared as soon as the file can be written again`
   return new CacheConnectionError(text, { node: path, code: 'QUEUE_FULL' })
 }

@@ -1,0 +1,182 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** Two clients of one file, where loads, lifetimes, invalidations and failures meet. */
+import { setImmediate } from 'node:timers/promises'
+import { ManualClock } from '@mtaio/core/testing'
+import { describe, expect, it } from 'vitest'
+import { deferred } from '../../../core/src/testing/contract/assert.js'
+import { numbered, openFile, openRaw, passSeconds, tempPath } from '../../test-support/cache-files.js'
+
+const down = () => Promise.reject(new Error('down'))
+
+function twoClients(options = {}) {
+  const [path, clock] = [tempPath(), new ManualClock()]
+  const open = () => openFile(path, { clock, operationTimeout: 2, ...options })
+  /** Makes the calls fail, because another program has the lock until their deadlines. Returns what gives the lock back. */
+  async function failing(calls: () => Promise<unknown>[]) {
+    const raw = openRaw(path)
+    raw.exec('BEGIN IMMEDIATE')
+    const ended = Promise.allSettled(calls())
+    let isOver = false
+    void ended.then(() => (isOver = true))
+    while (!isOver) await passSeconds(clock, 1)
+    expect(new Set((await ended).map(({ status }) => status))).toEqual(new Set(['rejected']))
+    return () => raw.exec('COMMIT')
+  }
+  return { a: open(), b: open(), path, clock, failing }
+}
+
+describe('a load', () => {
+  it.each(['first', 'last'])('loses to a later forced one, if it ends %s', async (when) => {
+    const { a, b, clock } = twoClients()
+    const [old, forced] = [deferred(), deferred()]
+    const loading = a.getOrSet('k', old.load)
+    await old.started
+    await clock.advance(1)
+    const refreshing = b.getOrSet('k', forced.load, { force: true })
+    await forced.started
+    const ends = [
+      { source: old, value: 'old', call: loading },
+      { source: forced, value: 'new', call: refreshing },
+    ]
+    for (const { source, value, call } of when === 'first' ? ends : ends.reverse()) {
+      source.resolve(value)
+      await call
+    }
+    expect(await a.get('k')).toBe('new')
+  })
+
+  it.each(['set', 'loaded'])('is stored although the %s entry gets new lifetimes meanwhile', async (how) => {
+    const { a, b, clock } = twoClients()
+    await (how === 'set' ? a.set('k', 'old', { sliding: 10 }) : a.getOrSet('k', () => 'old', { sliding: 10 }))
+    const source = deferred()
+    const refreshing = a.getOrSet('k', source.load, { force: true })
+    await source.started
+    await clock.advance(5000)
+    expect([await b.get('k'), await b.ttl('k'), await b.touch('k', 100)]).toEqual(['old', 10, true])
+    source.resolve('new')
+    await refreshing
+    expect(await b.get('k')).toBe('new')
+  })
+
+  it.each(['touched', 'expired'])('is refused after a write that has %s since', async (what) => {
+    const { a, b, clock } = twoClients()
+    const source = deferred()
+    const loading = a.getOrSet('k', source.load, { timeout: 60 })
+    await source.started
+    await b.set('k', 'new', 5)
+    await (what === 'touched' ? b.touch('k', 100) : passSeconds(clock, 33))
+    source.resolve('old')
+    await loading
+    expect(await b.get('k')).toBe(what === 'touched' ? 'new' : undefined)
+  })
+})
+
+describe('expire', () => {
+  it('is not lost to a touch', async () => {
+    const { a, b } = twoClients()
+    const keys = numbered('k', 20)
+    await a.setMany(keys.map((key) => [key, 1]))
+    await Promise.all(
+      keys.flatMap((key, i) => (i % 2 ? [a.expire(key), b.touch(key, 99)] : [a.touch(key, 99), b.expire(key)])),
+    )
+    expect(new Set((await a.getMany(keys)).values())).toEqual(new Set([undefined]))
+  })
+
+  it('does not bring back a stale entry that its tag removes', async () => {
+    const { a, b, clock } = twoClients()
+    await a.getOrSet('k', () => 'old', { ttl: 1, staleIfError: '1h', tags: ['t'] })
+    await clock.advance(2000)
+    await Promise.all([b.deleteByTag('t'), a.expire('k')])
+    await expect(a.getOrSet('k', down, { staleIfError: '1h' })).rejects.toThrow('down')
+  })
+
+  it('of one tag, twenty times, keeps the stale value', async () => {
+    const { a, b } = twoClients()
+    await a.getOrSet('k', () => 'old', { ttl: 60, staleIfError: '1h', tags: ['t'] })
+    for (let round = 0; round < 20; round++) await b.expireByTag('t')
+    expect(await a.getOrSet('k', down, { staleIfError: '1h' })).toBe('old')
+  })
+})
+
+describe('changes that could not be written', () => {
+  it('clear the cache, and no other in the file, when they are more than the queue holds', async () => {
+    const { a, b, path, clock, failing } = twoClients()
+    const neighbour = openFile(path, { clock, namespace: 'mtaio2' })
+    await Promise.all([a.set('first', 1), a.namespace('n').set('last', 1, { tags: ['t'] }), neighbour.set('k', 1)])
+    const unlock = await failing(() => [
+      a.deleteMany(['first', ...numbered('absent ', 10_000)]),
+      a.namespace('n').deleteByTag('t'),
+    ])
+    expect([await a.get('first'), await a.namespace('n').get('last')]).toEqual([undefined, undefined])
+    expect(a.errors).toMatchObject([{ code: 'QUEUE_FULL' }])
+    unlock()
+    await a.set('later', 1)
+    const values = [b.get('first'), b.namespace('n').get('last'), b.get('later'), neighbour.get('k')]
+    expect(await Promise.all(values)).toEqual([undefined, undefined, 1, 1])
+  })
+
+  it('are made up for, although another namespace was cleared meanwhile', async () => {
+    const { a, b, clock, failing } = twoClients()
+    await a.setMany([
+      ['key', 1],
+      ['p:1', 1],
+      ['tagged', 1, { tags: ['t'] }],
+      ['kept', 1],
+    ])
+    const unlock = await failing(() => [a.delete('key'), a.deleteByPrefix('p:'), a.deleteByTag('t')])
+    unlock()
+    await b.namespace('other').clear()
+    await passSeconds(clock, 2)
+    expect([...(await b.getMany(['key', 'p:1', 'tagged', 'kept'])).values()]).toEqual([
+      undefined,
+      undefined,
+      undefined,
+      1,
+    ])
+  })
+})
+
+it('a large setMany outlasts its deadline beside an occasional writer', async () => {
+  const { a, path, clock } = twoClients()
+  await a.start()
+  const raw = openRaw(path)
+  const writing = a.setMany(numbered('k', 80_000).map((key) => [key, 1]))
+  for (let round = 0; round < 5; round++) {
+    for (const before = raw.rows('entries'); raw.rows('entries') === before; ) await setImmediate()
+    raw.exec('BEGIN IMMEDIATE')
+    await passSeconds(clock, 1)
+    raw.exec('COMMIT')
+  }
+  await writing
+  expect(raw.rows('entries')).toBe(80_000)
+}, 120_000)
+
+it('100,000 tags are deleted in small commits, and entries without them are read meanwhile', async () => {
+  const { a, b, path } = twoClients()
+  const tags = numbered('t', 100_000)
+  await a.setMany([
+    ['last', 1, { tags: ['t99999'] }],
+    ['other', 1, { tags: ['other'] }],
+  ])
+  await a.setMany(numbered('k', 1000).map((key, i) => [key, 1, { tags: [`t${i % 3}`] }]))
+  const raw = openRaw(path)
+  const deleting = a.deleteByTag(tags)
+  const last = a.get('last')
+  await setImmediate()
+  expect([await b.get('other'), await b.get('k999')]).toEqual([1, undefined])
+  expect(raw.rows('changes')).toBeLessThan(50_000)
+  await deleting
+  expect([await last, raw.rows('entries'), raw.rows('unfinished')]).toEqual([undefined, 1, 0])
+}, 120_000)
+
+it('keys, has, ttl and delete do not read a large value', async () => {
+  const { a, b, path } = twoClients()
+  await a.set('k', 'v'.repeat(100_000), 60)
+  await a.touch('k', 30)
+  // Reading the record would now fail its checksum.
+  openRaw(path).exec('UPDATE entries SET record = zeroblob(100000)')
+  expect([(await b.keys().next()).value, await b.has('k'), await b.ttl('k')]).toEqual(['k', true, 30])
+  await expect(b.get('k')).rejects.toMatchObject({ code: 'FILE_DAMAGED' })
+  await a.set('k', 'small', 5)
+  expect([await b.ttl('k'), await b.delete('k'), openRaw(path).rows('heads')]).toEqual([5, true, 0])
+})
