@@ -19,8 +19,8 @@ export interface BackgroundParts {
 const PAUSE = { urgent: 5, unsaved: 200, idle: 1000 }
 /** How long a step waits for the lock, ms. */
 const LOCK_WAIT = 20
-/** How long closing goes on with housekeeping, ms. */
-const CLOSING_TIME = 250
+/** How long closing goes on with housekeeping, ms. A process that has cleared the cache may be the last one to use the file. */
+const CLOSING_TIME = { usual: 250, afterInvalidation: 30_000 }
 
 export class Background {
   #cancelTimer: CancelTimer | undefined
@@ -43,7 +43,7 @@ export class Background {
     const { clock, housekeeping } = this.parts
     this.#isClosed = true
     this.#cancelTimer?.()
-    const end = clock.now() + CLOSING_TIME
+    const end = clock.now() + (housekeeping.hasInvalidated ? CLOSING_TIME.afterInvalidation : CLOSING_TIME.usual)
     try {
       while (((await this.#step()) || (housekeeping.hasUnsavedUses && this.parts.file.isOpen)) && clock.now() < end);
     } catch {

@@ -1,6 +1,6 @@
 // @vitest-environment-options { "needsSqlite": true }
 import { randomBytes } from 'node:crypto'
-import { copyFileSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs'
+import { chmodSync, copyFileSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConnectionError, CacheSerializationError } from '@mtaio/exceptions'
@@ -29,14 +29,14 @@ function run(path: string, sql: string): void {
   raw.close()
 }
 
-async function expectRefusal(cache: SqliteCache & { errors: Error[] }, code: string): Promise<void> {
+async function expectRefusal(cache: SqliteCache & { errors: Error[] }, code: string, isOurs = false): Promise<void> {
   const calls = [
     () => cache.start(),
     () => cache.get('k1'),
     () => cache.set('k1', 1),
     () => cache.delete('k1'),
     () => cache.increment('n'),
-    () => cache.clear(),
+    () => (isOurs ? cache.deleteByPrefix('k') : cache.clear()),
     () => collect(cache.keys()),
     () => cache.transaction((txn) => txn.set('k1', 1)),
   ]
@@ -49,12 +49,12 @@ async function expectRefusal(cache: SqliteCache & { errors: Error[] }, code: str
   expect(cache.errors.at(-1)).toMatchObject(facts)
 }
 
-const FILES: [name: string, code: string, make: (path: string) => unknown][] = [
+const FILES: [name: string, code: string, make: (path: string) => unknown, isOurs?: boolean][] = [
   ['text', 'FILE_DAMAGED', (path) => writeFileSync(path, 'my notes\n')],
   ['one byte', 'FILE_DAMAGED', (path) => writeFileSync(path, '\n')],
   ['random bytes', 'FILE_DAMAGED', (path) => writeFileSync(path, randomBytes(50_000))],
-  ['half a cache', 'FILE_DAMAGED', (path) => fill(path).then(() => truncateSync(path, statSync(path).size / 2))],
-  ['zeroed pages', 'FILE_DAMAGED', (path) => fill(path).then(() => edit(path, (b) => b.fill(0, 80_000, 90_000)))],
+  ['half a cache', 'FILE_DAMAGED', (path) => fill(path).then(() => truncateSync(path, statSync(path).size / 2)), true],
+  ['zeroed pages', 'FILE_DAMAGED', (path) => fill(path).then(() => edit(path, (b) => b.fill(0, 80_000, 90_000))), true],
   ['a newer schema', 'NEWER_SCHEMA', (path) => fill(path).then(() => run(path, 'PRAGMA user_version = 2'))],
   ['other tables', 'FOREIGN_FILE', (path) => run(path, 'CREATE TABLE entries (id); PRAGMA user_version = 1')],
   ['another id and no table', 'FOREIGN_FILE', (path) => run(path, 'PRAGMA application_id = 7')],
@@ -70,12 +70,12 @@ const FILES: [name: string, code: string, make: (path: string) => unknown][] = [
   ],
 ]
 
-it.each(FILES)('a file with %s is refused as %s, and stays as it is', async (_name, code, make) => {
+it.each(FILES)('a file with %s is refused as %s, and stays as it is', async (_name, code, make, isOurs = false) => {
   const path = tempPath()
   await make(path)
   const before = readFileSync(path)
   const cache = openFile(path, { nearCache: true })
-  await expectRefusal(cache, code)
+  await expectRefusal(cache, code, isOurs)
   await cache.close()
   expect(readFileSync(path).equals(before)).toBe(true)
 })
@@ -119,7 +119,29 @@ it('damage in a file too large to be checked when it opens never gives a wrong v
     each.status === 'rejected' ? each.reason.code : each.value === textOf(keys[i]!),
   )
   expect(new Set(outcomes)).toEqual(new Set([true, 'FILE_DAMAGED']))
-  await expectRefusal(cache, 'FILE_DAMAGED')
+  await expectRefusal(cache, 'FILE_DAMAGED', true)
+})
+
+describe('clear starts anew in a damaged file that is ours', () => {
+  const damages: [name: string, entries: number, damage: (path: string) => void][] = [
+    ['eight pages', 300, (path) => edit(path, (bytes) => bytes.fill(0xa5, 8192, 40_960))],
+    ['the list of tables', 300, (path) => edit(path, (bytes) => bytes.fill(0xa5, 100, 4096))],
+    ['its second half', 300, (path) => truncateSync(path, statSync(path).size / 2)],
+    ['pages that only clear comes across', 20_000, (path) => edit(path, (b) => b.fill(0xa5, 3_000_000, 3_032_768))],
+  ]
+
+  it.each(damages)('without %s', async (_name, entries, damage) => {
+    const path = tempPath()
+    await fill(path, entries)
+    damage(path)
+    chmodSync(path, 0o660)
+    const [cache, other] = [openFile(path, { mustExist: true }), openFile(path)]
+    await other.start().catch(() => undefined)
+    await cache.clear()
+    await other.set('new', 1)
+    expect([await collect(cache.keys()), statSync(path).mode & 0o777]).toEqual([['new'], 0o660])
+    expect(openRaw(path).prepare('PRAGMA integrity_check').all()).toEqual([['ok']])
+  })
 })
 
 describe('while it is open', () => {

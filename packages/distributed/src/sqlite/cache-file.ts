@@ -1,17 +1,16 @@
 /**
- * The file at a path: opens it when it is first needed, creates it if it is missing, and gives it up when it is damaged or replaced.
- * Nothing is written to a file before it is known to be ours, and none is ever deleted.
- *
- * An existing file is only opened through SQLite: closing any other descriptor of it would drop all POSIX locks of this process on it.
+ * The file at a path: opens it when it is first needed, creates it if it is missing, follows the path when the file or its logs are
+ * deleted or replaced, and gives a damaged file up. Only a file that is ours is ever replaced with an empty one.
  */
-import { accessSync, closeSync, constants, existsSync, mkdirSync, openSync, realpathSync, statSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { existsSync, realpathSync, statSync } from 'node:fs'
+import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
 import { Database } from './database.js'
-import { type Connection, loadDriver } from './driver.js'
 import { asCacheError, fileError } from './errors.js'
+import { createFile, identityOf, LOG_SUFFIXES, statOf } from './file-system.js'
 import type { Limits } from './limits.js'
-import { completeTables, hasTables, PAGE_BYTES } from './schema.js'
+import { GUARD_SUFFIX, guarded } from './log-guard.js'
+import { checkFile, checkOwner, connect, hasOurHeader, isUsedWithoutLog, replaceWithEmpty } from './open-file.js'
 
 export interface CacheFileOptions {
   /** Absolute. */
@@ -20,33 +19,41 @@ export interface CacheFileOptions {
   readonly limits: Limits
 }
 
-/** Of pages, per connection. With SQLite's 2 MiB, the index of 100,000 keys does not fit. */
-const PAGE_CACHE_KIB = 16 * 1024
-/** Up to this size a file is checked as a whole when it is opened, which takes a few ms. Damage in a larger one shows when it is read. */
-const MAX_CHECKED_BYTES = 4 * 1024 * 1024
+interface OpenFile {
+  readonly database: Database
+  /** No other file can get these inodes while they are open. */
+  readonly inode: bigint | undefined
+  readonly logs: readonly { readonly path: string; readonly inode: bigint | undefined }[]
+}
+
 /** After these the file is left alone until it changes. */
 const LASTING_PROBLEMS: readonly string[] = ['FILE_DAMAGED', 'FOREIGN_FILE', 'NEWER_SCHEMA']
+/** How long the processes whose log was deleted get to copy it into the file, ms. An idle one looks at its files once per second. */
+const LOST_LOG_WAIT = 1250
 
 export class CacheFile {
   readonly path: string
-  #open: { readonly database: Database; readonly inode: bigint; readonly walPath: string } | undefined
+  /** Where the links in the path led when it was last opened. SQLite puts the logs there. */
+  realPath: string
+  #open: OpenFile | undefined
   #refusal: { readonly error: CacheError; readonly stamp: string } | undefined
+  /** The identity of a file that the next opening replaces with an empty one. */
+  #discarded: string | undefined
+  /** Since when others have been using the file without a log. */
+  #logLostAt: number | undefined
 
   /** @param onOpening - called before each attempt to open it */
   constructor(
     private readonly options: CacheFileOptions,
+    private readonly clock: Clock,
     private readonly onOpening: () => void,
   ) {
     this.path = options.path
+    this.realPath = options.path
   }
 
   get isOpen(): boolean {
     return this.#open !== undefined
-  }
-
-  /** The size of the write-ahead log of the open file. */
-  get walBytes(): number {
-    return statSync(this.#open!.walPath, { throwIfNoEntry: false })?.size ?? 0
   }
 
   /** @throws what `failure` has to be given */
@@ -68,100 +75,104 @@ export class CacheFile {
     return error
   }
 
-  /** If the file was deleted or replaced, others use a new one, and their deletions would never be seen here. */
+  /** If the file or its logs were deleted or replaced, other processes use new ones, and their changes would never be seen here. */
   closeIfReplaced(): void {
     if (this.#open === undefined) return
-    if (this.#open.inode !== statSync(this.path, { bigint: true, throwIfNoEntry: false })?.ino) this.close()
+    const { database, inode, logs } = this.#open
+    const isFileGone = statOf(this.path)?.ino !== inode
+    const lostLogs = logs.filter((log) => statOf(log.path)?.ino !== log.inode)
+    if (!isFileGone && lostLogs.length === 0) return
+    if (!isFileGone && lostLogs.some((log) => existsSync(log.path))) {
+      // Another program has begun a second log of the same file. Each of the two lacks deletions of the other.
+      this.discard()
+      this.database()
+      return
+    }
+    try {
+      // Only the processes that have this log open can still save its commits.
+      database.exec('PRAGMA wal_checkpoint(TRUNCATE)')
+    } finally {
+      this.#disconnect()
+    }
+  }
+
+  /** Closes the file, and has the next call start with an empty one. Returns `false`, and does nothing, unless the file is ours. */
+  discard(): boolean {
+    try {
+      const isOurs = this.#open === undefined ? hasOurHeader(this.path) : statOf(this.path)?.ino === this.#open.inode
+      if (!isOurs) return false
+    } catch {
+      return false
+    }
+    this.#disconnect()
+    this.#refusal = undefined
+    this.#discarded = identityOf(this.path)
+    return true
   }
 
   close(): void {
+    try {
+      this.closeIfReplaced()
+    } catch {
+      // The next process that opens the file meets the same trouble, and reports it.
+    }
+    this.#disconnect()
+  }
+
+  #disconnect(): void {
     const database = this.#open?.database
+    if (database === undefined) return
     this.#open = undefined
-    database?.close()
+    database.close()
+    try {
+      // This removes the logs of a file that was replaced, and the guard itself after the last connection.
+      if (existsSync(this.realPath + GUARD_SUFFIX)) guarded(this.realPath, () => undefined)
+    } catch {
+      // The process that has the guard, or the next one, does it.
+    }
   }
 
   #openNow(): Database {
-    const { path, mustExist, limits } = this.options
+    const { path, mustExist } = this.options
     if (!existsSync(path)) {
       if (mustExist) throw fileError(path, 'FILE_NOT_FOUND')
-      createEmptyFile(path)
+      createFile(path)
     }
-    // SQLite follows links, and puts the log beside their target.
     const realPath = realpathSync(path)
-    const walPath = `${realPath}-wal`
-    const { size, inode } = checkFile(path, realPath)
-    if (existsSync(walPath)) this.#checkOwnerWithoutWriting(realPath)
-    const connection = loadDriver()(realPath, false)
-    try {
-      const isNew = !hasTables(connection, path)
-      if (isNew && mustExist) throw fileError(path, 'FILE_NOT_FOUND')
-      if (!isNew && size <= MAX_CHECKED_BYTES) checkPages(connection, path)
-      // Only a database without a page accepts these.
-      if (isNew) connection.exec(`PRAGMA page_size = ${PAGE_BYTES}; PRAGMA auto_vacuum = INCREMENTAL`)
-      configure(connection, path, limits)
-      completeTables(connection, path)
-    } catch (error) {
-      connection.close()
-      throw error
-    }
-    this.#open = { database: new Database(path, connection), inode, walPath }
-    return this.#open.database
+    this.realPath = realPath
+    checkFile(path, realPath)
+    return guarded(realPath, (claimLogs) => {
+      const startsAnew = this.#discarded === identityOf(realPath) || this.#hasLostItsLog()
+      if (startsAnew) replaceWithEmpty(realPath)
+      this.#discarded = undefined
+      this.#logLostAt = undefined
+      const inode = statOf(realPath)?.ino
+      const database = new Database(path, connect(path, realPath, mustExist && !startsAnew))
+      try {
+        const logs = LOG_SUFFIXES.map((suffix) => ({ path: realPath + suffix, inode: statOf(realPath + suffix)?.ino }))
+        claimLogs()
+        this.#open = { database, inode, logs }
+        return database
+      } catch (error) {
+        database.close()
+        throw error
+      }
+    })
   }
 
-  /** A connection that may write copies the log into the file when it closes, also in the database of another application. */
-  #checkOwnerWithoutWriting(realPath: string): void {
-    let connection: Connection | undefined
-    try {
-      connection = loadDriver()(realPath, true)
-      hasTables(connection, this.path)
-    } catch (cause) {
-      const error = asCacheError(this.path, cause)
-      // A reader cannot do all that opening may need, such as rolling back a journal.
-      if (error.code !== 'FILE_NOT_WRITABLE') throw error
-    } finally {
-      connection?.close()
-    }
+  /**
+   * Whether the file lacks commits for good, because its log was deleted and the processes that have it open do not save it.
+   *
+   * @throws CacheConnectionError `'BUSY'` while they still may
+   */
+  #hasLostItsLog(): boolean {
+    const { path, realPath, clock } = this
+    if (!isUsedWithoutLog(path, realPath)) return false
+    this.#logLostAt ??= clock.now()
+    if (clock.now() < this.#logLostAt + LOST_LOG_WAIT) throw fileError(path, 'BUSY')
+    checkOwner(path, realPath)
+    return true
   }
-}
-
-/** For its owner only. SQLite gives the -wal and -shm files the permissions of this one. */
-function createEmptyFile(path: string): void {
-  mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
-  try {
-    closeSync(openSync(path, 'wx', 0o600))
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
-  }
-}
-
-function checkFile(path: string, realPath: string): { size: number; inode: bigint } {
-  const stats = statSync(realPath, { bigint: true })
-  if (!stats.isFile()) throw fileError(path, 'FILE_IO', new Error('it is a folder or a device, not a file'))
-  // SQLite takes a file of one byte for an empty one, and would overwrite it.
-  if (stats.size === 1n) throw fileError(path, 'FILE_DAMAGED')
-  // SQLite would open it for reading only. A cache that cannot delete must not answer either.
-  accessSync(realPath, constants.R_OK | constants.W_OK)
-  accessSync(dirname(realPath), constants.W_OK)
-  return { size: Number(stats.size), inode: stats.ino }
-}
-
-function checkPages(connection: Connection, path: string): void {
-  const [verdict] = connection.prepare('PRAGMA quick_check(1)').get<[string]>()!
-  if (verdict !== 'ok') throw fileError(path, 'FILE_DAMAGED', new Error(verdict.replaceAll('\n', ' ')))
-}
-
-function configure(connection: Connection, path: string, { wal }: Limits): void {
-  const [mode] = connection.prepare('PRAGMA journal_mode = WAL').get<[string]>()!
-  if (mode !== 'wal') throw fileError(path, 'FILE_IO', new Error('its file system has no shared memory for WAL mode'))
-  // With NORMAL a commit is handed to the operating system and not flushed: it survives the process, and only a power failure can undo it.
-  connection.exec(`
-    PRAGMA synchronous = NORMAL;
-    PRAGMA foreign_keys = ON;
-    PRAGMA temp_store = MEMORY;
-    PRAGMA cache_size = -${PAGE_CACHE_KIB};
-    PRAGMA wal_autocheckpoint = ${Math.floor(wal / PAGE_BYTES)};
-    PRAGMA journal_size_limit = ${Math.floor(wal * 1.25)};
-  `)
 }
 
 /** Differs once the file was changed or replaced. */

@@ -32,7 +32,7 @@ export class Database {
   #mustSaveState = false
   /** The sequence when this connection's latest write transaction began. */
   sequenceAtBegin = 0
-  /** About how much this connection has stored since it was opened. */
+  /** About how much this connection has stored, or tried to store, since it was opened. */
   storedBytes = 0
 
   constructor(

@@ -144,6 +144,7 @@ export function rowBytes(key: string, recordBytes: number): number {
 /** Replaces what the key holds. An existing row is changed in its place: moving it would leave pages half empty. */
 export function storeRow(database: Database, row: NewRow, now: number, origin?: Origin): void {
   const { key, record, head, keptUntil, tags, bytes } = row
+  database.storedBytes += bytes
   const version = database.nextVersion()
   const id = database.number('SELECT id FROM entries WHERE key = ?', key) ?? version
   const end = Number.isFinite(keptUntil) ? Math.ceil(keptUntil) : null
@@ -162,7 +163,6 @@ export function storeRow(database: Database, row: NewRow, now: number, origin?: 
   }
   if (head !== undefined) database.sql('INSERT OR REPLACE INTO heads VALUES (?, ?, ?)').run(id, version, head)
   for (const tag of tags) database.sql('INSERT OR IGNORE INTO tags VALUES (?, ?)').run(id, tag)
-  database.storedBytes += bytes
 }
 
 /** Deletes a key. That is a change also if it holds nothing. */

@@ -1,5 +1,7 @@
 /** What goes wrong with a file, as `CacheConnectionError`s that name it in their message and as `node`. */
+import { dirname } from 'node:path'
 import { CacheConnectionError, CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { freeBytesIn } from './file-system.js'
 
 const PROBLEMS = {
   BUSY: 'is locked by another process',
@@ -7,10 +9,12 @@ const PROBLEMS = {
   FILE_NOT_WRITABLE: 'cannot be opened for writing: this user needs to write to the file and to its folder',
   FILE_NOT_FOUND: 'does not exist, or holds no cache yet: check the path',
   FILE_DAMAGED:
-    'is damaged, or is no SQLite database: check the path; to start empty, delete it with its -wal and -shm files',
+    'is damaged, or is no SQLite database: check the path; to start empty, call clear(), or delete it with its -wal and -shm files',
   FOREIGN_FILE: 'is the database of another application: give the cache a file of its own',
   NEWER_SCHEMA: 'was written by a newer version of @mtaio/distributed: upgrade, or use another path',
   FILE_IO: 'cannot be read or written: check the path, the disk and its quota',
+  LOG_PINNED:
+    'has a log that grows without limit, because another program keeps a read transaction open: end that transaction, such as a backup or an sqlite3 shell',
 } as const
 
 export type FileProblem = keyof typeof PROBLEMS
@@ -36,6 +40,11 @@ const CAUSES: readonly (readonly [problem: FileProblem, name: string, number?: n
   ['FILE_DAMAGED', 'SQLITE_CONSTRAINT', 19],
 ]
 
+/** SQLite's code for a write that the system has refused for another reason than ENOSPC, such as a quota. */
+const IOERR_WRITE = 778
+/** Opening a file takes 32 KiB for the index of the log, and about as much for the tables. */
+const MIN_FREE_BYTES = 64 * 1024
+
 export function fileError(path: string, problem: FileProblem, cause?: unknown): CacheConnectionError {
   const detail = cause === undefined ? '' : ` (${(cause as Error).message})`
   const facts = { code: problem, node: path, cause }
@@ -48,7 +57,16 @@ export function asCacheError(path: string, cause: unknown): CacheError {
   // `node:sqlite` has the extended code as a number, `better-sqlite3` its name.
   const { errcode = 0, code } = cause as { errcode?: number; code?: unknown }
   const known = CAUSES.find(([, name, number]) => (errcode & 0xff) === number || String(code).startsWith(name))
-  return fileError(path, known?.[0] ?? 'FILE_IO', cause)
+  if (known !== undefined) return fileError(path, known[0], cause)
+  // SQLite reports an index of the log that cannot grow as an I/O error, whatever the reason.
+  const isIoError = (errcode & 0xff) === (IOERR_WRITE & 0xff) || String(code).startsWith('SQLITE_IOERR')
+  return fileError(path, isIoError && freeBytesIn(dirname(path)) < MIN_FREE_BYTES ? 'DISK_FULL' : 'FILE_IO', cause)
+}
+
+/** Whether less data may help: the disk is full, or a write was refused, which is how a quota shows. */
+export function mayLackRoom({ code, cause }: CacheError): boolean {
+  const driverError = cause as { errcode?: number; code?: unknown } | undefined
+  return code === 'DISK_FULL' || driverError?.errcode === IOERR_WRITE || driverError?.code === 'SQLITE_IOERR_WRITE'
 }
 
 export function lockedTooLong(path: string, cause: CacheError): CacheTimeoutError {

@@ -23,6 +23,9 @@ export class Eviction {
   /** Ids of entries. */
   readonly #unsaved = new Set<number>()
 
+  /** How many entries were evicted since the owner set this to 0. */
+  evicted = 0
+
   get hasUnsavedUses(): boolean {
     return this.#unsaved.size > 0
   }
@@ -63,6 +66,7 @@ export class Eviction {
         else if (version > rank) database.sql('INSERT OR REPLACE INTO uses VALUES (?, ?)').run(id, version)
         else {
           retireRow(database, [id, key, writtenAt, recordBytes, version], now, 'evicted')
+          this.evicted++
           bytesLeft -= rowBytes(key, recordBytes)
         }
       }

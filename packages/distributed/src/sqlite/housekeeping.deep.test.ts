@@ -1,6 +1,7 @@
 // @vitest-environment-options { "needsSqlite": true }
 import { randomBytes } from 'node:crypto'
-import { statSync } from 'node:fs'
+import { readdirSync, statSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheValueError } from '@mtaio/exceptions'
@@ -78,7 +79,7 @@ describe('the file and its log stay near maxBytes', () => {
     const cache = openFile(tempPath(), { maxBytes: MB })
     const half = randomBytes(MB / 2)
     await cache.set('k', 'kept')
-    await expect(cache.set('k', randomBytes(MB))).rejects.toBeInstanceOf(CacheValueError)
+    await expect(cache.set('large', randomBytes(MB))).rejects.toBeInstanceOf(CacheValueError)
     await expect(cache.transaction((txn) => txn.setMany({ a: half, b: half }))).rejects.toMatchObject({
       code: 'TOO_LARGE',
     })
@@ -230,4 +231,41 @@ describe('an invalidation of more entries than one commit removes', () => {
       expect(await collect(second.keys())).toEqual(['k997', 'k999'])
     },
   )
+})
+
+it('counts the entries that it evicts', async () => {
+  const cache = openFile(tempPath(), { maxBytes: MB })
+  await setAll(cache, numbered('k', 10_000))
+  const left = await countOf(cache, 'k')
+  expect([left < 5000, cache.getStats().evictions]).toEqual([true, 10_000 - left])
+})
+
+it('clear and close give the room back, however short the time of a call is', async () => {
+  const path = tempPath()
+  const writer = openFile(path, { maxBytes: 80 * MB })
+  await writer.setMany(numbered('k', 20_000).map((key) => [key, VALUE.repeat(15)]))
+  await writer.close()
+  expect(readdirSync(dirname(path))).toEqual(['cache.db', 'cache.db-reserve'])
+  // Every look at this clock takes 1 ms, as on a slow disk.
+  let now = 0
+  const cache = openFile(path, { clock: { now: () => now++ }, operationTimeout: '10ms' })
+  await cache.clear()
+  await cache.close()
+  expect([readdirSync(dirname(path)), statSync(path).size < MB / 2]).toEqual([['cache.db'], true])
+})
+
+it('a reader that keeps the log from shrinking is reported once, and the log is freed when it ends', async () => {
+  const [path, clock] = [tempPath(), new ManualClock()]
+  const cache = openFile(path, { clock, maxBytes: MB })
+  await cache.set('k', 1)
+  const raw = openRaw(path)
+  raw.exec('BEGIN')
+  raw.rows('entries')
+  await setAll(cache, numbered('k', 10_000))
+  await passSeconds(clock, 20)
+  expect(cache.errors).toMatchObject([{ code: 'LOG_PINNED', node: path }])
+  expect(bytesOnDisk(path)).toBeGreaterThan(3 * MB)
+  raw.exec('COMMIT')
+  await passSeconds(clock, 2)
+  expect(bytesOnDisk(path)).toBeLessThan(1.25 * MB)
 })

@@ -2,17 +2,21 @@
  * Keeps a file near its limit and free of what has ended. Part of that goes with the writes, so that it keeps up with any load and also
  * happens in a process that lives for a moment. The rest is done in steps that `background.ts` asks for.
  */
+import type { CacheError } from '@mtaio/exceptions'
 import type { Backlog } from './backlog.js'
 import type { CacheFile } from './cache-file.js'
 import { fitChanges, forgetOldChanges, hasOldChanges } from './change-log.js'
 import type { Database } from './database.js'
+import { DiskShare } from './disk-share.js'
 import type { OldRow } from './entry-rows.js'
+import { fileError, mayLackRoom } from './errors.js'
 import { Eviction } from './eviction.js'
 import { ExpirySweep, removeExpired } from './expiry.js'
 import { resume, unclaimedInvalidations } from './invalidation.js'
 import type { WriteHooks } from './job-queue.js'
 import { hasEndedLeases, removeEndedLeases } from './leases.js'
 import type { Limits } from './limits.js'
+import { LogSize } from './log-size.js'
 import { forgetRewrites, hasOldRewrites } from './rewrites.js'
 import { PAGE_BYTES } from './schema.js'
 
@@ -22,8 +26,18 @@ const FREE_STEP_BYTES = 256 * 1024
 const BYTES_PER_CANDIDATE = 32
 /** Free pages stay in the file for later writes, up to this many or an eighth of it. */
 const SPARE_PAGES = 64
-/** The log is looked at after so many commits, also if they stored nothing. */
-const COMMITS_PER_WAL_CHECK = 256
+/** The log needs this much room for a small commit. */
+const MIN_COMMIT_BYTES = 64 * 1024
+
+export interface HousekeepingParts {
+  readonly file: CacheFile
+  readonly limits: Limits
+  readonly backlog: Backlog
+  now(): number
+  onError(error: CacheError): void
+  /** Called after the commit that has evicted them. */
+  readonly onEvicted?: ((count: number) => void) | undefined
+}
 
 /** What a step has to do. */
 export interface Chores {
@@ -32,6 +46,8 @@ export interface Chores {
 }
 
 export class Housekeeping implements WriteHooks {
+  /** Whether this process has removed entries in bulk, and so owes the disk their room. */
+  hasInvalidated = false
   readonly #eviction = new Eviction()
   readonly #sweep = new ExpirySweep()
   /** `Database.storedBytes` when the transaction began, and when the size was last looked at. */
@@ -39,15 +55,15 @@ export class Housekeeping implements WriteHooks {
   #storedAtCheck = 0
   /** Only a process that stores evicts: a tool that looks into a file need not know its limit. */
   #mayBeTooLarge = false
-  #mustShrinkWal = false
-  #commitsSinceWalCheck = 0
+  /** The connection that the size of the log was set for. */
+  #configured: Database | undefined
+  readonly #disk: DiskShare
+  readonly #log: LogSize
 
-  constructor(
-    private readonly file: CacheFile,
-    private readonly limits: Limits,
-    private readonly backlog: Backlog,
-    private readonly now: () => number,
-  ) {}
+  constructor(private readonly parts: HousekeepingParts) {
+    this.#disk = new DiskShare(parts.file, parts.limits, parts.now)
+    this.#log = new LogSize(this.#disk, parts.onError)
+  }
 
   get hasUnsavedUses(): boolean {
     return this.#eviction.hasUnsavedUses
@@ -58,55 +74,92 @@ export class Housekeeping implements WriteHooks {
   }
 
   beforeBegin(database: Database): void {
-    if (!this.backlog.isEmpty) this.backlog.write(database, this.now())
+    const { backlog, now } = this.parts
+    if (this.#configured !== database) this.#disk.measure(database)
+    this.#configured = database
     this.#storedAtBegin = database.storedBytes
+    this.#eviction.evicted = 0
+    if (!backlog.isEmpty) backlog.write(database, now())
   }
 
   isFull(database: Database): boolean {
-    return database.storedBytes - this.#storedAtBegin > this.limits.wal / 4
+    return database.storedBytes - this.#storedAtBegin > this.#disk.limits.wal / 4
   }
 
   beforeCommit(database: Database): void {
     const isFirstWrite = this.#storedAtBegin === 0 && database.storedBytes > 0
     if (isFirstWrite) this.#storedAtCheck = 0
     const unchecked = database.storedBytes - this.#storedAtCheck
-    if (isFirstWrite || unchecked >= this.limits.unchecked) {
-      const now = this.now()
+    if (isFirstWrite || unchecked >= this.#disk.limits.unchecked) {
+      // A commit that cannot fit in both the log and the file would fill the disk before it fails.
+      if (2 * (database.storedBytes - this.#storedAtBegin) > this.#disk.roomBytes)
+        throw fileError(database.path, 'DISK_FULL')
+      const now = this.parts.now()
       this.#storedAtCheck = database.storedBytes
       this.#mayBeTooLarge = true
-      this.#commitsSinceWalCheck = COMMITS_PER_WAL_CHECK
+      this.#disk.measure(database)
+      this.#disk.keepReserve()
+      this.#log.checkAfterCommit()
       this.#tidy(database, this.#sweep.findExpired(database, now), now)
     }
     if (this.#mayBeTooLarge) this.#makeRoom(database, FREE_STEP_BYTES + 2 * Math.max(0, unchecked))
-    fitChanges(database, this.limits.changes)
+    fitChanges(database, this.#disk.limits.changes)
+  }
+
+  afterCommit(database: Database): void {
+    this.#countEvictions()
+    try {
+      this.#log.afterCommit(database)
+    } catch {
+      // The commit stands. The next write meets the same trouble, if it lasts, and reports it.
+    }
   }
 
   /**
-   * SQLite starts the log anew only if all of it was copied when a write begins. While several processes write without a pause that
-   * never happens, and the log would grow without end. A truncating checkpoint keeps the other writers out while it copies.
+   * Makes room after a failed transaction: gives the reserve up, and evicts until the log can be copied into the file and used again
+   * from its start. If not even an eviction can be committed, the cache starts anew, as it could otherwise never delete again.
    */
-  afterCommit(database: Database): void {
+  recover(): void {
+    const { file } = this.parts
+    const disk = this.#disk
+    disk.releaseReserve()
+    if (!file.isOpen) return
+    const database = file.database()
+    // A value is in the log and in the file for a moment. One that can never fit is no reason to evict.
+    const attempted = database.storedBytes - this.#storedAtBegin
+    const wanted = MIN_COMMIT_BYTES + (3 * attempted <= disk.roomBytes ? 2 * attempted : 0)
+    for (let isFirst = true; ; isFirst = false) {
+      const isCopied = this.#unlessFull(() => restartLog(database)) !== undefined
+      if (isFirst && !isCopied) disk.noteRefusedGrowth()
+      disk.measure(database)
+      this.#mayBeTooLarge ||= database.storedBytes > 0
+      if (isCopied && disk.freeBytes + disk.logBytes >= wanted) return
+      const hasShrunk = this.#unlessFull(() => this.#shrink(database))
+      if (hasShrunk) continue
+      if (!isCopied || hasShrunk === undefined) file.discard()
+      return
+    }
+  }
+
+  /** The last connection that closes copies the log into the file, which may shrink only then. */
+  afterClose(): void {
     try {
-      if (++this.#commitsSinceWalCheck > COMMITS_PER_WAL_CHECK) {
-        this.#commitsSinceWalCheck = 0
-        this.#mustShrinkWal ||= this.file.walBytes > 2 * this.limits.wal
-      }
-      if (this.#mustShrinkWal) this.#truncateWal(database)
+      if (this.#configured !== undefined) this.#disk.dropNeedlessReserve()
     } catch {
-      // The commit stands. The next write meets the same trouble, if it lasts, and reports it.
-      this.#mustShrinkWal = false
+      // The next process that tidies up removes it.
     }
   }
 
   /** Looks for work without taking the write lock; `undefined` if there is none. */
   findChores(database: Database): Chores | undefined {
-    const now = this.now()
+    const now = this.parts.now()
     database.checkVersion()
     const expired = this.#sweep.findExpired(database, now)
     const isDue =
       expired.length > 0 ||
       this.hasUnsavedUses ||
-      !this.backlog.isEmpty ||
+      !this.parts.backlog.isEmpty ||
+      this.#log.isTooLong ||
       hasEndedLeases(database, now) ||
       hasOldRewrites(database, now)
     return isDue || this.#hasUrgentWork(database, now) ? { database, expired } : undefined
@@ -114,14 +167,16 @@ export class Housekeeping implements WriteHooks {
 
   /** Takes one step in a write transaction. Returns whether the next one should follow at once. */
   doChores(database: Database, chores: Chores): boolean {
-    const now = this.now()
+    const now = this.parts.now()
     const hasMoreExpired = this.#tidy(database, chores.database === database ? chores.expired : [], now)
     const surplus = surplusPages(database)
     if (surplus > 0) {
       releasePages(database, Math.min(surplus + SPARE_PAGES, FREE_STEP_BYTES / PAGE_BYTES))
       // The file gets shorter with a checkpoint.
-      this.#mustShrinkWal ||= surplusPages(database) <= 0
+      if (surplusPages(database) <= 0) this.#log.shrinkAfterCommit()
     }
+    this.#log.checkAfterCommit()
+    this.#disk.dropNeedlessReserve()
     return hasMoreExpired || this.#hasUrgentWork(database, now)
   }
 
@@ -135,18 +190,18 @@ export class Housekeeping implements WriteHooks {
     this.#eviction.saveUses(database)
     resume(database, unclaimedInvalidations(database, now), now)
     forgetOldChanges(database, now)
-    forgetRewrites(database, this.limits.rewrites, now)
+    forgetRewrites(database, this.#disk.limits.rewrites, now)
     removeEndedLeases(database, now)
     return removeExpired(database, expired, now)
   }
 
   #makeRoom(database: Database, maxBytes: number): void {
-    const { used } = this.limits
+    const { used } = this.#disk.limits
     const excess = (): number => (pageCount(database) - freePages(database)) * PAGE_BYTES - used
     const wanted = excess()
     let isDone = wanted <= maxBytes
     if (wanted > 0) {
-      const now = this.now()
+      const now = this.parts.now()
       // What is invalidated already goes before what is live.
       const invalidated = unclaimedInvalidations(database, now)
       if (invalidated.length > 0) resume(database, invalidated, now)
@@ -155,17 +210,46 @@ export class Housekeeping implements WriteHooks {
     }
     // A large value makes the file grow before room is made for it.
     const overshoot = Math.min(pageCount(database) * PAGE_BYTES - used, freePages(database) * PAGE_BYTES)
-    if (overshoot > this.limits.wal / 2) {
+    if (overshoot > this.#disk.limits.wal / 2) {
       releasePages(database, Math.ceil(Math.min(overshoot, maxBytes) / PAGE_BYTES))
       isDone &&= overshoot <= maxBytes
     }
     this.#mayBeTooLarge = !isDone
   }
 
-  /** It does not wait for other processes, and is tried again after the next commit. */
-  #truncateWal(database: Database): void {
-    this.#mustShrinkWal = database.number('PRAGMA wal_checkpoint(TRUNCATE)') !== 0
+  /** Evicts some entries, and gives their pages back. Returns whether it has found any. */
+  #shrink(database: Database): boolean {
+    const bytes = Math.min(FREE_STEP_BYTES, this.#disk.limits.wal / 4)
+    this.#eviction.evicted = 0
+    const hasShrunk = database.write(() => {
+      const [before, now] = [pageCount(database), this.parts.now()]
+      if (freePages(database) * PAGE_BYTES < bytes) this.#eviction.evict(database, bytes, Number.POSITIVE_INFINITY, now)
+      releasePages(database, Math.ceil(bytes / PAGE_BYTES))
+      return this.#eviction.evicted > 0 || pageCount(database) < before
+    })
+    this.#countEvictions()
+    return hasShrunk
   }
+
+  /** Returns `undefined` if the step fails for lack of room. */
+  #unlessFull(step: () => boolean): boolean | undefined {
+    try {
+      return step()
+    } catch (cause) {
+      if (mayLackRoom(this.parts.file.failure(cause))) return undefined
+      throw cause
+    }
+  }
+
+  #countEvictions(): void {
+    if (this.#eviction.evicted > 0) this.parts.onEvicted?.(this.#eviction.evicted)
+  }
+}
+
+/** Copies the log into the file. Unlike a truncation, this keeps the log's room on the disk for the next commits. */
+function restartLog(database: Database): true {
+  if (database.number('PRAGMA wal_checkpoint(RESTART)') !== 0) throw fileError(database.path, 'BUSY')
+  return true
 }
 
 function pageCount(database: Database): number {

@@ -2,8 +2,8 @@
  * Decides when the work on a file runs. SQLite's calls are synchronous, so this is what keeps them from holding the event loop.
  *
  * - The writes of one turn of the event loop share a transaction, and are answered after its commit.
- * - A read runs at once, unless it has to come after a write that waits.
- * - While another process has the lock, jobs wait on a timer until their deadlines. Reads of other keys go on.
+ * - A read runs at once. The front holds it back until the earlier writes of its key are answered.
+ * - While another process has the lock, writes wait on a timer until their deadlines. Reads go on.
  * - Waiting behind the jobs of this process is no reason to fail: each commit gives the jobs that are left their time anew.
  */
 import { performance } from 'node:perf_hooks'
@@ -13,17 +13,14 @@ import { closedError } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
 import type { CacheFile } from './cache-file.js'
 import type { Database } from './database.js'
-import { lockedTooLong } from './errors.js'
-import { PendingWrites, type Scope } from './pending-writes.js'
+import { lockedTooLong, mayLackRoom } from './errors.js'
 
-export interface Job<R> extends Scope {
+export interface Job<R> {
   readonly deadline: number
   /** How long it waits for the lock after the latest commit of this process, also beyond its deadline, ms. */
   readonly timeout?: number | undefined
   /** May be rolled back and run again, so it changes nothing but the database. */
   run(database: Database): R
-  /** For a read of keys: the tags whose invalidation would change its result. Without them it waits for that of any tag. */
-  tagsOf?(result: R): readonly string[] | undefined
   /** Called when it has failed for good, before any later job runs. */
   onFailure?(): void
 }
@@ -36,6 +33,8 @@ export interface WriteHooks {
   beforeCommit(database: Database): void
   /** Never throws. */
   afterCommit(database: Database): void
+  /** Called after a failure that may be for lack of room on the disk. */
+  recover(): void
 }
 
 /** The event loop, as far as the queue depends on it. A simulation brings its own. */
@@ -53,9 +52,6 @@ interface Queued {
   reject(error: unknown): void
 }
 
-/** In place of the result of a read that has to come after a write. */
-const MUST_WAIT = Symbol('must wait')
-
 // Taken now, so that fake timers in a user's test do not stop writes.
 const { setImmediate, setTimeout } = timers
 
@@ -66,6 +62,8 @@ const MAX_BATCH_TIME = 10
 const MAX_READS_IN_A_ROW = 256
 /** Between two attempts to get the lock, ms. SQLite has no queue for it, so whoever pauses longer than the others starves. */
 const MAX_PAUSE = 4
+/** Each transaction checks that the path still leads to the open file. Reads in a row check after so many ms, as that costs more than a read. */
+const PATH_CHECK_PAUSE = 1
 
 const REAL_LOOP: EventLoop = {
   now: performance.now.bind(performance),
@@ -77,11 +75,13 @@ const REAL_LOOP: EventLoop = {
 
 export class JobQueue {
   #queue: Queued[] = []
-  readonly #pending = new PendingWrites()
   #isScheduled = false
   #readsInARow = 0
   /** So many of the next jobs get a transaction each, to find out which of them fails. */
   #suspects = 0
+  /** Whether room was made for the first jobs already. */
+  #hasRecovered = false
+  #pathCheckDueAt = Number.NEGATIVE_INFINITY
   #committedAt = Number.NEGATIVE_INFINITY
   #isClosed = false
 
@@ -96,11 +96,10 @@ export class JobQueue {
   read<R>(job: Job<R>): Promise<R> {
     if (this.#isClosed || this.#readsInARow++ >= MAX_READS_IN_A_ROW) return this.#enqueue(job, false)
     try {
-      const result = this.#readBefore(this.#pending, job)
-      return result === MUST_WAIT ? this.#enqueue(job, false) : Promise.resolve(result)
+      return Promise.resolve(this.#readNow(job))
     } catch (cause) {
       const error = this.file.failure(cause)
-      return error.code === 'BUSY' ? this.#enqueue(job, false) : Promise.reject(error)
+      return error.code === 'BUSY' || error.code === 'DISK_FULL' ? this.#enqueue(job, false) : Promise.reject(error)
     }
   }
 
@@ -115,20 +114,19 @@ export class JobQueue {
     await Promise.all(ends)
   }
 
-  /** Runs a read ahead of the writes that wait, unless one of them concerns it. */
-  #readBefore<R>(writes: PendingWrites, job: Job<R>): R | typeof MUST_WAIT {
-    if (writes.overlaps(job)) return MUST_WAIT
-    const result = job.run(this.file.database())
-    if (!writes.hasTags || job.keys === undefined) return result
-    const isConcerned = job.tagsOf?.(result)?.some((tag) => writes.hasTag(tag)) ?? true
-    return isConcerned ? MUST_WAIT : result
+  #readNow<R>(job: Job<R>): R {
+    const now = this.loop.now()
+    if (now >= this.#pathCheckDueAt) {
+      this.file.closeIfReplaced()
+      this.#pathCheckDueAt = now + PATH_CHECK_PAUSE
+    }
+    return job.run(this.file.database())
   }
 
   #enqueue<R>(job: Job<R>, isWrite: boolean): Promise<R> {
     if (this.#isClosed) return Promise.reject(closedError())
     return new Promise((resolve, reject) => {
       this.#queue.push({ job, isWrite, resolve: resolve as Queued['resolve'], reject })
-      if (isWrite) this.#pending.add(job)
       if (this.#isScheduled) return
       this.#isScheduled = true
       this.loop.schedule(this.#turn, false)
@@ -137,6 +135,7 @@ export class JobQueue {
 
   readonly #turn = (): void => {
     this.#readsInARow = 0
+    this.#pathCheckDueAt = Number.NEGATIVE_INFINITY
     const isLocked = this.#runBatch()
     this.#isScheduled = this.#queue.length > 0
     if (this.#isScheduled) this.loop.schedule(this.#turn, isLocked)
@@ -149,7 +148,8 @@ export class JobQueue {
       const results = this.#transact(batch)
       for (const [index, queued] of this.#shift(results.length).entries()) queued.resolve(results[index])
     } catch (cause) {
-      const error = this.file.failure(cause)
+      const error = this.#afterRecovery(this.file.failure(cause))
+      if (error === undefined) return false
       if (error.code === 'BUSY') {
         this.#goOnWithoutLock(error)
         return true
@@ -160,9 +160,24 @@ export class JobQueue {
     return false
   }
 
+  /** Makes room on a full disk, once. Returns the error that stands; `undefined` if the jobs are to run again. */
+  #afterRecovery(error: CacheError): CacheError | undefined {
+    if (this.#hasRecovered || !mayLackRoom(error)) return error
+    try {
+      this.hooks.recover()
+    } catch (cause) {
+      return this.file.failure(cause)
+    }
+    // Any other refusal may also be a failing disk, which the caller has to hear of.
+    if (error.code !== 'DISK_FULL') return error
+    this.#hasRecovered = true
+    return undefined
+  }
+
   /** Returns the results of as many jobs as it had time for, at least one. */
   #transact(batch: readonly Queued[]): unknown[] {
     const { hooks, loop } = this
+    this.file.closeIfReplaced()
     const database = this.file.database()
     const hasWrites = batch.some(({ isWrite }) => isWrite)
     const runJobs = (): unknown[] => {
@@ -183,35 +198,29 @@ export class JobQueue {
     return results
   }
 
-  /** Ends the jobs whose time is over, and runs the reads that need not wait. */
+  /** Ends the jobs whose time is over, and runs the reads. */
   #goOnWithoutLock(busy: CacheError): void {
     const now = this.clock.now()
-    const earlierWrites = new PendingWrites()
     let timeout: CacheError | undefined
     const jobs = this.#queue
-    const hasReads = jobs.some(({ isWrite }) => !isWrite)
     this.#queue = []
     for (const queued of jobs) {
       const { job, isWrite } = queued
-      if (!isWrite && this.#tryRead(queued, earlierWrites)) continue
+      if (!isWrite && this.#tryRead(queued)) continue
       if (now < Math.max(job.deadline, this.#committedAt + (job.timeout ?? 0))) {
         this.#queue.push(queued)
-        if (isWrite && hasReads) earlierWrites.add(job)
         continue
       }
-      if (isWrite) this.#pending.delete(job)
       timeout ??= lockedTooLong(this.file.path, busy)
       fail(queued, timeout)
     }
   }
 
   /** Returns whether the read is over. */
-  #tryRead({ job, resolve, reject }: Queued, earlierWrites: PendingWrites): boolean {
+  #tryRead({ job, resolve, reject }: Queued): boolean {
     if (!this.file.isOpen) return false
     try {
-      const result = this.#readBefore(earlierWrites, job)
-      if (result === MUST_WAIT) return false
-      resolve(result)
+      resolve(this.#readNow(job))
     } catch (cause) {
       const error = this.file.failure(cause)
       if (error.code === 'BUSY') return false
@@ -222,8 +231,8 @@ export class JobQueue {
 
   #shift(count: number): Queued[] {
     const first = this.#queue.splice(0, count)
-    for (const { job, isWrite } of first) if (isWrite) this.#pending.delete(job)
     this.#suspects = Math.max(0, this.#suspects - count)
+    this.#hasRecovered = false
     return first
   }
 }

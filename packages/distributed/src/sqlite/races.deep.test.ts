@@ -151,7 +151,7 @@ it('a large setMany outlasts its deadline beside an occasional writer', async ()
   expect(raw.rows('entries')).toBe(80_000)
 }, 120_000)
 
-it('100,000 tags are deleted in small commits, and entries without them are read meanwhile', async () => {
+it('100,000 tags are deleted in small commits, and other clients read meanwhile', async () => {
   const { a, b, path } = twoClients()
   const tags = numbered('t', 100_000)
   await a.setMany([

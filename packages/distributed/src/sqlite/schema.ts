@@ -18,6 +18,7 @@ import { fileError } from './errors.js'
 const APPLICATION_ID = 0x6d746169
 export const SCHEMA_VERSION = 1
 export const PAGE_BYTES = 4096
+export const HEADER_BYTES = 100
 
 const TABLES = `
   CREATE TABLE entries (
@@ -119,6 +120,11 @@ export function hasTables(connection: Connection, path: string): boolean {
   if (application !== APPLICATION_ID) throw fileError(path, 'FOREIGN_FILE')
   checkVersion(version, path)
   return true
+}
+
+/** Whether the first bytes of a file are those of a cache of this schema (https://sqlite.org/fileformat2.html, section 1.3). */
+export function isOurHeader(header: Buffer): boolean {
+  return header.readUInt32BE(68) === APPLICATION_ID && header.readUInt32BE(60) === SCHEMA_VERSION
 }
 
 /** @throws CacheConnectionError unless it is the one that this release writes */

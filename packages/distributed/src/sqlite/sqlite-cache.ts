@@ -31,7 +31,10 @@ export class SqliteCache<T = any> extends SharedCacheBase<T> {
     if (checked.isEnabled) loadDriver()
     const now = epochTimeOf(options.clock)
     const onError = (error: unknown): void => root.state.reporter.report(error)
-    const store = new SqliteStore({ path, mustExist, limits, clock, now, onError, root: namespace })
+    const onEvicted = (count: number): void => {
+      root.state.reporter.counts.evictions += count
+    }
+    const store = new SqliteStore({ path, mustExist, limits, clock, now, onError, onEvicted, root: namespace })
     const root: FrontDependencies<T> = rootOf<T>({
       kind: 'SqliteCache',
       store,

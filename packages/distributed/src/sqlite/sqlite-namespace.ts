@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '@mtaio/core'
 import { quoted } from '@mtaio/core/engine'
-import { CacheTransactionError, CacheValueError } from '@mtaio/exceptions'
+import { type CacheError, CacheTransactionError, CacheValueError } from '@mtaio/exceptions'
 import { NUMBER } from '../codec/encoded.js'
 import { asBuffer } from '../codec/utf8.js'
 import type {
@@ -85,33 +85,27 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       if (withValue) housekeeping.noteUse(found.id)
       return found
     }
-    // A load or a change that follows may store tags that are not known yet.
-    const tagsOf = (found: Found): string[] | undefined =>
-      purpose === 'look' || (purpose === 'load' && liveEntryIn(found) !== undefined)
-        ? this.#storedTags([...(found.entry?.tags ?? []), ...(tags ?? [])])
-        : undefined
-    const job = { keys: [key], deadline: call.deadline, run, tagsOf }
+    const job = { deadline: call.deadline, run }
     if (!isForced) return queue.read(job)
     const beginLoad = (database: Database, at: number): Found => {
       logChange(database, 'load', key, at)
       return run(database)
     }
     // Without the lock the earlier loads are not refused, but the fill of this one still replaces their values.
-    return this.#change(key, call, beginLoad).catch(() => queue.read(job))
+    return this.#change(call, beginLoad).catch(() => queue.read(job))
   }
 
   async write(name: string, entry: StoredEntry, { deadline, timeout }: StoreCall): Promise<void> {
     const { queue, backlog, now } = this.context
     const row = this.#rowOf(name, entry)
-    const keys = [row.key]
-    const onFailure = (): void => backlog.add('key', keys)
-    await queue.write({ keys, deadline, timeout, run: (database) => storeRow(database, row, now()), onFailure })
+    const onFailure = (): void => backlog.add('key', [row.key])
+    await queue.write({ deadline, timeout, run: (database) => storeRow(database, row, now()), onFailure })
   }
 
   async fill(name: string, entry: StoredEntry, found: Found, call: StoreCall): Promise<FillResult> {
     const row = this.#rowOf(name, entry)
     const tags = [...row.tags, ...this.#storedTags(found.entry?.tags)]
-    return this.#change(row.key, call, (database, now) => fillRow(database, row, tags, found, now))
+    return this.#change(call, (database, now) => fillRow(database, row, tags, found, now))
   }
 
   hasChanged(name: string, earlier: Found, later: Found): boolean {
@@ -135,13 +129,13 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       deleteKey(database, key, now())
       return liveEntryIn(found) !== undefined || found.error !== undefined
     }
-    return queue.write({ keys: [key], deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
+    return queue.write({ deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
   }
 
   async replace(name: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean> {
     const key = this.names.stored(name)
     const row = entry && this.#rowOf(name, entry)
-    return this.#change(key, call, (database, now) => {
+    return this.#change(call, (database, now) => {
       if (findUnchanged(database, key, found, now) === undefined) return false
       if (row === undefined) deleteKey(database, key, now)
       else storeRow(database, row, now)
@@ -151,7 +145,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
 
   touch(name: string, lifetime: Lifetime, found: Found, call: StoreCall): Promise<boolean> {
     const key = this.names.stored(name)
-    return this.#change(key, call, (database, now) => {
+    return this.#change(call, (database, now) => {
       const current = findUnchanged(database, key, found, now, { isHeadEnough: false })
       const entry = current && liveEntryIn(current)
       if (current === undefined || entry === undefined) return false
@@ -163,7 +157,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
 
   increment(name: string, by: number, expiresAt: number, call: StoreCall): Promise<Counter | undefined> {
     const key = this.names.stored(name)
-    return this.#change(key, call, (database, now) => {
+    return this.#change(call, (database, now) => {
       const found = findEntry(database, key, now)
       const before = liveEntryIn(found)
       const value = (before === undefined ? 0 : numberIn(before)) + by
@@ -202,11 +196,24 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       }
       return undefined
     }
-    return queue.write({ keys: rows.map(({ key }) => key), deadline, timeout, run })
+    return queue.write({ deadline, timeout, run })
   }
 
   async invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void> {
-    const { queue, backlog, clock, now } = this.context
+    const { queue, file, clock } = this.context
+    try {
+      await this.#invalidate(invalidation, call, progress)
+    } catch (error) {
+      const { code } = error as CacheError
+      const isUnusable = code === 'FILE_DAMAGED' || code === 'DISK_FULL'
+      if (invalidation.kind !== 'clear' || !isUnusable || !file.discard()) throw error
+      // Any write opens an empty file.
+      await queue.write({ deadline: clock.now() + call.timeout, run: () => undefined })
+    }
+  }
+
+  async #invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void> {
+    const { queue, backlog, housekeeping, clock, now } = this.context
     const [kind, names] = this.#targetOf(invalidation)
     const onDeleted = invalidation.kind === 'prefix' ? invalidation.onDeleted : undefined
     const listsKeys = onDeleted !== undefined
@@ -214,7 +221,6 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     for (let at = 0; at < names.length; at += MAX_NAMES) {
       const some = names.slice(at, at + MAX_NAMES)
       const firstStep = queue.write({
-        ...(kind === 'prefix' ? { prefix: some[0] } : { tags: some }),
         deadline: call.deadline,
         timeout: call.timeout,
         run: (database) => invalidate(database, kind, some, now(), listsKeys),
@@ -228,6 +234,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       deleted: steps.flatMap((each) => each.deleted),
     }
     progress?.tookEffect()
+    housekeeping.hasInvalidated ||= invalidation.kind === 'clear' || step.unfinished.length > 0
     // The remaining steps free the room, and what half of the call's time is not enough for is left to housekeeping.
     const end = listsKeys ? Number.POSITIVE_INFINITY : call.deadline - call.timeout / 2
     for (;;) {
@@ -237,7 +244,8 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       const deadline = Math.min(end, clock.now() + call.timeout)
       try {
         step = await queue.write({ deadline, run: (database) => resume(database, unfinished, now(), listsKeys) })
-      } catch {
+      } catch (error) {
+        if (invalidation.kind === 'clear' && (error as CacheError).code === 'FILE_DAMAGED') throw error
         return
       }
     }
@@ -250,7 +258,6 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     for (let from: string | undefined = start; from !== undefined; ) {
       const first: string = from
       const rows: [string][] = await queue.read({
-        prefix: start,
         deadline: clock.now() + timeout,
         run: (database) => database.sql(query).all<[string]>(first, endOfPrefix(start)),
       })
@@ -275,17 +282,13 @@ export class SqliteNamespace implements StoreNamespace<Found> {
   explain(name: string, _options: ReportOptions, { deadline }: StoreCall): Promise<KeyReport<StoredEntry>> {
     const { queue, now } = this.context
     const run = (database: Database): KeyReport<StoredEntry> => reportOnKey(database, this.names, name, now())
-    return queue.read({ keys: [this.names.stored(name)], deadline, run })
+    return queue.read({ deadline, run })
   }
 
   /** A write that depends on what the key holds. If it fails, the key stays as it is. */
-  #change<R>(
-    key: string,
-    { deadline, timeout }: StoreCall,
-    change: (database: Database, now: number) => R,
-  ): Promise<R> {
+  #change<R>({ deadline, timeout }: StoreCall, change: (database: Database, now: number) => R): Promise<R> {
     const { queue, now } = this.context
-    return queue.write({ keys: [key], deadline, timeout, run: (database) => change(database, now()) })
+    return queue.write({ deadline, timeout, run: (database) => change(database, now()) })
   }
 
   /** @throws CacheValueError for an entry that would leave no room for others */

@@ -25,6 +25,8 @@ export interface SqliteStoreParts extends CacheFileOptions {
   now(): number
   /** For failures that have no caller. */
   onError(error: CacheError): void
+  /** For the entries that this process evicts, from any cache in the file. */
+  readonly onEvicted?: ((count: number) => void) | undefined
 }
 
 export class SqliteStore implements CacheStore<Found> {
@@ -35,10 +37,10 @@ export class SqliteStore implements CacheStore<Found> {
   readonly #background: Background
 
   constructor(parts: SqliteStoreParts) {
-    const { limits, now, onError, clock = new LoopClock() } = parts
-    const file = new CacheFile(parts, () => this.#background.start())
+    const { limits, now, onError, onEvicted, clock = new LoopClock() } = parts
+    const file = new CacheFile(parts, clock, () => this.#background.start())
     const backlog = new Backlog(new Names([parts.root]).treePrefix, () => onError(backlogFull(file.path)))
-    const housekeeping = new Housekeeping(file, limits, backlog, now)
+    const housekeeping = new Housekeeping({ file, limits, backlog, now, onError, onEvicted })
     const queue = new JobQueue(file, clock, housekeeping, parts.loop)
     this.clock = clock
     this.now = now
@@ -62,10 +64,11 @@ export class SqliteStore implements CacheStore<Found> {
   }
 
   async close(): Promise<void> {
-    const { queue, file } = this.#context
+    const { queue, file, housekeeping } = this.#context
     await this.#background.close()
     await queue.close()
     file.close()
+    housekeeping.afterClose()
   }
 }
 

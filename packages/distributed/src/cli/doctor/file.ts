@@ -67,7 +67,10 @@ function checkDatabase(database: Database, timeout: number): Finding[] {
     ...findingsOf('rights', [rights]),
     ...findingsOf('memory', judgeSpace(path)),
     ...findingsOf('clocks', [judgeClock(database)]),
-    ...findingsOf('formats', [judgePages(database)]),
+    ...findingsOf('formats', [
+      judgePages(database),
+      ...judgeSqlite(database.sql('SELECT sqlite_version()').get<[string]>()![0]),
+    ]),
   ]
 }
 
@@ -110,12 +113,9 @@ function judgeSpace(path: string): Verdict[] {
   const usage = `the file takes ${formatByteSize(size + log)}, and its disk has ${formatByteSize(free)} free`
   const fix = 'free some space, or set maxBytes below what the disk has'
   const verdicts: Verdict[] = []
-  if (free === 0) verdicts.push(problem(`${usage}: writes fail`, fix))
+  if (free === 0) verdicts.push(problem(`${usage}: the cache has to evict to write at all`, fix))
   else if (size + free >= DEFAULT_MAX_BYTES) verdicts.push(ok(usage))
-  else
-    verdicts.push(
-      warning(`${usage}: with the default maxBytes of 1 GB, the disk fills before entries are evicted`, fix),
-    )
+  else verdicts.push(warning(`${usage}: with the default maxBytes of 1 GB, the cache takes nearly all of it`, fix))
   if (log > LARGE_LOG) {
     const message = `the write-ahead log has grown to ${formatByteSize(log)}, and cannot shrink while a process is reading`
     verdicts.push(warning(message, 'end long transactions on the file, such as a backup'))
@@ -133,5 +133,16 @@ function judgeClock(database: Database): Verdict {
 function judgePages(database: Database): Verdict {
   const [verdict] = database.sql('PRAGMA quick_check(1)').get<[string]>()!
   if (verdict === 'ok') return ok(`schema ${SCHEMA_VERSION}, and all pages are intact`)
-  return problem(`the file is damaged (${verdict})`, 'delete it with its -wal and -shm files, and check the disk')
+  return problem(
+    `the file is damaged (${verdict})`,
+    'call clear(), or delete it with its -wal and -shm files, and check the disk',
+  )
+}
+
+/** The WAL-reset bug (https://sqlite.org/wal.html#walresetbug) is fixed in 3.51.3, and in the backports 3.44.6 and 3.50.7. */
+export function judgeSqlite(version: string): Verdict[] {
+  const isFrom = (first: string): boolean => version.localeCompare(first, 'en', { numeric: true }) >= 0
+  if (isFrom('3.51.3') || (isFrom('3.50.7') && !isFrom('3.51')) || (isFrom('3.44.6') && !isFrom('3.45'))) return []
+  const message = `this command runs SQLite ${version}, which can damage a file that several processes write to at once`
+  return [warning(message, 'run the application on Node 22.22.3, 24.15 or later, or with better-sqlite3 12.8 or later')]
 }

@@ -1,0 +1,79 @@
+/** What a cache file needs of the file system: the files that belong to it, their identities, and how they are created. */
+import {
+  type BigIntStats,
+  chmodSync,
+  chownSync,
+  closeSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  openSync,
+  readlinkSync,
+  realpathSync,
+  statfsSync,
+  statSync,
+} from 'node:fs'
+import { dirname, resolve } from 'node:path'
+
+/** The write-ahead log and its index. SQLite finds them by their names alone. */
+export const LOG_SUFFIXES = ['-wal', '-shm'] as const
+/** As many links in a row as Linux follows. */
+const MAX_LINKS = 40
+
+export function statOf(path: string): BigIntStats | undefined {
+  return statSync(path, { bigint: true, throwIfNoEntry: false })
+}
+
+export function sizeOf(path: string): number {
+  return statSync(path, { throwIfNoEntry: false })?.size ?? 0
+}
+
+/** Tells files apart that nobody keeps open. A new file often gets the inode of the one that was just deleted. */
+export function identityOf(path: string): string | undefined {
+  const stats = statOf(path)
+  return stats && `${stats.ino} ${stats.birthtimeNs}`
+}
+
+/** How much this user can still write to the disk of a folder; `Infinity` if the file system does not say. */
+export function freeBytesIn(folder: string): number {
+  try {
+    const { blocks, bavail, bfree, bsize } = statfsSync(folder)
+    if (blocks > 0) return bsize * (process.geteuid?.() === 0 ? bfree : bavail)
+  } catch {
+    // A write finds out.
+  }
+  return Number.POSITIVE_INFINITY
+}
+
+/** Creates an empty file and its folders, for their owner only. If the path is a link, its target is created. */
+export function createFile(path: string): void {
+  let target = path
+  for (let links = 0; links < MAX_LINKS && lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink(); links++) {
+    target = resolve(realpathSync(dirname(target)), readlinkSync(target))
+  }
+  mkdirSync(dirname(target), { recursive: true, mode: 0o700 })
+  createIfMissing(target)
+}
+
+/** Creates an empty file that the users of another file can use too, unless it exists. */
+export function createFileLike(path: string, model: BigIntStats | undefined): void {
+  if (existsSync(path) || !createIfMissing(path) || model === undefined) return
+  chmodSync(path, Number(model.mode) & 0o777)
+  if (process.geteuid?.() !== 0) return
+  try {
+    chownSync(path, Number(model.uid), Number(model.gid))
+  } catch {
+    // In a container, root may lack that right.
+  }
+}
+
+/** Returns whether this call has created the file. */
+function createIfMissing(path: string): boolean {
+  try {
+    closeSync(openSync(path, 'wx', 0o600))
+    return true
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
+    return false
+  }
+}

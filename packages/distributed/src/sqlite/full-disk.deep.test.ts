@@ -1,0 +1,120 @@
+// @vitest-environment-options { "needsSqlite": true }
+/**
+ * A process on a disk of 8 MiB: a tmpfs in a namespace of its own, which Linux lets any user mount. Where that is not allowed, a limit
+ * on the size of files stands in for it. SQLite cannot tell that limit from a failing disk, so calls then fail with `FILE_IO` at times.
+ */
+import { spawnSync } from 'node:child_process'
+import { tmpdir } from 'node:os'
+import { dirname } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { tempPath } from '../../test-support/cache-files.js'
+import { fileProcesses } from '../../test-support/file-processes.js'
+
+const start = fileProcesses()
+const canMount = spawnSync('unshare', ['-Urm', 'mount', '-t', 'tmpfs', 'tmpfs', tmpdir()]).status === 0
+
+const PRELUDE = `
+  import fs from 'node:fs'
+  const open = () => {
+    const cache = new SqliteCache({ path, operationTimeout: 60 })
+    cache.on('error', () => {})
+    return cache
+  }
+  const codes = []
+  const attempt = (call) => call.catch(({ code }) => void codes.push(code))
+  const write = async (cache, from, to) => {
+    for (let i = from; i < to; i++) await attempt(cache.set('k' + i, 'v'.repeat(10_000)))
+  }
+  const count = async (cache) => (await Array.fromAsync(cache.keys())).length
+  const fillDisk = () => {
+    try {
+      for (;;) fs.appendFileSync(path + '.other', Buffer.alloc(4096))
+    } catch {}
+  }
+  const print = (facts) => console.log(JSON.stringify({ codes, ...facts }))
+`
+
+async function run(disk: 'tmpfs' | 'limit', code: string, kibibytes = 8192): Promise<Record<string, any>> {
+  const path = tempPath()
+  const command =
+    disk === 'tmpfs'
+      ? ['unshare', '-Urm', 'sh', '-c', `mount -t tmpfs -o size=${kibibytes}k tmpfs "$0" && exec "$@"`, dirname(path)]
+      : ['bash', '-c', `ulimit -f ${kibibytes}; exec "$@"`, 'bash']
+  return JSON.parse(await start(path, PRELUDE + code, { command: [...command, process.execPath] }).ended)
+}
+
+describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('on a small disk (%s)', (disk) => {
+  it('the cache evicts before maxBytes, and goes on storing, deleting and clearing', async () => {
+    const { codes, ...facts } = await run(
+      disk,
+      `const cache = open()
+      await write(cache, 0, 4000)
+      const facts = { last: await cache.has('k3999'), deleted: await cache.delete('k3999'), kept: (await count(cache)) > 300 }
+      await cache.clear()
+      print({ ...facts, left: await count(cache), evicts: cache.getStats().evictions > 1000 })`,
+    )
+    expect(facts).toEqual({ last: true, deleted: true, kept: true, left: 0, evicts: true })
+    expect(codes).toEqual(disk === 'tmpfs' ? [] : codes.slice(0, 5).fill('FILE_IO'))
+  })
+
+  it('a value that can never fit is refused, and evicts nothing', async () => {
+    const facts = await run(
+      disk,
+      `const cache = open()
+      await write(cache, 0, 100)
+      await attempt(cache.set('k0', Buffer.alloc(10_000_000, 1)))
+      await write(cache, 100, 110)
+      print({ left: await count(cache) })`,
+    )
+    expect(facts).toEqual({ codes: [disk === 'tmpfs' ? 'DISK_FULL' : 'FILE_IO'], left: 109 })
+  })
+
+  it('a start without any room says so, and loads go on', async () => {
+    const facts = await run(
+      disk,
+      `fillDisk()
+      const cache = open()
+      await attempt(cache.start())
+      print({ loaded: await cache.getOrSet('k', () => 'loaded') })`,
+      16,
+    )
+    expect(facts).toEqual({ codes: [disk === 'tmpfs' ? 'DISK_FULL' : 'FILE_IO'], loaded: 'loaded' })
+  })
+
+  it.each([
+    ['is in use', '', 400],
+    ['was just opened', 'await cache.close(); cache = open(); await cache.start()', 400],
+    ['is closed', 'await cache.close(); cache = open()', 400],
+    [
+      'is too small for a reserve',
+      'await cache.clear(); await cache.close(); cache = open(); await write(cache, 0, 50); await cache.close(); cache = open(); await cache.start()',
+      1,
+    ],
+  ])('another program fills the disk while the cache %s, and the cache recovers', async (_state, prepare, kept) => {
+    const { codes, ...facts } = await run(
+      disk,
+      `let cache = open()
+      await write(cache, 0, 500)
+      ${prepare}
+      fillDisk()
+      await attempt(cache.delete('k1'))
+      const left = (await count(cache)) + 1
+      await write(cache, 500, 1500)
+      print({ kept: left >= ${kept}, deleted: !(await cache.has('k1')), last: await cache.has('k1499') })`,
+    )
+    expect(facts).toEqual({ kept: true, deleted: true, last: true })
+    expect(codes).toEqual(disk === 'tmpfs' ? [] : codes.slice(0, 5).fill('FILE_IO'))
+  })
+
+  it('a large value gets its room by eviction', async () => {
+    const facts = await run(
+      disk,
+      `const cache = open()
+      await write(cache, 0, 2000)
+      await cache.set('large', Buffer.alloc(2_000_000, 1))
+      await write(cache, 2000, 2005)
+      print({ bytes: (await cache.get('large')).length })`,
+    )
+    expect(facts.bytes).toBe(2_000_000)
+  })
+})

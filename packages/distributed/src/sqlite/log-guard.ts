@@ -1,0 +1,89 @@
+/**
+ * Keeps a database from being opened with the log of another one.
+ *
+ * Nothing in a `-wal` file says which database it belongs to, and SQLite leaves the log behind if its database was moved or replaced
+ * (`sqlite3PagerClose`). After `mv warm.db cache.db`, the next connection would therefore copy pages of the old file into the new one.
+ *
+ * So the file `-guard` records which database the logs were made for. It is a small database itself, because SQLite's lock on it ends
+ * with a process that is killed: only the holder of that lock opens the cache file, or removes its logs.
+ */
+import { rmSync } from 'node:fs'
+import { type Connection, loadDriver } from './driver.js'
+import { asCacheError, fileError } from './errors.js'
+import { createFileLike, identityOf, LOG_SUFFIXES, statOf } from './file-system.js'
+
+/** The inode of the database, and the identities of its logs. */
+type Owner = [file: string, ...logs: string[]]
+
+export const GUARD_SUFFIX = '-guard'
+
+/**
+ * Takes the lock, removes the logs that belong to a former file of this path, and runs `body`.
+ *
+ * @param body - calls `claimLogs` once it has opened the file
+ * @throws an error that means `'BUSY'` while another process has the lock
+ */
+export function guarded<R>(realPath: string, body: (claimLogs: () => void) => R): R {
+  const guardPath = realPath + GUARD_SUFFIX
+  const guard = lock(guardPath, realPath)
+  let owner: Owner | undefined
+  try {
+    owner = ownerIn(guard)
+    if (owner !== undefined && owner[0] !== inodeOf(realPath)) {
+      for (const log of ownedLogs(realPath, owner)) rmSync(log, { force: true })
+    }
+    return body(() => {
+      const current: Owner = [inodeOf(realPath), ...LOG_SUFFIXES.map((suffix) => identityOf(realPath + suffix) ?? '')]
+      if (current.join() === owner?.join()) return
+      guard.exec('CREATE TABLE IF NOT EXISTS owner (file TEXT, wal TEXT, shm TEXT); DELETE FROM owner')
+      guard.prepare('INSERT INTO owner VALUES (?, ?, ?)').run(...current)
+      guard.exec('COMMIT')
+      owner = current
+    })
+  } finally {
+    if (owner === undefined || ownedLogs(realPath, owner).length === 0) remove(guardPath)
+    guard.close()
+  }
+}
+
+function lock(guardPath: string, realPath: string): Connection {
+  createFileLike(guardPath, statOf(realPath))
+  const inode = inodeOf(guardPath)
+  const guard = loadDriver()(guardPath, false)
+  try {
+    guard.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; BEGIN EXCLUSIVE')
+    // The previous holder may have removed the file that is now locked.
+    if (inodeOf(guardPath) !== inode) throw fileError(realPath, 'BUSY')
+    ownerIn(guard)
+    return guard
+  } catch (cause) {
+    guard.close()
+    const isReplaced = inodeOf(guardPath) !== inode
+    if (!isReplaced && asCacheError(guardPath, cause).code !== 'FILE_DAMAGED') throw cause
+    // The guard is not flushed, so a power failure can damage it. The next attempt makes a new one.
+    if (!isReplaced) rmSync(guardPath, { force: true })
+    throw fileError(realPath, 'BUSY', cause)
+  }
+}
+
+function ownerIn(guard: Connection): Owner | undefined {
+  if (guard.prepare('SELECT 1 FROM sqlite_schema').get() === undefined) return undefined
+  return guard.prepare('SELECT file, wal, shm FROM owner').get<Owner>()
+}
+
+/** The paths of the recorded logs that still exist. Other logs came with the database, as in a copy of the whole folder. */
+function ownedLogs(realPath: string, [, ...identities]: Owner): string[] {
+  return LOG_SUFFIXES.map((suffix) => realPath + suffix).filter((log, index) => identityOf(log) === identities[index])
+}
+
+function inodeOf(path: string): string {
+  return String(statOf(path)?.ino)
+}
+
+function remove(guardPath: string): void {
+  try {
+    rmSync(guardPath, { force: true })
+  } catch {
+    // Windows does not remove an open file. A guard without logs does no harm.
+  }
+}

@@ -1,0 +1,120 @@
+/**
+ * The steps of opening a cache file. Nothing is written to a file before it is known to be ours.
+ *
+ * A file in use is only opened through SQLite: closing any other descriptor of it would drop all POSIX locks of this process on it.
+ */
+import { accessSync, closeSync, constants, existsSync, openSync, readSync, renameSync, rmSync, statSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { type Connection, loadDriver } from './driver.js'
+import { asCacheError, fileError } from './errors.js'
+import { createFileLike, LOG_SUFFIXES, sizeOf, statOf } from './file-system.js'
+import { completeTables, HEADER_BYTES, hasTables, isOurHeader, PAGE_BYTES } from './schema.js'
+
+/** Of pages, per connection. With SQLite's 2 MiB, the index of 100,000 keys does not fit. */
+const PAGE_CACHE_KIB = 16 * 1024
+/** Up to this size a file is checked as a whole when it is opened, which takes a few ms. Damage in a larger one shows when it is read. */
+const MAX_CHECKED_BYTES = 4 * 1024 * 1024
+
+/** @param path - as the user knows it, for errors */
+export function connect(path: string, realPath: string, mustHoldCache: boolean): Connection {
+  // A connection that may write copies the log into the file when it closes, also in the database of another application.
+  if (existsSync(`${realPath}-wal`)) checkOwner(path, realPath)
+  const connection = loadDriver()(realPath, false)
+  try {
+    const isNew = !hasTables(connection, path)
+    if (isNew && mustHoldCache) throw fileError(path, 'FILE_NOT_FOUND')
+    if (!isNew && sizeOf(realPath) <= MAX_CHECKED_BYTES) checkPages(connection, path)
+    // Only a database without a page accepts these.
+    if (isNew) connection.exec(`PRAGMA page_size = ${PAGE_BYTES}; PRAGMA auto_vacuum = INCREMENTAL`)
+    configure(connection, path)
+    completeTables(connection, path)
+    return connection
+  } catch (error) {
+    connection.close()
+    throw error
+  }
+}
+
+export function checkFile(path: string, realPath: string): void {
+  const stats = statSync(realPath)
+  if (!stats.isFile()) throw fileError(path, 'FILE_IO', new Error('it is a folder or a device, not a file'))
+  // SQLite takes a file of one byte for an empty one, and would overwrite it.
+  if (stats.size === 1) throw fileError(path, 'FILE_DAMAGED')
+  // SQLite would open it for reading only. A cache that cannot delete must not answer either.
+  accessSync(realPath, constants.R_OK | constants.W_OK)
+  accessSync(dirname(realPath), constants.W_OK)
+}
+
+/** Only reads. @throws CacheConnectionError unless the database is empty or ours */
+export function checkOwner(path: string, realPath: string): void {
+  let connection: Connection | undefined
+  try {
+    connection = loadDriver()(realPath, true)
+    hasTables(connection, path)
+  } catch (cause) {
+    const error = asCacheError(path, cause)
+    // A reader cannot do all that opening may need, such as rolling back a journal.
+    if (error.code !== 'FILE_NOT_WRITABLE') throw error
+  } finally {
+    connection?.close()
+  }
+}
+
+/**
+ * Whether a connection uses the file although it has no log, as after `rm cache.db-*`. A second log would damage the file.
+ *
+ * Every connection in WAL mode holds a shared lock on the file. In exclusive mode, SQLite asks for the exclusive lock before it
+ * creates a log (`pagerOpenWal`), so a refusal leaves nothing behind.
+ */
+export function isUsedWithoutLog(path: string, realPath: string): boolean {
+  if (existsSync(`${realPath}-wal`) || sizeOf(realPath) === 0) return false
+  const connection = loadDriver()(realPath, false)
+  try {
+    connection.exec('PRAGMA locking_mode = EXCLUSIVE; PRAGMA user_version')
+    return false
+  } catch (cause) {
+    if (asCacheError(path, cause).code !== 'BUSY') throw cause
+    return true
+  } finally {
+    connection.close()
+  }
+}
+
+/** For a file that SQLite cannot open. */
+export function hasOurHeader(realPath: string): boolean {
+  const header = Buffer.alloc(HEADER_BYTES)
+  const descriptor = openSync(realPath, 'r')
+  try {
+    readSync(descriptor, header, 0, HEADER_BYTES, 0)
+  } finally {
+    closeSync(descriptor)
+  }
+  return isOurHeader(header)
+}
+
+/** Puts an empty file with the same permissions in its place. Other processes see that the file was replaced, and follow. */
+export function replaceWithEmpty(realPath: string): void {
+  const draft = `${realPath}-new`
+  rmSync(draft, { force: true })
+  createFileLike(draft, statOf(realPath))
+  // The file goes first: if this process is killed in between, the old file must not be left without the deletions in its log.
+  renameSync(draft, realPath)
+  for (const suffix of LOG_SUFFIXES) rmSync(realPath + suffix, { force: true })
+}
+
+function checkPages(connection: Connection, path: string): void {
+  const [verdict] = connection.prepare('PRAGMA quick_check(1)').get<[string]>()!
+  if (verdict !== 'ok') throw fileError(path, 'FILE_DAMAGED', new Error(verdict.replaceAll('\n', ' ')))
+}
+
+function configure(connection: Connection, path: string): void {
+  const [mode] = connection.prepare('PRAGMA journal_mode = WAL').get<[string]>()!
+  if (mode !== 'wal') throw fileError(path, 'FILE_IO', new Error('its file system has no shared memory for WAL mode'))
+  // With NORMAL a commit is handed to the operating system and not flushed: it survives the process, and only a power failure can undo it.
+  connection.exec(`
+    PRAGMA synchronous = NORMAL;
+    PRAGMA foreign_keys = ON;
+    PRAGMA temp_store = MEMORY;
+    PRAGMA cache_size = -${PAGE_CACHE_KIB};
+  `)
+}

@@ -1,0 +1,186 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** What operators do to a file that processes have open. */
+import { once } from 'node:events'
+import { cpSync, existsSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { describe, expect, it } from 'vitest'
+import { oldBuild } from '../../../../tests/releases/old-build.js'
+import { numbered, openFile, openRaw, tempFolder, tempPath } from '../../test-support/cache-files.js'
+import { fileProcesses } from '../../test-support/file-processes.js'
+
+const start = fileProcesses()
+
+/** A process that has written `old0` to `old499`, all still in the log. `ask` has it evaluate an expression. */
+async function holder(path: string, library = 'SqliteCache') {
+  const { child } = start(
+    path,
+    `const cache = new (${library})({ path, operationTimeout: 60 })
+    await cache.setMany(${JSON.stringify(numbered('old', 500))}.map((key) => [key, key.repeat(50)]))
+    console.log(null)
+    for await (const line of (await import('node:readline')).createInterface(process.stdin)) {
+      console.log(JSON.stringify((await eval(line)) ?? null))
+    }`,
+  )
+  const lines = createInterface(child.stdout!)[Symbol.asyncIterator]()
+  await lines.next()
+  const ask = async (code: string): Promise<unknown> => {
+    child.stdin!.write(`${code}\n`)
+    return JSON.parse((await lines.next()).value)
+  }
+  const kill = async (): Promise<void> => {
+    child.kill('SIGKILL')
+    await once(child, 'close')
+  }
+  return { child, ask, kill }
+}
+
+async function moveWarmFileTo(path: string): Promise<void> {
+  const warmPath = join(dirname(path), 'warm.db')
+  const warm = openFile(warmPath)
+  await warm.setMany(numbered('warm', 2000).map((key) => [key, key]))
+  await warm.close()
+  renameSync(warmPath, path)
+}
+
+function expectIntact(path: string, entries: number): void {
+  const raw = openRaw(path)
+  expect([raw.prepare('PRAGMA integrity_check').all(), raw.rows('entries')]).toEqual([[['ok']], entries])
+}
+
+function removeLogs(path: string, suffixes = ['-wal', '-shm', '-guard']): void {
+  for (const suffix of suffixes) rmSync(path + suffix, { force: true })
+}
+
+describe('a file that is moved over the open one', () => {
+  it('is used by the next call of all processes', async () => {
+    const path = tempPath()
+    const holders = await Promise.all([holder(path), holder(path), holder(path)])
+    await moveWarmFileTo(path)
+    await Promise.all(holders.map(({ ask }) => ask("cache.increment('n')")))
+    for (const { ask } of holders) {
+      expect(await ask("Promise.all(['old1', 'warm1', 'n'].map((key) => cache.get(key, 0)))")).toEqual([0, 'warm1', 3])
+    }
+    expectIntact(path, 2001)
+  })
+
+  it.each(['frozen', 'killed'])('does not get the log of a process that is %s', async (state) => {
+    const path = tempPath()
+    const { child, ask, kill } = await holder(path)
+    await (state === 'killed' ? kill() : child.kill('SIGSTOP'))
+    await moveWarmFileTo(path)
+    const cache = openFile(path)
+    expect([await cache.get('old1'), await cache.delete('warm1')]).toEqual([undefined, true])
+    if (child.kill('SIGCONT')) expect(await ask("cache.get('warm2')")).toBe('warm2')
+    expectIntact(path, 1999)
+  })
+
+  it('is left without the old log by a process that closes', async () => {
+    const path = tempPath()
+    const { ask } = await holder(path)
+    await moveWarmFileTo(path)
+    await ask('cache.close()')
+    expect(readdirSync(dirname(path))).toEqual(['cache.db'])
+    expectIntact(path, 2000)
+  })
+})
+
+describe('when the logs are deleted', () => {
+  it('a new process waits until the others have saved them', async () => {
+    const path = tempPath()
+    const { ask } = await holder(path)
+    await ask("cache.delete('old1')")
+    removeLogs(path)
+    const cache = openFile(path, { clock: { now: () => 0 } })
+    await cache.set('k', 'new')
+    expect([await ask("cache.get('k')"), await cache.has('old1')]).toEqual(['new', false])
+    expectIntact(path, 500)
+  })
+
+  it('all move to an empty file if the others do not save them', async () => {
+    const path = tempPath()
+    const { child, ask } = await holder(path)
+    child.kill('SIGSTOP')
+    removeLogs(path)
+    await openFile(path).set('k', 'new')
+    child.kill('SIGCONT')
+    expect(await ask("cache.get('k')")).toBe('new')
+    expectIntact(path, 1)
+  })
+
+  it('and another program begins a second log, the cache moves to an empty file', async () => {
+    const path = tempPath()
+    const { child, ask } = await holder(path)
+    child.kill('SIGSTOP')
+    removeLogs(path)
+    openRaw(path).exec('PRAGMA user_version = 1')
+    child.kill('SIGCONT')
+    await ask("cache.set('k', 'new')")
+    expect(await openFile(path).get('k')).toBe('new')
+  })
+
+  it.each(['-wal', '-shm'])('also only %s, the processes agree', async (suffix) => {
+    const path = tempPath()
+    const { ask } = await holder(path)
+    removeLogs(path, [suffix])
+    const cache = openFile(path)
+    await cache.start()
+    await ask("cache.set('a', 1)")
+    await cache.set('b', 2)
+    expect([await cache.get('a'), await ask("cache.get('b')")]).toEqual([1, 2])
+  })
+})
+
+it('a deletion just after the folder was removed reaches the new file', async () => {
+  const path = join(tempFolder(), 'cache', 'cache.db')
+  const { ask } = await holder(path)
+  rmSync(dirname(path), { recursive: true })
+  const cache = openFile(path)
+  await cache.set('k', 'outdated')
+  expect([await ask("cache.delete('k')"), await cache.has('k')]).toEqual([true, false])
+})
+
+it('a copy of the whole folder keeps the commits in its log, also with a damaged guard', async () => {
+  const path = tempPath()
+  await (await holder(path)).kill()
+  for (const isDamaged of [false, true]) {
+    const copy = tempPath()
+    cpSync(dirname(path), dirname(copy), { recursive: true })
+    if (isDamaged) writeFileSync(`${copy}-guard`, 'torn by a power failure')
+    expect(await openFile(copy).has('old499')).toBe(true)
+  }
+})
+
+it('the target of a link is created, with its folder', async () => {
+  const folder = tempFolder()
+  symlinkSync('second.db', join(folder, 'first.db'))
+  symlinkSync('data/cache.db', join(folder, 'second.db'))
+  await openFile(join(folder, 'first.db')).set('k', 1)
+  expect([
+    existsSync(join(folder, 'data/cache.db-wal')),
+    await openFile(join(folder, 'data/cache.db')).get('k'),
+  ]).toEqual([true, 1])
+})
+
+it('a process of the release 5a49678 shares the file, and follows to an empty one', async () => {
+  const url = (await oldBuild('5a49678')).urlOf('@mtaio/distributed/sqlite')
+  const path = tempPath()
+  const { ask } = await holder(path, `(await import('${url}')).SqliteCache`)
+  const cache = openFile(path)
+  await cache.set('large', 'v'.repeat(50_000), 1000)
+  await cache.getOrSet('forced', () => 1, { force: true })
+  await cache.touch('forced', 1000)
+  expect(await ask("Promise.all([cache.get('large').then((v) => v.length), cache.increment('forced')])")).toEqual([
+    50_000, 2,
+  ])
+  await ask("cache.set('large', 'w'.repeat(50_000), 100)")
+  expect(await cache.ttl('large')).toBeLessThanOrEqual(100)
+  await ask("cache.delete('large')")
+  expect(await cache.has('old1')).toBe(true)
+
+  await cache.close()
+  removeLogs(path)
+  await openFile(path).set('k', 'new')
+  await expect.poll(() => ask("cache.get('k')"), { timeout: 60_000 }).toBe('new')
+  expectIntact(path, 1)
+}, 300_000)
