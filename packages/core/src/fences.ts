@@ -43,7 +43,7 @@ export class Fences {
   readonly log: TagLog = new TagLog(() =>
     this.all().reduce((oldest, { openedAt }) => Math.min(oldest, openedAt), FOREVER),
   )
-  readonly #byKey = new KeyMap<readonly Fence[]>()
+  readonly #byKey = new KeyMap<Set<Fence>>()
   readonly #byTag = new KeyMap<Set<Fence>>()
 
   /** How many keys have one. */
@@ -53,15 +53,15 @@ export class Fences {
 
   /** Returns the open fences of a key, the newest last. */
   of(key: string): readonly Fence[] {
-    return this.#byKey.get(key) ?? []
+    return [...(this.#byKey.get(key) ?? [])]
   }
 
   all(): Fence[] {
-    return [...this.#byKey.values()].flat()
+    return [...this.#byKey.values()].flatMap((fences) => [...fences])
   }
 
   open(key: string, fence = new Fence(key, this.log)): Fence {
-    this.#byKey.set(key, this.#byKey.get(key)?.concat(fence) ?? [fence])
+    this.#byKey.set(key, (this.#byKey.get(key) ?? new Set<Fence>()).add(fence))
     return fence
   }
 
@@ -81,14 +81,14 @@ export class Fences {
       watching?.delete(fence)
       if (watching?.size === 0) this.#byTag.delete(tag)
     }
-    const others = this.of(fence.key).filter((other) => other !== fence)
-    if (others.length > 0) this.#byKey.set(fence.key, others)
-    else this.#byKey.delete(fence.key)
+    const open = this.#byKey.get(fence.key)
+    open?.delete(fence)
+    if (open?.size === 0) this.#byKey.delete(fence.key)
     if (this.size === 0) this.log.clear()
   }
 
   breakKey(key: string): void {
-    for (const fence of this.of(key)) fence.isBroken = true
+    for (const fence of this.#byKey.get(key) ?? []) fence.isBroken = true
   }
 
   breakPrefix(prefix: string): void {

@@ -1,8 +1,8 @@
 /** The front over a store that the user has written. */
 import { checkKnownOptions } from '@mtaio/core/engine'
-import { CacheConfigError } from '@mtaio/exceptions'
 import type { CacheStore } from '../store/cache-store.js'
 import { Front, rootOf } from './front.js'
+import { checkStore, guardStore } from './guarded-store.js'
 import { type CheckedSharedOptions, checkSharedOptions, SHARED_OPTIONS, type SharedCacheOptions } from './options.js'
 import type { SharedCache } from './types.js'
 
@@ -13,7 +13,6 @@ export interface StoreCacheOptions<T = any> extends Omit<SharedCacheOptions<T>, 
 }
 
 const KNOWN = ['store', ...SHARED_OPTIONS.filter((name) => name !== 'namespace')]
-const STORE_METHODS = ['now', 'start', 'namespace', 'close'] as const
 
 // Typed by the contract alone, so that the published declarations have its overloads and nothing internal.
 export const SharedCacheBase = Front as new <T>(root: object) => SharedCache<T>
@@ -25,21 +24,15 @@ export const SharedCacheBase = Front as new <T>(root: object) => SharedCache<T>
  * @example
  * const cache = new StoreCache({ store: new PostgresStore(pool), defaultTtl: '5m' })
  *
- * @throws CacheConfigError that names an invalid option
+ * @throws CacheConfigError that names an invalid option, or the methods that the store lacks
  */
 export class StoreCache<T = any> extends SharedCacheBase<T> {
   constructor(options: StoreCacheOptions<T>) {
     checkKnownOptions(options, KNOWN, 'StoreCache')
-    const store = checkStore(options.store)
+    checkStore(options.store)
+    const checked = checkSharedOptions(options) as CheckedSharedOptions<unknown>
     super(
-      rootOf<T>({ kind: 'StoreCache', store, options: checkSharedOptions(options) as CheckedSharedOptions<unknown> }),
+      rootOf<T>({ kind: 'StoreCache', store: guardStore(options.store, checked.operationTimeout), options: checked }),
     )
   }
-}
-
-function checkStore(store: CacheStore): CacheStore {
-  const methods = [...STORE_METHODS.map((name) => store?.[name]), store?.clock?.now, store?.clock?.setTimer]
-  if (methods.every((method) => typeof method === 'function')) return store
-  // The value is not quoted, because it may be an address with a password.
-  throw new CacheConfigError(`store must be a CacheStore, with clock.now, clock.setTimer, ${STORE_METHODS.join(', ')}`)
 }

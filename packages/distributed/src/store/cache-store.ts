@@ -204,6 +204,11 @@ export interface ChangeFeed {
 export interface CacheStore<Found extends Lookup = Lookup> {
   /** Monotonic time for deadlines and pauses. */
   readonly clock: Required<Clock>
+  /**
+   * Set this if the store keeps names as UTF-8. The cache then refuses namespaces, tags, prefixes and fingerprints with half of a
+   * surrogate pair, as it does for keys in any case.
+   */
+  readonly needsWellFormedNames?: boolean | undefined
   /** The time that all clients of the store share. */
   now(): number
   /**

@@ -53,7 +53,7 @@ export class Leases<T> {
   async #take(key: string, signal: AbortSignal, ttl: number): Promise<(() => void) | undefined> {
     const { client, store } = this.entries
     const nothing = async (): Promise<void> => undefined
-    let giveBack = await store.lease(key, ttl, client.optionalCall({})).catch(() => nothing)
+    let giveBack = await client.keepAlive(store.lease(key, ttl, client.optionalCall({}))).catch(() => nothing)
     if (giveBack === undefined) return undefined
     const release = (): void => {
       client.track(giveBack!()).catch(() => undefined)

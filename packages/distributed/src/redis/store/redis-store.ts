@@ -26,6 +26,7 @@ export type RedisStoreDependencies = Omit<ReplicaSetDependencies, 'events'> & {
 export class RedisStore implements CacheStore<Found> {
   readonly replicas: ReplicaSet<KeySpaceFormat>
   readonly clock: ReplicaSetDependencies['clock']
+  readonly needsWellFormedNames = true
   readonly #context: RedisContext
 
   constructor({ encryption, writesJson, ...deps }: RedisStoreDependencies) {

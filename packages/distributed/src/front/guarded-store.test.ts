@@ -1,0 +1,114 @@
+import { ManualClock } from '@mtaio/core/testing'
+import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
+import { describe, expect, it } from 'vitest'
+import type { CacheStore, Invalidation } from '../store/cache-store.js'
+import { EMPTY_STORE } from './empty-store.js'
+import { StoreCache } from './store-cache.js'
+
+const never = () => new Promise<never>(() => undefined)
+const tick = () => new Promise(setImmediate)
+
+function open(methods: object, own: object = {}) {
+  const clock = new ManualClock()
+  const namespace = () => ({ ...EMPTY_STORE.namespace([]), ...methods })
+  const cache = new StoreCache({ store: { ...EMPTY_STORE, clock, namespace, ...own } as CacheStore, clock })
+  cache.on('error', () => undefined)
+  const pass = async (ms: number) => {
+    for (let passed = 0; passed < ms; passed += 50) {
+      await tick()
+      await clock.advance(50)
+    }
+    await tick()
+  }
+  /** What a call has ended with when `operationTimeout` is just over. */
+  const outcomeOf = async (call: Promise<unknown>) => {
+    let outcome: unknown = 'pending'
+    const keep = (value: unknown) => {
+      outcome = value
+    }
+    call.then(keep, keep)
+    await pass(2200)
+    return outcome
+  }
+  return { cache, pass, outcomeOf }
+}
+
+describe('a store that never answers', () => {
+  const silent = {
+    ...Object.fromEntries(
+      ['read', 'write', 'fill', 'remove', 'increment', 'commit', 'invalidate', 'lease'].map((name) => [name, never]),
+    ),
+    scan: () => ({ [Symbol.asyncIterator]: () => ({ next: never }) }),
+  }
+  const calls: Record<string, (cache: StoreCache) => Promise<unknown>> = {
+    get: (cache) => cache.get('k'),
+    set: (cache) => cache.set('k', 1),
+    add: (cache) => cache.add('k', 1),
+    delete: (cache) => cache.delete('k'),
+    increment: (cache) => cache.increment('k'),
+    clear: (cache) => cache.clear(),
+    deleteByTag: (cache) => cache.deleteByTag('t'),
+    deleteByPrefix: (cache) => cache.deleteByPrefix('k'),
+    transaction: (cache) => cache.transaction((txn) => txn.set('k', 1)),
+    keys: (cache) => cache.keys().next(),
+    start: (cache) => cache.start(),
+    close: (cache) => cache.close(),
+  }
+
+  it.each(Object.keys(calls))('fails %s after operationTimeout', async (name) => {
+    const { cache, outcomeOf } = open(silent, { start: never, close: never })
+    expect(await outcomeOf(calls[name]!(cache))).toBeInstanceOf(CacheTimeoutError)
+  })
+
+  it('fails a call if it never gets ready', async () => {
+    const { cache, outcomeOf } = open({}, { ready: never })
+    expect(await outcomeOf(cache.get('k'))).toBeInstanceOf(CacheTimeoutError)
+  })
+
+  it.each(['read', 'fill', 'lease'])('lets getOrSet return the loaded value: %s', async (method) => {
+    const { cache, outcomeOf } = open({ [method]: never })
+    expect(await outcomeOf(cache.getOrSet('k', () => 'loaded', { singleFlight: 'cluster' }))).toBe('loaded')
+  })
+})
+
+it('a write that lands after its call has failed is deleted, because it may have replaced a later one', async () => {
+  const log: string[] = []
+  let land!: () => void
+  const write = () =>
+    new Promise<void>((resolve) => {
+      land = resolve
+    }).then(() => log.push('write'))
+  const { cache, outcomeOf } = open({ write, remove: async () => log.push('remove') < 0 })
+  expect(await outcomeOf(cache.set('k', 1))).toBeInstanceOf(CacheTimeoutError)
+  land()
+  await tick()
+  expect(log).toEqual(['remove', 'write', 'remove'])
+})
+
+it('deleteByPrefix may take longer than operationTimeout while keys are being deleted', async () => {
+  let end!: () => void
+  let onDeleted!: (key: string) => void
+  const invalidate = (invalidation: Invalidation & { kind: 'prefix' }) => {
+    onDeleted = invalidation.onDeleted
+    return new Promise<void>((resolve) => {
+      end = resolve
+    })
+  }
+  const { cache, pass } = open({ invalidate })
+  const deletion = cache.deleteByPrefix('k')
+  for (let second = 0; second < 6; second++) {
+    await pass(1000)
+    onDeleted(`k${second}`)
+  }
+  end()
+  await deletion
+  expect(cache.getStats().deletes).toBe(6)
+})
+
+it('the constructor names the methods that a store lacks', () => {
+  expect(() => open({ fill: undefined, lease: undefined, increment: true })).toThrow(/lacks fill, lease, increment$/)
+  expect(() => open({}, { namespace: async () => EMPTY_STORE.namespace([]) })).toThrow(/not a promise/)
+  expect(() => open({}, { clock: { now: Date.now }, close: undefined })).toThrow(/with clock\.setTimer, close$/)
+  const store = { ...EMPTY_STORE, watch: () => ({}) } as never
+  expect(() => new StoreCache({ store, nearCache: true })).toThrow(CacheConfigError)
+})

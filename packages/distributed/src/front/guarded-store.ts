@@ -1,0 +1,171 @@
+/**
+ * Guards the cache against mistakes in a store that the user has written: missing methods are found at the start, and no call
+ * waits longer than its deadline, even if the store never answers.
+ */
+import { withTimeout } from '@mtaio/core/engine'
+import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
+import type { CacheStore, ChangeFeed, Invalidation, StoreCall, StoreNamespace } from '../store/cache-store.js'
+
+const STORE_METHODS = ['now', 'start', 'namespace', 'close']
+const OPTIONAL_STORE_METHODS = ['ready', 'watch']
+// biome-ignore format: a list
+const NAMESPACE_METHODS = [
+  'read', 'write', 'fill', 'hasChanged', 'remove', 'replace', 'touch', 'commit', 'invalidate', 'scan', 'lease',
+]
+const OPTIONAL_NAMESPACE_METHODS = ['increment', 'explain', 'watchLoad']
+/** The cache waits this much longer than a deadline, so that a store which keeps the deadline can give its own error, ms. */
+const GRACE = 25
+
+/** @throws CacheConfigError naming the methods that are missing */
+export function checkStore(store: CacheStore): void {
+  // The value is not quoted, because it may be an address with a password.
+  const missing = [
+    ...missingMethods(store?.clock, ['now', 'setTimer'], []).map((name) => `clock.${name}`),
+    ...missingMethods(store, STORE_METHODS, OPTIONAL_STORE_METHODS),
+  ]
+  if (missing.length > 0) throw new CacheConfigError(`store must be a CacheStore, with ${missing.join(', ')}`)
+}
+
+/** @param timeout - for the methods that get no `StoreCall`, ms */
+export function guardStore(store: CacheStore, timeout: number): CacheStore {
+  const deadlines = new Deadlines(store)
+  const guarded: CacheStore = {
+    clock: store.clock,
+    needsWellFormedNames: store.needsWellFormedNames,
+    now: () => store.now(),
+    start: (call) => deadlines.until('start', call, () => store.start(call)),
+    namespace: (names) => guardNamespace(checkNamespace(store.namespace(names)), deadlines),
+    close: () => deadlines.within('close', timeout, () => store.close()),
+  }
+  const { ready, watch } = store
+  if (ready) {
+    guarded.ready = (call) => {
+      const preparing = ready.call(store, call)
+      return preparing && deadlines.until('ready', call, () => preparing)
+    }
+  }
+  if (watch) guarded.watch = (listener) => guardFeed(watch.call(store, listener), deadlines, timeout)
+  return guarded
+}
+
+function checkNamespace(space: StoreNamespace): StoreNamespace {
+  const missing = missingMethods(space, NAMESPACE_METHODS, OPTIONAL_NAMESPACE_METHODS)
+  if (missing.length === 0) return space
+  const text = `store.namespace() must return a StoreNamespace, and not a promise: its result lacks ${missing.join(', ')}`
+  throw new CacheConfigError(text)
+}
+
+function missingMethods(object: unknown, needed: readonly string[], optional: readonly string[]): string[] {
+  const members: Record<string, unknown> = Object(object)
+  const given = optional.filter((name) => members[name] !== undefined)
+  return [...needed, ...given].filter((name) => typeof members[name] !== 'function')
+}
+
+function guardNamespace(space: StoreNamespace, deadlines: Deadlines): StoreNamespace {
+  /** A write that lands after the cache has given it up may replace a later one, so its keys are deleted once more. */
+  const deleteLater = (keys: Iterable<string>, call: StoreCall) => async (): Promise<void> => {
+    await Promise.allSettled([...keys].map(async (key) => space.remove(key, deadlines.renewed(call))))
+  }
+  const guarded: StoreNamespace = {
+    read: (key, options, call) => deadlines.until('read', call, () => space.read(key, options, call)),
+    write: (key, entry, call) =>
+      deadlines.until('write', call, () => space.write(key, entry, call), deleteLater([key], call)),
+    fill: (key, entry, found, call) => deadlines.until('fill', call, () => space.fill(key, entry, found, call)),
+    hasChanged: (key, earlier, later) => space.hasChanged(key, earlier, later),
+    remove: (key, call) => deadlines.until('remove', call, () => space.remove(key, call)),
+    replace: (key, entry, found, call) =>
+      deadlines.until('replace', call, () => space.replace(key, entry, found, call)),
+    touch: (key, lifetime, found, call) =>
+      deadlines.until('touch', call, () => space.touch(key, lifetime, found, call)),
+    commit: (reads, writes, call) =>
+      deadlines.until('commit', call, () => space.commit(reads, writes, call), deleteLater(writes.keys(), call)),
+    invalidate: (invalidation, call, progress) =>
+      whileDeleting(invalidation, call, deadlines, (watched) => space.invalidate(watched, call, progress)),
+    scan: (prefix, call) => guardScan(space.scan(prefix, call), deadlines, call.timeout),
+    async lease(key, ttl, call) {
+      const release = await deadlines.until('lease', call, () => space.lease(key, ttl, call))
+      return release && (() => deadlines.within('lease', call.timeout, release))
+    },
+  }
+  const { increment, explain, watchLoad } = space
+  if (increment) {
+    guarded.increment = (key, by, expiresAt, call) =>
+      deadlines.until('increment', call, () => increment.call(space, key, by, expiresAt, call))
+  }
+  if (explain) {
+    guarded.explain = (key, options, call) =>
+      deadlines.until('explain', call, () => explain.call(space, key, options, call))
+  }
+  if (watchLoad) guarded.watchLoad = watchLoad.bind(space)
+  return guarded
+}
+
+/** A prefix may take many steps, so its deletion gets more time for as long as the store reports deleted keys. */
+async function whileDeleting(
+  invalidation: Invalidation,
+  call: StoreCall,
+  deadlines: Deadlines,
+  invalidate: (invalidation: Invalidation) => Promise<void>,
+): Promise<void> {
+  if (invalidation.kind !== 'prefix') return deadlines.until('invalidate', call, () => invalidate(invalidation))
+  let hasProgressed = false
+  let hasEnded = false
+  const onDeleted = (key: string): void => {
+    hasProgressed = true
+    invalidation.onDeleted(key)
+  }
+  const deleting = Promise.resolve(invalidate({ ...invalidation, onDeleted })).finally(() => {
+    hasEnded = true
+  })
+  for (let step = call; ; step = deadlines.renewed(call)) {
+    try {
+      return await deadlines.until('invalidate', step, () => deleting)
+    } catch (error) {
+      if (hasEnded || !hasProgressed) throw error
+      hasProgressed = false
+    }
+  }
+}
+
+/** Each batch has the time of a call. */
+function guardScan<B>(batches: AsyncIterable<B>, deadlines: Deadlines, timeout: number): AsyncIterable<B> {
+  const iterator = batches[Symbol.asyncIterator]()
+  return { [Symbol.asyncIterator]: () => ({ next: () => deadlines.within('scan', timeout, () => iterator.next()) }) }
+}
+
+/** A feed that does not answer is like one that has lost its connection: the near cache stops answering by itself. */
+function guardFeed(feed: ChangeFeed, deadlines: Deadlines, timeout: number): ChangeFeed {
+  const missing = missingMethods(feed, ['verify', 'close'], [])
+  if (missing.length > 0) {
+    throw new CacheConfigError(`store.watch() must return a ChangeFeed: its result lacks ${missing.join(', ')}`)
+  }
+  return {
+    verify: () => deadlines.within('verify', timeout, () => feed.verify()).catch(() => undefined),
+    close: () => feed.close(),
+  }
+}
+
+class Deadlines {
+  constructor(private readonly store: Pick<CacheStore, 'clock'>) {}
+
+  /** Returns the same call with a deadline that counts from now. */
+  renewed(call: StoreCall): StoreCall {
+    return { ...call, deadline: this.store.clock.now() + call.timeout }
+  }
+
+  until<R>(method: string, { deadline }: StoreCall, run: () => R | Promise<R>, onLate?: () => unknown): Promise<R> {
+    return this.within(method, Math.max(0, deadline - this.store.clock.now()), run, onLate)
+  }
+
+  /** @param onLate - is called when the store answers after all */
+  async within<R>(method: string, ms: number, run: () => R | Promise<R>, onLate?: () => unknown): Promise<R> {
+    const answer = Promise.resolve(run())
+    const late = (): Error => {
+      if (onLate) void answer.then(onLate, onLate)
+      return new CacheTimeoutError(
+        `the store has not answered ${method}() in time: check it, or raise operationTimeout`,
+      )
+    }
+    return withTimeout(this.store.clock, answer, ms + GRACE, late)
+  }
+}

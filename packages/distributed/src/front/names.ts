@@ -1,0 +1,14 @@
+/**
+ * Keys and other names as text that stores can hold. UTF-8 has no form for half of a surrogate pair: such a half would be stored as
+ * U+FFFD, so two different names would mean the same entries.
+ */
+import { quoted } from '@mtaio/core/engine'
+import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
+import { isWellFormed } from '../codec/utf8.js'
+
+/** @param what - such as `'a tag'`. @throws CacheConfigError, or an error of `Type`, unless the name is well-formed Unicode */
+export function checkWellFormed(name: string, what: string, Type: typeof CacheError = CacheConfigError): void {
+  if (isWellFormed(name)) return
+  const shown = quoted(JSON.stringify(name).slice(1, -1))
+  throw new Type(`${what} must be well-formed Unicode: ${shown} has half of a surrogate pair; use toWellFormed()`)
+}

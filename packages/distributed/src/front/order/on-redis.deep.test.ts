@@ -1,0 +1,47 @@
+/** The order of calls where Redis itself would not keep it: scripts that are sent again, and walks over many keys. */
+import { describe, expect, it } from 'vitest'
+import { FaultProxy } from '../../../test-support/fault-proxy.js'
+import { openCache } from '../../../test-support/open-cache.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+import { RespClient } from '../../../test-support/resp-client.js'
+
+async function setUp() {
+  const server = await startRedisServer()
+  const proxy = await FaultProxy.open(server.port)
+  proxy.delay = 3
+  const redis = await RespClient.open(server.port)
+  closeAfterTest(() => redis.close())
+  return { redis, cache: openCache([proxy], { operationTimeout: 20 }), other: openCache([server]) }
+}
+
+describe.runIf(requireRedis())('calls that are not awaited', () => {
+  it('keep their order on a server that does not know the scripts', async () => {
+    const { cache, redis } = await setUp()
+    for (let round = 0; round < 2; round++) {
+      const calls = [cache.set('n', 10), cache.increment('n'), cache.set('n', 20), cache.increment('n'), cache.get('n')]
+      expect(await Promise.all(calls)).toEqual([undefined, 11, undefined, 21, 21])
+      await redis.send('SCRIPT', 'FLUSH')
+    }
+  })
+
+  it('come after a long deleteByPrefix without waiting for its end', async () => {
+    const { cache, other, redis } = await setUp()
+    const keys = Array.from({ length: 60 }, (_, i) => `k${i}`)
+    await cache.setMany(keys.map((key) => [key, 5] as const))
+    await redis.send('EVAL', "for i = 1, 100000 do redis.call('SET', 'foreign' .. i, '') end", '0')
+    let isWalking = true
+    const walk = cache.deleteByPrefix('k').finally(() => {
+      isWalking = false
+    })
+    const [set, incremented, read] = [keys.slice(0, 15), keys.slice(15, 30), keys.slice(30, 45)]
+    const answers = await Promise.all([
+      ...set.map((key) => cache.set(key, 1).then(() => 1)),
+      ...incremented.map((key) => cache.increment(key)),
+      ...read.map((key) => cache.get(key, 1)),
+    ])
+    expect([isWalking, new Set(answers)]).toEqual([true, new Set([1])])
+    await walk
+    expect([...(await other.getMany(keys)).values()]).toEqual(keys.map((_, i) => (i < 30 ? 1 : undefined)))
+    expect(cache.getStats().deletes).toBe(60)
+  })
+})

@@ -1,0 +1,107 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** What only a process of its own shows: when Node exits, and what fits into a small heap. */
+import { execFile } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { buildDistributed } from '../../test-support/build-distributed.js'
+import { tempPath } from '../../test-support/cache-files.js'
+import { FaultProxy } from '../../test-support/fault-proxy.js'
+import { requireRedis, startRedisServer } from '../../test-support/redis-server.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'mtaio-processes-'))
+const [library, fileLibrary] = [join(folder, 'distributed.mjs'), join(folder, 'sqlite.mjs')]
+beforeAll(() => Promise.all([buildDistributed(library), buildDistributed(fileLibrary, 'sqlite/index.ts')]))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+/** Returns what a program prints. It is not awaited at the top level, so a process that exits too early does so with code 0. */
+async function run(program: string): Promise<string> {
+  const source = `
+    import { DistributedCache, StoreCache } from ${JSON.stringify(library)}
+    import { SqliteCache } from ${JSON.stringify(fileLibrary)}
+    const block = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
+    async function main() { ${program} }
+    main()`
+  const args = ['--max-old-space-size=256', '--input-type=module', '--eval', source]
+  return (await promisify(execFile)(process.execPath, args, { timeout: 120_000 })).stdout.trim()
+}
+
+async function onRedis(delay: number, options = '{}'): Promise<string> {
+  const proxy = await FaultProxy.open((await startRedisServer()).port)
+  proxy.delay = delay
+  return `new DistributedCache({ nodes: ['127.0.0.1:${proxy.port}'], ...${options} })`
+}
+
+const inFile = (options = '{}') => `new SqliteCache({ path: ${JSON.stringify(tempPath())}, ...${options} })`
+
+/** A store that keeps nothing, and answers from timers that keep no process alive. */
+const OWN_STORE = `new StoreCache({ store: (() => {
+  const setTimer = (fire, ms) => { const timer = setTimeout(fire, ms).unref(); return () => clearTimeout(timer) }
+  const later = (value) => () => new Promise((resolve) => setTimer(() => resolve(value), 5))
+  const space = {
+    read: later({}), write: later(), fill: later('stored'), hasChanged: () => false, remove: later(false), replace: later(true),
+    touch: later(false), commit: later(), invalidate: later(), lease: later(later()),
+    async *scan() { yield await later([])() },
+  }
+  const clock = { now: () => performance.now(), setTimer }
+  return { clock, now: Date.now, ready: later(), start: later(), close: later(), namespace: () => space }
+})() })`
+
+describe.runIf(requireRedis())('a process', () => {
+  const stores: [string, () => string | Promise<string>][] = [
+    ['Redis', () => onRedis(5)],
+    ['Redis with a near cache', () => onRedis(5, '{ nearCache: true }')],
+    ['a file', () => inFile('{ nearCache: true }')],
+    ["a user's store", () => OWN_STORE],
+  ]
+
+  it.each(stores)('does not exit inside an awaited call, even after it was busy: %s', async (_, open) => {
+    const printed = await run(`
+      const cache = ${await open()}
+      await cache.start()
+      const calls = [
+        () => cache.set('k', 1),
+        () => cache.get('k'),
+        () => cache.getOrSet('loaded', () => 1, { singleFlight: 'cluster' }),
+      ]
+      for (const call of calls) {
+        const waiting = call()
+        block(1100)
+        await waiting
+        await call()
+      }
+      await cache.increment('k')
+      await cache.transaction(async (txn) => txn.set('k', await txn.get('k', 0)))
+      for await (const _ of cache.keys());
+      await Promise.all([cache.deleteByTag('t'), cache.deleteByPrefix('k'), cache.delete('k'), cache.clear()])
+      await cache.close()
+      console.log('done')`)
+    expect(printed).toBe('done')
+  })
+
+  it('does not exit while a cache with a clock of its own waits for a lease', async () => {
+    const open = inFile('{ clock: { now: () => performance.now() } }')
+    const printed = await run(`
+      const [first, second] = [${open}, ${open}]
+      const options = { singleFlight: 'cluster', lease: '300ms' }
+      await new Promise((loading) => void first.getOrSet('k', () => new Promise(() => loading()), options))
+      console.log(await second.getOrSet('k', () => 'loaded', options))`)
+    expect(printed).toBe('loaded')
+  })
+
+  it.each([
+    ['Redis', () => onRedis(0, '{ operationTimeout: 30 }')],
+    ['a file', () => inFile('{ operationTimeout: 30 }')],
+  ])('runs batches of 100,000 keys in a heap of 256 MB, in order with other calls: %s', async (_, open) => {
+    const printed = await run(`
+      const cache = ${await open()}
+      const keys = Array.from({ length: 100_000 }, (_, i) => 'n' + i)
+      const calls = [cache.setMany(keys.map((key, i) => [key, i])), cache.get('n99998'), cache.delete('n99999')]
+      const [, read, wasThere] = await Promise.all(calls)
+      const found = [...(await cache.getMany(keys)).values()].filter((value, i) => value === i)
+      console.log(read, wasThere, found.length, await cache.deleteMany(keys))`)
+    expect(printed).toBe('99998 true 99999 99999')
+  })
+})
