@@ -7,9 +7,9 @@ import type { Client } from './client.js'
 /** This many keys of one call are with the store at a time. Each takes a few kilobytes meanwhile. */
 export const WINDOW_SIZE = 2048
 
-export function windowsOf(keys: readonly string[]): (readonly string[])[] {
+export function windowsOf(keys: readonly string[], size = WINDOW_SIZE): (readonly string[])[] {
   const windows: (readonly string[])[] = []
-  for (let from = 0; from < keys.length; from += WINDOW_SIZE) windows.push(keys.slice(from, from + WINDOW_SIZE))
+  for (let from = 0; from < keys.length; from += size) windows.push(keys.slice(from, from + size))
   return windows
 }
 

@@ -1,10 +1,18 @@
 /** What all namespaces of one shared cache have in common: the store, the options, the near cache, and the calls under way. */
 import type { Clock } from '@mtaio/core'
-import { FOREVER, HandleCollector, type HitListener, systemClock, withTimeout } from '@mtaio/core/engine'
-import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
+import {
+  type CheckedSetOptions,
+  FOREVER,
+  HandleCollector,
+  type HitListener,
+  systemClock,
+  withTimeout,
+} from '@mtaio/core/engine'
+import { CacheConfigError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { CacheStore, StoreCall } from '../store/cache-store.js'
 import { EMPTY_STORE } from './empty-store.js'
 import { type KeepAlive, NO_KEEP_ALIVE, PROCESS } from './keep-alive.js'
+import { checkWellFormed } from './names.js'
 import { NearCache } from './near/near-cache.js'
 import type { CheckedSharedOptions } from './options.js'
 import { KeyOrder } from './order/key-order.js'
@@ -59,6 +67,7 @@ export class Client {
     const store = options.isEnabled ? dependencies.store : EMPTY_STORE
     this.store = store
     this.options = options
+    this.checkName(options.namespace, 'namespace')
     this.clock = options.clock ?? systemClock
     this.order = new KeyOrder({ store, track: (work) => this.track(work) })
     this.#keepAlive = this.clock.setTimer === systemClock.setTimer ? PROCESS : NO_KEEP_ALIVE
@@ -69,6 +78,20 @@ export class Client {
 
   get inheritsTags(): boolean {
     return this.options.inheritsTags
+  }
+
+  /**
+   * Checks a name other than a key, if the store needs that. A store that keeps any string apart from all others takes every name.
+   *
+   * @param what - such as `'a tag'`
+   */
+  checkName(name: string, what: string, Type?: typeof CacheError): void {
+    if (this.dependencies.store.needsWellFormedNames) checkWellFormed(name, what, Type)
+  }
+
+  checkEntryNames({ tags, fingerprint }: Pick<CheckedSetOptions, 'tags' | 'fingerprint'>): void {
+    if (tags !== undefined) for (const tag of tags) this.checkName(tag, 'a tag')
+    if (fingerprint !== undefined) this.checkName(fingerprint, 'a fingerprint')
   }
 
   /** Returns the limits of a call that begins now. @throws the signal's reason if the signal has aborted */

@@ -142,7 +142,11 @@ export class Entries<T> implements Scope {
     call: StoreCall,
     toDiscard?: KeysToDiscard,
   ): Promise<FillResult> {
-    const fill = (entry: StoredEntry): Promise<FillResult> => this.store.fill(key, entry, found, call)
+    const fill = (entry: StoredEntry): Promise<FillResult> => {
+      // The load may have added tags.
+      this.client.checkEntryNames(entry)
+      return this.store.fill(key, entry, found, call)
+    }
     return this.run(this.reserve([key], {}), call, () => this.withEntry(key, encoded, options, fill), toDiscard)
   }
 

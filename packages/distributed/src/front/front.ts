@@ -20,7 +20,6 @@ import type {
   TransactionOptions,
 } from '@mtaio/core'
 import {
-  allOf,
   andThen,
   CacheAliases,
   type CheckedLoading,
@@ -38,12 +37,10 @@ import {
   DefaultLoading,
   FOREVER,
   Handle,
-  isPromise,
   keysOf,
   type MaybePromise,
   optionsInScope,
   parseStored,
-  parseValue,
   prefixOf,
   runTransaction,
   StagedTransaction,
@@ -55,7 +52,7 @@ import {
   valid,
   withStaleWindows,
 } from '@mtaio/core/engine'
-import { CacheSerializationError } from '@mtaio/exceptions'
+import { CacheKeyError, CacheSerializationError } from '@mtaio/exceptions'
 import type { EncodedValue, Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
 import { Batch, inBatch } from './batch.js'
 import { type CallSettings, Client, type ClientDependencies } from './client.js'
@@ -68,6 +65,7 @@ import { checkTimeout } from './options.js'
 import type { Events, Reporter } from './reporter.js'
 import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
+import { validateValues } from './validation.js'
 import type { NewValue } from './writes.js'
 
 /** What one handle is made of. */
@@ -249,6 +247,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   /** The signal and the timeout of `cache.with` apply to the load, too. */
   #loadCall(load: Load<T>, options: CheckedLoading): LoadCall<T> {
+    this.#client.checkEntryNames(options)
     const { handle } = this.#dependencies
     const settings = this.#settings
     const { signal = settings.signal } = options
@@ -268,6 +267,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       const checked = checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now)
       const options = withStaleWindows(checked, ttl, this.#dependencies.defaults.defaults)
       entries.checkKey(key)
+      this.#client.checkEntryNames(options)
       let encoded: EncodedValue
       try {
         encoded = entries.encode(key, value)
@@ -285,6 +285,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       checkValue(key, value)
       const encoded = entries.encode(key, value)
       const next = { value, encoded, options: checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now) }
+      this.#client.checkEntryNames(next.options)
       return changes.add(key, next, call, this.#validate([[key, next]]))
     })
   }
@@ -295,6 +296,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.#change((call) => {
       const checked = checkEntries(given, ttl, this.#client.options.defaultTtl, entries.now)
       const keys = this.#distinct(checked.map(({ key }) => key))
+      for (const { options } of checked) this.#client.checkEntryNames(options)
       // All values are encoded and validated before one is sent: if one is invalid, nothing is stored.
       let values: (readonly [string, NewValue<T>])[]
       try {
@@ -362,10 +364,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   /** Checks values against the handle's schema. Returns a promise only for an asynchronous schema. @throws CacheValueError */
   #validate(values: readonly (readonly [string, NewValue<T>])[]): Promise<unknown> | undefined {
-    const schema = this.#schema
-    if (schema === undefined) return undefined
-    const checked = allOf(values.map(([key, { value }]) => parseValue(schema, key, value)))
-    return isPromise(checked) ? checked : undefined
+    return this.#schema && validateValues(this.#schema, this.#client.options.codec, values)
   }
 
   // Invalidating. This client's loads are fenced at once, even if the store cannot be reached.
@@ -393,6 +392,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { entries, loads, reporter } = this.#state
     return this.#change((call) => {
       checkPrefix(prefix)
+      this.#client.checkName(prefix, 'a prefix', CacheKeyError)
       const deferred = this.#deferred()
       if (deferred) return deferred.defer('deleteByPrefix', [prefix])
       loads.fences.breakPrefix(prefix)
@@ -407,6 +407,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   ): Promise<void> {
     const { entries, loads } = this.#state
     const tags = [...new Set(tagsOf(typeof given === 'string' ? [given] : given))]
+    this.#client.checkEntryNames({ tags })
     const deferred = this.#deferred()
     if (deferred) return deferred.defer(kind === 'delete-tags' ? 'deleteByTag' : 'expireByTag', tags)
     loads.fences.invalidate(tags)
@@ -452,6 +453,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     }
     this.#checkOpen()
     const prefix = prefixOf(options)
+    client.checkName(prefix, 'a prefix', CacheKeyError)
     const first = client.call(settings)
     await client.limit(client.keepAlive(client.order.beforeListing(entries, prefix, first)), settings.signal)
     const pages = entries.store.scan(prefix, first)[Symbol.asyncIterator]()
@@ -480,6 +482,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   namespace(name: string, options?: NamespaceOptions): Front<any> {
     this.#checkOpen()
     checkNamespaceName(name)
+    this.#client.checkName(name, 'a namespace')
     const { schema } = checkNamespaceOptions(options)
     const { options: own, handles } = this.#client
     const state = this.#state.open(name)

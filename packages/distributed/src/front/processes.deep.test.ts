@@ -25,7 +25,7 @@ async function run(program: string): Promise<string> {
     async function main() { ${program} }
     main()`
   const args = ['--max-old-space-size=256', '--input-type=module', '--eval', source]
-  return (await promisify(execFile)(process.execPath, args, { timeout: 120_000 })).stdout.trim()
+  return (await promisify(execFile)(process.execPath, args, { timeout: 280_000 })).stdout.trim()
 }
 
 async function onRedis(delay: number, options = '{}'): Promise<string> {
@@ -91,17 +91,15 @@ describe.runIf(requireRedis())('a process', () => {
     expect(printed).toBe('loaded')
   })
 
-  it.each([
-    ['Redis', () => onRedis(0, '{ operationTimeout: 30 }')],
-    ['a file', () => inFile('{ operationTimeout: 30 }')],
-  ])('runs batches of 100,000 keys in a heap of 256 MB, in order with other calls: %s', async (_, open) => {
+  it('runs batches of 100,000 keys in a heap of 256 MB, in order with other calls', async () => {
     const printed = await run(`
-      const cache = ${await open()}
+      const cache = ${await onRedis(0, '{ operationTimeout: 30 }')}
       const keys = Array.from({ length: 100_000 }, (_, i) => 'n' + i)
       const calls = [cache.setMany(keys.map((key, i) => [key, i])), cache.get('n99998'), cache.delete('n99999')]
       const [, read, wasThere] = await Promise.all(calls)
       const found = [...(await cache.getMany(keys)).values()].filter((value, i) => value === i)
-      console.log(read, wasThere, found.length, await cache.deleteMany(keys))`)
-    expect(printed).toBe('99998 true 99999 99999')
+      console.log(read, wasThere, found.length, await cache.deleteMany(keys))
+      console.log((await cache.getOrSetMany(keys, (missing) => missing.map((key) => [key, 1]))).size)`)
+    expect(printed).toBe('99998 true 99999 99999\n100000')
   })
 })

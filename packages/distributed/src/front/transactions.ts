@@ -4,7 +4,6 @@ import {
   andThen,
   conflictError,
   parseStored,
-  parseValue,
   type TransactionBackend,
   type TransactionChanges,
   type TransactionWrite,
@@ -16,6 +15,7 @@ import type { DeferredChanges } from './deferred-changes.js'
 import type { Entries } from './entries.js'
 import { entryOf, touched } from './lifetime.js'
 import type { NamespaceState } from './namespace-state.js'
+import { validateValues } from './validation.js'
 
 type Changes<T> = TransactionChanges<T, Lookup, EncodedValue>
 
@@ -49,10 +49,12 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
       const token = await client.limit(entries.read(key, { withValue: true, purpose: 'change' }, call), settings.signal)
       return { value: await reads.valueIn(key, token, false, call), token }
     },
-    prepare(key, given) {
+    prepare(key, given, options) {
+      client.checkEntryNames(options)
       const payload = entries.encode(key, given)
       const value = codec.asRead(key, given, payload) as T
-      return andThen(schema && parseValue(schema, key, given), () => ({ value, payload }))
+      const validation = schema && validateValues(schema, codec, [[key, { value: given, encoded: payload, options }]])
+      return andThen(validation, () => ({ value, payload }))
     },
     present: (_key, value) => (schema ? parseStored<T>(schema, value) : value),
     async commit(changes) {

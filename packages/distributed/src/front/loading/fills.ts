@@ -9,6 +9,7 @@ import type { EncodedValue } from '../../store/cache-store.js'
 import type { Entries } from '../entries.js'
 import { type EntryOptions, entryOf } from '../lifetime.js'
 import type { Reporter } from '../reporter.js'
+import { checkReadable } from '../validation.js'
 import type { Found } from './found.js'
 import { RecentKeys } from './recent-keys.js'
 
@@ -29,10 +30,14 @@ export class Fills<T> {
     const { lookup, keepInOutage } = found
     this.reporter.counts.loads++
     const hasPlace = lookup !== undefined || keepInOutage !== undefined
-    const { force } = found.call.options
-    const isCurrent = storing.isStored && fence.holds(storing.tags) && !client.isClosed
+    const { force, schema } = found.call.options
+    const mayStore = (): boolean => storing.isStored && fence.holds(storing.tags) && !client.isClosed
+    const { value, encoded } = this.#encode(key, loaded, hasPlace && mayStore())
+    // The caller gets the value through the schema, so a value that the codec spoils fails the load.
+    const checked = schema && checkReadable(schema, client.options.codec, key, loaded, value)
+    if (checked !== undefined) await checked
+    const isCurrent = mayStore()
     const isWanted = isCurrent && hasPlace
-    const { value, encoded } = this.#encode(key, loaded, isWanted)
     if (found.wasLoadedElsewhere) storing.wasInvalidated = false
     if (isCurrent && (lookup === undefined ? force : encoded === undefined)) await this.#removeOld(key, found)
     if (isWanted && encoded !== undefined && lookup === undefined) {

@@ -20,6 +20,7 @@ import {
   withinThisLoad,
 } from '@mtaio/core/engine'
 import { CacheLoadError } from '@mtaio/exceptions'
+import { windowsOf } from '../batch.js'
 import type { CallSettings, Client } from '../client.js'
 import { type Entries, WHOLE } from '../entries.js'
 import type { NearEntry } from '../near/near-namespace.js'
@@ -30,6 +31,9 @@ import type { Found, LoadCall } from './found.js'
 import { Leases } from './leases.js'
 import { Lookups } from './lookups.js'
 import { raceWithStore } from './outages.js'
+
+/** Of one `getOrSetMany`. A key takes about 7 KB while it is loaded and stored. */
+const MAX_KEYS_AT_ONCE = 10_000
 
 export class Loads<T> implements LoadTarget<T, Found<T>>, CacheNamespace<T> {
   readonly shared: Client
@@ -79,7 +83,18 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, CacheNamespace<T> {
     return this.#refreshOrLoad(key, found)
   }
 
+  /** A very large call runs in windows, one after the other, and each window calls the loader. */
   async getOrSetMany(keys: readonly string[], call: LoadCall<T>): Promise<Map<string, T>> {
+    if (keys.length <= MAX_KEYS_AT_ONCE) return this.#getOrSetAtOnce(keys, call)
+    const within = withinThisLoad()
+    const values = new Map<string, T>()
+    for (const window of windowsOf(keys, MAX_KEYS_AT_ONCE)) {
+      for (const [key, value] of await within(() => this.#getOrSetAtOnce(window, call))) values.set(key, value)
+    }
+    return values
+  }
+
+  async #getOrSetAtOnce(keys: readonly string[], call: LoadCall<T>): Promise<Map<string, T>> {
     const within = withinThisLoad()
     const lookups = this.#lookups
     const { options, settings } = call

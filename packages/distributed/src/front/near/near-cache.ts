@@ -63,10 +63,18 @@ export class NearCache implements ChangeListener, NearDependencies {
     scopes.follow()
   }
 
+  /** A test that gives the cache a clock moves the store's time, and not the machine's date. */
+  date(): number {
+    return this.clock === systemClock ? Date.now() : this.store.now()
+  }
+
   /** To be called once per namespace, and again only after `forget`. */
   namespace<T>(path: string): NearNamespace<T> {
     // Names of local namespaces are free of `/`, and not empty.
-    const namespace = new NearNamespace<T>(this, this.#cache.namespace(`.${encodeURIComponent(path)}`))
+    const namespace = new NearNamespace<T>(
+      this,
+      this.#cache.namespace(`.${path.replaceAll('.', '..').replaceAll('/', '.-')}`),
+    )
     this.#spaces.set(path, namespace as NearNamespace<unknown>)
     return namespace
   }

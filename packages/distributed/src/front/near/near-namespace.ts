@@ -19,6 +19,8 @@ export interface NearEntry<T> extends Omit<EntryFacts, 'tags'> {
   readonly value: T
   /** The period in which the value was read. */
   readonly period: Period
+  /** When the value has to be read again, by `NearDependencies.date`. */
+  readonly validUntil: number
 }
 
 /** Keeps a value that was read. @param until - when the value has to be read again at the latest, ms since the epoch */
@@ -31,6 +33,8 @@ export interface NearDependencies {
   readonly options: CheckedNearOptions
   readonly clock: Required<Clock>
   readonly store: Pick<CacheStore, 'now'>
+  /** A time that also runs while the machine is suspended, unlike the monotonic clock, ms. */
+  date(): number
   readonly period: Period
   /** The number of checks of the subscription since the last read. */
   idle: number
@@ -84,6 +88,8 @@ export class NearNamespace<T> {
     if (entry === undefined || entry.period !== near.period) return undefined
     // No timer can stand in for the clock: a process that was blocked or frozen may get a request before its timers run.
     if (near.clock.now() >= entry.period.completeUntil) return undefined
+    // The local cache expires entries by the monotonic clock, so it does not notice a TTL that ended during a suspend.
+    if (near.date() >= entry.validUntil) return undefined
     near.idle = 0
     this.counts.hits++
     return entry
@@ -167,7 +173,8 @@ export class NearNamespace<T> {
     const now = store.now()
     const ttl = Math.min(options.ttl, until - now)
     if (ttl <= 0 || this.#isLeft) return
-    const entry = { value, expiresAt, staleFor, sliding, fingerprint, loadedTtl, period }
+    const validUntil = this.near.date() + ttl
+    const entry = { value, expiresAt, staleFor, sliding, fingerprint, loadedTtl, period, validUntil }
     const forOutages = Math.min(options.serveStaleOnOutage, expiresAt + staleFor - now - ttl)
     local.put(key, entry, ttl, local.weigh(key, entry), tags, forOutages)
   }

@@ -100,11 +100,15 @@ describe.runIf(requireRedis())('a cache', () => {
     })
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     closeAfterTest(() => server.close())
-    const cache = openCache([server.address() as AddressInfo], { operationTimeout: '200ms' })
-    cache.on('error', () => undefined)
+    // Each call has a client of its own, because a commit with an unknown outcome queues the deletion of its keys.
+    const open = () => {
+      const cache = openCache([server.address() as AddressInfo], { operationTimeout: '200ms' })
+      cache.on('error', () => undefined)
+      return cache
+    }
     const isUnknown = { code: 'UNKNOWN_OUTCOME' }
-    await expect(cache.transaction((txn) => txn.set('a', 1))).rejects.toMatchObject(isUnknown)
-    await expect(cache.add('a', 1)).rejects.toMatchObject(isUnknown)
+    await expect(open().transaction((txn) => txn.set('a', 1))).rejects.toMatchObject(isUnknown)
+    await expect(open().add('a', 1)).rejects.toMatchObject(isUnknown)
   })
 
   it('knows what a deletion has removed where a server is slow', async () => {

@@ -1,9 +1,26 @@
-/** A schema sees a value after the codec has stored it. If the codec changes the value so that the schema refuses it, every read misses. */
-
+/**
+ * Checks values against a schema before they are stored. On a read the schema sees what the codec has made of a value, so it has to
+ * accept that form, too: otherwise the write would succeed and every read would miss.
+ */
 import type { StandardSchema } from '@mtaio/core'
-import { andThen, type MaybePromise, parseStored, quoted } from '@mtaio/core/engine'
+import { allOf, andThen, isPromise, type MaybePromise, parseStored, parseValue, quoted } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { ValueCodec } from '../codec/value-codec.js'
+import type { NewValue } from './writes.js'
+
+/** Returns a promise only for an asynchronous schema. @throws CacheValueError, or as `checkReadable` */
+export function validateValues<T>(
+  schema: StandardSchema,
+  codec: ValueCodec,
+  values: readonly (readonly [key: string, NewValue<T>])[],
+): Promise<unknown> | undefined {
+  const validate = ([key, { value, encoded }]: (typeof values)[number]): MaybePromise<void> =>
+    andThen(parseValue(schema, key, value), () =>
+      checkReadable(schema, codec, key, value, codec.asRead(key, value, encoded)),
+    )
+  const validated = allOf(values.map(validate))
+  return isPromise(validated) ? validated : undefined
+}
 
 /**
  * Checks that the schema, which has accepted `given`, also accepts what a read would return.

@@ -1,0 +1,45 @@
+// @vitest-environment-options { "needsSqlite": true }
+import { Fences } from '@mtaio/core/engine'
+import { afterEach, expect, it, vi } from 'vitest'
+import { openFile, tempPath } from '../../../test-support/cache-files.js'
+import { openCache } from '../../../test-support/open-cache.js'
+import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+import type { SharedCache } from '../types.js'
+
+afterEach(() => void vi.restoreAllMocks())
+
+/** Returns whether the near cache still answers after the date has moved on and the monotonic clock has not. */
+async function isNearHitAfterSuspend(cache: SharedCache, ms: number): Promise<boolean> {
+  const hits = () => cache.getStats().near!.hits
+  await cache.start()
+  await cache.set('k', 'value', '30s')
+  const hitsAtFirst = hits()
+  await vi.waitUntil(() => cache.get('k').then(() => hits() > hitsAtFirst), 20_000)
+  await cache.start()
+  const [before, date] = [hits(), Date.now()]
+  const suspend = vi.spyOn(Date, 'now').mockReturnValue(date + ms)
+  const read = cache.get('k')
+  suspend.mockRestore()
+  await read
+  return hits() > before
+}
+
+it('a near entry that expired during a suspend of the machine is a miss: a file', async () => {
+  const cache = openFile(tempPath(), { nearCache: true })
+  expect([await isNearHitAfterSuspend(cache, 1000), await isNearHitAfterSuspend(cache, 31_000)]).toEqual([true, false])
+})
+
+it.runIf(requireRedis())('a near entry that expired during a suspend of the machine is a miss: Redis', async () => {
+  const cache = openCache([await startRedisServer()], { nearCache: true, operationTimeout: 20 })
+  expect(await isNearHitAfterSuspend(cache, 31_000)).toBe(false)
+})
+
+it('20,000 simultaneous misses of one key do not walk over each other', async () => {
+  const cache = openFile(tempPath(), { nearCache: true, operationTimeout: 120 })
+  await cache.start()
+  const listed = vi.spyOn(Fences.prototype, 'of')
+  const load = vi.fn(async () => 1)
+  await Promise.all(Array.from({ length: 20_000 }, () => cache.getOrSet('k', load)))
+  const fencesListed = listed.mock.results.reduce((sum, { value }) => sum + value.length, 0)
+  expect([load.mock.calls.length, fencesListed < 100_000]).toEqual([1, true])
+})
