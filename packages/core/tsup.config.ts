@@ -17,6 +17,7 @@ export default defineConfig({
     'compat-node': 'src/local/compat/node.ts',
     'compat-other': 'src/local/compat/other.ts',
     'runtime-node': 'src/runtime/node.ts',
+    'runtime-edge': 'src/runtime/edge.ts',
     'runtime-other': 'src/runtime/other.ts',
   },
   // The first two are chosen by the runtime's conditions: package.json, `imports`. As CommonJS each entry has its own copy of

@@ -8,6 +8,8 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache, SyncCache } from '../cache.js'
 import { isPromise, neededFunction } from '../checks.js'
+import { invalidatorOf } from '../local/inside.js'
+import type { LocalEntries } from '../local/local-entries.js'
 import { allOf, andThen, type MaybePromise, started } from '../maybe-promise.js'
 import {
   type DeferredCall,
@@ -35,7 +37,7 @@ export class TransactionScope implements ScopedTransaction {
   constructor(namespace: NamespaceName) {
     this.#namespace = namespace
     scopes.transactions++
-    scopes.open()
+    scopes.open?.()
   }
 
   run<R>(call: () => R): R {
@@ -50,8 +52,11 @@ export class TransactionScope implements ScopedTransaction {
     return this.#namespace ? this : this.#outer?.innermostOpen
   }
 
-  defer(namespace: ScopedNamespace, call: DeferredCall, names: Iterable<string>, open: () => Invalidator): void {
-    const waiting = this.#waiting.get(namespace) ?? { handle: open(), calls: new Map<DeferredCall, Set<string>>() }
+  defer(namespace: ScopedNamespace, call: DeferredCall, names: Iterable<string>, open?: () => Invalidator): void {
+    const waiting = this.#waiting.get(namespace) ?? {
+      handle: open?.() ?? invalidatorOf(namespace as LocalEntries<unknown>),
+      calls: new Map<DeferredCall, Set<string>>(),
+    }
     const known = waiting.calls.get(call) ?? new Set<string>()
     for (const name of names) known.add(name)
     waiting.calls.set(call, known)
@@ -84,7 +89,7 @@ export class TransactionScope implements ScopedTransaction {
     this.#waiting.clear()
     this.#namespace = undefined
     scopes.transactions--
-    scopes.close()
+    scopes.close?.()
     return waiting
   }
 }
@@ -135,7 +140,7 @@ export function aroundTransaction(cache: object, transaction: () => unknown): un
 function runTransaction(cache: object, transaction: () => unknown): unknown {
   const namespace = namespaceOf(cache, 'aroundTransaction')
   neededFunction(transaction, 'the second argument of aroundTransaction')
-  if (!scopes.follow()) {
+  if (!scopes.follow?.()) {
     throw new CacheConfigError(
       'aroundTransaction needs AsyncLocalStorage, which this runtime lacks: invalidate after the commit',
     )

@@ -17,7 +17,7 @@ interface Inside extends Partial<CacheNamespace<unknown>> {
 export function namespaceOf(cache: unknown, caller: string): CacheNamespace<unknown> {
   const { [Symbol.for('@mtaio/namespace')]: state, view } = Object(cache) as Record<string | symbol, Inside | undefined>
   const inside = state?.loads ?? state ?? view
-  if (typeof inside?.liveEntry === 'function') return inside as CacheNamespace<unknown>
+  if (typeof inside?.reportError === 'function') return inside as CacheNamespace<unknown>
   // The argument is not quoted: it may be an address with a password.
   throw new CacheConfigError(`the first argument of ${caller} must be a cache of mtaio, or a namespace of one`)
 }

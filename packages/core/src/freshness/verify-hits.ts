@@ -12,7 +12,9 @@ import { FOREVER } from '../duration.js'
 import type { CheckedLoading } from '../loading/options.js'
 import { isNotFound, matchesFingerprint } from '../loading/rules.js'
 import { Run } from '../loading/run.js'
-import type { CacheNamespace, HitListener, LiveEntry } from '../loading/target.js'
+import type { CacheNamespace, HitListener, LiveEntry, Probe } from '../loading/target.js'
+import { probeOf } from '../local/inside.js'
+import type { LocalEntries } from '../local/local-entries.js'
 import { parseStored } from '../schema.js'
 import { scopes } from '../scope.js'
 import { TransactionScope } from './around-transaction.js'
@@ -88,8 +90,8 @@ export function verifyHits(
   const { shared } = root
   const listener: HitListener = (namespace, key, load, loading) =>
     verifier.sample({ namespace, key, load, options: loading })
-  scopes.follow()
-  root.counts.mismatches ??= 0
+  scopes.follow?.()
+  probe(root).counts.mismatches ??= 0
   shared.hitListeners = [...(shared.hitListeners ?? []), listener]
   const stop = (): void => {
     const others = shared.hitListeners?.filter((other) => other !== listener)
@@ -118,7 +120,7 @@ class Verifier {
     if (now - this.#second.began >= 1000) this.#second = { began: now, checks: 0 }
     if (this.#checks.has(id) || Math.max(this.#checks.size, this.#second.checks) >= MAX_CHECKS) return
     this.#second.checks++
-    namespace.counts.mismatches ??= 0
+    probe(namespace).counts.mismatches ??= 0
     const check = this.#check(hit).finally(() => this.#checks.delete(id))
     this.#checks.set(id, check)
   }
@@ -135,7 +137,7 @@ class Verifier {
     // A source or a store that fails proves nothing, and the application's own calls report that.
     const mismatch = await this.#findMismatch(hit).catch(() => undefined)
     if (!mismatch || this.isStopped) return
-    const { counts } = hit.namespace
+    const { counts } = probe(hit.namespace)
     counts.mismatches = (counts.mismatches ?? 0) + 1
     try {
       await this.options.onMismatch(mismatch)
@@ -169,7 +171,7 @@ class Verifier {
   async #entryAfter<T>(delay: number, { namespace, key, options }: Hit<T>): Promise<LiveEntry<T> | undefined> {
     // After the `await` the check is in the caller's `AsyncLocalStorage` again, which its loader may need.
     await new Promise<void>((resolve) => void namespace.clock.setTimer(resolve, delay))
-    const entry = this.isStopped ? undefined : await namespace.liveEntry(key)
+    const entry = this.isStopped ? undefined : await probe(namespace).liveEntry(key)
     return entry && matchesFingerprint(options, entry.fingerprint) ? entry : undefined
   }
 }
@@ -195,7 +197,7 @@ async function loadAgain<T>(hit: Hit<T>): Promise<{ readonly value: unknown } | 
       Promise.resolve(scope.run(() => run.call(load))).then(resolve, reject)
     })
     if (!run.isStored) return undefined
-    return { value: loaded === undefined ? loaded : await asHit(hit, await namespace.asStored(key, loaded)) }
+    return { value: loaded === undefined ? loaded : await asHit(hit, await probe(namespace).asStored(key, loaded)) }
   } catch (error) {
     if (isNotFound(error, key)) return { value: undefined }
     throw error
@@ -210,6 +212,10 @@ async function loadAgain<T>(hit: Hit<T>): Promise<{ readonly value: unknown } | 
 function asHit<T>({ namespace, key, options: { schema } }: Hit<T>, stored: T): unknown {
   if (namespace.present) return namespace.present(key, stored, schema)
   return schema ? parseStored(schema, stored) : stored
+}
+
+function probe<T>(namespace: CacheNamespace<T>): Probe<T> {
+  return 'liveEntry' in namespace ? (namespace as CacheNamespace<T> & Probe<T>) : probeOf(namespace as LocalEntries<T>)
 }
 
 function warnOf({ key }: Mismatch): void {

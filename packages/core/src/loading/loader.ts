@@ -10,9 +10,10 @@ import { parseStored } from '../schema.js'
 import { type LoadScope, scopes } from '../scope.js'
 import { cycleOf } from './cycles.js'
 import type { CheckedLoading } from './options.js'
+import type { Answer, Outcome } from './outcome.js'
 import { isAbsence, matchesFingerprint } from './rules.js'
 import type { LoadRequest } from './run.js'
-import { type Answer, type Caller, type Flight, type Outcome, SingleFlight } from './single-flight.js'
+import { type Caller, type Flight, SingleFlight } from './single-flight.js'
 import type { LoadTarget, Stale } from './target.js'
 
 /** A load that seems to wait for itself, but does not, is over within this time, ms. */
@@ -56,7 +57,7 @@ export class Loader<T, Found = undefined> {
     const options = outer?.run ? forPart(given) : given
     // React Native has no `throwIfAborted`.
     if (options.signal?.aborted) throw options.signal.reason
-    const usable = options.isPrivate ? undefined : this.#ifUsable(key, options, target.stale(key, found))
+    const usable = this.#ifUsable(key, options, target.stale(key, found))
     const stale = isPromise(usable) ? await usable : usable
     this.#checkOpen(handle)
     if (options.force || target.isDisabled) {
@@ -149,7 +150,7 @@ export class Loader<T, Found = undefined> {
     const { flight, request } = wait
     // Most have no error, and need not know the time.
     if (flight.errorUntil > -FOREVER && flight.errorUntil > this.#target.clock.now()) {
-      const outcome = isRepeated ? flight.failure : this.#flights.forJoiner(flight.failure)
+      const outcome = (!isRepeated && this.#target.forJoiners?.(flight.failure, flight.found)) || flight.failure
       return this.#settleWhen(wait, Promise.resolve(outcome))
     }
     const newest = flight.runs.at(-1)
@@ -174,16 +175,12 @@ export class Loader<T, Found = undefined> {
   }
 
   #settle(wait: Wait<T, Found>, outcome: Outcome<T, Found>): MaybePromise<void> {
+    if (typeof outcome === 'function') return andThen(outcome(wait.request.found), (known) => this.#settle(wait, known))
     if (!('found' in outcome)) return this.#answer(wait, outcome)
     const target = this.#target
     const { key, options } = wait.request
-    const answer = outcome.unlessChanged
-    // The tags of the call were checked when it joined.
-    if (answer?.tags?.every((tag) => options.tags?.includes(tag))) return this.#answer(wait, answer)
-    outcome.found ??= target.findAgain?.(key, wait.request.found, answer?.tags)
+    outcome.found ??= target.findAgain?.(key, wait.request.found)
     return andThen(outcome.found ?? wait.request.found, (found) => {
-      if (answer && !target.hasChanged!(wait.flight.found, found)) return this.#answer(wait, answer)
-      wait.flight.isBroken = true
       return andThen(this.#ifUsable(key, options, target.stale(key, found)), (stale) => {
         this.#checkOpen()
         if (wait.hasLeft) return
@@ -239,7 +236,7 @@ export class Loader<T, Found = undefined> {
   #serve(key: string, { value }: Stale<T>, outer: LoadScope | undefined): T {
     this.#target.servedStale(key)
     if (outer) outer.run?.usePart(this.#target, undefined, true)
-    else if (scopes.isFollowing) scopes.untracedStaleValues++
+    else scopes.servedStale?.()
     return value
   }
 

@@ -77,7 +77,7 @@ const CHECKS: OptionChecks<CheckedLoading> = {
 export function checkLoading(options: GetOrSetOptions = {}, defaults: CheckedLoading = DEFAULTS): CheckedLoading {
   const checked = assignOptions({ ...defaults }, options, CHECKS, 'getOrSet')
   // A load must learn of the stale values that it uses, also after an `await`.
-  if (checked.staleWhileRevalidate > 0 || checked.staleIfError > 0) scopes.follow()
+  if (checked.staleWhileRevalidate > 0 || checked.staleIfError > 0) scopes.follow?.()
   // The earlier name of `errorTtl`.
   const isRenamed = options.negativeTtl !== undefined && options.errorTtl === undefined
   return isRenamed ? { ...checked, errorTtl: checked.negativeTtl! } : checked
@@ -85,6 +85,5 @@ export function checkLoading(options: GetOrSetOptions = {}, defaults: CheckedLoa
 
 /** Returns the options that hold for this caller. Within a database transaction it loads, and reads, shares and stores nothing. */
 export function optionsInScope(namespace: ScopedNamespace, options: CheckedLoading): CheckedLoading {
-  if (!scopes.transactionOver(namespace)) return options
-  return { ...options, isPrivate: true, force: true, staleIfError: 0, errorTtl: 0 }
+  return scopes.loadingOptions?.(namespace, options) ?? options
 }

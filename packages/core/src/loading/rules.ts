@@ -28,9 +28,6 @@ export function isRefreshDue({ refreshAhead }: CheckedLoading, timeLeft: number,
   return timeLeft < (refreshAhead < ttl ? refreshAhead : ttl / 2)
 }
 
-/** So many tags of one entry work in every store. */
-export const MAX_TAGS = 1000
-
 /** A loader returned `undefined`. */
 export class NoValueError extends CacheValueError {
   constructor(key: string) {

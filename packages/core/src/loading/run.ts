@@ -1,15 +1,15 @@
 /** One call of a load function: the context that it gets, and how its value is stored. */
-import { CacheConfigError, CacheValueError } from '@mtaio/exceptions'
+import { CacheConfigError } from '@mtaio/exceptions'
 import type { Duration, LoadContext, SetOptions } from '../cache.js'
-import { quoted, tagsOf, warn } from '../checks.js'
-import { FOREVER, parseDurationOrZero } from '../duration.js'
+import { quoted, tagsOf } from '../checks.js'
+import { parseDurationOrZero } from '../duration.js'
 import type { Fence } from '../fences.js'
 import { type MaybePromise, started } from '../maybe-promise.js'
 import { type GivenSetOptions, mergeSetOptions, ttlOf } from '../options.js'
 import { parseValue } from '../schema.js'
 import { type LoadScope, type NamespaceName, type Parts, type ScopedRun, scopes } from '../scope.js'
 import type { CheckedLoading } from './options.js'
-import { MAX_TAGS, NoValueError } from './rules.js'
+import { NoValueError } from './rules.js'
 import type { LoadTarget, Storing } from './target.js'
 
 /** What a caller wants loaded. */
@@ -45,8 +45,6 @@ export class Run<T, Found> implements Storing, ScopedRun {
   together: ReadonlyMap<string, unknown> | undefined
   parts: Parts = {}
   readonly #startedAt: number
-  /** `Infinity` unless its scope ends at its first `await`. */
-  readonly #untracedBefore = scopes.isFollowing ? FOREVER : scopes.untracedStaleValues
   #controller: AbortController | undefined
 
   constructor(
@@ -87,7 +85,7 @@ export class Run<T, Found> implements Storing, ScopedRun {
     const { current } = scopes
     if (!this.isBackground) this.outer = current?.load
     this.scope.run = this
-    scopes.open()
+    scopes.open?.(this)
     return scopes.run({ load: this.scope, transaction: current?.transaction }, () => started(load(context)))
   }
 
@@ -96,17 +94,8 @@ export class Run<T, Found> implements Storing, ScopedRun {
   }
 
   usePart(from: NamespaceName, tags: readonly string[] | undefined, isStale = false): void {
-    const { parts, target } = this
-    parts.isStale ||= isStale
-    if (!target.shared.inheritsTags || !tags?.length) return
-    if (from.shared !== target.shared || from.path !== target.path) {
-      return warn(
-        'inheritTags',
-        `${quoted(this.key)} inherits no tags from another cache or namespace: use one for both`,
-      )
-    }
-    parts.tags ??= new Set()
-    for (const tag of tags) parts.tags.add(tag)
+    this.parts.isStale ||= isStale
+    scopes.inherit?.(this, from, tags)
   }
 
   /** @throws CacheValueError if the call's schema refuses what the load returned */
@@ -121,15 +110,11 @@ export class Run<T, Found> implements Storing, ScopedRun {
     this.ttl = ttlOf(this, this.target.defaultTtl)
     if (this.ttl <= 0) this.isStored = false
     if (this.isStored && value === undefined) throw new NoValueError(this.key)
-    const { key, parts } = this
+    const { parts } = this
     // What was built from a stale value is no newer than the old value, which stays.
     this.outdatesOld = !parts.isStale || this.request.options.force
     if (parts.isStale) this.isStored = false
-    if (this.isStored && parts.tags && this.tags!.length > MAX_TAGS) {
-      this.isStored = false
-      const text = `${quoted(key)} is not stored, because it has over ${MAX_TAGS} tags: give its parts fewer`
-      this.target.reportError(new CacheValueError(text, { key }))
-    }
+    if (this.isStored && scopes.hasTooManyTags?.(this)) this.isStored = false
     const { jitter } = this.request.options
     // Never longer: the value may know its end, as an access token does.
     if (jitter > 0) this.ttl *= 1 - jitter * Math.random()
@@ -147,10 +132,7 @@ export class Run<T, Found> implements Storing, ScopedRun {
     if (!this.scope.run) return
     // Connections that the load has opened stay in its scope, and must not keep the cache.
     this.scope.run = undefined
-    scopes.close()
-    this.addTags(this.parts.tags)
-    // The process began to follow scopes during this load. Any stale value since then may have gone to this load, unnoticed.
-    if (scopes.untracedStaleValues > this.#untracedBefore) this.parts.isStale = true
+    scopes.close?.(this)
   }
 }
 

@@ -15,7 +15,7 @@ import type { Load } from '../cache.js'
 import { isPromise } from '../checks.js'
 import { FOREVER } from '../duration.js'
 import { Fence } from '../fences.js'
-import type { MaybePromise } from '../maybe-promise.js'
+import type { Answer, LoadAgain, Outcome } from './outcome.js'
 import { isAbsence, isNotFound } from './rules.js'
 import { type LoadRequest, Run } from './run.js'
 import type { LoadTarget } from './target.js'
@@ -24,22 +24,6 @@ import type { LoadTarget } from './target.js'
 const MAX_FLIGHTS = 50_000
 /** How long after a failure is over no load begins in the background, ms. */
 const REFRESH_PAUSE = 1000
-
-/** What a load gives its callers: a value or a failure, and what the loads around them have to know of it. */
-export type Answer<T> = ({ readonly value: T } | { readonly error: unknown }) & {
-  readonly tags?: readonly string[] | undefined
-  readonly isStale?: boolean | undefined
-}
-
-/** One object for all callers that have to load again. The first of them reads the key again for all. */
-export interface LoadAgain<T, Found> {
-  found: MaybePromise<Found> | undefined
-  /** What they get instead, if that read shows no change since the load began. */
-  readonly unlessChanged?: Answer<T>
-}
-
-/** How a wait ends: with an answer, or with the need to load again. */
-export type Outcome<T, Found> = Answer<T> | LoadAgain<T, Found>
 
 export interface Caller<T, Found> {
   /** Each has a promise of its own: a shared one would keep those who have left for as long as a load hangs. */
@@ -60,8 +44,6 @@ export class Flight<T, Found> extends Fence {
   /** What its first caller found. */
   found!: Found
   fingerprint: string | undefined
-  /** Whether it belongs to one caller within a database transaction. Such a flight is broken from the start. */
-  isPrivate = false
   /** Whether the next caller starts another load: a `timeout` has ended, the newest load has failed, or it begins just now. */
   isOverdue = true
   /** The same because the signal of a caller has ended a long wait. */
@@ -82,8 +64,7 @@ export class SingleFlight<T, Found> {
   flightOf({ key, options, found }: LoadRequest<T, Found>, isBackground = false): Flight<T, Found> {
     const target = this.#target
     const { fences } = target
-    const isShared = (fence: Fence): fence is Flight<T, Found> => fence instanceof Flight && !fence.isPrivate
-    const flights = options.isPrivate ? [] : fences.of(key).filter(isShared)
+    const flights: Flight<T, Found>[] = fences.of(key).filter((fence) => fence instanceof Flight)
     const known = flights.findLast(({ fingerprint }) => fingerprint === options.fingerprint)
     if (known) {
       const newest = known.runs.at(-1)
@@ -97,7 +78,7 @@ export class SingleFlight<T, Found> {
     const flight = new Flight<T, Found>(key, fences.log)
     flight.found = found
     flight.fingerprint = options.fingerprint
-    if (options.isPrivate) flight.isPrivate = flight.isBroken = true
+    if (options.isPrivate) flight.isBroken = true
     fences.open(key, flight)
     fences.watch(flight, options.tags)
     fences.watch(flight, target.replacedTags?.(key, found))
@@ -117,11 +98,6 @@ export class SingleFlight<T, Found> {
     const newest = flight.runs.at(-1)
     const isPaused = flight.errorUntil + REFRESH_PAUSE > this.#target.clock.now()
     if (!isPaused && (!newest || newest.isOverdueFor(request.options))) void this.start(flight, load, request, true)
-  }
-
-  /** Returns the outcome for a caller that came after the load had begun, and after no invalidation by this process. */
-  forJoiner(answer: Answer<T>): Outcome<T, Found> {
-    return this.#target.hasChanged && answer.tags?.length ? { found: undefined, unlessChanged: answer } : answer
   }
 
   /** Calls the load function in this turn. Never rejects: callers get the value or the error. */
@@ -192,14 +168,14 @@ export class SingleFlight<T, Found> {
    */
   #answer(flight: Flight<T, Found>, run: Run<T, Found>, answer: Answer<T>, isKept: boolean): void {
     const invalidatedAt = isKept ? flight.firstInvalidation(run.tags) : flight.openedAt
-    const again: LoadAgain<T, Found> = { found: undefined }
-    const joined = run.wasInvalidated === undefined ? this.forJoiner(answer) : answer
+    const again: LoadAgain<Found> = { found: undefined }
+    const joined = run.wasInvalidated === undefined && this.#target.forJoiners?.(answer, flight.found)
     for (const { settle, number, joinedAt } of flight.callers) {
       const hasJoined = number > run.callersBefore
       const isLate = hasJoined && (run.wasInvalidated || joinedAt > invalidatedAt)
       // They must not join this flight again.
       if (isLate) flight.isBroken = true
-      settle(isLate ? again : hasJoined ? joined : answer)
+      settle(isLate ? again : (hasJoined && joined) || answer)
     }
     flight.callers.clear()
   }

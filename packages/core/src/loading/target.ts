@@ -5,6 +5,7 @@ import type { Fence, Fences } from '../fences.js'
 import type { MaybePromise } from '../maybe-promise.js'
 import type { ScopedNamespace } from '../scope.js'
 import type { CheckedLoading } from './options.js'
+import type { Answer, Outcome } from './outcome.js'
 
 /** How a loaded value is stored. Times in milliseconds. */
 export interface Storing {
@@ -25,7 +26,7 @@ export interface Storing {
   readonly seconds: number
   /**
    * For `fill` to set, if it learns whether another process invalidated the value during its load. After `true`, callers that
-   * joined the running load share one new load. While it is `undefined`, they ask the cache: see `hasChanged`.
+   * joined the running load share one new load. While it is `undefined`, they ask the cache: see `forJoiners`.
    */
   wasInvalidated: boolean | undefined
 }
@@ -71,10 +72,13 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
   /**
    * Reads the key again for callers that have to load again. Called once for all of them, with what the first one had found.
    * If it rejects, so do their calls. @defaultValue each caller keeps what it had found
-   *
-   * @param tags - tags that `hasChanged` has to consider beside those of the call
    */
-  findAgain?(key: string, found: Found, tags?: readonly string[]): MaybePromise<Found>
+  findAgain?(key: string, found: Found): MaybePromise<Found>
+  /**
+   * Returns the outcome for callers who joined a load that began with `begun`, if `fill` has not learned whether another process
+   * invalidated it. @defaultValue the answer
+   */
+  forJoiners?(answer: Answer<T>, begun: Found): Outcome<T, Found>
   /** Returns the function to call for a load that starts now: `load` under a lease, for example. @defaultValue `load` */
   wrapLoad?(load: Load<T>, options: CheckedLoading, found: Found): Load<T>
   /** Called once for each load that has started, when it is over in any way and its value is stored. */
@@ -95,8 +99,10 @@ export interface LiveEntry<T> {
 }
 
 /** A namespace of any cache, for the functions that are no methods of it. */
-export interface CacheNamespace<T>
-  extends Pick<LoadTarget<T>, keyof ScopedNamespace | 'clock' | 'defaultTtl' | 'present'> {
+export type CacheNamespace<T> = Pick<LoadTarget<T>, keyof ScopedNamespace | 'clock' | 'defaultTtl' | 'present'>
+
+/** What `verifyHits` needs of a namespace beyond that. */
+export interface Probe<T> {
   /** Its statistics. */
   readonly counts: { mismatches?: number }
   /** Reads a key without counting a use, and past any near cache. */

@@ -15,7 +15,7 @@ import { closedError } from '../handle.js'
 import { Loader } from '../loading/loader.js'
 import type { CheckedLoading } from '../loading/options.js'
 import { isRefreshDue, matchesFingerprint } from '../loading/rules.js'
-import type { CacheNamespace, LiveEntry, LoadTarget, Stale, Storing } from '../loading/target.js'
+import type { LoadTarget, Stale, Storing } from '../loading/target.js'
 import { andThen, type MaybePromise } from '../maybe-promise.js'
 import type { CheckedSetOptions, Prepared } from '../options.js'
 import { parseStored, parseValue } from '../schema.js'
@@ -26,7 +26,7 @@ import type { Extra, Namespace, Store } from './store.js'
 /** TTLs from here on may start from the coarse time, ms. Where the event loop was busy, they end earlier by as long. */
 const COARSE_TTL = 60_000
 
-export class LocalEntries<T> implements LoadTarget<T>, CacheNamespace<T> {
+export class LocalEntries<T> implements LoadTarget<T> {
   readonly store: Store<T>
   readonly clock: Required<Clock>
   readonly defaultTtl: number
@@ -62,10 +62,6 @@ export class LocalEntries<T> implements LoadTarget<T>, CacheNamespace<T> {
     const { parent, name } = this.view.space
     const outer = (parent?.view as LocalEntries<T> | undefined)?.path
     return outer ? `${outer}/${name}` : name
-  }
-
-  get counts(): CacheNamespace<T>['counts'] {
-    return this.space.counts as object
   }
 
   checkOpen(): void {
@@ -227,6 +223,7 @@ export class LocalEntries<T> implements LoadTarget<T>, CacheNamespace<T> {
 
   delete(key: string): boolean {
     this.check(key)
+    if (scopes.defer?.(this.view, 'deleteMany', [key])) return this.slotOf(key) !== 0
     const wasLive = this.remove(key)
     this.shared.settle()
     return wasLive
@@ -279,18 +276,6 @@ export class LocalEntries<T> implements LoadTarget<T>, CacheNamespace<T> {
     const age = now - store.deadlines[slot]!
     const isKept = store.staleUntil(slot) > now && (age >= 0 || isForced)
     return isKept ? { value: store.valueOf(slot), age, fingerprint: store.extraOf(slot)?.fingerprint } : undefined
-  }
-
-  liveEntry(key: string): LiveEntry<T> | undefined {
-    const { store } = this
-    const slot = this.slotOf(key)
-    if (slot === 0) return undefined
-    const { tags = [], fingerprint, sliding } = store.extraOf(slot) ?? {}
-    return { value: store.valueOf(slot), tags, fingerprint, endsAt: sliding?.limit ?? store.deadlines[slot]! }
-  }
-
-  asStored(key: string, value: T): MaybePromise<T> {
-    return andThen(this.prepare(key, value, { ttlMs: FOREVER }), (entry) => entry.value)
   }
 
   replacedTags(key: string): readonly string[] | undefined {

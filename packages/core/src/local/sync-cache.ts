@@ -118,7 +118,9 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     // A listener of the hit must not find the value.
     this.shared.callbacks.after(() => {
       value = this.read(key, true)
-      super.delete(key)
+      // Also within a database transaction.
+      this.remove(key)
+      this.shared.settle()
     })
     return value
   }
@@ -146,13 +148,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   /** Stores a prepared entry. Within a database transaction that counts as a deletion. */
   setPrepared(entry: Prepared<T>): void {
-    if (!this.#defer('deleteMany', [entry.key])) this.apply(entry)
-  }
-
-  override delete(key: string): boolean {
-    if (scopes.transactions === 0) return super.delete(key)
-    const isLive = this.has(key)
-    return this.#defer('deleteMany', [key]) ? isLive : super.delete(key)
+    if (!scopes.defer?.(this.view, 'deleteMany', [entry.key])) this.apply(entry)
   }
 
   add(key: string, value: T, ttl?: Duration | SetOptions): boolean {
@@ -198,7 +194,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   expire(key: string): boolean {
     const slot = this.slotOf(key)
-    if (this.#defer('expire', [key])) return slot !== 0
+    if (scopes.defer?.(this.view, 'expire', [key])) return slot !== 0
     this.fences.breakKey(key)
     if (slot !== 0) this.store.expireNow(slot, this.clock.now())
     return slot !== 0
@@ -228,7 +224,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   clear(): void {
     this.checkOpen()
-    if (this.#defer('clear', [])) return
+    if (scopes.defer?.(this.view, 'clear', [])) return
     // Before the store forgets namespaces that are then empty.
     for (const { fences } of viewsIn(this.space)) fences.breakPrefix('')
     this.store.clear(this.space)
@@ -247,7 +243,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   deleteByPrefix(prefix: string): void {
     this.checkOpen()
     checkPrefix(prefix)
-    if (this.#defer('deleteByPrefix', [prefix])) return
+    if (scopes.defer?.(this.view, 'deleteByPrefix', [prefix])) return
     for (const key of this.#keysWith(prefix)) this.remove(key)
     this.fences.breakPrefix(prefix)
     this.shared.settle()
@@ -395,19 +391,11 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     return Array.from(this.space.slots(), (slot) => this.store.keyOf(slot)).filter((key) => key.startsWith(prefix))
   }
 
-  /** Leaves an invalidation to the database transaction that the caller is in. Returns `false` if there is none. */
-  #defer(call: DeferredCall, names: readonly string[]): boolean {
-    const { view } = this
-    const transaction = scopes.transactionOver(view)
-    transaction?.defer(view, call, names, () => new SyncTTLCache(view.shared, view.space, undefined, openHandle(view)))
-    return transaction !== undefined
-  }
-
   /** Returns the slots that the call changes now; loads under way will not store a value with one of the tags. */
   #tagged(call: DeferredCall, given: string | Iterable<string>): Set<number> {
     this.checkOpen()
     const tags = tagsOf(typeof given === 'string' ? [given] : given)
-    if (this.#defer(call, tags)) return new Set()
+    if (scopes.defer?.(this.view, call, tags)) return new Set()
     this.fences.invalidate(tags)
     return new Set(tags.flatMap((tag) => [...(this.space.tags?.get(tag) ?? [])]))
   }
@@ -419,7 +407,7 @@ function viewsIn(space: Namespace): LocalEntries<unknown>[] {
 }
 
 /** Counts a user of a namespace. When the last one is gone and the namespace is empty, its loads end and it is forgotten. */
-function openHandle<T>(view: LocalEntries<T>): Handle {
+export function openHandle<T>(view: LocalEntries<T>): Handle {
   const { space, store } = view
   space.users++
   return new Handle(() => {

@@ -1,6 +1,7 @@
-/** What Node, Bun and Deno offer beyond browsers. `package.json` chooses this file or `other.ts` as `#runtime`. */
+/** What Node, Bun and Deno offer beyond browsers. `package.json` chooses this file, `edge.ts` or `other.ts` as `#runtime`. */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
-import type { Storage } from './other.js'
+import { followingScopes } from '../scopes/following.js'
+import type { Scopes } from '../scopes/types.js'
 
 const outside = new AsyncResource('mtaio')
 // It still works, and `jest --detectOpenHandles` does not report it.
@@ -11,15 +12,10 @@ export const runDetached = <R>(start: () => R): R => outside.runInAsyncScope(sta
 
 export const emitWarning = (text: string): void => globalThis.process.emitWarning(text, 'MTAIOWarning')
 
-/** Before Node 24 an `AsyncLocalStorage` in use makes every `await` of the process about three times slower. */
-export const isStorageCheap = Number.parseInt(globalThis.process?.versions?.node ?? '0', 10) >= 24
+// Before Node 24 an `AsyncLocalStorage` in use makes every `await` of the process about three times slower.
+const isCostly = Number.parseInt(globalThis.process?.versions?.node ?? '0', 10) < 24
 
-export const newStorage = <S>(): Storage<S> | undefined => new AsyncLocalStorage<S>()
-
-/** Ends that slowdown until the next `run`. */
-export function pauseStorage(storage: Storage<unknown>): void {
-  if (!isStorageCheap) storage.disable()
-}
+export const scopes: Scopes = followingScopes({ Storage: AsyncLocalStorage, isCostly, emitWarning })
 
 // Here it does not count that a name brings the code of all policies.
 export { policyNamed } from '@mtaio/policies'

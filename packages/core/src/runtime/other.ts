@@ -1,26 +1,9 @@
-/** The same as `node.ts` for browsers and workers. */
+/** The same as `node.ts` for browsers and their workers. */
 import { lru, type PolicyFactory } from '@mtaio/policies'
+import { SynchronousScopes } from '../scopes/synchronous.js'
+import type { Scopes } from '../scopes/types.js'
 
-/** What is needed of an `AsyncLocalStorage`. */
-export interface Storage<S> {
-  run<R>(store: S, call: () => R): R
-  getStore(): S | undefined
-  disable(): void
-}
-
-interface Builtins {
-  process?: { getBuiltinModule?(name: string): { AsyncLocalStorage?: new <S>() => Storage<S> } | undefined }
-}
-
-export const isStorageCheap = false
-
-/** Browsers have none. Cloudflare Workers have one with `nodejs_compat`, and an import of it would fail without that flag. */
-export function newStorage<S>(): Storage<S> | undefined {
-  const Type = (globalThis as Builtins).process?.getBuiltinModule?.('async_hooks')?.AsyncLocalStorage
-  return Type && new Type<S>()
-}
-
-export function pauseStorage(_storage: Storage<unknown>): void {}
+export const scopes: Scopes = /* @__PURE__ */ new SynchronousScopes()
 
 export function runDetached<R>(start: () => R): R {
   return start()

@@ -356,7 +356,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   /** Returns what takes the caller's changes, if the caller is within `aroundTransaction`. */
   #deferred(): DeferredChanges<T> | undefined {
-    const transaction = scopes.transactionOver(this.#state.loads)
+    const transaction = scopes.transactionOver?.(this.#state.loads)
     if (transaction === undefined) return undefined
     const open = (): Front<T> => new Front({ ...this.#dependencies, settings: {}, handle: new Handle(undefined) })
     return new DeferredChanges(this.#state, transaction, open)

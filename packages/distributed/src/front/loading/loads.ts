@@ -5,7 +5,7 @@
  */
 import type { Clock, Load } from '@mtaio/core'
 import {
-  type CacheNamespace,
+  type Answer,
   type CheckedLoading,
   type Fence,
   Fences,
@@ -13,6 +13,8 @@ import {
   Loader,
   type LoadTarget,
   type MaybePromise,
+  type Outcome,
+  type Probe,
   parseValue,
   type Stale,
   type Storing,
@@ -35,7 +37,7 @@ import { raceWithStore } from './outages.js'
 /** Of one `getOrSetMany`. A key takes about 7 KB while it is loaded and stored. */
 const MAX_KEYS_AT_ONCE = 10_000
 
-export class Loads<T> implements LoadTarget<T, Found<T>>, CacheNamespace<T> {
+export class Loads<T> implements LoadTarget<T, Found<T>>, Probe<T> {
   readonly shared: Client
   readonly path: string
   readonly clock: Required<Clock>
@@ -167,8 +169,21 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, CacheNamespace<T> {
       : { value: live.value, age: 0, fingerprint: live.entry.fingerprint }
   }
 
-  findAgain(key: string, { call }: Found<T>, tags?: readonly string[]): Promise<Found<T>> {
-    return this.#lookups.findAgain(key, call, tags)
+  findAgain(key: string, { call }: Found<T>): Promise<Found<T>> {
+    return this.#lookups.findAgain(key, call)
+  }
+
+  /** The tags of a call were checked when it joined. One more read, for all callers, checks the other tags of the load. */
+  forJoiners(answer: Answer<T>, begun: Found<T>): Outcome<T, Found<T>> {
+    const { tags = [] } = answer
+    let checked: Promise<Outcome<T, Found<T>>> | undefined
+    return ({ key, call }) => {
+      if (tags.every((tag) => call.options.tags?.includes(tag))) return answer
+      checked ??= this.#lookups
+        .findAgain(key, call, tags)
+        .then((found) => (this.hasChanged(begun, found) ? { found } : answer))
+      return checked
+    }
   }
 
   replacedTags(_key: string, { lookup }: Found<T>): readonly string[] | undefined {
@@ -216,9 +231,9 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, CacheNamespace<T> {
     this.reporter.report(error)
   }
 
-  // What `verifyHits` needs; see `CacheNamespace`.
+  // What `verifyHits` needs; see `Probe`.
 
-  get counts(): CacheNamespace<T>['counts'] {
+  get counts(): Probe<T>['counts'] {
     return this.reporter.counts as object
   }
 

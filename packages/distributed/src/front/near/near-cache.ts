@@ -60,7 +60,7 @@ export class NearCache implements ChangeListener, NearDependencies {
     })
     this.#feed = store.watch(this)
     // Reads must know whether they are inside a load, also after an `await`.
-    scopes.follow()
+    scopes.follow?.()
   }
 
   /** A test that gives the cache a clock moves the store's time, and not the machine's date. */

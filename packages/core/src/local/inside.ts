@@ -1,0 +1,26 @@
+/** What `aroundTransaction` and `verifyHits` need of a local cache. As functions, they are only in the bundles that use them. */
+import { FOREVER } from '../duration.js'
+import type { Probe } from '../loading/target.js'
+import { andThen } from '../maybe-promise.js'
+import type { Invalidator } from '../scope.js'
+import type { LocalEntries } from './local-entries.js'
+import { openHandle, SyncTTLCache } from './sync-cache.js'
+
+/** Returns a handle that keeps the namespace until it is closed. */
+export function invalidatorOf<T>(view: LocalEntries<T>): Invalidator {
+  return new SyncTTLCache(view.shared, view.space, undefined, openHandle(view))
+}
+
+export function probeOf<T>(view: LocalEntries<T>): Probe<T> {
+  const { store, space } = view
+  return {
+    counts: space.counts as Probe<T>['counts'],
+    liveEntry(key) {
+      const slot = view.slotOf(key)
+      if (slot === 0) return undefined
+      const { tags = [], fingerprint, sliding } = store.extraOf(slot) ?? {}
+      return { value: store.valueOf(slot), tags, fingerprint, endsAt: sliding?.limit ?? store.deadlines[slot]! }
+    },
+    asStored: (key, value) => andThen(view.prepare(key, value, { ttlMs: FOREVER }), (entry) => entry.value),
+  }
+}

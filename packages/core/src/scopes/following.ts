@@ -1,0 +1,130 @@
+/**
+ * Scopes that last beyond an `await`, and what needs them: the inheritance of tags, and database transactions.
+ *
+ * That takes an `AsyncLocalStorage`, which before Node 24 slows down every `await` of the process. There it is created only for
+ * a feature that needs it (`follow`), and is active only while a scope is open.
+ */
+import { CacheValueError } from '@mtaio/exceptions'
+import { SynchronousScopes } from './synchronous.js'
+import type {
+  DeferredCall,
+  NamespaceName,
+  Scope,
+  ScopedNamespace,
+  ScopedRun,
+  ScopedTransaction,
+  Scopes,
+} from './types.js'
+
+/** What is needed of an `AsyncLocalStorage`. */
+export interface Storage {
+  run<R>(scope: Scope, call: () => R): R
+  getStore(): Scope | undefined
+  disable(): void
+}
+
+export interface ScopeRuntime {
+  /** `undefined` if the runtime turns out to have none. */
+  readonly Storage: (new () => Storage) | undefined
+  /** Whether a storage in use slows down every `await`. */
+  readonly isCostly: boolean
+  emitWarning(text: string): void
+}
+
+/** So many tags of one entry work in every store. */
+const MAX_TAGS = 1000
+
+class FollowingScopes extends SynchronousScopes implements Scopes {
+  readonly #runtime: ScopeRuntime
+  #storage: Storage | undefined
+  #open = 0
+  /** How many stale values went to callers that seemed to be in no load. */
+  #untraced = 0
+  #privateCalls = 0
+  #hasWarned = false
+
+  constructor(runtime: ScopeRuntime) {
+    super()
+    this.#runtime = runtime
+    if (!runtime.isCostly) this.follow()
+  }
+
+  override get current(): Scope | undefined {
+    return this.#open === 0 ? undefined : (this.#storage?.getStore() ?? super.current)
+  }
+
+  override run<R>(scope: Scope | undefined, call: () => R): R {
+    if (!scope || this.#open === 0) return call()
+    return this.#storage ? this.#storage.run(scope, call) : super.run(scope, call)
+  }
+
+  follow(): boolean {
+    const { Storage } = this.#runtime
+    this.#storage ??= Storage && new Storage()
+    return this.#storage !== undefined
+  }
+
+  open(run?: ScopedRun): void {
+    this.#open++
+    if (run && !this.#storage) run.parts.untracedBefore = this.#untraced
+  }
+
+  close(run?: ScopedRun): void {
+    // The next `run` enables the storage again.
+    if (--this.#open === 0 && this.#runtime.isCostly) this.#storage?.disable()
+    if (!run) return
+    const { parts } = run
+    run.addTags(parts.tags)
+    // The process began to follow scopes during this load. Any stale value since then may have gone to the load, unnoticed.
+    if (parts.untracedBefore !== undefined && parts.untracedBefore < this.#untraced) parts.isStale = true
+  }
+
+  transactionOver(namespace: ScopedNamespace): ScopedTransaction | undefined {
+    return this.transactions === 0 ? undefined : this.current?.transaction?.over(namespace)
+  }
+
+  defer(namespace: ScopedNamespace, call: DeferredCall, names: readonly string[]): boolean {
+    const transaction = this.transactionOver(namespace)
+    transaction?.defer(namespace, call, names)
+    return transaction !== undefined
+  }
+
+  loadingOptions<O extends object>(namespace: ScopedNamespace, options: O): O {
+    if (!this.transactionOver(namespace)) return options
+    // With a fingerprint of its own the call shares no load, and finds no stale value.
+    const fingerprint = `\0private ${this.#privateCalls++}`
+    return { ...options, fingerprint, isPrivate: true, force: true, staleIfError: 0, errorTtl: 0 }
+  }
+
+  servedStale(): void {
+    if (this.#storage) this.#untraced++
+  }
+
+  inherit({ target, key, parts }: ScopedRun, from: NamespaceName, tags: readonly string[] | undefined): void {
+    if (!target.shared.inheritsTags || !tags?.length) return
+    if (from.shared === target.shared && from.path === target.path) {
+      parts.tags ??= new Set()
+      for (const tag of tags) parts.tags.add(tag)
+    } else if (!this.#hasWarned) {
+      this.#hasWarned = true
+      const text = `loading '${key}' uses a tagged entry of another cache or namespace, whose tags it cannot inherit`
+      this.#runtime.emitWarning(`${text}: keep a page and its parts in one namespace`)
+    }
+  }
+
+  hasTooManyTags({ target, key, tags = [], parts }: ScopedRun): boolean {
+    if (!parts.tags || tags.length <= MAX_TAGS) return false
+    const text = `'${key}' is not stored: with those of its parts it has ${tags.length} tags, and the limit is ${MAX_TAGS} tags`
+    target.reportError(new CacheValueError(`${text}. Give the parts fewer tags, such as one per table`, { key }))
+    return true
+  }
+}
+
+/** Returns the one object of the process, also if that loads both the ESM and the CommonJS build. */
+export function followingScopes(runtime: ScopeRuntime): Scopes {
+  // The number changes with the shapes in `types.ts`.
+  const name = Symbol.for('@mtaio/scopes/1')
+  const registry = globalThis as { [name]?: Scopes }
+  registry[name] ??= new FollowingScopes(runtime)
+  return registry[name]
+}

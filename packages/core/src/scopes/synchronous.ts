@@ -1,0 +1,26 @@
+/** Scopes that end at their first `await`, for browsers. */
+import type { Scope, ScopedRun, Scopes } from './types.js'
+
+export class SynchronousScopes implements Scopes {
+  inheritsTags = false
+  transactions = 0
+  #current: Scope | undefined
+
+  get current(): Scope | undefined {
+    return this.#current
+  }
+
+  get load(): ScopedRun | undefined {
+    return this.current?.load?.run
+  }
+
+  run<R>(scope: Scope | undefined, call: () => R): R {
+    const outer = this.#current
+    this.#current = scope
+    try {
+      return call()
+    } finally {
+      this.#current = outer
+    }
+  }
+}
