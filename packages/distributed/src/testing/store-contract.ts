@@ -1,4 +1,5 @@
 /** What every `CacheStore` guarantees, as cases for any test runner. */
+
 import type { Clock } from '@mtaio/core'
 import { type ContractCase, cacheContract } from '@mtaio/core/testing'
 import { StoreCache } from '../front/store-cache.js'
@@ -6,6 +7,7 @@ import type { CacheStore } from '../store/cache-store.js'
 import { changeChecks } from './change-checks.js'
 import { entryChecks } from './entry-checks.js'
 import { fenceChecks } from './fence-checks.js'
+import { loadChecks } from './load-checks.js'
 import { callTo, type StoreCheck, StoreClient, TIMEOUT } from './store-client.js'
 
 /** Two clients of one new and empty store. The suite closes both. */
@@ -35,7 +37,7 @@ export interface StoreContractSubject {
  * for (const { name, run } of cases) test(name, run)
  */
 export function storeContract(subject: StoreContractSubject): ContractCase[] {
-  const checks = Object.entries({ ...entryChecks, ...fenceChecks, ...changeChecks })
+  const checks = Object.entries({ ...entryChecks, ...fenceChecks, ...loadChecks, ...changeChecks })
   const cases = [
     ...checks.map(([name, check]) => ({ name: `the store: ${name}`, run: () => runCheck(subject, check) })),
     ...cacheCases(subject),

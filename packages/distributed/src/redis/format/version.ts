@@ -4,16 +4,34 @@
  *
  *   48-bit ms since the epoch | 16-bit counter | 32-bit writer | 16-bit edition
  *
- * Time and counter come from the writer's `ClusterClock`, and the writer's random bits keep two writers apart. The edition counts
- * what was derived from one write and is older than every other write: a new TTL, a loaded value, an increment.
+ * Time and counter come from the writer's `ClusterClock`, and the writer's random bits keep two writers apart.
+ *
+ * A change that follows from a read gets a *successor* of the version that was read: the same time and counter, and a higher number in
+ * the last 48 bits. So it is older than every write and invalidation that the read has not seen. How much higher depends on the kind of
+ * change, so that every replica prefers the same one of two concurrent successors, whichever arrives first.
  */
 
 /** 14 bytes. Never changed once made. */
 export type Version = Uint8Array
 
 export const VERSION_BYTES = 14
-/** Successors of one version are no further apart; the random bits of two writers nearly always are. */
-const MOST_APART = 2 ** 20
+/**
+ * What is derived from a version, weakest first: a new lifetime, a loaded value, the start of a forced load, and any other change, such
+ * as `expire`.
+ */
+export type Derivation = 'renewal' | 'fill' | 'forced-load' | 'change'
+
+/** Fills of one version are no further apart; the random bits of two writers nearly always are. */
+const MAX_SPREAD = 2 ** 20
+/** How far a successor is from its version: `least`, and a random part below `spread` that keeps two successors apart. */
+const STEPS: Readonly<Record<Derivation, { readonly least: number; readonly spread: number }>> = {
+  // At least 128 renewals in a row stay below a fill.
+  renewal: { least: 1, spread: 2 ** 16 },
+  fill: { least: 2 ** 23, spread: MAX_SPREAD },
+  'forced-load': { least: 2 ** 24, spread: MAX_SPREAD },
+  change: { least: 2 ** 25, spread: MAX_SPREAD },
+}
+const TAIL_RANGE = 2 ** 48
 /** Older than every version that a clock gives. */
 export const NO_VERSION: Version = new Uint8Array(VERSION_BYTES)
 
@@ -72,16 +90,23 @@ export function makeVersion(time: number, counter: number, writer: number, editi
  *
  * @param random - a number in [0, 1), which keeps two successors apart
  */
-export function successorOf(version: Version, random: number): Version {
-  const tail = tailOf(version) + 1 + Math.floor(random * MOST_APART)
-  if (tail >= 2 ** 48) return makeVersion(timeOf(version), Math.min(counterOf(version) + 1, 0xffff), 0)
-  return makeVersion(timeOf(version), counterOf(version), Math.floor(tail / 0x1_0000), tail % 0x1_0000)
+export function successorOf(version: Version, random: number, derivation: Derivation = 'renewal'): Version {
+  const { least, spread } = STEPS[derivation]
+  const sum = tailOf(version) + least + Math.floor(random * spread)
+  const counter = counterOf(version) + Math.floor(sum / TAIL_RANGE)
+  const tail = sum % TAIL_RANGE
+  return makeVersion(timeOf(version) + (counter >>> 16), counter & 0xffff, Math.floor(tail / 0x1_0000), tail % 0x1_0000)
 }
 
-/** Whether two versions are successors of the same one. */
+/** Whether two versions are fills of the same one. */
 export function areSiblings(a: Version, b: Version): boolean {
-  const isSameTime = timeOf(a) === timeOf(b) && counterOf(a) === counterOf(b)
-  return isSameTime && Math.abs(tailOf(a) - tailOf(b)) < MOST_APART
+  return instantOf(a) === instantOf(b) && Math.abs(tailOf(a) - tailOf(b)) < MAX_SPREAD
+}
+
+/** Whether `later` is near enough to be `earlier` with a new lifetime. All successors that release 5a49678 makes are that near. */
+export function isWithinRenewals(later: Version, earlier: Version): boolean {
+  const distance = tailOf(later) - tailOf(earlier)
+  return instantOf(later) === instantOf(earlier) && distance > 0 && distance < STEPS.fill.least
 }
 
 /** Writer and edition as one number of 48 bits. */

@@ -80,10 +80,6 @@ export class SingleLayout implements Layout {
     return markerStep(isExpiry ? Action.expire : Action.delete, signal, version, markers)
   }
 
-  isSentAtOnce(): boolean {
-    return true
-  }
-
   speaksForServer(): boolean {
     return true
   }
@@ -116,11 +112,6 @@ export class SingleLayout implements Layout {
 
   /** A `clear` creates the marker if it is missing, so every load notices. */
   prepareLoad(): undefined {
-    return undefined
-  }
-
-  /** A `clear` is one command, and the connection keeps the order of commands. */
-  beforeWrite(): undefined {
     return undefined
   }
 

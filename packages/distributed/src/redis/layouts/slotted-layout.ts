@@ -90,10 +90,6 @@ export class SlottedLayout implements Layout {
     return markerStep(isExpiry ? Action.expire : Action.delete, signal, version, markers)
   }
 
-  isSentAtOnce(tags: readonly string[]): boolean {
-    return tags.length === 0
-  }
-
   /** Some shards may be down while the Cluster is up. A command without a key goes to any shard that answers. */
   speaksForServer(command: Command): boolean {
     return command.length === 1
@@ -135,14 +131,6 @@ export class SlottedLayout implements Layout {
     return spaceMarkers.every(isKept) ? undefined : this.#claim(spaceMarkers, copy, call)
   }
 
-  /** A `clear` takes many commands, and a later write must not come between them. */
-  beforeWrite(space: KeySpace, call: Call): Promise<unknown> | undefined {
-    const { pending, timers } = this.replicas
-    if (!pending.hasInvalidations) return undefined
-    const clears = space.markers.flatMap((marker) => pending.of(marker)?.ended() ?? [])
-    return clears.length === 0 ? undefined : timers.until(call.deadline, Promise.all(clears), undefined)
-  }
-
   async clear(space: KeySpace, progress: ClearProgress, call: Call): Promise<void> {
     const error = await this.#deleteMarkers(space, progress, call)
     if (error !== undefined) throw error
@@ -178,28 +166,17 @@ export class SlottedLayout implements Layout {
 
   /** Deletes the namespace's marker in each slot that is left. Resolves with the error of a slot that is still left then. */
   async #deleteMarkers(space: KeySpace, progress: ClearProgress, call: Call): Promise<CacheError | undefined> {
-    const { all, pending, timers } = this.replicas
-    const server = all[0]!
-    const unsent = pending.all().filter(({ kind }) => kind !== 'invalidation')
-    const change = pending.begin(space.markers.at(-1)!, 'invalidation')
-    try {
-      // Earlier writes of this client must not arrive after the deletions.
-      if (unsent.length > 0)
-        await timers.until(call.deadline, Promise.all(unsent.map((each) => each.ended())), undefined)
-      server.flushWrites()
-      progress.slotsLeft ??= new Set(await this.#slots.usedBy(space, call))
-      const left = progress.slotsLeft
-      progress.hasReached = (key) => !left.has(this.#slots.of(key))
-      const remove = async (slot: number): Promise<CacheError | undefined> =>
-        (await server.request(['DEL', space.markersIn(slot).at(-1)!], call)).error
-      const error = await this.#slots.sendToEach(left, call, remove)
-      const signal = await server.apply(
-        markerStep(Action.delete, space.clearSignal, NO_VERSION, NO_MARKERS),
-        call.deadline,
-      )
-      return error ?? ('error' in signal ? signal.error : undefined)
-    } finally {
-      change.end(false)
-    }
+    const server = this.replicas.all[0]!
+    progress.slotsLeft ??= new Set(await this.#slots.usedBy(space, call))
+    const left = progress.slotsLeft
+    progress.hasReached = (key) => !left.has(this.#slots.of(key))
+    const remove = async (slot: number): Promise<CacheError | undefined> =>
+      (await server.request(['DEL', space.markersIn(slot).at(-1)!], call)).error
+    const error = await this.#slots.sendToEach(left, call, remove)
+    const signal = await server.apply(
+      markerStep(Action.delete, space.clearSignal, NO_VERSION, NO_MARKERS),
+      call.deadline,
+    )
+    return error ?? ('error' in signal ? signal.error : undefined)
   }
 }

@@ -22,25 +22,20 @@ export async function invalidateMarker(
   version: Version,
   call: Call,
 ): Promise<boolean> {
-  const change = replicas.pending.begin(marker, 'invalidation')
   const queue = (replica: Replica, missed: Version): void => {
     replica.missedWrites.add({ id, marker, version: missed, send: () => replica.store(() => write(missed)) })
   }
-  try {
-    const request: WriteRequest = {
-      kind: 'invalidation',
-      isForAllServers: true,
-      space,
-      name: '',
-      version,
-      make: write,
-      change,
-      queue,
-    }
-    const result = await writeRecord(replicas, request, call)
-    replicas.known.learn(marker, instantOf(result.version))
-    return result.isImmortal
-  } finally {
-    change.end(false)
+
+  const request: WriteRequest = {
+    kind: 'invalidation',
+    isForAllServers: true,
+    space,
+    name: '',
+    version,
+    make: write,
+    queue,
   }
+  const result = await writeRecord(replicas, request, call)
+  replicas.known.learn(marker, instantOf(result.version))
+  return result.isImmortal
 }

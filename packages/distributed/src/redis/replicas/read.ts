@@ -198,9 +198,6 @@ class QuorumRead implements Fetch {
     if (replica === undefined) return
     this.#next++
     this.#pending++
-    // A read finds what was written before it, also if that was not awaited.
-    const { pending } = this.replicas
-    if (!pending.isEmpty && (pending.hasInvalidations || pending.of(this.key))) replica.flushWrites()
     replica.read(this)
   }
 

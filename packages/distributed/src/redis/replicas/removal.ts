@@ -14,8 +14,8 @@ export function deletionOf(replicas: ReplicaSet, key: string, version: Version, 
 }
 
 /** The same, but a read goes on to ask the other replicas. */
-export function gapOf(replicas: ReplicaSet, key: string, version: Version): Write {
-  return tombstone(replicas, Action.store, GAP, key, version, undefined)
+export function gapOf(replicas: ReplicaSet, key: string, version: Version, expected?: Version): Write {
+  return tombstone(replicas, Action.store, GAP, key, version, expected)
 }
 
 /** Leaves nothing, unless there is a newer record than `expected` that is not of this version. */

@@ -7,7 +7,6 @@ import type { Call } from '../server/call.js'
 import type { ClusterClock } from '../server/cluster-clock.js'
 import { KnownInvalidations } from '../server/fence.js'
 import type { Layout, LayoutChoice } from '../server/layout.js'
-import { PendingChanges } from '../server/pending.js'
 import type { Quorums } from '../server/quorums.js'
 import { Replica, type ReplicaDependencies } from '../server/replica.js'
 import { Timers } from '../server/timers.js'
@@ -45,7 +44,7 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
   readonly readiness: Readiness
   readonly layouts: LayoutChoice
   readonly formats: Formats
-  readonly pending = new PendingChanges()
+
   readonly known = new KnownInvalidations()
   /** How many copies were sent to replicas that lacked them. */
   repairs = 0

@@ -7,13 +7,15 @@
  * that a new record needs is left alone.
  */
 
+import type { Lifetime, StoredEntry } from '../../store/cache-store.js'
 import { keptUntil, NO_TAGS } from '../format/envelope.js'
-import { type KeySpace, parseKey, spaceAt, unusedKeyBeside } from '../format/keys.js'
+import { KeySpace, parseKey, spaceAt, unusedKeyBeside } from '../format/keys.js'
 import { decodeMarker, INVALIDATION_TTL } from '../format/marker.js'
 import { Action, markerStep } from '../format/plan.js'
 import { makeVersion } from '../format/version.js'
 import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
+import type { Found } from '../server/found.js'
 import type { Replica } from '../server/replica.js'
 import { readRecord } from './read.js'
 import { removalOf } from './removal.js'
@@ -31,6 +33,8 @@ export class Sweeper {
   /** How many records the last sweep has looked at. */
   lastCount = 0
   readonly #waiting = new Map<string, KeySpace>()
+  /** Namespaces that have lost an entry without a TTL, which may have been their last. */
+  readonly #released = new Map<string, KeySpace>()
   #isRunning = false
 
   constructor(private readonly replicas: ReplicaSet) {}
@@ -45,12 +49,65 @@ export class Sweeper {
     if (!this.#isRunning) void this.#run()
   }
 
-  async #run(): Promise<void> {
+  /** Takes note that an entry is about to be replaced or deleted. If it had no TTL, its markers may need one now. */
+  noteReplaced(space: KeySpace, old: StoredEntry | undefined, next?: Lifetime): void {
+    if (old?.expiresAt !== Number.POSITIVE_INFINITY || next?.expiresAt === Number.POSITIVE_INFINITY) return
+    this.#release(space, old.tags.length > 0)
+  }
+
+  /** @param needsSweep - whether the namespace is swept even if it has other entries without a TTL */
+  #release(space: KeySpace, needsSweep: boolean): void {
+    const isFull = this.#released.size >= MAX_WAITING
+    if (isFull) this.#released.clear()
+    if (isFull) this.#waiting.set(space.root, spaceAt(space.root, ''))
+    else if (needsSweep) this.#waiting.set(space.path, space)
+    this.#released.set(space.path, space)
+    // The change is still under way, and others are likely to follow.
+    if (!this.#isRunning) void this.#run(REST.least)
+  }
+
+  /** Of each released namespace and those above it, the outermost one that has no entry without a TTL any more. */
+  async #unneededAmong(released: readonly KeySpace[]): Promise<KeySpace[]> {
+    const isNeeded = new Map<string, boolean>()
+    const unneeded = new Map<string, KeySpace>()
+    for (const space of released) {
+      let outermost: KeySpace | undefined
+      for (let depth = space.names.length; depth >= 0; depth--) {
+        const each = new KeySpace(space.root, space.names.slice(0, depth))
+        if (!isNeeded.has(each.path)) isNeeded.set(each.path, await this.#hasImmortal(each).catch(() => true))
+        if (isNeeded.get(each.path)) break
+        outermost = each
+      }
+      if (outermost !== undefined) unneeded.set(outermost.path, outermost)
+    }
+    return [...unneeded.values()]
+  }
+
+  /** Stops at the first entry without a TTL, so a cache that has many pays little for its deletions. */
+  async #hasImmortal(space: KeySpace): Promise<boolean> {
+    const { replicas } = this
+    for (const replica of replicas.sources.filter(({ isUp }) => isUp)) {
+      for await (const keys of scanServer(replicas, replica, space.patternBelow, this.#call)) {
+        const reads = await Promise.all(keys.map((key) => this.#read(replica, key)))
+        if (replicas.isClosed || reads.some((read) => read?.found.entry?.expiresAt === Number.POSITIVE_INFINITY))
+          return true
+        await pauseAfter(replicas, keys.length)
+      }
+    }
+    return false
+  }
+
+  async #run(delay = 0): Promise<void> {
     const { replicas } = this
     const { clock } = replicas.deps
     this.#isRunning = true
-    while (this.#waiting.size > 0 && !replicas.isClosed) {
+    if (delay > 0) await this.#rest(delay)
+    while (this.#waiting.size + this.#released.size > 0 && !replicas.isClosed) {
       const began = clock.now()
+      const released = [...this.#released.values()]
+      this.#released.clear()
+      if (released.length > 0)
+        for (const space of await this.#unneededAmong(released)) this.#waiting.set(space.path, space)
       const spaces = [...this.#waiting.values()]
       this.#waiting.clear()
       for (const space of spaces) {
@@ -60,9 +117,14 @@ export class Sweeper {
         }
       }
       const rest = Math.max(REST.least, REST.times * (clock.now() - began))
-      await new Promise<void>((resolve) => void clock.setTimer(resolve, rest))
+      await this.#rest(rest)
     }
     this.#isRunning = false
+  }
+
+  /** Keeps no process alive. */
+  #rest(ms: number): Promise<void> {
+    return new Promise((resolve) => void this.replicas.deps.clock.setTimer(resolve, ms))
   }
 
   async #sweep(replica: Replica, space: KeySpace): Promise<void> {
@@ -108,20 +170,31 @@ export class Sweeper {
   /** Removes a record if it is invalid. Else it notes until when the record needs its markers. */
   async #sweepRecord(replica: Replica, key: string, neededUntil: Map<string, number>): Promise<void> {
     const { replicas } = this
-    const parsed = parseKey(replicas.deps.root, key)
-    if (parsed?.kind !== 'entry') return
-    const space = spaceAt(replicas.deps.root, parsed.path)
-    const request = { space, name: parsed.name, key, isHeadOnly: true, mustKnow: true, from: replica }
-    const { record, state } = await readRecord(replicas, request, this.#call())
+    const read = await this.#read(replica, key)
+    if (read === undefined) return
+    const { space } = read
+    const { record, state } = read.found
     if (record === undefined || record.isTombstone || record.owner !== space.owner) return
     if (state === 'invalidated' || state === 'unvouched') {
       await replica.store(() => removalOf(replicas, key, record.version))
+      // This sweep does not look after the markers of the namespaces above its own.
+      if (record.expiresAt === Number.POSITIVE_INFINITY && space.names.length > 0) this.#release(space, false)
       return
     }
     for (const marker of replicas.formats.current.stampingKeys(space, key, record)) {
       const until = neededUntil.get(marker)
       if (until !== undefined) neededUntil.set(marker, Math.max(until, keptUntil(record)))
     }
+  }
+
+  /** Returns `undefined` for a key that is no entry. */
+  async #read(replica: Replica, key: string): Promise<{ space: KeySpace; found: Found } | undefined> {
+    const { replicas } = this
+    const parsed = parseKey(replicas.deps.root, key)
+    if (parsed?.kind !== 'entry') return undefined
+    const space = spaceAt(replicas.deps.root, parsed.path)
+    const request = { space, name: parsed.name, key, isHeadOnly: true, mustKnow: true, from: replica }
+    return { space, found: await readRecord(replicas, request, this.#call()) }
   }
 
   readonly #call = (): Call => {

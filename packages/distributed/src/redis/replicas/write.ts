@@ -22,7 +22,6 @@ import {
 } from '../format/version.js'
 import type { Call } from '../server/call.js'
 import type { Write, WriteOutcome } from '../server/format.js'
-import type { PendingChange } from '../server/pending.js'
 import { preferUp, type Replica, type WriteHandler } from '../server/replica.js'
 import { tooFew } from './failures.js'
 import { compareCopies } from './read.js'
@@ -47,7 +46,7 @@ export interface WriteRequest {
   readonly version: Version
   /** Called for each attempt, in the format of that moment. */
   make(version: Version): Write
-  readonly change?: PendingChange | undefined
+
   /** For a fill: there was no value before, so that others which follow the same version were loaded, too. */
   readonly isNew?: boolean | undefined
   /** For all servers: keeps it for a server that has missed it. */
@@ -108,7 +107,7 @@ class QuorumWrite implements WriteHandler {
   ) {
     this.write = request.make(version)
     this.deadline = call.deadline
-    if (request.change !== undefined) request.change.version = version
+
     const { all } = replicas
     const { read, write, isStrict } = call.quorums
     const route = request.isForAllServers ? undefined : replicas.routing.routeOf(request.name)
@@ -185,19 +184,18 @@ class QuorumWrite implements WriteHandler {
     this.#state = 'replaced'
     const isLast = this.#attempt >= MAX_VERSIONS + (request.kind === 'invalidation' ? replicas.all.length : 0)
     if (request.kind === 'set' || request.kind === 'invalidation') {
-      const isNeeded = !isLast && (request.change?.renew() ?? true)
       const passed = outcome.kind === 'newer' ? [...(this.#passed ?? []), replica] : this.#passed
-      return isNeeded ? this.#again(replicas.time.nextVersion(), passed) : this.#end('stored')
+      return isLast ? this.#end('stored') : this.#again(replicas.time.nextVersion(), passed)
     }
     if (outcome.kind === 'format-changed' && request.kind === 'copy') return this.#end('stored')
-    // Its fence has passed that invalidation, so it came before the read: the value goes past it.
+    // The invalidation happened before our read, so the loaded value is valid. Retry with a newer version.
     this.#hasSuccessor = request.kind === 'fill' && outcome.kind === 'older' && !isLast
     // Any of them may have stored it in an earlier round.
     for (const each of this.#targets) {
       if (each !== replica && !this.#pending.includes(each)) this.#takeBack(each)
     }
     if (outcome.kind === 'older' && this.#hasSuccessor)
-      this.#again(successorOf(outcome.version, replicas.deps.random()))
+      this.#again(successorOf(outcome.version, replicas.deps.random(), 'fill'))
     else this.#end(outcome.kind === 'newer' ? 'changed' : 'invalidated')
   }
 
@@ -265,11 +263,6 @@ class QuorumWrite implements WriteHandler {
   }
 
   #settle(): void {
-    const { change, kind } = this.request
-    if (kind === 'set' && change?.mustRenew) {
-      this.#state = 'replaced'
-      return change.renew() ? this.#again(this.replicas.time.nextVersion()) : this.#end('stored')
-    }
     this.#state = 'settled'
     if (this.#stored.length < this.#owners.length || this.#targets.length > this.#owners.length) {
       // Where it is still under way, a failure is noticed later. But owners that others stand in for may be read before it arrives.

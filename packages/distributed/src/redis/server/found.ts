@@ -6,6 +6,7 @@ import { NO_TAGS, type StoredRecord } from '../format/envelope.js'
 import type { Marker, Markers } from '../format/marker.js'
 import type { KeyState, MarkerSource } from '../format/verdict.js'
 import type { Version } from '../format/version.js'
+import { compareVersions, isWithinRenewals } from '../format/version.js'
 import type { Fetched } from './fetch.js'
 import type { RemoteServer } from './remote-server.js'
 
@@ -47,6 +48,9 @@ export class Found implements Lookup {
   learned = 0
   prefixDeleted: ReadonlyMap<RemoteServer, number> | undefined = undefined
 
+  /** Up to when the key is known to have had no write, ms since the epoch. See `../store/slow-loads.ts`. */
+  checkedAt: number
+
   /**
    * @param version - the newest of the key: a loaded value is stored only if there is no newer one
    * @param record - that of this version, valid or not
@@ -54,14 +58,30 @@ export class Found implements Lookup {
    */
   constructor(
     readonly state: KeyState,
-    readonly version: Version,
+    public version: Version,
     readonly record: StoredRecord | undefined,
     readonly copies: readonly Copy[],
     readonly at: number,
-  ) {}
+  ) {
+    this.checkedAt = at
+  }
 
   get isLive(): boolean {
     return this.state === 'live'
+  }
+
+  /** True if this read has found the entry of the earlier one, with nothing but another lifetime. */
+  isRenewalOf(earlier: Found): boolean {
+    const { record } = this
+    if (record === undefined || earlier.entry === undefined || !isWithinRenewals(this.version, earlier.version))
+      return false
+    // The version of an earlier release proves nothing. Its other changes replace the payload, or end the TTL and the sliding.
+    return record.payloadSum === earlier.entry.payloadSum && (this.isLive || record.sliding !== undefined)
+  }
+
+  /** True if this read shows that the key has got another value, or lost its value to a change, since the earlier read. */
+  showsWriteSince(earlier: Found): boolean {
+    return compareVersions(this.version, earlier.version) > 0 && !this.isRenewalOf(earlier)
   }
 
   copyOn(server: RemoteServer): Copy | undefined {

@@ -33,8 +33,6 @@ export interface KeyLayout {
   planRules(watchedKey: string | undefined): PlanRules
   /** The step that deletes or expires the entries with a tag. */
   tagInvalidation(space: KeySpace, tag: string, isExpiry: boolean, version: Version): Step
-  /** True if a record with these tags is sent without waiting for another command. */
-  isSentAtOnce(tags: readonly string[]): boolean
   /** True if the server is down when this command fails. */
   speaksForServer(command: Command): boolean
   /** True if a call's key is out of reach for now, although the server is up. @param round - how often the call was retried */

@@ -27,8 +27,6 @@ export interface Layout extends KeyLayout {
   apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions, watchedKey?: string): Promise<Applied>
   /** Makes sure that a load notices a `clear`. Returns a promise if that takes a command. */
   prepareLoad(spaceMarkers: readonly string[], found: Found, call: Call): Promise<void> | undefined
-  /** Returns a promise if a write has to wait for a `clear` of this client. */
-  beforeWrite(space: KeySpace, call: Call): Promise<unknown> | undefined
   /** Clears a namespace on all servers. @param version - if the record format prescribes one */
   clear(space: KeySpace, progress: ClearProgress, call: Call, version?: Version): Promise<void>
   /** Finishes a `clear` on a server that has missed it. Resolves with the error that prevents it. */

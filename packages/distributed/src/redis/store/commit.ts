@@ -66,7 +66,10 @@ export async function commit(
       const steps = [...checks, ...stores]
       const conflicts = await decide(replicas, { place, writes: steps, deciders }, call)
       if (conflicts === undefined) {
-        for (const [name, entry] of writes) lastSeenTags.note(space.keyOf(name), entry?.tags ?? [])
+        for (const [name, entry] of writes) {
+          lastSeenTags.note(space.keyOf(name), entry?.tags ?? [])
+          context.sweeper.noteReplaced(space, reads.get(name)?.entry, entry)
+        }
         await spread(replicas, space, stores, call)
         return { changed: undefined }
       }

@@ -7,11 +7,13 @@ import type { Sweeper } from '../replicas/sweep.js'
 import type { Call } from '../server/call.js'
 import { quorumsFor } from '../server/quorums.js'
 import type { LastSeenTags } from './last-seen-tags.js'
+import type { SlowLoads } from './slow-loads.js'
 
 export interface RedisContext {
   readonly replicas: ReplicaSet
   readonly counters: Counters
   readonly sweeper: Sweeper
+  readonly slowLoads: SlowLoads
   readonly lastSeenTags: LastSeenTags
 }
 

@@ -34,10 +34,6 @@ export async function reportOnKey(
 ): Promise<RecordReport> {
   const key = space.keyOf(name)
   const request = { space, name, key, isHeadOnly: !withValue, mustKnow: true, skipsRepair: true }
-  // Calls take effect in their order, even if they are not awaited.
-  const earlier = replicas.pending.all().map((change) => change.ended())
-  if (earlier.length > 0)
-    await replicas.timers.until((replicas.deps.clock.now() + call.deadline) / 2, Promise.all(earlier), undefined)
   const servers = replicas.all
   const quorums = { ...call.quorums, read: call.quorums.copies, isStrict: false }
   const alone =

@@ -8,7 +8,6 @@ import { CacheQuorumError } from '@mtaio/exceptions'
 import { KeySpace } from '../format/keys.js'
 import { deletionOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { PendingChange } from '../server/pending.js'
 import type { Replica } from '../server/replica.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
 import { isTransient } from '../transport/errors.js'
@@ -19,22 +18,21 @@ export function isOutage(error: unknown): boolean {
   return isTransient(error) && !(error instanceof CacheQuorumError)
 }
 
-/** Ends a write or deletion that has failed. In an outage it queues a deletion of the key. */
+/** Queues a deletion that has failed, if the cause is an outage. */
 export function queueDeletion(
   replicas: ReplicaSet,
   space: KeySpace,
   name: string,
-  change: PendingChange,
+
   error: unknown,
 ): void {
-  if (isOutage(error) && change.renew()) {
+  if (isOutage(error)) {
     const key = space.keyOf(name)
     const version = versionOfFailure(replicas.time)
     for (const replica of replicas.routing.routeOf(name).owners) {
       replica.missedWrites.add({ id: key, send: () => replica.store(() => deletionOf(replicas, key, version())) })
     }
   }
-  change.end(false)
 }
 
 /**

@@ -1,7 +1,4 @@
-/**
- * Stores the entries of one namespace as records. It chooses the version of each change, and the version that the
- * change expects to replace.
- */
+/** The `StoreNamespace` on Redis. It hands each call to the module that carries it out. */
 
 import type {
   Counter,
@@ -15,31 +12,22 @@ import type {
   StoreNamespace,
 } from '../../store/cache-store.js'
 import type { KeyReport, ReportOptions } from '../../store/key-report.js'
-import { DELETION, encodeRecord, NO_TAGS } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
-import { INVALIDATION_TTL } from '../format/marker.js'
-import { Action, Flag } from '../format/plan.js'
-import { compareVersions, newest, successorOf, type Version, versionAt } from '../format/version.js'
-import { decide } from '../replicas/decision.js'
-import { compareCopies } from '../replicas/read.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import { scan } from '../replicas/walk.js'
-import { compareInBackground, type WriteResult, writeRecord } from '../replicas/write.js'
-import type { Call } from '../server/call.js'
-import { Fence } from '../server/fence.js'
 import type { Found } from '../server/found.js'
-import type { PendingChange } from '../server/pending.js'
 import { commit } from './commit.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
+import { removeEntry } from './deletion.js'
+import { replace, touch } from './derived-writes.js'
+import { fill, readForForcedLoad } from './fills.js'
 import { clear, invalidateTags } from './invalidation.js'
 import { reportOnKey } from './key-report.js'
 import { takeLease } from './lease.js'
-import { queueDeletion } from './outage-queue.js'
 import { deleteByPrefix } from './prefix-deletion.js'
 import { hasChanged, readEntry } from './reads.js'
-import { spreadDecided, writeOf } from './writes.js'
+import { overwrite } from './writes.js'
 
-const HEAD_ONLY: ReadOptions = { withValue: false, purpose: 'look' }
 /** A sweep for abandoned markers follows after at least this many writes of tagged entries without a TTL. */
 const MIN_WRITES_PER_SWEEP = 10_000
 
@@ -55,200 +43,48 @@ export class RedisNamespace implements StoreNamespace<Found> {
   }
 
   read(name: string, options: ReadOptions, call: StoreCall): Promise<Found> {
-    return readEntry(this.context, this.space, name, options, callOf(this.#replicas, call))
+    const read = options.isForced ? readForForcedLoad : readEntry
+    return read(this.context, this.space, name, options, callOf(this.#replicas, call))
   }
 
   hasChanged(name: string, earlier: Found, later: Found): boolean {
     return hasChanged(this.#replicas, this.space, name, earlier, later)
   }
 
-  async write(name: string, entry: StoredEntry, storeCall: StoreCall): Promise<void> {
-    const replicas = this.#replicas
-    const call = callOf(replicas, storeCall)
-    const key = this.space.keyOf(name)
-    const change = replicas.pending.begin(key, 'write')
-    try {
-      const version = replicas.time.nextVersion()
-      const clears = replicas.layout.beforeWrite(this.space, call)
-      if (clears !== undefined) await clears
-      change.isQueued = replicas.layout.isSentAtOnce(entry.tags)
-      this.#noteWrite(key, entry)
-      await this.#overwrite(name, key, entry, version, change, call)
-      change.end(true)
-    } catch (error) {
-      // The caller has replaced the value at its source, so the old value must not survive the outage.
-      queueDeletion(replicas, this.space, name, change, error)
-      throw error
-    }
+  async write(name: string, entry: StoredEntry, call: StoreCall): Promise<void> {
+    this.#noteWrite(name, entry)
+    await overwrite(this.#replicas, this.space, name, entry, callOf(this.#replicas, call))
   }
 
-  async fill(name: string, entry: StoredEntry, found: Found, storeCall: StoreCall): Promise<FillResult> {
-    const replicas = this.#replicas
-    const { space } = this
-    // Deletions since the read may be forgotten after that TTL. If the format has changed, they are in keys that the
-    // read has not seen.
-    if (replicas.time.now() - found.at >= INVALIDATION_TTL || replicas.formats.hasChangedSince(found.at))
-      return 'changed'
-    const call = callOf(replicas, storeCall)
-    const key = space.keyOf(name)
-    const watched = found.entry?.tags.filter((tag) => !entry.tags.includes(tag)) ?? NO_TAGS
-    const conditions = { expected: found.version, fence: new Fence(found, space, name, replicas.known, call.deadline) }
-    const make = (version: Version) => writeOf(replicas, space, key, entry, version, conditions, watched)
-    const change = replicas.pending.of(key) === undefined ? replicas.pending.begin(key, 'update') : undefined
-    const version = this.#versionAfter(found, key, [...entry.tags, ...watched])
-    this.#noteWrite(key, entry)
-    try {
-      const request = { kind: 'fill', space, name, version, make, change, isNew: !found.isLive } as const
-      const { kind } = await writeRecord(replicas, request, call)
-      // A replica that was not read may have something newer.
-      if (kind === 'changed' && replicas.deps.quorums.copies > 1) compareInBackground(replicas, space, name)
-      return kind
-    } finally {
-      change?.end(false)
-    }
+  watchLoad(name: string, found: Found): () => void {
+    return this.context.slowLoads.watch(this.space, name, found)
+  }
+
+  fill(name: string, entry: StoredEntry, found: Found, call: StoreCall): Promise<FillResult> {
+    this.#noteWrite(name, entry)
+    this.context.sweeper.noteReplaced(this.space, found.entry, entry)
+    return fill(this.context, this.space, name, entry, found, callOf(this.#replicas, call))
   }
 
   remove(name: string, call: StoreCall): Promise<boolean> {
-    return this.#remove(name, callOf(this.#replicas, call), () => true)
+    return removeEntry(this.context, this.space, name, callOf(this.#replicas, call))
   }
 
-  /**
-   * Deletes an entry. It reads first, so that the result is right even if the write has to be repeated.
-   *
-   * @param isWanted - decides whether what was found needs a tombstone
-   */
-  async #remove(name: string, call: Call, isWanted: (found: Found) => boolean): Promise<boolean> {
-    const replicas = this.#replicas
-    const { space, context } = this
-    const key = space.keyOf(name)
-    // Without the servers' time, a version could be wrong by hours.
-    const ready = replicas.readiness.wait(call)
-    const half = { ...call, deadline: (call.deadline + replicas.deps.clock.now()) / 2 }
-    const reading =
-      ready?.then(() => readEntry(context, space, name, HEAD_ONLY, half)) ??
-      readEntry(context, space, name, HEAD_ONLY, half)
-    const change = replicas.pending.begin(key, 'write')
-    try {
-      let version = ready === undefined ? replicas.time.nextVersion() : undefined
-      const found = await reading.catch(async (error: unknown) => {
-        await ready
-        // The key is deleted even though the read has failed.
-        await this.#overwrite(name, key, DELETION, version ?? replicas.time.nextVersion(), change, call)
-        change.end(true)
-        throw error
-      })
-      let wasThere = found.isLive || found.error !== undefined
-      if (version === undefined || (compareVersions(version, found.version) <= 0 && change.next === undefined)) {
-        version = replicas.time.nextVersion()
-      }
-      if (isWanted(found)) {
-        const isFirst = found.isLive && change.next === undefined
-        if (isFirst) wasThere = await this.#deleteFirst(name, found, version, change, call)
-        else await this.#overwrite(name, key, DELETION, version, change, call)
-        if (found.entry?.expiresAt === Number.POSITIVE_INFINITY && found.entry.tags.length > 0)
-          context.sweeper.request(space)
-      }
-      change.end(true)
-      return wasThere
-    } catch (error) {
-      if (change.isOpen) queueDeletion(replicas, space, name, change, error)
-      throw error
-    }
+  async replace(name: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean> {
+    if (entry !== undefined) this.#noteWrite(name, entry)
+    this.context.sweeper.noteReplaced(this.space, found.entry, entry)
+    return replace(this.#replicas, this.space, name, entry, found, callOf(this.#replicas, call))
   }
 
-  /** Deletes a live entry, and returns `false` if another client has done so first. */
-  async #deleteFirst(
-    name: string,
-    found: Found,
-    version: Version,
-    change: PendingChange,
-    call: Call,
-  ): Promise<boolean> {
-    const replicas = this.#replicas
+  touch(name: string, lifetime: Lifetime, found: Found, call: StoreCall): Promise<boolean> {
+    this.context.sweeper.noteReplaced(this.space, found.entry, lifetime)
+    return touch(this.#replicas, this.space, name, lifetime, found, callOf(this.#replicas, call))
+  }
+
+  increment(name: string, by: number, expiresAt: number, call: StoreCall): Promise<Counter | undefined> {
     const { space } = this
-    const key = space.keyOf(name)
-    const make = () => writeOf(replicas, space, key, DELETION, version, { expected: found.version })
-    const { kind } = await writeRecord(replicas, { kind: 'change', space, name, version, make, change }, call)
-    if (kind === 'stored' && !change.mustRenew) return true
-    const now = kind === 'stored' ? undefined : await compareCopies(replicas, space, name, call)
-    if (change.renew()) await this.#overwrite(name, key, DELETION, replicas.time.nextVersion(), change, call)
-    return now?.state !== 'deleted' || compareVersions(now.version, version) === 0
-  }
-
-  #overwrite(
-    name: string,
-    key: string,
-    entry: StoredEntry,
-    version: Version,
-    change: PendingChange,
-    call: Call,
-  ): Promise<WriteResult> {
-    const replicas = this.#replicas
-    const { space } = this
-    const make = (drawn: Version) => writeOf(replicas, space, key, entry, drawn, REPLACES_ANYWAY)
-    return writeRecord(replicas, { kind: 'set', space, name, version, make, change }, call)
-  }
-
-  async replace(name: string, entry: StoredEntry | undefined, found: Found, storeCall: StoreCall): Promise<boolean> {
-    const replicas = this.#replicas
-    const { space } = this
-    const call = callOf(replicas, storeCall)
-    const key = space.keyOf(name)
-    // An entry that is derived from a value must not replace later writes, nor outlive the invalidation of that value.
-    const isDerived = entry !== undefined && found.isLive
-    const after = this.#versionAfter(found, key, entry?.tags ?? NO_TAGS)
-    replicas.time.observe(after)
-    const version = isDerived ? after : replicas.time.nextVersion()
-    const fence = isDerived ? new Fence(found, space, name, replicas.known, call.deadline) : undefined
-    const write = writeOf(replicas, space, key, entry ?? DELETION, version, { expected: found.version, fence })
-    if (entry !== undefined) this.#noteWrite(key, entry)
-    const [conflict] = (await decide(replicas, { place: name, writes: [write] }, call)) ?? []
-    if (conflict === undefined) await spreadDecided(replicas, space, name, write, call)
-    else if ('version' in conflict) replicas.time.observe(conflict.version)
-    // The replica that decides may have a newer record than the one that was read.
-    if (conflict?.kind === 'newer' && replicas.deps.quorums.copies > 1) await compareCopies(replicas, space, name, call)
-    return conflict === undefined
-  }
-
-  async touch(name: string, lifetime: Lifetime, found: Found, storeCall: StoreCall): Promise<boolean> {
-    const replicas = this.#replicas
-    const { space } = this
-    const call = callOf(replicas, storeCall)
-    const key = space.keyOf(name)
-    const record = found.entry!
-    const entry = { ...record, ...lifetime }
-    const isPatch = replicas.formats.current.canPatch(record)
-    if (!isPatch && !record.hasPayload) return false
-    const expected = found.version
-    const fence = isPatch ? undefined : new Fence(found, space, name, replicas.known, call.deadline)
-    const make = (version: Version) => {
-      if (!isPatch) return writeOf(replicas, space, key, entry, version, { expected, fence })
-      const envelope = encodeRecord(entry, version, space.placeOf(key), record)
-      const markers = replicas.formats.current.markersForCopy(space, key, record)
-      return { action: Action.patch, key, envelope, ttl: replicas.ttlOf(entry), markers, expected }
-    }
-    const version = successorOf(expected, replicas.deps.random())
-    const { kind, isPartial } = await writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
-    if (kind !== 'stored' || !isPartial) return kind === 'stored'
-    // A replica lacks the record to patch, so read repair copies the whole record from another replica.
-    return compareVersions((await compareCopies(replicas, space, name, call)).version, version) === 0
-  }
-
-  async increment(name: string, by: number, expiresAt: number, storeCall: StoreCall): Promise<Counter | undefined> {
-    const replicas = this.#replicas
-    const { space } = this
-    const call = callOf(replicas, storeCall)
-    const key = space.keyOf(name)
-    const earlier = replicas.pending.of(key)
-    const change = replicas.pending.begin(key, 'update')
-    try {
-      const mustWait = earlier !== undefined && !earlier.isQueued
-      if (mustWait) await replicas.timers.until(call.deadline, earlier.ended(), undefined)
-      change.isQueued = true
-      return await this.context.counters.increment({ space, name, key, by, expiresAt }, call)
-    } finally {
-      change.end(false)
-    }
+    const request = { space, name, key: space.keyOf(name), by, expiresAt }
+    return this.context.counters.increment(request, callOf(this.#replicas, call))
   }
 
   commit(
@@ -269,14 +105,14 @@ export class RedisNamespace implements StoreNamespace<Found> {
     const isOurs = ({ record, error }: Found): boolean =>
       error !== undefined || (record !== undefined && !record.isTombstone && record.owner === space.owner)
     return deleteByPrefix(context, space, invalidation.prefix, call, progress, async (name, step) => {
-      if (await this.#remove(name, step, isOurs)) invalidation.onDeleted(name)
+      if (await removeEntry(context, space, name, step, isOurs)) invalidation.onDeleted(name)
     })
   }
 
   async *scan(prefix: string, call: StoreCall): AsyncGenerator<readonly string[]> {
     const replicas = this.#replicas
     await replicas.readiness.wait(nextStepOf(replicas, call))
-    for (const replica of replicas.all) replica.flushWrites()
+
     for await (const { keys } of scan(replicas, this.space.patternOf(prefix), () => nextStepOf(replicas, call))) {
       yield keys.flatMap((key) => this.space.nameOf(key) ?? [])
     }
@@ -290,27 +126,9 @@ export class RedisNamespace implements StoreNamespace<Found> {
     return reportOnKey(this.#replicas, this.space, name, options, callOf(this.#replicas, call))
   }
 
-  /**
-   * Returns a version just past all that a read has seen of a key and its markers, so that any later change wins over
-   * it.
-   */
-  #versionAfter(found: Found, key: string, tags: readonly string[]): Version {
-    const replicas = this.#replicas
-    const format = replicas.formats.current
-    const shared = format.keysToRead(this.space, key)
-    let seen = found.version
-    for (const marker of tags.length === 0 ? shared : [...shared, ...format.tagKeysToRead(this.space, tags)]) {
-      for (const copy of found.copies) {
-        const { invalidated = 0, writer = 0 } = copy.marker(marker) ?? {}
-        if (invalidated > 0) seen = newest(seen, versionAt(invalidated, writer))!
-      }
-    }
-    return successorOf(seen, replicas.deps.random())
-  }
-
-  #noteWrite(key: string, { tags, expiresAt }: StoredEntry): void {
+  #noteWrite(name: string, { tags, expiresAt }: StoredEntry): void {
     const { lastSeenTags, sweeper } = this.context
-    lastSeenTags.note(key, tags)
+    lastSeenTags.note(this.space.keyOf(name), tags)
     if (tags.length === 0 || expiresAt !== Number.POSITIVE_INFINITY) return
     // The replaced entry may have had other tags, whose markers never expire. A sweep costs no more than the writes
     // since the last one.
@@ -319,5 +137,3 @@ export class RedisNamespace implements StoreNamespace<Found> {
     sweeper.request(this.space)
   }
 }
-
-const REPLACES_ANYWAY = { flags: Flag.REPLACES_ANYWAY }

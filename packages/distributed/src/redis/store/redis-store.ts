@@ -18,6 +18,7 @@ import { callOf, type RedisContext } from './context.js'
 import { LastSeenTags } from './last-seen-tags.js'
 import { forgetEverythingOn } from './outage-queue.js'
 import { RedisNamespace } from './redis-namespace.js'
+import { SlowLoads } from './slow-loads.js'
 
 export type RedisStoreDependencies = Omit<ReplicaSetDependencies, 'events'> & {
   readonly events: Omit<ReplicaSetDependencies['events'], 'onOverflow'>
@@ -42,6 +43,7 @@ export class RedisStore implements CacheStore<Found> {
       replicas,
       counters: new Counters(replicas),
       sweeper: new Sweeper(replicas),
+      slowLoads: new SlowLoads(replicas),
       lastSeenTags: new LastSeenTags(),
     }
   }
@@ -73,6 +75,7 @@ export class RedisStore implements CacheStore<Found> {
   }
 
   close(): void {
+    this.#context.slowLoads.close()
     this.replicas.close()
   }
 

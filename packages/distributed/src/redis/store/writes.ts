@@ -7,9 +7,11 @@ import { INVALIDATION_TTL } from '../format/marker.js'
 import { Action, Flag, NO_MARKERS } from '../format/plan.js'
 import { copyVersion, type Version } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { writeRecord } from '../replicas/write.js'
+import { type WriteResult, writeRecord } from '../replicas/write.js'
 import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
+
+const REPLACES_ANYWAY = { flags: Flag.REPLACES_ANYWAY }
 
 /** @param watched - for a loaded value: the tags that fence it besides its own */
 export function writeOf(
@@ -47,4 +49,17 @@ export async function spreadDecided(
   const version = copyVersion(write.envelope, VERSION_AT)
   const copy = { ...write, expected: undefined, fence: undefined, flags: Flag.REPLACES_ANYWAY, isCopy: true }
   await writeRecord(replicas, { kind: 'copy', space, name, version, make: () => copy }, call)
+}
+
+/** Stores an entry or a tombstone, whatever the key holds. */
+export function overwrite(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  entry: StoredEntry,
+  call: Call,
+): Promise<WriteResult> {
+  const key = space.keyOf(name)
+  const make = (version: Version): Write => writeOf(replicas, space, key, entry, version, REPLACES_ANYWAY)
+  return writeRecord(replicas, { kind: 'set', space, name, version: replicas.time.nextVersion(), make }, call)
 }

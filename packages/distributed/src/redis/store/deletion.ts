@@ -1,0 +1,66 @@
+import { DELETION } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
+import { compareVersions } from '../format/version.js'
+import { compareCopies } from '../replicas/read.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import { writeRecord } from '../replicas/write.js'
+import type { Call } from '../server/call.js'
+import type { Write } from '../server/format.js'
+import type { Found } from '../server/found.js'
+import type { RedisContext } from './context.js'
+import { queueDeletion } from './outage-queue.js'
+import { HEAD_ONLY, readEntry } from './reads.js'
+import { overwrite, writeOf } from './writes.js'
+
+/**
+ * Returns whether the key held a live entry. The key is read first, so that the result is right even if the write has to be repeated.
+ *
+ * @param isWanted - decides whether what was found needs a tombstone
+ */
+export async function removeEntry(
+  context: RedisContext,
+  space: KeySpace,
+  name: string,
+  call: Call,
+  isWanted?: (found: Found) => boolean,
+): Promise<boolean> {
+  const { replicas, sweeper } = context
+  let isDeleted = false
+  try {
+    const half = { ...call, deadline: (call.deadline + replicas.deps.clock.now()) / 2 }
+    // Without the servers' time, a version could be wrong by hours.
+    const ready = replicas.readiness.wait(call)
+    if (ready !== undefined) await ready
+    const found = await readEntry(context, space, name, HEAD_ONLY, half).catch(async (error: unknown) => {
+      // The key is deleted even though the read has failed.
+      await overwrite(replicas, space, name, DELETION, call)
+      isDeleted = true
+      throw error
+    })
+    if (isWanted?.(found) === false) return false
+    sweeper.noteReplaced(space, found.entry)
+    if (found.isLive) return await deleteLive(replicas, space, name, found, call)
+    await overwrite(replicas, space, name, DELETION, call)
+    return found.error !== undefined
+  } catch (error) {
+    if (!isDeleted) queueDeletion(replicas, space, name, error)
+    throw error
+  }
+}
+
+/** Returns `false` if another client has deleted the entry first. */
+async function deleteLive(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  found: Found,
+  call: Call,
+): Promise<boolean> {
+  const version = replicas.time.nextVersion()
+  const make = (): Write => writeOf(replicas, space, space.keyOf(name), DELETION, version, { expected: found.version })
+  const { kind } = await writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
+  if (kind === 'stored') return true
+  const now = await compareCopies(replicas, space, name, call)
+  await overwrite(replicas, space, name, DELETION, call)
+  return now.state !== 'deleted' || compareVersions(now.version, version) === 0
+}

@@ -1,0 +1,137 @@
+/** Changes that follow from a read, and apply only if the key is still as it was found. `../format/version.ts` orders them. */
+
+import type { Lifetime, StoredEntry } from '../../store/cache-store.js'
+import { DELETION, encodeRecord, NO_TAGS } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
+import { Action, type MarkerGroup } from '../format/plan.js'
+import { compareVersions, isWithinRenewals, newest, successorOf, type Version, versionAt } from '../format/version.js'
+import { decide } from '../replicas/decision.js'
+import { compareCopies } from '../replicas/read.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import { type WriteResult, writeRecord } from '../replicas/write.js'
+import type { Call } from '../server/call.js'
+import { Fence } from '../server/fence.js'
+import type { Write } from '../server/format.js'
+import type { Found } from '../server/found.js'
+import { spreadDecided, writeOf } from './writes.js'
+
+/** How often a change is sent again because the entry has only got a new lifetime. */
+export const MAX_RENEWALS_PASSED = 5
+
+export async function replace(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  entry: StoredEntry | undefined,
+  found: Found,
+  call: Call,
+): Promise<boolean> {
+  const key = space.keyOf(name)
+  // What is made of the old value must not replace later writes, nor outlive the invalidation of that value. Of a stale value only
+  // `expire` makes something, and the result is stale, too.
+  const isDerived =
+    entry !== undefined && found.entry !== undefined && (found.isLive || entry.expiresAt <= replicas.time.now())
+  const after = successorOf(
+    newestSeen(replicas, space, key, found, entry?.tags ?? NO_TAGS),
+    replicas.deps.random(),
+    'change',
+  )
+  replicas.time.observe(after)
+  const version = isDerived ? after : replicas.time.nextVersion()
+  const fence = isDerived ? new Fence(found, space, name, replicas.known, call.deadline) : undefined
+  for (let expected = found.version, passed = 0; ; passed++) {
+    const write = writeOf(replicas, space, key, entry ?? DELETION, version, { expected, fence })
+    const [conflict] = (await decide(replicas, { place: name, writes: [write] }, call)) ?? []
+    if (conflict === undefined) {
+      await spreadDecided(replicas, space, name, write, call)
+      return true
+    }
+    if ('version' in conflict) replicas.time.observe(conflict.version)
+    if (conflict.kind !== 'newer') return false
+    // A new entry would carry the old lifetime, but a deletion loses nothing by passing a renewal.
+    const mayPass =
+      entry === undefined && passed < MAX_RENEWALS_PASSED && isWithinRenewals(conflict.version, found.version)
+    // The replica that decides may have a newer record than the one that was read, which the comparison spreads.
+    const later =
+      mayPass || replicas.deps.quorums.copies > 1 ? await compareCopies(replicas, space, name, call) : undefined
+    if (!mayPass || !later?.isRenewalOf(found)) return false
+    expected = later.version
+  }
+}
+
+export async function touch(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  lifetime: Lifetime,
+  found: Found,
+  call: Call,
+): Promise<boolean> {
+  const record = found.entry!
+  const format = replicas.formats.current
+  if (!format.canPatch(record) && !record.hasPayload) return false
+  const version = successorOf(found.version, replicas.deps.random(), 'renewal')
+  const markers = format.markersForCopy(space, space.keyOf(name), record)
+  const { kind, isPartial } = await rewrite(
+    replicas,
+    space,
+    name,
+    found,
+    { entry: { ...record, ...lifetime }, version, markers },
+    call,
+  )
+  if (kind !== 'stored' || !isPartial) return kind === 'stored'
+  // A replica lacks the record to patch, so read repair copies the whole record from another replica.
+  return compareVersions((await compareCopies(replicas, space, name, call)).version, version) === 0
+}
+
+interface Rewrite {
+  /** Has the payload and the tags of the entry that was found. */
+  readonly entry: StoredEntry
+  readonly version: Version
+  /** Those that a patch checks and prolongs. */
+  readonly markers: MarkerGroup
+}
+
+/** Stores the value that was found under a new version: by replacing the head of its record, if the format allows that. */
+export function rewrite(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  found: Found,
+  { entry, version, markers }: Rewrite,
+  call: Call,
+): Promise<WriteResult> {
+  const key = space.keyOf(name)
+  const record = found.entry!
+  const expected = found.version
+  const make = (): Write => {
+    if (replicas.formats.current.canPatch(record)) {
+      const envelope = encodeRecord(entry, version, space.placeOf(key), record)
+      return { action: Action.patch, key, envelope, ttl: replicas.ttlOf(entry), markers, expected }
+    }
+    const fence = new Fence(found, space, name, replicas.known, call.deadline)
+    return writeOf(replicas, space, key, entry, version, { expected, fence })
+  }
+  return writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
+}
+
+/** The newest version that a read has seen of a key and of its markers. A successor of it loses to any later change. */
+export function newestSeen(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  key: string,
+  found: Found,
+  tags: readonly string[],
+): Version {
+  const format = replicas.formats.current
+  const shared = format.keysToRead(space, key)
+  let seen = found.version
+  for (const marker of tags.length === 0 ? shared : [...shared, ...format.tagKeysToRead(space, tags)]) {
+    for (const copy of found.copies) {
+      const { invalidated = 0, writer = 0 } = copy.marker(marker) ?? {}
+      if (invalidated > 0) seen = newest(seen, versionAt(invalidated, writer))!
+    }
+  }
+  return seen
+}

@@ -1,0 +1,106 @@
+/** Stores loaded values, unless their key has changed since the read before the load. */
+
+import type { FillResult, ReadOptions, StoredEntry } from '../../store/cache-store.js'
+import { NO_TAGS } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
+import { INVALIDATION_TTL } from '../format/marker.js'
+import { NO_MARKERS } from '../format/plan.js'
+import { newest, successorOf, type Version } from '../format/version.js'
+import { compareCopies } from '../replicas/read.js'
+import { deletionOf, gapOf } from '../replicas/removal.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import { compareInBackground, type WriteResult, writeRecord } from '../replicas/write.js'
+import type { Call } from '../server/call.js'
+import { Fence } from '../server/fence.js'
+import type { Write } from '../server/format.js'
+import type { Found } from '../server/found.js'
+import type { RedisContext } from './context.js'
+import { MAX_RENEWALS_PASSED, newestSeen, rewrite } from './derived-writes.js'
+import { readEntry } from './reads.js'
+import { mayHaveMissedWrite } from './slow-loads.js'
+import { writeOf } from './writes.js'
+
+export async function fill(
+  context: RedisContext,
+  space: KeySpace,
+  name: string,
+  entry: StoredEntry,
+  found: Found,
+  call: Call,
+): Promise<FillResult> {
+  const { replicas, slowLoads } = context
+  const now = replicas.time.now()
+  // Deletions since the read may be forgotten after that TTL. If the format has changed, they are in keys that the read has not seen.
+  if (now - found.at >= INVALIDATION_TTL || replicas.formats.hasChangedSince(found.at)) return 'changed'
+  if (mayHaveMissedWrite(found, now) && !(await slowLoads.check({ space, name, found }, call))) return 'changed'
+
+  const key = space.keyOf(name)
+  const watched = found.entry?.tags.filter((tag) => !entry.tags.includes(tag)) ?? NO_TAGS
+  const fence = new Fence(found, space, name, replicas.known, call.deadline)
+  const seen = newestSeen(replicas, space, key, found, [...entry.tags, ...watched])
+  for (let expected = found.version, passed = 0; ; passed++) {
+    const conditions = { expected, fence }
+    const make = (version: Version): Write => writeOf(replicas, space, key, entry, version, conditions, watched)
+    const version = successorOf(newest(seen, expected)!, replicas.deps.random(), 'fill')
+    const { kind } = await writeRecord(
+      replicas,
+      { kind: 'fill', space, name, version, make, isNew: !found.isLive },
+      call,
+    )
+    if (kind !== 'changed') return kind
+
+    // The replicas that had accepted the value must have dropped it before they are read.
+    for (const replica of replicas.all) replica.flushWrites()
+    if (found.entry === undefined || passed === MAX_RENEWALS_PASSED) {
+      // A replica that was not read may have something newer.
+      if (replicas.deps.quorums.copies > 1) compareInBackground(replicas, space, name)
+      return kind
+    }
+    const later = await compareCopies(replicas, space, name, call)
+    if (!later.isRenewalOf(found)) return kind
+    expected = later.version
+  }
+}
+
+/** Reads a key and gives it a new version. The fills of all earlier reads expect an older one, and are refused from now on. */
+export async function readForForcedLoad(
+  context: RedisContext,
+  space: KeySpace,
+  name: string,
+  options: ReadOptions,
+  call: Call,
+): Promise<Found> {
+  const { replicas } = context
+  const { clock } = replicas.deps
+  // The caller has allowed the time of a read, so each step gets that time.
+  const timeout = call.deadline - clock.now()
+  const nextStep = (): Call => ({ ...call, deadline: clock.now() + timeout })
+  let found = await readEntry(context, space, name, options, call)
+  // A value that cannot be read stays until there is one to replace it with.
+  for (let passed = 0; found.error === undefined && passed < MAX_RENEWALS_PASSED; passed++) {
+    const { kind, version } = await supersede(replicas, space, name, found, nextStep())
+    if (kind === 'stored') found.version = version
+    if (kind !== 'changed') break
+    const earlier = found
+    found = await readEntry(context, space, name, options, nextStep())
+    // Another change has done the job.
+    if (found.showsWriteSince(earlier)) break
+  }
+  return found
+}
+
+function supersede(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  found: Found,
+  call: Call,
+): Promise<WriteResult> {
+  const { entry, state, version: expected } = found
+  const version = successorOf(expected, replicas.deps.random(), 'forced-load')
+  // The record keeps its instant, stamps and lifetime, so its markers go on judging it as before.
+  if (entry !== undefined) return rewrite(replicas, space, name, found, { entry, version, markers: NO_MARKERS }, call)
+  const key = space.keyOf(name)
+  const make = (): Write => (state === 'deleted' ? deletionOf : gapOf)(replicas, key, version, expected)
+  return writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
+}

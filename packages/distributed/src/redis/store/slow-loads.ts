@@ -1,0 +1,79 @@
+/**
+ * Keeps a slow load from overwriting a write whose record has already expired.
+ *
+ * A fill is refused if the key holds a newer record, but servers keep a short-lived record for only `MIN_TTL`. So the key of a load
+ * that takes longer is read again and again, often enough to see every record. A quick load costs no command.
+ */
+import type { CancelTimer } from '@mtaio/core'
+import { MIN_TTL } from '../format/envelope.js'
+import type { KeySpace } from '../format/keys.js'
+import { INVALIDATION_TTL } from '../format/marker.js'
+import { compareVersions } from '../format/version.js'
+import { readRecord } from '../replicas/read.js'
+import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Call } from '../server/call.js'
+import type { Found } from '../server/found.js'
+
+interface RunningLoad {
+  readonly space: KeySpace
+  readonly name: string
+  readonly found: Found
+}
+
+/** ms. Several checks in a row may fail before a load is lost. */
+const CHECK_EVERY = 5000
+/** For so long after a check, any write is still on the servers, ms. The rest of `MIN_TTL` is for the fill to arrive. */
+const CHECK_LIFE = MIN_TTL - 5000
+
+/** True if a record may have been written and have expired since the key was last checked. @param now - ms since the epoch */
+export function mayHaveMissedWrite(found: Found, now: number): boolean {
+  return now - found.checkedAt >= CHECK_LIFE
+}
+
+export class SlowLoads {
+  readonly #running = new Set<RunningLoad>()
+  #cancelTimer: CancelTimer | undefined
+
+  constructor(private readonly replicas: ReplicaSet) {}
+
+  /** Returns what ends the watch. */
+  watch(space: KeySpace, name: string, found: Found): () => void {
+    const load = { space, name, found }
+    this.#running.add(load)
+    this.#schedule()
+    return () => void this.#running.delete(load)
+  }
+
+  /** Reads the key again. Resolves with true if that proves that the key has not been written since the load began. */
+  async check({ space, name, found }: RunningLoad, call: Call): Promise<boolean> {
+    const { replicas } = this
+    const askedAt = replicas.time.now()
+    const later = await readRecord(replicas, { space, name, key: space.keyOf(name), isHeadOnly: true }, call)
+    // A write would have replaced the record, so one that is still there is proof however long ago the last check was.
+    const hasSurvived = later.record !== undefined && compareVersions(later.version, found.version) >= 0
+    if (later.showsWriteSince(found) || (!hasSurvived && mayHaveMissedWrite(found, later.at))) return false
+    found.checkedAt = askedAt
+    return true
+  }
+
+  close(): void {
+    this.#running.clear()
+    this.#cancelTimer?.()
+  }
+
+  #schedule(): void {
+    if (!this.replicas.isClosed) this.#cancelTimer ??= this.replicas.deps.clock.setTimer(this.#checkAll, CHECK_EVERY)
+  }
+
+  readonly #checkAll = (): void => {
+    const now = this.replicas.time.now()
+    for (const load of this.#running) {
+      // Such a load is not stored in any case, and may never end.
+      if (now - load.found.at >= INVALIDATION_TTL) this.#running.delete(load)
+      // A check that fails leaves `checkedAt` as it is, which is all that the fill needs to know.
+      else if (now - load.found.checkedAt >= CHECK_EVERY) this.check(load, this.replicas.call()).catch(() => undefined)
+    }
+    this.#cancelTimer = undefined
+    if (this.#running.size > 0) this.#schedule()
+  }
+}
