@@ -1,6 +1,7 @@
 /** The native twin of `APPLY` in `../redis/format/scripts.ts`, which has the reasons. */
+
 import { FORMAT, hasVersion, isTombstone, STAMPS_AT, stampsEnd, VERSION_AT } from '../redis/format/envelope.js'
-import { INVALIDATION_TTL, MAX_EXPIRATIONS } from '../redis/format/marker.js'
+import { INVALIDATION_TTL, MAX_EXPIRATIONS, withExpiration } from '../redis/format/marker.js'
 import { Action, Answer, Flag } from '../redis/format/plan.js'
 import { MAX_PREFIX_ITEMS, PREFIX_ITEM_BYTES } from '../redis/format/prefix-log.js'
 import { compareVersions, copyVersion, instantOf, versionAt, writerOf } from '../redis/format/version.js'
@@ -18,22 +19,31 @@ import {
 const FOREVER = Number.POSITIVE_INFINITY
 const PREFIX_LOG_TTL = INVALIDATION_TTL + 60_000
 
-export const apply: NativeScript = planScript((plan) => {
+type AddExpiration = typeof withExpiration
+
+export const apply: NativeScript = planScript((plan) => runSteps(plan, withExpiration))
+
+/** The script of release 5a49678 keeps the last expirations, and drops the others. */
+export const applyOf5a49678: NativeScript = planScript((plan) =>
+  runSteps(plan, (expirations, added) => [...expirations.slice(1 - MAX_EXPIRATIONS), added]),
+)
+
+function runSteps(plan: PlanRun, addExpiration: AddExpiration): void {
   const { steps, node, isAtomic } = plan
   // Large arguments cost nothing here, and clients then send the records whole.
   if (steps.some(({ flags }) => (flags & Flag.MOVED) !== 0))
     return node.out.error('NOSCRIPT this node moves no records')
-  const answers = steps.map((step) => runStep(plan, step, !isAtomic))
+  const answers = steps.map((step) => runStep(plan, step, !isAtomic, addExpiration))
   const isAllDone = answers.every((answer, i) => answer === Answer.done && steps[i]!.action !== Action.claim)
-  if (isAtomic && isAllDone) for (const step of steps) runStep(plan, step, true)
+  if (isAtomic && isAllDone) for (const step of steps) runStep(plan, step, true, addExpiration)
   plan.saveMarkers()
   if (isAllDone) node.out.integer(Answer.done)
   else plan.replyWithMarkers(answers)
-})
+}
 
-function runStep(plan: PlanRun, step: ParsedStep, mayWrite: boolean): StepAnswer {
+function runStep(plan: PlanRun, step: ParsedStep, mayWrite: boolean, addExpiration: AddExpiration): StepAnswer {
   if (step.action <= Action.claim) return change(plan, step, mayWrite)
-  if (step.action <= Action.expire) return invalidate(plan, step)
+  if (step.action <= Action.expire) return invalidate(plan, step, addExpiration)
   return step.action === Action.logPrefix ? logPrefix(plan, step) : maintain(plan, step)
 }
 
@@ -76,7 +86,11 @@ function patched(record: Uint8Array, head: Uint8Array): Uint8Array {
   return copy
 }
 
-function invalidate(plan: PlanRun, { action, group, key, envelope }: ParsedStep): StepAnswer {
+function invalidate(
+  plan: PlanRun,
+  { action, group, key, envelope }: ParsedStep,
+  addExpiration: AddExpiration,
+): StepAnswer {
   plan.node.signal(plan.request, key)
   const marker = group.markers.at(-1)
   if (marker === undefined) return Answer.done
@@ -90,7 +104,7 @@ function invalidate(plan: PlanRun, { action, group, key, envelope }: ParsedStep)
     marker.isChanged = true
   }
   if (instant <= marker.invalidated) return answer
-  marker.expirations = isDeletion ? [] : [...marker.expirations.slice(1 - MAX_EXPIRATIONS), { instant, at: plan.now }]
+  marker.expirations = isDeletion ? [] : addExpiration(marker.expirations, { instant, at: plan.now })
   marker.invalidated = instant
   marker.writer = writer
   marker.newest = Math.max(marker.newest, instant)

@@ -22,7 +22,7 @@ import { KeySpace, spareOf } from '../redis/format/keys.js'
 import { encodeMarker, MAX_EXPIRATIONS } from '../redis/format/marker.js'
 import { Action, Answer, Flag, type MarkerGroup, markerStep, NO_MARKERS, type Step } from '../redis/format/plan.js'
 import { encodePrefix, MAX_PREFIX_ITEMS, PREFIX_ITEM_BYTES } from '../redis/format/prefix-log.js'
-import { makeVersion, NO_VERSION, timeOf } from '../redis/format/version.js'
+import { instantOf, makeVersion, NO_VERSION, timeOf } from '../redis/format/version.js'
 import type { Command, Reply } from '../redis/transport/reply.js'
 import { CacheNode } from './cache-node.js'
 
@@ -245,7 +245,22 @@ const longLists = fc.tuple(group, fc.integer({ min: -1, max: 3 })).map(([markers
   return [...oneByOne(expirations), () => [['SET', 'log', log]], ...oneByOne([prefix])]
 })
 
+/** Expirations at irregular times, after a list of any length that a released script may have left. */
+const mergedExpirations = fc
+  .tuple(fc.nat(MAX_EXPIRATIONS), fc.array(fc.oneof(fc.nat(50), fc.nat(100_000)), { minLength: 1, maxLength: 12 }))
+  .map(([length, pauses]): Commands[] => {
+    const expirations = Array.from({ length }, (_, i) => ({ instant: instantOf(at(i)), at: NOW - 1000 * (length - i) }))
+    const markers = { ...NO_MARKERS, tags: ['tag 1'] }
+    let now = NOW
+    const commands = pauses.map((pause, i) => {
+      now += pause
+      return applyCommand([markerStep(Action.expire, 'signal', at(20 + i), markers)], { now })
+    })
+    return [() => [['SET', 'tag 1', encodeMarker(markerWith({ expirations }))], ...commands]]
+  })
+
 const anyHistory = fc.oneof(
+  { weight: 1, arbitrary: mergedExpirations },
   { weight: 5, arbitrary: histories },
   { weight: 5, arbitrary: plainStores },
   { weight: 1, arbitrary: rivalSweeps },

@@ -149,6 +149,16 @@ export class KeySpace {
   }
 }
 
+/**
+ * True if a key that holds no record may be kept by a cache whose name begins with ours. To the cache `shop`, the marker
+ * `shop:prod#//space` looks like its entry `prod#//space`.
+ *
+ * @param name - the key without our prefix
+ */
+export function mayBeBookkeeping(name: string): boolean {
+  return /\/\/|\+[0-9a-f]{28}[:/]/.test(name)
+}
+
 /** The key of the spare of a namespace's marker. */
 export function spareOf(marker: string): string {
   return marker.replace('#//space', '#//spare')

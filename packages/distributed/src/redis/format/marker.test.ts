@@ -2,7 +2,15 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { at, entryWith, FOREVER, flipped, markerWith } from '../../../test-support/records.js'
 import { encodeRecord } from './envelope.js'
-import { decodeMarker, encodeMarker, MARKER_BYTES, MAX_EXPIRATIONS, type Marker } from './marker.js'
+import {
+  decodeMarker,
+  type Expiration,
+  encodeMarker,
+  MARKER_BYTES,
+  MAX_EXPIRATIONS,
+  type Marker,
+  withExpiration,
+} from './marker.js'
 
 const word = fc.integer({ min: 0, max: 0xffff_ffff })
 const number = fc.double({ min: 0, max: FOREVER, noNaN: true })
@@ -54,5 +62,36 @@ describe('a marker', () => {
     for (const bytes of [null, new Uint8Array(MARKER_BYTES), Buffer.alloc(MARKER_BYTES, 'text'), record]) {
       expect(decodeMarker(bytes)).toBeNull()
     }
+  })
+})
+
+describe('a list of expirations', () => {
+  const listOf = (times: readonly number[], start: readonly Expiration[] = []) =>
+    times.reduce((list, at, i) => withExpiration(list, { instant: 100 + i, at }), start)
+  const staleSinceOf = (list: readonly Expiration[], i: number) => list.find(({ instant }) => instant >= 100 + i)!.at
+
+  it('law: never makes a value younger, and keeps the first time', () => {
+    fc.assert(
+      fc.property(fc.array(fc.nat(1_000_000), { minLength: 1, maxLength: 50 }), (numbers) => {
+        const times = numbers.map((each) => each + 1).sort((a, b) => a - b)
+        const list = listOf(times)
+        expect(list.length).toBeLessThan(MAX_EXPIRATIONS)
+        expect(times.filter((time, i) => staleSinceOf(list, i) > time)).toEqual([])
+        expect(staleSinceOf(list, 0)).toBe(times[0])
+      }),
+    )
+  })
+
+  it('keeps recent times more exactly than old ones', () => {
+    const times = Array.from({ length: 1440 }, (_, minute) => 60_000 * (minute + 1))
+    const list = listOf(times)
+    const [now] = times.slice(-1)
+    const ratios = times.slice(0, -1).map((time, i) => (now - staleSinceOf(list, i)) / (now - time))
+    expect(Math.max(...ratios)).toBeLessThan(10)
+  })
+
+  it('does not trust the first time of a full list', () => {
+    const full = Array.from({ length: MAX_EXPIRATIONS }, (_, i) => ({ instant: i + 1, at: 1000 + i }))
+    expect(listOf([2000], full)[0].at).toBe(0)
   })
 })

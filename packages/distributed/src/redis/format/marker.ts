@@ -21,7 +21,7 @@ import type { Instant } from './version.js'
 /** An `expireByTag`. */
 export interface Expiration {
   readonly instant: Instant
-  /** ms since the epoch. */
+  /** ms since the epoch; 0 if that is no longer known. */
   readonly at: number
 }
 
@@ -47,7 +47,7 @@ export interface Marker {
   readonly sequence: number
   /** In the marker of a namespace: the number of its last `deleteByPrefix` (`prefix-log.ts`). */
   readonly prefixed: number
-  /** The last ones since the last deletion, oldest first. */
+  /** Those since the last deletion, oldest first. See `withExpiration`. */
   readonly expirations: readonly Expiration[]
 }
 
@@ -55,12 +55,29 @@ export interface Marker {
 export type Markers = ReadonlyMap<string, Marker | null>
 
 export const MARKER_BYTES = 76
+/** Only the script of release 5a49678 fills a list. It then drops the oldest item, so a full list may lack some. */
 export const MAX_EXPIRATIONS = 8
 /** How long a marker is kept after an invalidation, and a tombstone after a deletion, ms. Loads that take longer are not stored. */
 export const INVALIDATION_TTL = 300_000
 
 const EXPIRATION_BYTES = 16
 const NO_EXPIRATIONS: readonly Expiration[] = []
+
+/**
+ * Appends to a list of expirations, and keeps it short by merging two neighbours. The merged item has the later instant and the earlier
+ * time, so a stale value can only seem older than it is, and the first expiration is never forgotten. The neighbours that are merged
+ * are the closest for their age; all within about a second count as equally young.
+ */
+export function withExpiration(expirations: readonly Expiration[], added: Expiration): Expiration[] {
+  const list = [...expirations, added]
+  if (expirations.length === MAX_EXPIRATIONS) list[0] = { instant: list[0]!.instant, at: 0 }
+  while (list.length >= MAX_EXPIRATIONS) {
+    const losses = list.slice(1).map(({ at }, i) => (at - list[i]!.at) / (Math.abs(added.at - at) + 1000))
+    const best = losses.indexOf(Math.min(...losses))
+    list.splice(best, 2, { instant: list[best + 1]!.instant, at: list[best]!.at })
+  }
+  return list
+}
 
 /** The marker that `bytes` hold; `null` for anything else, which is as good as a lost one. */
 export function decodeMarker(bytes: Uint8Array | null): Marker | null {

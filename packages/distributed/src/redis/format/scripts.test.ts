@@ -245,12 +245,12 @@ describe.runIf(requireRedis())('on a real server', () => {
       expect([await run(deleteTag(at(6))), await markerOf('tag'), await get('signal')]).toEqual([1, before, null])
     })
 
-    it('remembers the last expirations, and a deletion that arrives after a later one', async () => {
+    it('merges expirations that are too many, and remembers a deletion that arrives after a later one', async () => {
       await run(value('k', at(1), TAGGED, HOUR))
       const versions = Array.from({ length: MAX_EXPIRATIONS + 2 }, (_, i) => at(10 + i))
       await apply(versions.map(expireTag))
       const instants = (await markerOf('tag'))!.expirations.map(({ instant }) => instant)
-      expect([instants, await verdictOf('k')]).toEqual([versions.slice(2).map((each) => instantOf(each)), 'stale'])
+      expect([instants, await verdictOf('k')]).toEqual([versions.slice(3).map((each) => instantOf(each)), 'stale'])
       await run(deleteTag(at(5)))
       expect(await verdictOf('k')).toBe('deleted')
     })

@@ -209,6 +209,8 @@ end
  * A step can be repeated: a record that is there already counts as stored, and an invalidation is applied once. Values of other
  * applications have no version, so any record may replace them.
  *
+ * `withExpiration` is the function of that name in `marker.ts`, which has the reasons.
+ *
  * A full server (`noeviction`) refuses a script's first write if that may need memory, and allows all later ones. So what has to
  * work there, such as a deletion, begins with a DEL where it is refused. A single value that is refused deletes the older one, as
  * other replicas may have the new one, and takes its place if it is no longer.
@@ -321,6 +323,21 @@ local function countChange(root, m)
   keep(m, INVALIDATION_TTL)
 end
 
+local function withExpiration(list, instant)
+  if #list == 128 then list = sub(list, 1, 8) .. pack('>d', 0) .. sub(list, 17) end
+  list = list .. pack('>dd', instant, now)
+  while #list > 112 do
+    local best, least
+    for from = 1, #list - 16, 16 do
+      local _, earlier, _, later = read('>dddd', list, from)
+      local loss = (later - earlier) / (math.abs(now - later) + 1000)
+      if not best or loss < least then best, least = from, loss end
+    end
+    list = sub(list, 1, best - 1) .. sub(list, best + 16, best + 23) .. sub(list, best + 8, best + 15) .. sub(list, best + 32)
+  end
+  return list
+end
+
 local function invalidate(i, action, group)
   if count == 0 or keys[before + i] ~= keys[1] then signal(keys[before + i]) end
   if #group == 0 then return DONE end
@@ -329,7 +346,7 @@ local function invalidate(i, action, group)
   local answer = m.newest >= instant and pack('>d', m.newest) .. NONE .. '\\0\\0' or DONE
   if action == DELETE and instant > m.deleted then m.deleted, m.isChanged = instant, true end
   if instant > m.invalidated then
-    m.expirations = action == DELETE and '' or sub(m.expirations, -112) .. pack('>dd', instant, now)
+    m.expirations = action == DELETE and '' or withExpiration(m.expirations, instant)
     m.invalidated, m.writer, m.newest = instant, writer, max(m.newest, instant)
     if action == DELETE and answer == DONE and m.keptUntil == FOREVER then m.keptUntil, answer = 0, IMMORTAL end
     countChange(group[1], m)
@@ -386,7 +403,7 @@ if isAtomic == 1 and isAllDone then runSteps(true) end
 saveMarkers()
 return isAllDone and DONE or withMarkers(answers)
 `,
-  sha1: '699d537e71b6e0b691f0f1b69705233c6e922ffb',
+  sha1: '9095b263c66c935ce3b025dba0bd65ec6366855f',
   released: ['699d537e71b6e0b691f0f1b69705233c6e922ffb'],
 }
 

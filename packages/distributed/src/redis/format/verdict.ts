@@ -155,5 +155,5 @@ function firstExpirationAfter(version: Version, { expirations }: Marker): number
   const index = expirations.findIndex((expiration) => expiration.instant > instant)
   // The first one may have been dropped. It was not before the record was written.
   const isForgotten = index < 0 || (index === 0 && expirations.length === MAX_EXPIRATIONS)
-  return isForgotten ? timeOf(version) : expirations[index]!.at
+  return (isForgotten ? 0 : expirations[index]!.at) || timeOf(version)
 }

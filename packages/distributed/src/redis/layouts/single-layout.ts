@@ -134,6 +134,21 @@ export class SingleLayout implements Layout {
     return server.store(() => clearStep(space, version))
   }
 
+  /** One marker vouches for all keys. */
+  withLostKey(): ClearProgress {
+    return {}
+  }
+
+  /** Unlike a `clear`, this leaves the copies on other servers valid. */
+  async forgetOn(server: RemoteServer, { markers, clearSignal }: KeySpace): Promise<CacheError | undefined> {
+    const options = { deadline: server.probeDeadline, background: true }
+    const { error } = await server.request(['DEL', markers[0]!, spareOf(markers[0]!)], options)
+    if (error !== undefined) return error
+    await server.request(['SET', clearSignal, '', 'PX', '1000'], options)
+    await server.announcer.announce([clearSignal], options)
+    return undefined
+  }
+
   forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined> {
     return send(space.markers, call)
   }

@@ -140,6 +140,19 @@ export class SlottedLayout implements Layout {
     return this.#deleteMarkers(space, progress, { ...this.replicas.call(), maxWaitWhileDown: 0 })
   }
 
+  /** Only the slot of the key is forgotten: a shard that stays down must not cost the entries of the others. */
+  withLostKey(progress: ClearProgress | undefined, key: string | undefined): ClearProgress {
+    if (key === undefined) return {}
+    const widened = progress ?? this.#progressOver([])
+    // Without `slotsLeft`, all slots are still to do.
+    widened.slotsLeft?.add(this.#slots.of(key))
+    return widened
+  }
+
+  forgetOn(server: RemoteServer, cache: KeySpace, progress: ClearProgress): Promise<CacheError | undefined> {
+    return this.clearOn(server, cache, progress)
+  }
+
   async forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined> {
     const slots = await this.#slots.usedBy(space, call)
     for (let from = 0; from < slots.length; from += SLOTS_PER_STEP) {
@@ -155,6 +168,11 @@ export class SlottedLayout implements Layout {
     // Any one key may be on a shard that is down, so a read would prove nothing.
   }
 
+  #progressOver(slots: readonly number[]): Required<ClearProgress> {
+    const slotsLeft = new Set(slots)
+    return { slotsLeft, hasReached: (key) => !slotsLeft.has(this.#slots.of(key)) }
+  }
+
   async #claim(spaces: readonly string[], copy: Copy<Replica>, call: Call): Promise<void> {
     const markers = { spaces, tags: NO_TAGS, watched: NO_TAGS }
     const version = this.replicas.time.nextVersion()
@@ -167,9 +185,9 @@ export class SlottedLayout implements Layout {
   /** Deletes the namespace's marker in each slot that is left. Resolves with the error of a slot that is still left then. */
   async #deleteMarkers(space: KeySpace, progress: ClearProgress, call: Call): Promise<CacheError | undefined> {
     const server = this.replicas.all[0]!
-    progress.slotsLeft ??= new Set(await this.#slots.usedBy(space, call))
-    const left = progress.slotsLeft
-    progress.hasReached = (key) => !left.has(this.#slots.of(key))
+    if (progress.slotsLeft === undefined)
+      Object.assign(progress, this.#progressOver(await this.#slots.usedBy(space, call)))
+    const left = progress.slotsLeft!
     const remove = async (slot: number): Promise<CacheError | undefined> =>
       (await server.request(['DEL', space.markersIn(slot).at(-1)!], call)).error
     const error = await this.#slots.sendToEach(left, call, remove)

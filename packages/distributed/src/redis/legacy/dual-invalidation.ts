@@ -5,13 +5,12 @@ import type { KeySpace } from '../format/keys.js'
 import type { Version } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Call } from '../server/call.js'
-import {
-  type Cause,
-  type DeferredInvalidation,
-  type InvalidationFormat,
-  type InvalidationRequest,
-  MARKERS_ONLY,
-  type Subject,
+import type {
+  Cause,
+  DeferredInvalidation,
+  InvalidationFormat,
+  InvalidationRequest,
+  Subject,
 } from '../server/invalidation-format.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
 import type { AgreedState } from './agreed-state.js'
@@ -59,11 +58,6 @@ export class DualInvalidation implements InvalidationFormat {
       writeAfterMarker: (subject) =>
         agreed.hasFormat1 ? () => timestampWrite(timestampKeyOf(space, subject), timestamp()) : undefined,
     }
-  }
-
-  /** A record of format 1 is valid unless a timestamp says otherwise. */
-  evidenceForAll(cache: KeySpace): readonly string[] | undefined {
-    return this.agreed.hasFormat1 ? undefined : MARKERS_ONLY.evidenceForAll(cache)
   }
 
   causeOf(rulingKey: string, space: KeySpace, tags: readonly string[]): Cause | undefined {

@@ -51,7 +51,7 @@ export interface ReadRequest {
 }
 
 /** What is read of a record at first to get its head, and by what factor more is read if that is too little. */
-const HEAD_BYTES = 256
+export const HEAD_BYTES = 256
 const HEAD_GROWTH = 16
 const NO_RECORD_MARKERS: RecordMarkers = { ruling: NO_TAGS, stamping: NO_TAGS }
 

@@ -1,6 +1,7 @@
 /** `repair()`: compares all copies of a cache, sends the missing ones, and removes entries from servers where they do not belong. */
+
 import { isGap } from '../format/envelope.js'
-import { KeySpace, parseKey, spaceAt } from '../format/keys.js'
+import { KeySpace, mayBeBookkeeping, parseKey, spaceAt } from '../format/keys.js'
 import type { Replica } from '../server/replica.js'
 import { compareCopies, readRecord } from './read.js'
 import { copyOf } from './read-repair.js'
@@ -56,7 +57,7 @@ async function moveHome(replicas: ReplicaSet, from: Replica, space: KeySpace, na
   const alone = { ...call, quorums: { ...call.quorums, read: 1 } }
   const found = await readRecord(replicas, { space, name, key, from }, alone)
   const { record, version } = found
-  if (record === undefined && found.copies[0]?.record === undefined) return false
+  if (record === undefined && (found.copies[0]?.record === undefined || mayBeBookkeeping(name))) return false
   if (record !== undefined && !record.isTombstone && record.owner !== space.owner) return false
   // An invalid or damaged entry is only removed.
   const isKept = found.entry !== undefined && found.by === undefined

@@ -32,7 +32,7 @@ export interface ReplicaSetDependencies {
   readonly quorums: Quorums
   /** ms */
   readonly operationTimeout: number
-  readonly events: Pick<ReplicaDependencies, 'onDown' | 'onUp' | 'onOverflow'> & {
+  readonly events: Pick<ReplicaDependencies, 'onDown' | 'onUp' | 'onOverflow' | 'onDropped'> & {
     readonly onError: (error: CacheError) => void
   }
 }

@@ -23,9 +23,15 @@ export interface Page {
 /**
  * The keys that match, page by page, server by server. Copies on several servers come several times.
  *
+ * @param onMissed - called for each server that was not scanned to its end
  * @throws CacheConnectionError when so many servers fail that keys would be missing
  */
-export async function* scan(replicas: ReplicaSet, pattern: string, callOf: () => Call): AsyncGenerator<Page> {
+export async function* scan(
+  replicas: ReplicaSet,
+  pattern: string,
+  callOf: () => Call,
+  onMissed?: (replica: Replica) => void,
+): AsyncGenerator<Page> {
   const errors = new Map<string, CacheError>()
   const { copies, write, isStrict } = replicas.deps.quorums
   // The others have copies of what is there.
@@ -34,6 +40,7 @@ export async function* scan(replicas: ReplicaSet, pattern: string, callOf: () =>
     const isNeeded = errors.size >= maxErrors
     if (!replica.isUp && !isNeeded) {
       errors.set(replica.id, replica.failure!)
+      onMissed?.(replica)
       continue
     }
     try {
@@ -44,6 +51,7 @@ export async function* scan(replicas: ReplicaSet, pattern: string, callOf: () =>
       callOf()
       // A server that was removed has to have nothing.
       if (replicas.all.includes(replica)) errors.set(replica.id, error as CacheError)
+      onMissed?.(replica)
       if (errors.size > maxErrors) throw unreachable(replicas, errors)
     }
   }

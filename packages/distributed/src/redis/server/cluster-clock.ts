@@ -36,6 +36,8 @@ export class ClusterClock {
   readonly #measurements = new Map<string, Measurement>()
   #time = 0
   #counter = 0
+  /** No version is drawn with an earlier time, ms on the monotonic clock. */
+  #notBefore = Number.NEGATIVE_INFINITY
 
   /**
    * @param clock - the monotonic one: entries expire also while the event loop is blocked
@@ -88,7 +90,12 @@ export class ClusterClock {
 
   /** A version newer than all that this client has drawn or seen. */
   nextVersion(): Version {
-    const time = Math.floor(this.now())
+    return this.#draw(Math.max(this.clock.now(), this.#notBefore) + this.#offset)
+  }
+
+  /** @param earliest - ms since the epoch */
+  #draw(earliest: number): Version {
+    const time = Math.floor(earliest)
     if (time > this.#time && time <= MAX_TIME) {
       this.#time = time
       this.#counter = 0
@@ -105,14 +112,14 @@ export class ClusterClock {
    * of other clients which this one has not seen.
    */
   versionAhead(ahead: number): Version {
-    this.#time = Math.max(Math.floor(this.now()) + ahead, this.#time + 1)
-    this.#counter = 0
-    return makeVersion(this.#time, 0, this.writer)
+    return this.#draw(this.now() + ahead)
   }
 
-  /** The version of something that happened at `at` on the monotonic clock, before the shared time was known. */
-  versionAt(at: number): Version {
-    return makeVersion(Math.floor(at + this.#offset), MAX_COUNTER, this.writer)
+  /** The same before a server has told its time. The result gives the version once one has; this client's later versions are newer. */
+  versionAheadOnceKnown(ahead: number): () => Version {
+    const at = this.clock.now() + ahead
+    this.#notBefore = Math.max(this.#notBefore, at + 1)
+    return () => makeVersion(Math.floor(at + this.#offset), MAX_COUNTER, this.writer)
   }
 
   /** Draws only newer versions from now on. @param at - where the version stands in `bytes` */

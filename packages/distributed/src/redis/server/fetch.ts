@@ -101,7 +101,10 @@ export function fetchHeads(
 
 export type Head = Uint8Array | null | CacheError
 
-export async function requestHead(server: RemoteServer, { key, headBytes, deadline }: Fetch): Promise<Head> {
+export async function requestHead(
+  server: RemoteServer,
+  { key, headBytes, deadline }: Pick<Fetch, 'key' | 'headBytes' | 'deadline'>,
+): Promise<Head> {
   const { reply, error } = await server.request(['GETRANGE', key!, '0', String(headBytes - 1)], { deadline })
   // MGET, too, returns nothing for a value of another type.
   if (error !== undefined) return error.code === 'WRONGTYPE' ? null : error

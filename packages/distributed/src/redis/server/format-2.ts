@@ -98,7 +98,7 @@ export class Format2 implements RecordFormat {
   }
 
   canPatch({ format, bytes }: StoredRecord): boolean {
-    return format === FORMAT && !isWide(bytes) && !isWide(bytes)
+    return format === FORMAT && !isWide(bytes)
   }
 
   markersForCopy(space: KeySpace, key: string, { tags }: StoredRecord): MarkerGroup {

@@ -3,7 +3,7 @@
  * add whatever the clients and records of an older format need.
  */
 import type { CacheConfigError } from '@mtaio/exceptions'
-import { type KeySpace, spareOf } from '../format/keys.js'
+import type { KeySpace } from '../format/keys.js'
 import type { Step } from '../format/plan.js'
 import type { Version } from '../format/version.js'
 import type { Call } from './call.js'
@@ -42,8 +42,6 @@ export interface InvalidationFormat {
   fenceLoads(space: KeySpace, call: Call, logPrefix: () => Promise<void>): Promise<void>
   /** @param version - of the markers */
   defer(space: KeySpace, version: () => Version): DeferredInvalidation
-  /** The keys without which no record on a server is valid; `undefined` if some records need no evidence. */
-  evidenceForAll(cache: KeySpace): readonly string[] | undefined
   /** What a ruling key other than a marker stands for; `undefined` for a marker. @param tags - of the record */
   causeOf(rulingKey: string, space: KeySpace, tags: readonly string[]): Cause | undefined
   /** The path of the namespace that near caches must drop if this key changes, which is neither an entry nor a signal. */
@@ -57,7 +55,6 @@ export const MARKERS_ONLY: InvalidationFormat = {
   invalidate: (_request, _call, writeMarkers) => writeMarkers(),
   fenceLoads: (_space, _call, logPrefix) => logPrefix(),
   defer: () => ({ blockedReads: (marker) => ({ marker: marker() }), writeAfterMarker: () => undefined }),
-  evidenceForAll: ({ markers }) => markers.flatMap((marker) => [marker, spareOf(marker)]),
   causeOf: () => undefined,
   pathInvalidatedBy: () => undefined,
   publishingRefusal: () => undefined,

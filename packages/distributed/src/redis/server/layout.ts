@@ -36,6 +36,14 @@ export interface Layout extends KeyLayout {
     progress: ClearProgress,
     version: Version,
   ): Promise<CacheError | undefined>
+  /**
+   * Extends the work of `forgetOn` to a key whose deletion was lost.
+   *
+   * @param key - `undefined` if any key may be concerned
+   */
+  withLostKey(progress: ClearProgress | undefined, key: string | undefined): ClearProgress
+  /** Deletes the markers of the cache that vouch for the lost keys, so that none of these counts. Resolves with the error that prevents it. */
+  forgetOn(server: RemoteServer, cache: KeySpace, progress: ClearProgress): Promise<CacheError | undefined>
   /** Calls `send` with each set of markers that the namespace has on a server. Resolves with the first error. */
   forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined>
   /** Finds out whether the servers can be read, beyond that they have told their time. @throws CacheError */

@@ -33,6 +33,8 @@ export interface AbsentServer {
   probeSoon(): void
   /** The oldest hint was dropped. Called once for each attempt to deliver the others; `isRepeated` until one succeeds. */
   onOverflow(isRepeated: boolean): void
+  /** Called for each write that is dropped. @param key - of its entry; `undefined` for an invalidation */
+  onDropped?(key: string | undefined): void
 }
 
 export class MissedWrites {
@@ -97,6 +99,7 @@ export class MissedWrites {
       // These stand for many others.
       if (oldest.concerns !== undefined && this.#wide.size < MAX_MISSED_WRITES) continue
       this.#remove(oldest)
+      this.server.onDropped?.(isPlain(oldest) ? oldest.id : undefined)
       break
     }
     if (this.#hasOverflowed) return

@@ -30,7 +30,9 @@ export interface ServerDependencies {
   readonly random: () => number
   readonly onDown: (server: string, cause: unknown) => void
   readonly onUp: (server: string) => void
-  /** The server has missed more than its hints hold. It is repeated after each failed attempt to deliver them. */
+  /** Called for each missed write that the queue of a server has no room for. @param key - `undefined` for an invalidation */
+  readonly onDropped: (server: string, key: string | undefined) => void
+  /** The server has missed more writes than are queued. Called again after each failed attempt to deliver the others. */
   readonly onOverflow: (server: string, isRepeated: boolean) => void
 }
 
@@ -86,6 +88,10 @@ export class RemoteServer {
 
   get layout(): KeyLayout {
     return this.deps.layouts.current
+  }
+
+  onDropped(key: string | undefined): void {
+    this.deps.onDropped(this.id, key)
   }
 
   onOverflow(isRepeated: boolean): void {

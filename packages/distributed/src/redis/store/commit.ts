@@ -39,7 +39,7 @@ export async function commit(
   call: Call,
 ): Promise<readonly string[] | undefined> {
   const { replicas, lastSeenTags } = context
-  const place = placeOf(reads, writes)
+  const place = placeOf(replicas, space, reads, writes)
   // The invalidations since these reads may be in keys that the current format does not check.
   const outdated = [...reads].filter(([, found]) => found.isLive && replicas.formats.hasChangedSince(found.at))
   if (outdated.length > 0) return outdated.map(([name]) => name)
@@ -140,13 +140,20 @@ async function spread(replicas: ReplicaSet, space: KeySpace, stores: readonly Na
  *
  * @throws CacheTransactionError if the keys are too many, or may be on different servers
  */
-function placeOf(reads: ReadonlyMap<string, unknown>, writes: ReadonlyMap<string, unknown>): string {
+function placeOf(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  reads: ReadonlyMap<string, unknown>,
+  writes: ReadonlyMap<string, unknown>,
+): string {
   if (writes.size > MAX_WRITES) {
     const text = `a transaction over a cluster writes at most ${MAX_WRITES} keys, not ${writes.size}`
     throw new CacheTransactionError(text, { code: 'TOO_LARGE' })
   }
   const keys = [...new Map([...reads.keys(), ...writes.keys()].map((key) => [placementKey(key), key])).values()]
-  if (keys.length === 1) return keys[0]!
-  const text = `the keys of a transaction over a cluster must share a tag in braces, as '{cart:7}items' and '{cart:7}total' do: ${keys.slice(0, 3).join(', ')} do not`
+  const isOnOneServer = (): boolean =>
+    replicas.all.length === 1 && replicas.layout.groupsOf(keys.map((name) => space.keyOf(name))).length === 1
+  if (keys.length === 1 || isOnOneServer()) return keys[0]!
+  const text = `the keys of a transaction on several servers or in a Redis Cluster must share a tag in braces, as '{cart:7}items' and '{cart:7}total' do: ${keys.slice(0, 3).join(', ')} do not`
   throw new CacheTransactionError(text, { code: 'CROSS_PLACEMENT', keys })
 }

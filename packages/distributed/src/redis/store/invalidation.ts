@@ -7,7 +7,6 @@ import type { Version } from '../format/version.js'
 import { invalidateMarker, type MarkerTarget } from '../replicas/invalidate-marker.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Call } from '../server/call.js'
-import { MAX_LEAD } from '../server/cluster-clock.js'
 import type { InvalidationRequest, Subject } from '../server/invalidation-format.js'
 import type { ClearProgress } from '../server/layout.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
@@ -26,6 +25,7 @@ export async function invalidateTags(
   call: StoreCall,
 ): Promise<void> {
   const { replicas, sweeper } = context
+  const refusals: unknown[] = []
   for (let from = 0; from < tags.length; from += TAGS_PER_STEP) {
     const step = from === 0 ? callOf(replicas, call) : nextStepOf(replicas, { ...call, signal: undefined })
     const some = tags.slice(from, from + TAGS_PER_STEP)
@@ -40,10 +40,15 @@ export async function invalidateTags(
       const subjects = some.map((tag): Subject => ({ kind: 'tag', tag }))
       await invalidateWhenReady(replicas, { space, subjects, isExpiry }, step, writeMarkers)
     } catch (error) {
-      if (isOutage(error)) queueTags(context, space, tags.slice(from), isExpiry)
-      throw error
+      if (isOutage(error)) {
+        queueTags(context, space, tags.slice(from), isExpiry)
+        throw error
+      }
+      // The remaining tags are still tried.
+      refusals.push(error)
     }
   }
+  if (refusals.length > 0) throw refusals[0]
 }
 
 export async function clear(context: RedisContext, space: KeySpace, storeCall: StoreCall): Promise<void> {
@@ -97,7 +102,7 @@ function queueTags(
 }
 
 function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progress: ClearProgress): void {
-  const version = versionOfFailure(replicas.time, MAX_LEAD)
+  const version = versionOfFailure(replicas.time)
   const deferred = replicas.formats.current.invalidations.defer(space, version)
   const concerns = (key: string): boolean => space.contains(key) && !progress.hasReached?.(key)
   for (const replica of replicas.all) {

@@ -1,13 +1,13 @@
 /**
  * A deletion or invalidation that reaches no server rejects, and is also queued for each server as a missed write.
- * Reads that it concerns skip a server until the server has it. A failed write is queued as a deletion, because its
- * caller has replaced the value at the source.
+ * Reads that it concerns skip a server until the server has it.
  */
 
-import { CacheQuorumError } from '@mtaio/exceptions'
+import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import { KeySpace } from '../format/keys.js'
 import { deletionOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { ClearProgress } from '../server/layout.js'
 import type { Replica } from '../server/replica.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
 import { isTransient } from '../transport/errors.js'
@@ -35,19 +35,30 @@ export function queueDeletion(
   }
 }
 
-/**
- * Invalidates all records on a server that has missed more writes than its queue holds. @param evidence - the keys that
- * vouch for them
- */
-export function forgetEverythingOn(replicas: ReplicaSet, replica: Replica, evidence: readonly string[]): void {
-  const { clearSignal } = new KeySpace(replicas.deps.root)
-  const send = async () => {
-    const options = { deadline: replica.probeDeadline, background: true }
-    const { error } = await replica.request(['DEL', ...evidence], options)
-    if (error !== undefined) return error
-    await replica.request(['SET', clearSignal, '', 'PX', '1000'], options)
-    await replica.announcer.announce([clearSignal], options)
-    return undefined
+/** Makes up for the writes that the queue of a server had no room for: what they might have removed no longer counts there. */
+export class LostWrites {
+  readonly #progress = new WeakMap<Replica, ClearProgress>()
+  readonly #cache: KeySpace
+
+  constructor(private readonly replicas: ReplicaSet) {
+    this.#cache = new KeySpace(replicas.deps.root)
   }
-  replica.missedWrites.add({ id: 'everything', concerns: () => true, send })
+
+  /** @param key - `undefined` if any key may be concerned */
+  add(replica: Replica, key: string | undefined): void {
+    const progress = this.replicas.layout.withLostKey(this.#progress.get(replica), key)
+    this.#progress.set(replica, progress)
+    const concerns = (each: string): boolean => !progress.hasReached?.(each)
+    replica.missedWrites.add({ id: 'lost writes', concerns, send: () => this.#forget(replica, progress) })
+  }
+
+  async #forget(replica: Replica, progress: ClearProgress): Promise<CacheError | undefined> {
+    const { layout, formats, time } = this.replicas
+    const error = await layout.forgetOn(replica, this.#cache, progress)
+    if (error !== undefined) return error
+    // Records of an older format have no markers to lose, so the whole cache is cleared in that format.
+    const deferred = formats.current.invalidations.defer(this.#cache, () => time.nextVersion())
+    const clear = deferred.writeAfterMarker({ kind: 'clear' })
+    return clear && replica.store(clear)
+  }
 }

@@ -3,41 +3,54 @@
  */
 
 import type { CacheError } from '@mtaio/exceptions'
-import type { InvalidationProgress, StoreCall } from '../../store/cache-store.js'
-import { NO_TAGS } from '../format/envelope.js'
-import { type KeySpace, unusedKeyBeside } from '../format/keys.js'
+import type { Invalidation, InvalidationProgress, StoreCall } from '../../store/cache-store.js'
+import { FORMAT, hasVersion, NO_TAGS, OWNER_AT } from '../format/envelope.js'
+import { type KeySpace, mayBeBookkeeping, unusedKeyBeside } from '../format/keys.js'
+import { decodeMarker } from '../format/marker.js'
 import { Action, markerStep, NO_MARKERS } from '../format/plan.js'
 import { encodePrefix } from '../format/prefix-log.js'
 import { NO_VERSION } from '../format/version.js'
 import { tooFew } from '../replicas/failures.js'
+import { HEAD_BYTES } from '../replicas/read.js'
 import { deletionOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import { firstAnswer } from '../replicas/retry.js'
 import { scan, scanServer } from '../replicas/walk.js'
 import type { Call } from '../server/call.js'
+import { requestHead } from '../server/fetch.js'
+import type { Found } from '../server/found.js'
 import type { Replica } from '../server/replica.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
+import { removeEntry } from './deletion.js'
 import { isOutage } from './outage-queue.js'
 
-/** @param remove - deletes one entry */
 export async function deleteByPrefix(
-  { replicas }: RedisContext,
+  context: RedisContext,
   space: KeySpace,
-  prefix: string,
+  { prefix, onDeleted }: Extract<Invalidation, { kind: 'prefix' }>,
   call: StoreCall,
   progress: InvalidationProgress | undefined,
-  remove: (name: string, call: Call) => Promise<void>,
 ): Promise<void> {
+  const { replicas } = context
+  // A server that is away may hold the only copy of an entry, so it has to be scanned when it is back.
+  const away = new Set<Replica>()
+  const onMissed = (replica: Replica): void => {
+    if (!away.has(replica)) queueOn(replicas, replica, space, prefix)
+    away.add(replica)
+  }
+  const remove = async (name: string, step: Call): Promise<void> => {
+    if (await removeEntry(context, space, name, step, (found) => needsTombstone(space, name, found))) onDeleted(name)
+  }
   try {
     const first = callOf(replicas, call)
     await replicas.readiness.wait(first)
     await replicas.formats.current.invalidations.fenceLoads(space, first, () =>
-      fenceLoads(replicas, space, prefix, first),
+      fenceLoads(replicas, space, prefix, first, onMissed),
     )
     const visit = progress?.beginWalk() ?? ((_name, run) => run())
     const seen = new Set<string>()
-    for await (const { keys } of scan(replicas, space.patternOf(prefix), () => nextStepOf(replicas, call))) {
+    for await (const { keys } of scan(replicas, space.patternOf(prefix), () => nextStepOf(replicas, call), onMissed)) {
       const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
       // Remembering the names pays only on independent servers, where each copy of an entry is found.
       if (replicas.all.length > 1) for (const name of names) seen.add(name)
@@ -45,13 +58,26 @@ export async function deleteByPrefix(
       await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
     }
   } catch (error) {
-    if (isOutage(error)) queue(replicas, space, prefix)
+    if (isOutage(error)) for (const replica of replicas.all) onMissed(replica)
     throw error
   }
 }
 
+/** A key that is deleted already needs none, because the log of prefixes keeps loads out. The keys of other caches stay. */
+function needsTombstone(space: KeySpace, name: string, { record, error }: Found): boolean {
+  if (error !== undefined) return !mayBeBookkeeping(name)
+  // If there is no record, the server that has listed the key may just have failed.
+  return record === undefined ? !mayBeBookkeeping(name) : !record.isTombstone && record.owner === space.owner
+}
+
 /** Logs the prefix on as many servers as any invalidation needs. The other servers get it when they are back. */
-async function fenceLoads(replicas: ReplicaSet, space: KeySpace, prefix: string, call: Call): Promise<void> {
+async function fenceLoads(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  prefix: string,
+  call: Call,
+  onMissed: (replica: Replica) => void,
+): Promise<void> {
   const { read, write, isStrict } = call.quorums
   const needed = isStrict ? replicas.all.length - Math.min(read, write) + 1 : 1
   const errors = new Map<string, CacheError>()
@@ -66,8 +92,7 @@ async function fenceLoads(replicas: ReplicaSet, space: KeySpace, prefix: string,
       )
     } catch (error) {
       errors.set(replica.id, error as CacheError)
-      const send = () => fenceLoadsOn(replicas, replica, space, prefix, number, replicas.call())
-      replica.missedWrites.add({ id: `${space.prefixLog}:${prefix}`, send })
+      onMissed(replica)
     }
   }
   await Promise.all(replicas.all.map(fence))
@@ -104,26 +129,37 @@ async function fenceLoadsOn(
   return replicas.layout.forEachMarkerSet(space, call, mark)
 }
 
-/** Queues the deletion: each server is scanned when it is back. Entries that were written since the failure stay. */
-function queue(replicas: ReplicaSet, space: KeySpace, prefix: string): void {
+/** Queues the deletion for one server, which is scanned when it is back. Entries that are written well after the failure stay. */
+function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix: string): void {
   const version = versionOfFailure(replicas.time)
   const start = space.keyOf(prefix)
-  for (const replica of replicas.all) {
-    const send = async (): Promise<CacheError | undefined> => {
-      const number = replicas.time.now() * 1000
-      const callNow = (): Call => replicas.call(undefined, undefined, 0)
-      try {
-        const unfenced = await fenceLoadsOn(replicas, replica, space, prefix, number, callNow())
-        if (unfenced !== undefined) return unfenced
-        for await (const keys of scanServer(replicas, replica, space.patternOf(prefix), callNow)) {
-          const errors = await Promise.all(keys.map((key) => replica.store(() => deletionOf(replicas, key, version()))))
-          if (errors.some((error) => error !== undefined)) return errors.find((error) => error !== undefined)
-        }
-        return undefined
-      } catch (error) {
-        return error as CacheError
-      }
-    }
-    replica.missedWrites.add({ id: `${space.prefixLog}:${prefix}`, concerns: (key) => key.startsWith(start), send })
+  const callNow = (): Call => ({ ...replicas.call(), maxWaitWhileDown: 0 })
+  const remove = async (key: string): Promise<void> => {
+    if (await belongsToAnotherCache(replica, space, key, callNow())) return
+    const error = await replica.store(() => deletionOf(replicas, key, version()))
+    if (error !== undefined) throw error
   }
+  const send = async (): Promise<CacheError | undefined> => {
+    try {
+      const unfenced = await fenceLoadsOn(replicas, replica, space, prefix, replicas.time.now() * 1000, callNow())
+      if (unfenced !== undefined) return unfenced
+      for await (const keys of scanServer(replicas, replica, space.patternOf(prefix), callNow)) {
+        await Promise.all(keys.map(remove))
+      }
+      return undefined
+    } catch (error) {
+      return error as CacheError
+    }
+  }
+  replica.missedWrites.add({ id: `${space.prefixLog}:${prefix}`, concerns: (key) => key.startsWith(start), send })
+}
+
+/** Looks at the bytes themselves, because ordinary reads of this server wait for the queued deletion. @throws CacheError */
+async function belongsToAnotherCache(replica: Replica, space: KeySpace, key: string, call: Call): Promise<boolean> {
+  const head = await requestHead(replica, { key, headBytes: HEAD_BYTES, deadline: call.deadline })
+  if (head instanceof Error) throw head
+  // A marker begins with a checksum, which can look like the start of a record.
+  if (head !== null && decodeMarker(head) !== null) return true
+  if (head?.[0] === FORMAT && head.length > OWNER_AT) return head[OWNER_AT] !== space.owner
+  return (head === null || !hasVersion(head)) && mayBeBookkeeping(space.nameOf(key) ?? '')
 }

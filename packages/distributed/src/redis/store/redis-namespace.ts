@@ -101,12 +101,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
     if (invalidation.kind !== 'prefix') {
       return invalidateTags(context, space, invalidation.tags, invalidation.kind === 'expire-tags', call)
     }
-    // Keys that hold no value need no tombstone: the log of prefixes keeps loads out.
-    const isOurs = ({ record, error }: Found): boolean =>
-      error !== undefined || (record !== undefined && !record.isTombstone && record.owner === space.owner)
-    return deleteByPrefix(context, space, invalidation.prefix, call, progress, async (name, step) => {
-      if (await removeEntry(context, space, name, step, isOurs)) invalidation.onDeleted(name)
-    })
+    return deleteByPrefix(context, space, invalidation, call, progress)
   }
 
   async *scan(prefix: string, call: StoreCall): AsyncGenerator<readonly string[]> {

@@ -16,12 +16,12 @@ import { MAX_MISSED_WRITES } from '../server/missed-writes.js'
 import { RedisFeed } from './change-feed.js'
 import { callOf, type RedisContext } from './context.js'
 import { LastSeenTags } from './last-seen-tags.js'
-import { forgetEverythingOn } from './outage-queue.js'
+import { LostWrites } from './outage-queue.js'
 import { RedisNamespace } from './redis-namespace.js'
 import { SlowLoads } from './slow-loads.js'
 
 export type RedisStoreDependencies = Omit<ReplicaSetDependencies, 'events'> & {
-  readonly events: Omit<ReplicaSetDependencies['events'], 'onOverflow'>
+  readonly events: Omit<ReplicaSetDependencies['events'], 'onOverflow' | 'onDropped'>
 } & KeySpaceOptions
 
 export class RedisStore implements CacheStore<Found> {
@@ -29,9 +29,10 @@ export class RedisStore implements CacheStore<Found> {
   readonly clock: ReplicaSetDependencies['clock']
   readonly needsWellFormedNames = true
   readonly #context: RedisContext
+  readonly #lostWrites: LostWrites
 
   constructor({ encryption, writesJson, ...deps }: RedisStoreDependencies) {
-    const events = { ...deps.events, onOverflow: this.#overflowed.bind(this) }
+    const events = { ...deps.events, onOverflow: this.#overflowed.bind(this), onDropped: this.#dropped.bind(this) }
     const replicas = new ReplicaSet(
       { ...deps, events },
       chooseLayout,
@@ -39,6 +40,7 @@ export class RedisStore implements CacheStore<Found> {
     )
     this.replicas = replicas
     this.clock = deps.clock
+    this.#lostWrites = new LostWrites(replicas)
     this.#context = {
       replicas,
       counters: new Counters(replicas),
@@ -79,18 +81,15 @@ export class RedisStore implements CacheStore<Found> {
     this.replicas.close()
   }
 
+  #dropped(server: string, key: string | undefined): void {
+    const replica = this.replicas.byId(server)
+    if (replica !== undefined) this.#lostWrites.add(replica, key)
+  }
+
   #overflowed(server: string, isRepeated: boolean): void {
     const { replicas } = this
-    const replica = replicas.byId(server)
-    if (replica === undefined) return
-    const evidence = replicas.formats.current.invalidations.evidenceForAll(new KeySpace(replicas.deps.root))
-    const canForget = evidence !== undefined && replicas.layout.groupsOf(evidence).length === 1
-    if (canForget) forgetEverythingOn(replicas, replica, evidence)
-    if (isRepeated) return
-    const outcome = canForget
-      ? 'so nothing that it holds will count when it is back'
-      : 'so it may return deleted or replaced values when it is back: call clear() then'
-    const text = `${server} has missed more than ${MAX_MISSED_WRITES} deletions and writes, which is all that is queued for a node, ${outcome}`
+    if (isRepeated || replicas.byId(server) === undefined) return
+    const text = `${server} has missed more than ${MAX_MISSED_WRITES} deletions and writes, which is all that is queued for a node, so the entries that the others may concern will not count when it is back`
     replicas.deps.events.onError(new CacheConnectionError(text, { node: server, code: 'QUEUE_FULL' }))
   }
 }
