@@ -85,5 +85,6 @@ export function checkLoading(options: GetOrSetOptions = {}, defaults: CheckedLoa
 
 /** Returns the options that hold for this caller. Within a database transaction it loads, and reads, shares and stores nothing. */
 export function optionsInScope(namespace: ScopedNamespace, options: CheckedLoading): CheckedLoading {
+  scopes.tagGuard?.beforeLookup(namespace)
   return scopes.loadingOptions?.(namespace, options) ?? options
 }

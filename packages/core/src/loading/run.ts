@@ -113,7 +113,7 @@ export class Run<T, Found> implements Storing, ScopedRun {
     const { parts } = this
     // What was built from a stale value is no newer than the old value, which stays.
     this.outdatesOld = !parts.isStale || this.request.options.force
-    if (parts.isStale) this.isStored = false
+    if (scopes.tagGuard?.admits(this.target, this.tags) === false || parts.isStale) this.isStored = false
     if (this.isStored && scopes.hasTooManyTags?.(this)) this.isStored = false
     const { jitter } = this.request.options
     // Never longer: the value may know its end, as an access token does.

@@ -160,6 +160,8 @@ export class LocalEntries<T> implements LoadTarget<T> {
   prepare(key: string, given: T, options: CheckedSetOptions): MaybePromise<Prepared<T>> {
     this.check(key)
     checkValue(key, given)
+    // Only for its error: a `set` is not refused while the database is away.
+    scopes.tagGuard?.admits(this, options.tags)
     if (!this.schema) return this.#hookAndWeigh(key, given, options)
     return andThen(parseValue(this.schema, key, given), () => this.#hookAndWeigh(key, given, options))
   }

@@ -5,7 +5,7 @@
  * one. A Redis that is restored from a snapshot thus gets back the cursor that belongs to its entries. A cursor that is missing or
  * cannot be read costs the followed entries, and nothing else.
  */
-import { CacheQuorumError, CacheSerializationError, CacheTransactionError } from '@mtaio/exceptions'
+import { CacheSerializationError } from '@mtaio/exceptions'
 import type { Cache } from '../cache.js'
 import { isRecord, isText } from '../checks.js'
 import { hashString } from '../key-index.js'
@@ -20,24 +20,30 @@ export interface Cursor {
   readonly took: number
 }
 
-/** A cursor that another process has stored. */
-export interface ForeignCursor extends Cursor {
-  /** Since when, ms. */
+export interface AgedCursor extends Cursor {
+  /** How long ago it was stored, ms. */
   readonly age: number
+}
+
+interface StoredCursor extends Cursor {
+  /** The follower that has stored it. */
+  readonly by: string
 }
 
 /** `scope` names what is followed. Followers of other tables or of another server keep a cursor of their own. */
 export interface CursorStore {
-  /** Stores the cursor that `step` returns, unless the one that `step` was given has been replaced meanwhile. */
+  readonly isShared: boolean
+  /** Passes the cursor to `step`, and stores the one that it returns. */
   advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void>
   /** Returns the cursor if another process has stored it. */
-  foreign(scope: string): Promise<ForeignCursor | undefined>
+  foreign(scope: string): Promise<AgedCursor | undefined>
   /** Resolves when this process reads nothing that other processes have invalidated. */
   catchUp(): Promise<void>
   close(): Promise<void>
 }
 
 export class LocalCursorStore implements CursorStore {
+  readonly isShared = false
   #cursor: Cursor | undefined
 
   async advance(_scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void> {
@@ -55,6 +61,7 @@ export class LocalCursorStore implements CursorStore {
 const CURSOR_TTL = 86_400
 
 export class SharedCursorStore implements CursorStore {
+  readonly isShared = true
   readonly #cache: Cache
   /** A namespace has no part in the schema, keys, events and statistics of the cache. Values are text, which suits most codecs. */
   readonly #cursors: Cache<string>
@@ -66,34 +73,26 @@ export class SharedCursorStore implements CursorStore {
   }
 
   /**
-   * A plain write would lose changes: 1. The follower reads the cursor, and invalidates what came after it. 2. Redis restarts from an
-   * older snapshot. 3. The follower writes its new cursor, which now vouches for entries that have come back.
+   * An older cursor that overwrites a newer one only repeats work, so there is no lock. One interleaving would lose changes:
+   *
+   * 1. The follower reads the cursor. 2. Redis restarts from an older snapshot. 3. The follower stores its new cursor, which now
+   * vouches for entries that have come back.
+   *
+   * A counter that has gone backwards shows this. A transaction would not: it only conflicts with newer records.
    */
   async advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void> {
     const key = keyOf(scope)
-    let next: string | undefined
-    try {
-      await this.#cursors.transaction(async (transaction) => {
-        const from = parse(await transaction.get(key).catch(ignoreUnreadable))
-        next = JSON.stringify({ ...(await step(from)), by: this.#id })
-        await transaction.set(key, next, CURSOR_TTL)
-      })
-    } catch (error) {
-      // Another process has moved the cursor, or the next step starts from the old one again.
-      if (error instanceof CacheTransactionError) return
-      const isReplicaDown = error instanceof CacheQuorumError && error.acknowledged > 0
-      if (next === undefined || !isReplicaDown) throw error
-      // Too few replicas are up for a transaction. With replicas, the cache itself discards what a restart brings back.
-      await this.#cursors.set(key, next, CURSOR_TTL)
-    }
+    const count = (): Promise<number> => this.#cursors.increment('steps', 1, { ttl: CURSOR_TTL })
+    const store = (cursor: Cursor): Promise<void> =>
+      this.#cursors.set(key, JSON.stringify({ ...cursor, by: this.#id }), CURSOR_TTL)
+    const before = await count()
+    await store(await step(await this.#read(key)))
+    if ((await count()) <= before) await store(await step(undefined))
   }
 
-  async foreign(scope: string): Promise<ForeignCursor | undefined> {
-    const entry = await this.#cursors.getEntry(keyOf(scope)).catch(ignoreUnreadable)
-    const cursor = parse(entry?.value)
-    if (entry === undefined || cursor === undefined || cursor.by === this.#id) return undefined
-    // The TTL runs on the server's clock, so the clocks of the processes need not agree.
-    return { ...cursor, age: Math.max(0, CURSOR_TTL - entry.ttl) * 1000 }
+  async foreign(scope: string): Promise<AgedCursor | undefined> {
+    const cursor = await this.#read(keyOf(scope))
+    return cursor?.by === this.#id ? undefined : cursor
   }
 
   /** `start` resolves when the near cache has heard of all changes that were complete when it was called. */
@@ -109,6 +108,14 @@ export class SharedCursorStore implements CursorStore {
   close(): Promise<void> {
     return this.#cursors.close()
   }
+
+  /** `getEntry` reads past the near cache. */
+  async #read(key: string): Promise<(StoredCursor & AgedCursor) | undefined> {
+    const entry = await this.#cursors.getEntry(key).catch(ignoreUnreadable)
+    const cursor = entry && parse(entry.value)
+    // The TTL runs on the server's clock, so the clocks of the processes need not agree.
+    return cursor && { ...cursor, age: Math.max(0, CURSOR_TTL - entry.ttl) * 1000 }
+  }
 }
 
 /** Scopes that collide only cost loads: a cursor names its source, and has a fingerprint for each table that it covers. */
@@ -121,9 +128,9 @@ function ignoreUnreadable(error: unknown): undefined {
   if (!(error instanceof CacheSerializationError)) throw error
 }
 
-function parse(text: string | undefined): (Cursor & { readonly by: string }) | undefined {
+function parse(text: string): StoredCursor | undefined {
   try {
-    const cursor = JSON.parse(text ?? '')
+    const cursor = JSON.parse(text)
     const { source, snapshot, fingerprints, took } = cursor
     return isText(source) && /^\d+:\d+:[\d,]*$/.test(snapshot) && isRecord(fingerprints) && took >= 0
       ? cursor

@@ -1,8 +1,9 @@
 /** `followPostgres`: checks what the application passes, and gives its readers their tags. */
 import { CacheClosedError, CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
 import type { Cache, Duration } from '../cache.js'
-import { checkKnownOptions, invalid, isRecord, neededFunction, quoted, valid, warn } from '../checks.js'
+import { checkKnownOptions, invalid, isRecord, neededFunction, quoted, valid } from '../checks.js'
 import { FOREVER, parseDuration } from '../duration.js'
+import { namespaceOf } from '../freshness/namespaces.js'
 import type { TableState } from './catalog.js'
 import { LocalCursorStore, SharedCursorStore } from './cursor.js'
 import { Invalidator } from './invalidator.js'
@@ -49,7 +50,7 @@ export interface PostgresFollower<Tables extends PostgresTables = PostgresTables
    */
   sync(): Promise<void>
   getStats(): PostgresStats
-  /** Stops polling. Closing the cache does that, too. */
+  /** Stops polling, and removes the followed entries of a local cache. Closing the cache does that, too. */
   close(): Promise<void>
 }
 
@@ -77,17 +78,18 @@ export async function followPostgres<const Tables extends PostgresTables>(
   cache: Cache,
   options: PostgresOptions<Tables>,
 ): Promise<PostgresFollower<Tables>> {
-  if (typeof cache?.getOrSet !== 'function') throw invalid('cache', 'a TTLCache or another cache', cache)
+  const namespace = namespaceOf(cache, 'followPostgres')
+  if (!(Symbol.asyncIterator in cache)) throw new CacheConfigError('followPostgres takes the cache, not its sync')
   checkKnownOptions(options, ['tables', 'query', 'interval', 'maxLag'], 'followPostgres')
   const tables = checkTables(options.tables)
   const timing = checkTiming(options)
   const timeout = Math.max(timing.maxLag, MIN_QUERY_TIMEOUT)
   const dependencies = {
     cache,
+    namespace,
     tables,
     queries: new Queries(neededFunction(options.query, 'query'), tables, timeout),
     cursors: 'sync' in cache ? new LocalCursorStore() : new SharedCursorStore(cache),
-    report: (error: unknown) => warn(String(error), String(error)),
   }
   const invalidator = await Invalidator.open(dependencies)
   const poller = new Poller(invalidator, dependencies, timing)

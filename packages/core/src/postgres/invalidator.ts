@@ -4,6 +4,7 @@
  */
 import type { Cache } from '../cache.js'
 import { systemClock } from '../clock.js'
+import type { ScopedNamespace } from '../scope.js'
 import { type Catalog, catalogOf } from './catalog.js'
 import type { Cursor, CursorStore } from './cursor.js'
 import type { Poll, Queries } from './queries.js'
@@ -12,10 +13,11 @@ import { changedTags } from './tags.js'
 
 export interface InvalidatorDependencies {
   readonly cache: Cache
+  /** The inside of `cache`. */
+  readonly namespace: ScopedNamespace
   readonly tables: readonly Table[]
   readonly queries: Queries
   readonly cursors: CursorStore
-  report(error: unknown): void
 }
 
 /** Keeps one command from occupying a server for long. */
@@ -40,11 +42,11 @@ export class Invalidator {
 
   /** @throws CacheConfigError if the database is not set up for the tables */
   static async open(dependencies: InvalidatorDependencies): Promise<Invalidator> {
-    const { queries, tables, report } = dependencies
+    const { queries, tables, namespace } = dependencies
     const poll = await queries.poll(undefined, [])
     const catalog = catalogOf(tables, await queries.describe())
     for (const { problem, hasNewPartition } of catalog.values()) {
-      if (hasNewPartition) report(problem)
+      if (hasNewPartition) namespace.reportError(problem)
       else if (problem !== undefined) throw problem
     }
     return new Invalidator(dependencies, poll, catalog)
@@ -74,15 +76,22 @@ export class Invalidator {
     return isUsable ? cursor.age + cursor.took : undefined
   }
 
+  /** The entries of a shared cache stay: other processes follow them, and one that starts later goes on from the cursor. */
+  async close(): Promise<void> {
+    const { cursors } = this.#dependencies
+    await cursors.close()
+    if (!cursors.isShared) await this.#invalidate(this.#allTags())
+  }
+
   /** Returns the tags that reach all followed entries. */
-  allTags(): string[] {
+  #allTags(): string[] {
     return [...this.catalog.keys()].flatMap((table) => changedTags(table, null))
   }
 
   #changedSince(from: Cursor | undefined, { source, changes }: Poll): string[] {
     if (from?.source !== source || changes === null) {
       this.counts.resets++
-      return this.allTags()
+      return this.#allTags()
     }
     return [...this.catalog].flatMap(([table, { relation = '', fingerprint }]) => {
       if (this.#altered.has(table) || from.fingerprints[table] !== fingerprint) return changedTags(table, null)
@@ -99,7 +108,7 @@ export class Invalidator {
   }
 
   async #readCatalog(poll: Poll): Promise<void> {
-    const { queries, tables, report } = this.#dependencies
+    const { queries, tables, namespace } = this.#dependencies
     // Without a commit nothing can have changed. The snapshot of a standby does not show each commit.
     const isIdle = poll.source === this.#atCatalog.source && poll.snapshot === this.#atCatalog.snapshot
     if (isIdle && !poll.isStandby) return
@@ -107,7 +116,7 @@ export class Invalidator {
     for (const [table, { fingerprint, problem }] of catalog) {
       const before = this.catalog.get(table)
       if (fingerprint !== before?.fingerprint) this.#altered.add(table)
-      if (problem !== undefined && problem.message !== before?.problem?.message) report(problem)
+      if (problem !== undefined && problem.message !== before?.problem?.message) namespace.reportError(problem)
     }
     this.catalog = catalog
     this.#atCatalog = poll

@@ -6,8 +6,10 @@
  */
 import { CacheClosedError, CacheError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
+import type { Cache } from '../cache.js'
 import { type CancelTimer, setBackgroundTimer, systemClock, withTimeout } from '../clock.js'
 import { FOREVER } from '../duration.js'
+import { type Guarded, register } from './guard.js'
 import type { Invalidator, InvalidatorDependencies } from './invalidator.js'
 import { changedTags } from './tags.js'
 
@@ -34,10 +36,11 @@ const CATALOG_INTERVAL = 1000
 const PRUNE_INTERVAL = 10_000
 const PRUNE_ROWS = 10_000
 
-export class Poller {
+export class Poller implements Guarded {
   isClosed = false
   /** All that was committed before this time has been invalidated. */
   #currentAsOf = -FOREVER
+  #expiredAt = -FOREVER
   #catalogDueAt = 0
   #pruneDueAt = 0
   /** Why the latest poll has failed, if it has. */
@@ -49,6 +52,7 @@ export class Poller {
   #nextSync: Promise<void> | undefined
   #isPolling = false
   #cancelTick: CancelTimer | undefined
+  #unregister: (() => void) | undefined
 
   constructor(
     private readonly invalidator: Invalidator,
@@ -59,7 +63,13 @@ export class Poller {
   /** Resolves after the first poll. If that fails, the failure is reported and followed entries are expired. */
   async start(): Promise<void> {
     await this.sync().catch((error: unknown) => this.#failed(error))
-    this.#protect()
+    const { namespace, tables } = this.dependencies
+    this.#unregister = register(
+      namespace,
+      tables.map(({ name }) => name),
+      this,
+    )
+    runDetached(() => this.#protect())
     this.#cancelTick = setBackgroundTimer(this.#tick, this.timing.interval)
   }
 
@@ -73,16 +83,28 @@ export class Poller {
     return withTimeout(systemClock, this.#nextSync, FOREVER, () => undefined)
   }
 
+  isCurrent(table: string): boolean {
+    return !this.#isLagging() && this.invalidator.catalog.get(table)?.problem === undefined
+  }
+
+  /** A process that was blocked or frozen may get a request before its timers run. */
+  checkLag(): void {
+    if (!this.#isLagReported && this.#isLagging()) runDetached(() => this.#protect())
+  }
+
   stats(): PostgresStats {
     return Object.freeze({ lag: this.#lag() / 1000, ...this.invalidator.counts })
   }
 
   /** Stops polling, and waits for the step under way. */
   async close(): Promise<void> {
-    this.isClosed = true
-    this.#cancelTick?.()
+    if (!this.isClosed) {
+      this.isClosed = true
+      this.#cancelTick?.()
+      this.#unregister?.()
+      void this.#enqueue(() => this.invalidator.close())
+    }
     await withTimeout(systemClock, this.#queue, FOREVER, () => undefined)
-    await this.dependencies.cursors.close()
   }
 
   /** Also runs while a poll hangs. */
@@ -116,25 +138,29 @@ export class Poller {
 
   /** Runs beside the polls, which must not wait for it. Never rejects. */
   async #prune(): Promise<void> {
-    const { queries, report } = this.dependencies
+    const { queries, namespace } = this.dependencies
     this.#pruneDueAt = systemClock.now() + PRUNE_INTERVAL
     try {
       if ((await queries.prune(PRUNE_ROWS)) >= PRUNE_ROWS) this.#pruneDueAt = 0
     } catch (error) {
-      if (!this.isClosed) report(error)
+      if (!this.isClosed) namespace.reportError(error)
     }
   }
 
-  /** Expires the entries that may be out of date. Loads go on storing such entries, so this is repeated at each tick. */
+  /** Expires the entries that may be out of date. Loads store no more of them, but `set` does, so this is repeated after each `maxLag`. */
   #protect(): void {
-    const { invalidator } = this
-    const isLagging = this.#lag() > this.timing.maxLag
-    if (isLagging && !this.#isLagReported) this.dependencies.report(this.#lagError())
+    const { dependencies, timing } = this
+    const isLagging = this.#isLagging()
+    const hasBegunToLag = isLagging && !this.#isLagReported
     this.#isLagReported = isLagging
-    const broken = [...invalidator.catalog].filter(([, { problem }]) => problem !== undefined)
-    const tags = isLagging ? invalidator.allTags() : broken.flatMap(([table]) => changedTags(table, null))
-    // A shared cache that cannot be reached drops its near copies at once, and queues the rest.
-    if (tags.length > 0) this.dependencies.cache.expireByTag(tags).catch(() => undefined)
+    if (hasBegunToLag || systemClock.now() >= this.#expiredAt + timing.maxLag) {
+      this.#expiredAt = systemClock.now()
+      const outdated = dependencies.tables.filter(({ name }) => !this.isCurrent(name))
+      const tags = outdated.flatMap(({ name }) => changedTags(name, null))
+      // A shared cache that cannot be reached drops its near copies at once, and queues the rest.
+      if (tags.length > 0) dependencies.cache.expireByTag(tags).catch(() => undefined)
+    }
+    if (hasBegunToLag) dependencies.namespace.reportError(this.#lagError())
   }
 
   #lagError(): CacheError {
@@ -146,13 +172,18 @@ export class Poller {
   #succeeded(asOf: number): void {
     this.#currentAsOf = Math.max(this.#currentAsOf, asOf)
     this.#failure = undefined
+    this.#isLagReported &&= this.#isLagging()
   }
 
   /** Reports the first of a run of failures. */
   #failed(error: unknown): void {
     if (this.isClosed || error instanceof CacheClosedError) return
-    if (this.#failure === undefined) this.dependencies.report(error)
+    if (this.#failure === undefined) this.dependencies.namespace.reportError(error)
     this.#failure = error
+  }
+
+  #isLagging(): boolean {
+    return this.#lag() > this.timing.maxLag
   }
 
   #lag(): number {
@@ -167,7 +198,7 @@ export class Poller {
   }
 }
 
-function isClosed(cache: InvalidatorDependencies['cache']): boolean {
+function isClosed(cache: Cache): boolean {
   try {
     cache.getStats()
     return false

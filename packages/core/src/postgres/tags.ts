@@ -10,8 +10,16 @@
  * Entries in a shared cache outlive a release, so the spelling of these tags is stored data.
  */
 
+const PREFIX = 'pg:'
+
 export function tableTag(table: string): string {
-  return `pg:${table}`
+  return `${PREFIX}${table.replaceAll(':', '%3A')}`
+}
+
+/** Returns the tag of the table that a tag of `rowTags` belongs to. */
+export function tableTagIn(tag: string): string {
+  const end = tag.indexOf(':', PREFIX.length)
+  return end < 0 ? tag : tag.slice(0, end)
 }
 
 export function rowTags(table: string, keys: readonly string[]): string[] {

@@ -78,8 +78,18 @@ export interface Scope {
   readonly transaction: ScopedTransaction | undefined
 }
 
+/** Watches over the tags that a database invalidates. `postgres/guard.ts` implements it. */
+export interface TagGuard {
+  /** Called before a call that may load looks for its value. It may expire entries. */
+  beforeLookup(namespace: NamespaceName): void
+  /** Whether a loaded value with these tags may be stored now. @throws CacheConfigError if nobody would invalidate it */
+  admits(namespace: NamespaceName, tags: readonly string[] | undefined): boolean
+}
+
 /** The scopes of the process. The optional members exist only in runtimes that may have an `AsyncLocalStorage`. */
 export interface Scopes {
+  /** Set once a cache follows a database. */
+  tagGuard?: TagGuard
   /** Whether any cache has `inheritTags`. Hits ask for their scope only then. */
   inheritsTags: boolean
   /** How many transactions are open. Changes ask for their scope only while there is one. */

@@ -362,8 +362,13 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return new DeferredChanges(this.#state, transaction, open)
   }
 
-  /** Checks values against the handle's schema. Returns a promise only for an asynchronous schema. @throws CacheValueError */
+  /**
+   * Checks values against the handle's schema. Returns a promise only for an asynchronous schema.
+   *
+   * @throws CacheValueError; CacheConfigError for tags of a database that the namespace does not follow
+   */
   #validate(values: readonly (readonly [string, NewValue<T>])[]): Promise<unknown> | undefined {
+    for (const [, { options }] of values) scopes.tagGuard?.admits(this.#state.loads, options.tags)
     return this.#schema && validateValues(this.#schema, this.#client.options.codec, values)
   }
 
