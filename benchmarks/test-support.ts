@@ -4,6 +4,11 @@
  */
 export { FaultProxy, type LinkFault } from '../packages/distributed/test-support/fault-proxy.js'
 export {
+  findPostgres,
+  type PostgresServer,
+  startPostgres,
+} from '../packages/distributed/test-support/postgres-server.js'
+export {
   findRedisServer,
   freePort,
   type RedisServer,

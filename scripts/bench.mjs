@@ -9,7 +9,8 @@ import { become, prepare, root } from './lib/run.mjs'
 const [name = '', ...options] = process.argv.slice(2)
 const program = name.includes('/') ? name : `${name}/run`
 if (existsSync(join(root, 'benchmarks', `${program}.ts`))) {
-  await prepare('@mtaio-private/benchmarks', name === 'file' ? 'benchmarks/file/peers' : undefined)
+  const peers = `benchmarks/${name}/peers`
+  await prepare('@mtaio-private/benchmarks', existsSync(join(root, peers)) ? peers : undefined)
   become(process.execPath, ['--expose-gc', `benchmarks/dist/${program}.js`, ...options])
 } else {
   const names = readdirSync(join(root, 'benchmarks')).filter((each) =>

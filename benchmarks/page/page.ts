@@ -1,5 +1,5 @@
 /** Fills the blocks of docs/performance.md, from `<!-- results: NAME -->` to `<!-- end -->`, with the stored results. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { type FailoverResults, failoverTable } from '../failover/results.js'
 import { type FaultResults, faultTable } from '../faults/results.js'
 import { type FileResults, fileTable } from '../file/results.js'
@@ -7,6 +7,7 @@ import type { Results as LocalResults } from '../local/results.js'
 import type { Environment, Saved } from '../measure/result-file.js'
 import { type EstimateResults, estimateSummary, estimateTable } from '../memory-estimate/results.js'
 import { type NodeResults, nodeTable } from '../node/results.js'
+import { type PostgresResults, postgresParagraphs } from '../postgres/results.js'
 import { chartOf } from '../redis/chart.js'
 import { cpuTable, entrySizeTable, hitTable, type RedisResults, speedTable } from '../redis/results.js'
 import { count } from '../report/numbers.js'
@@ -20,7 +21,11 @@ const CPU_TABLE_SIZE = 2000
 export function generatedFiles(root: URL): Record<string, string> {
   const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
   const results = <R>(name: string): Saved<R> => JSON.parse(read(`benchmarks/results/${name}.json`))
-  const blocks = blocksOf(results)
+  const isMeasured = existsSync(new URL('benchmarks/results/postgres.json', root))
+  const blocks: Record<string, readonly string[]> = {
+    ...blocksOf(results),
+    postgres: isMeasured ? postgresBlock(results('postgres')) : ['`npm run bench -- postgres` prints the results.'],
+  }
   const page = read('docs/performance.md').replace(
     /(<!-- results: (\S+) -->\n)[\s\S]*?(<!-- end -->)/g,
     (_all, start: string, name: string, end: string) => {
@@ -64,6 +69,10 @@ function blocksOf(results: <R>(name: string) => Saved<R>): Record<string, readon
     faults: [faultTable(faults), sourceOf(faults.environment)],
     node: [nodeTable(node), sourceOf(node.environment)],
   }
+}
+
+function postgresBlock(results: Saved<PostgresResults>): string[] {
+  return [...postgresParagraphs(results), sourceOf(results.environment)]
 }
 
 function sourceOf({ command, versions, machine, load }: Environment): string {

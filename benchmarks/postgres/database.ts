@@ -1,0 +1,41 @@
+/** The table that is measured, and connections to it. */
+import { createRequire } from 'node:module'
+import type { Cache } from '@mtaio/core'
+import { followPostgres, type PostgresFollower, postgresSetup } from '@mtaio/core/postgres'
+import type { PostgresServer } from '../test-support.js'
+
+/** From `dist/postgres`. The peers are not installed with the workspace. */
+export const PEERS = new URL('../../postgres/peers/', import.meta.url)
+export const requirePeer = createRequire(new URL('package.json', PEERS))
+
+/** The default of `followPostgres`, ms. */
+export const INTERVAL = 100
+export const ROWS = 1000
+export const TABLES = { counters: ['id'] }
+
+/** The part of a pool of `pg` that is used here. */
+export interface Pool {
+  query(text: string, values?: unknown[]): Promise<{ rows: Record<string, number>[] }>
+  end(): Promise<void>
+}
+
+export function openPool(server: PostgresServer, max = 10): Pool {
+  return new (requirePeer('pg').Pool)({ connectionString: server.url(), max, idleTimeoutMillis: 0 })
+}
+
+/** Creates `counters` with triggers, and `plain_counters` without. */
+export async function createTables(server: PostgresServer): Promise<void> {
+  for (const table of ['counters', 'plain_counters']) {
+    await server.psql(`create table ${table} (id integer primary key, count integer not null);
+      insert into ${table} select id, 0 from generate_series(0, ${ROWS - 1}) id`)
+  }
+  await server.psql(postgresSetup(TABLES))
+}
+
+export function follow(cache: Cache, pool: Pool, interval = `${INTERVAL}ms`): Promise<PostgresFollower> {
+  return followPostgres(cache, { tables: TABLES, interval, query: (text, values) => pool.query(text, values) })
+}
+
+export async function countOf(pool: Pool, id: number): Promise<number> {
+  return (await pool.query('select count from counters where id = $1', [id])).rows[0].count
+}

@@ -1,0 +1,106 @@
+/** What a run measured, as it is kept in `results/postgres.json`, and as tables. */
+import { quantile, spreadOf } from '../measure/ratios.js'
+import { markdownTable } from '../report/markdown-table.js'
+import { bytes, count, duration } from '../report/numbers.js'
+
+export const WRITERS = 16
+export const IDLE_TABLES = 20
+
+export interface Reads {
+  readonly writes: number
+  /** Writes after which a counted read was stale. */
+  readonly missedWrites: number
+  readonly reads: number
+  readonly staleReads: number
+}
+
+export interface Staleness {
+  /** Two polling intervals after the application's transactions, and after the writes of another program. */
+  readonly own: Reads
+  readonly foreign: Reads
+  readonly afterSync: Reads | undefined
+  /** ms */
+  readonly delays: readonly number[]
+}
+
+/** Commits per second in each round. */
+export interface WriterRounds {
+  /** ms */
+  readonly flushDelay: number
+  readonly plain: readonly number[]
+  readonly followed: readonly number[]
+}
+
+export interface Backlog {
+  readonly statements: number
+  readonly ms: number
+  /** By how much the follower's heap grew, garbage included. */
+  readonly heapBytes: number
+  readonly tags: number
+}
+
+export interface PostgresResults {
+  readonly staleness: Readonly<Record<string, Staleness>>
+  readonly hitRate: { readonly row: number; readonly table: number }
+  readonly writers: readonly WriterRounds[]
+  /** Share of a core. */
+  readonly idle: number
+  readonly backlogs: readonly Backlog[]
+}
+
+/** The tables and sentences of the performance page. */
+export function postgresParagraphs({ staleness, hitRate, writers, idle, backlogs }: PostgresResults): string[] {
+  return [
+    stalenessTable(staleness),
+    writerTable(writers),
+    backlogTable(backlogs),
+    `Tags by row give ${percent(hitRate.row)} hits, and tags by table ${percent(hitRate.table)}. ` +
+      `An idle follower of ${IDLE_TABLES} tables costs the database ${percent(idle, 2)} of a core.`,
+  ]
+}
+
+function stalenessTable(staleness: PostgresResults['staleness']): string {
+  const missed = ({ missedWrites, writes }: Reads) => `${missedWrites} of ${writes}`
+  const stale = (...all: Reads[]) => {
+    const sum = (name: keyof Reads) => count(all.reduce((total, reads) => total + reads[name], 0))
+    return `${sum('staleReads')} of ${sum('reads')}`
+  }
+  const rows = Object.entries(staleness).map(([name, { own, foreign, afterSync, delays }]) => {
+    const sorted = delays.toSorted((a, b) => a - b)
+    // The delays of a cache that misses writes would be those of its lucky cases.
+    const isComplete = delays.length === own.writes + foreign.writes
+    const delay = isComplete ? [0.5, 1].map((share) => duration(quantile(sorted, share))).join(' / ') : ''
+    return [name, missed(own), missed(foreign), stale(own, foreign), afterSync ? stale(afterSync) : '', delay]
+  })
+  const heads = [
+    'own writes missed',
+    "others' writes missed",
+    'stale reads',
+    'after `sync()`',
+    'delay: median / longest',
+  ]
+  return markdownTable(['', ...heads], rows)
+}
+
+function writerTable(writers: readonly WriterRounds[]): string {
+  const rows = writers.map(({ flushDelay, plain, followed }) => {
+    const { median, min, max } = spreadOf(followed.map((commits, round) => commits / plain[round]))!
+    const disk = flushDelay === 0 ? 'the local disk' : `${flushDelay} ms more per flush`
+    return [disk, `${count(spreadOf(plain)!.median)}/s`, median.toFixed(2), `${min.toFixed(2)}–${max.toFixed(2)}`]
+  })
+  return markdownTable([`${WRITERS} writers`, 'commits without triggers', 'followed', 'range of the rounds'], rows)
+}
+
+function backlogTable(backlogs: readonly Backlog[]): string {
+  const rows = backlogs.map((each) => [
+    count(each.statements),
+    duration(each.ms),
+    bytes(each.heapBytes),
+    count(each.tags),
+  ])
+  return markdownTable(['backlog of statements', 'worked off in', 'heap', 'tags invalidated'], rows)
+}
+
+function percent(share: number, decimals = 0): string {
+  return `${(100 * share).toFixed(decimals)} %`
+}
