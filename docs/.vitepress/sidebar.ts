@@ -14,6 +14,7 @@ const GROUPS: Group[] = [
       ['choosing', 'Choosing TTL, size and policy'],
       ['loading', 'Loading'],
       ['invalidation', 'Invalidation'],
+      ['postgres', 'PostgreSQL tells the cache'],
       ['sqlite', 'A cache in a file'],
       ['when-the-cache-is-down', 'When the cache is down'],
       ['deploying', 'Deploying'],

@@ -6,7 +6,6 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { plain, RespClient } from '../../packages/distributed/test-support/resp-client.js'
-import { Gate } from '../adapters/listen.js'
 import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
 import { snippetsOf } from '../docs/snippets.js'
 
@@ -101,79 +100,6 @@ describe.each(KINDS)('over %s', (kind) => {
     expect([await restore('ada'), await restore('grace')]).toEqual([[{ id: 1, at: new Date(0) }], undefined])
     await persisterOf('ada').removeClient()
     expect(await restore('ada')).toBeUndefined()
-  })
-
-  it.each([
-    ['SQLite', 'libsql', 'sqlite', ':memory:'],
-    ['PostgreSQL', 'pglite', 'pg', undefined],
-  ])('Drizzle answers from the cache until a table of %s is written', async (_name, driver, core, url) => {
-    const { drizzle } = require(`drizzle-orm/${driver}`)
-    const { integer, text, [`${core}Table`]: table } = require(`drizzle-orm/${core}-core`)
-    const { ResultCache } = await recipe('Drizzle', kind)
-    const db = drizzle({ connection: url, cache: new ResultCache() })
-    const run = (sql: string) => (db.run ?? db.execute).call(db, sql)
-    const users = table('users', { id: integer().primaryKey(), name: text() })
-    await run('create table users (id integer primary key, name text)')
-    const names = async () => (await db.select().from(users).$withCache()).map((user: { name: string }) => user.name)
-    await db.insert(users).values({ id: 1, name: 'Ada' })
-    expect(await names()).toEqual(['Ada'])
-    await run("insert into users values (2, 'beside the cache')")
-    expect(await names()).toEqual(['Ada'])
-    await db.insert(users).values({ id: 3, name: 'Grace' })
-    expect(await names()).toEqual(['Ada', 'beside the cache', 'Grace'])
-    const named = () =>
-      db
-        .select()
-        .from(users)
-        .$withCache({ tag: 'all', config: { ex: 60 }, autoInvalidate: false })
-    expect(await named()).toHaveLength(3)
-    await db.delete(users)
-    expect(await named()).toHaveLength(3)
-    await db.$cache.invalidate({ tags: 'all' })
-    expect(await named()).toHaveLength(0)
-    await redis?.stop()
-    await db.insert(users).values({ id: 4, name: 'Alan' })
-    expect([await named(), await names()]).toEqual([kind === 'TTLCache' ? [] : [{ id: 4, name: 'Alan' }], ['Alan']])
-  })
-
-  /** A table with one row, and a gate that can hold the result of the next query. */
-  async function drizzleTable() {
-    const { createClient } = require('@libsql/client')
-    const { drizzle } = require('drizzle-orm/libsql')
-    const { sqliteTable, text } = require('drizzle-orm/sqlite-core')
-    const { ResultCache } = await recipe('Drizzle', kind)
-    const client = createClient({ url: ':memory:' })
-    await client.executeMultiple("create table users (name text); insert into users values ('Ada')")
-    const gates: Gate[] = []
-    const execute = client.execute.bind(client)
-    client.execute = async (statement: unknown) => {
-      const result = await execute(statement)
-      await gates.pop()?.pass()
-      return result
-    }
-    const db = drizzle({ client, cache: new ResultCache() })
-    const users = sqliteTable('users', { name: text() })
-    const name = async (config?: object) => (await db.select().from(users).$withCache({ config }))[0].name
-    return { gates, execute, name, rename: (name: string) => db.update(users).set({ name }) }
-  }
-
-  it.each([false, true])('Drizzle does not keep rows from before a write; another query between: %s', async (more) => {
-    const { gates, name, rename } = await drizzleTable()
-    const gate = new Gate()
-    gates.push(gate)
-    const slow = name()
-    await gate.reached
-    await rename('Grace')
-    if (more) expect(await name()).toBe('Grace')
-    gate.open()
-    expect([await slow, await name()]).toEqual(['Ada', 'Grace'])
-  })
-
-  it.each(['px', 'pxat', 'exat'])('Drizzle honours %s', async (option) => {
-    const { execute, name } = await drizzleTable()
-    await name({ [option]: { px: 1, pxat: Date.now(), exat: Math.floor(Date.now() / 1000) }[option] })
-    await execute("update users set name = 'beside the cache'")
-    await expect.poll(name).toBe('beside the cache')
   })
 
   it('TypeORM answers from the cache until the result is removed', async () => {

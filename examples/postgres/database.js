@@ -1,0 +1,40 @@
+/** The tables of the blog, and their migration. */
+import { postgresSetup } from '@mtaio/core/postgres'
+import { drizzle } from 'drizzle-orm/node-postgres'
+import { integer, pgSchema, text } from 'drizzle-orm/pg-core'
+
+const blog = pgSchema('blog')
+
+export const users = blog.table('users', {
+  id: integer().primaryKey(),
+  name: text().notNull(),
+})
+
+export const posts = blog.table('posts', {
+  id: integer().primaryKey(),
+  authorId: integer('author_id').notNull(),
+  title: text().notNull(),
+})
+
+/** What the cache follows: each table with the columns by which pages select its rows. */
+export const tables = { 'blog.users': ['id'], 'blog.posts': ['id', 'author_id'] }
+
+const MIGRATION = `
+  create schema if not exists blog;
+  create table if not exists blog.users (id integer primary key, name text not null);
+  create table if not exists blog.posts (
+    id integer primary key,
+    author_id integer not null references blog.users on delete cascade,
+    title text not null
+  );
+  insert into blog.users values (1, 'Ada'), (2, 'Grace') on conflict do nothing;
+  insert into blog.posts values (1, 1, 'Notes on the engine'), (2, 2, 'Compilers') on conflict do nothing;
+  ${postgresSetup(tables)}`
+
+export async function openDatabase(url) {
+  const orm = drizzle(url)
+  // Without a listener, a connection that breaks while it is idle ends the process.
+  orm.$client.on('error', console.error)
+  await orm.$client.query(MIGRATION)
+  return orm
+}

@@ -1,0 +1,62 @@
+/** A blog whose pages are cached for an hour, and that has no invalidation code: PostgreSQL tells the cache. */
+import { followPostgres } from '@mtaio/core/postgres'
+import { withCache } from '@mtaio/decorators'
+import { createCache } from '@mtaio/distributed'
+import { eq } from 'drizzle-orm'
+import express from 'express'
+import { openDatabase, posts, tables, users } from './database.js'
+
+const { DATABASE_URL, CACHE_URL, PORT = '3000' } = process.env
+if (!DATABASE_URL) {
+  console.error('Set DATABASE_URL, as in postgres://user:password@localhost/database')
+  process.exit(1)
+}
+
+const orm = await openDatabase(DATABASE_URL)
+const cache = createCache(CACHE_URL, { namespace: 'blog', defaultTtl: '1h', inheritTags: true })
+cache.on('error', console.error)
+const db = await followPostgres(cache, { tables, query: (text, values) => orm.$client.query(text, values) })
+
+const findUser = withCache(cache, { tags: (id) => db.rows('blog.users', { id }) })(async function findUser(id) {
+  const [user = null] = await orm.select().from(users).where(eq(users.id, id))
+  return user
+})
+
+const findPostsOf = withCache(cache, { tags: (id) => db.rows('blog.posts', { author_id: id }) })(
+  async function findPostsOf(id) {
+    return await orm.select().from(posts).where(eq(posts.authorId, id)).orderBy(posts.id)
+  },
+)
+
+// It names no tags: it inherits those of its two parts.
+const renderProfile = withCache(cache)(async function renderProfile(id) {
+  const [user, list] = await Promise.all([findUser(id), findPostsOf(id)])
+  return user && `${user.name} wrote:\n${list.map(({ title }) => `- ${title}\n`).join('')}`
+})
+
+const app = express()
+app.param('id', (_request, response, next, id) => (/^\d{1,9}$/.test(id) ? next() : response.sendStatus(404)))
+
+app.get('/users/:id', async (request, response) => {
+  const user = await findUser(Number(request.params.id))
+  response.status(user ? 200 : 404).json(user)
+})
+
+app.get('/users/:id/posts', async (request, response) => {
+  response.json(await findPostsOf(Number(request.params.id)))
+})
+
+app.get('/users/:id/profile', async (request, response) => {
+  const page = await renderProfile(Number(request.params.id))
+  if (page === null) response.sendStatus(404)
+  else response.type('text').send(page)
+})
+
+app.get('/stats', (_request, response) => {
+  const { hits, loads } = cache.getStats()
+  response.json({ hits, loads, lag: db.getStats().lag })
+})
+
+const server = app.listen(Number(PORT), '127.0.0.1', () => {
+  console.log(`http://127.0.0.1:${server.address().port}`)
+})
