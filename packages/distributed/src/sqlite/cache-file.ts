@@ -7,10 +7,18 @@ import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
 import { Database } from './database.js'
 import { asCacheError, fileError } from './errors.js'
-import { createFile, identityOf, LOG_SUFFIXES, statOf } from './file-system.js'
+import { createFile, identityOf, inodeOf, LOG_SUFFIXES } from './file-system.js'
 import type { Limits } from './limits.js'
 import { GUARD_SUFFIX, guarded } from './log-guard.js'
-import { checkFile, checkOwner, connect, hasOurHeader, isUsedWithoutLog, replaceWithEmpty } from './open-file.js'
+import {
+  checkFile,
+  checkOwner,
+  connect,
+  hasOurHeader,
+  isUsedWithoutLog,
+  replaceWithEmpty,
+  type Target,
+} from './open-file.js'
 
 export interface CacheFileOptions {
   /** Absolute. */
@@ -21,9 +29,8 @@ export interface CacheFileOptions {
 
 interface OpenFile {
   readonly database: Database
-  /** No other file can get these inodes while they are open. */
-  readonly inode: bigint | undefined
-  readonly logs: readonly { readonly path: string; readonly inode: bigint | undefined }[]
+  readonly inode: number | undefined
+  readonly logs: readonly { readonly path: string; readonly inode: number | undefined }[]
 }
 
 /** After these the file is left alone until it changes. */
@@ -69,18 +76,24 @@ export class CacheFile {
   failure(cause: unknown): CacheError {
     const error = asCacheError(this.path, cause)
     if (LASTING_PROBLEMS.includes(error.code) && error !== this.#refusal?.error) {
+      const isStillAtPath = !this.hasMoved
       this.close()
-      this.#refusal = { error, stamp: stampOf(this.path) }
+      if (isStillAtPath) this.#refusal = { error, stamp: stampOf(this.path) }
     }
     return error
+  }
+
+  /** Whether the path leads to another file than the open one. This is a third of the cost of `closeIfReplaced`. */
+  get hasMoved(): boolean {
+    return this.#open !== undefined && inodeOf(this.path) !== this.#open.inode
   }
 
   /** If the file or its logs were deleted or replaced, other processes use new ones, and their changes would never be seen here. */
   closeIfReplaced(): void {
     if (this.#open === undefined) return
-    const { database, inode, logs } = this.#open
-    const isFileGone = statOf(this.path)?.ino !== inode
-    const lostLogs = logs.filter((log) => statOf(log.path)?.ino !== log.inode)
+    const { database, logs } = this.#open
+    const isFileGone = this.hasMoved
+    const lostLogs = logs.filter((log) => inodeOf(log.path) !== log.inode)
     if (!isFileGone && lostLogs.length === 0) return
     if (!isFileGone && lostLogs.some((log) => existsSync(log.path))) {
       // Another program has begun a second log of the same file. Each of the two lacks deletions of the other.
@@ -90,7 +103,7 @@ export class CacheFile {
     }
     try {
       // Only the processes that have this log open can still save its commits.
-      database.exec('PRAGMA wal_checkpoint(TRUNCATE)')
+      database.exec('PRAGMA wal_checkpoint(FULL)')
     } finally {
       this.#disconnect()
     }
@@ -99,7 +112,7 @@ export class CacheFile {
   /** Closes the file, and has the next call start with an empty one. Returns `false`, and does nothing, unless the file is ours. */
   discard(): boolean {
     try {
-      const isOurs = this.#open === undefined ? hasOurHeader(this.path) : statOf(this.path)?.ino === this.#open.inode
+      const isOurs = this.#open === undefined ? hasOurHeader(this.path) : !this.hasMoved
       if (!isOurs) return false
     } catch {
       return false
@@ -141,16 +154,17 @@ export class CacheFile {
     const realPath = realpathSync(path)
     this.realPath = realPath
     checkFile(path, realPath)
-    return guarded(realPath, (claimLogs) => {
-      const startsAnew = this.#discarded === identityOf(realPath) || this.#hasLostItsLog()
+    return guarded(realPath, (found, claimLogs) => {
+      const startsAnew =
+        this.#discarded === identityOf(realPath) || this.#hasLostItsLog({ path, realPath, inode: found })
       if (startsAnew) replaceWithEmpty(realPath)
       this.#discarded = undefined
       this.#logLostAt = undefined
-      const inode = statOf(realPath)?.ino
-      const database = new Database(path, connect(path, realPath, mustExist && !startsAnew))
+      const inode = startsAnew ? inodeOf(realPath) : found
+      const database = new Database(path, connect({ path, realPath, inode }, mustExist && !startsAnew))
       try {
-        const logs = LOG_SUFFIXES.map((suffix) => ({ path: realPath + suffix, inode: statOf(realPath + suffix)?.ino }))
-        claimLogs()
+        const logs = LOG_SUFFIXES.map((suffix) => ({ path: realPath + suffix, inode: inodeOf(realPath + suffix) }))
+        claimLogs(inode)
         this.#open = { database, inode, logs }
         return database
       } catch (error) {
@@ -165,12 +179,12 @@ export class CacheFile {
    *
    * @throws CacheConnectionError `'BUSY'` while they still may
    */
-  #hasLostItsLog(): boolean {
-    const { path, realPath, clock } = this
-    if (!isUsedWithoutLog(path, realPath)) return false
+  #hasLostItsLog(target: Target): boolean {
+    const { path, clock } = this
+    if (!isUsedWithoutLog(target)) return false
     this.#logLostAt ??= clock.now()
     if (clock.now() < this.#logLostAt + LOST_LOG_WAIT) throw fileError(path, 'BUSY')
-    checkOwner(path, realPath)
+    checkOwner(target)
     return true
   }
 }

@@ -23,7 +23,7 @@ export class Eviction {
   /** Ids of entries. */
   readonly #unsaved = new Set<number>()
 
-  /** How many entries were evicted since the owner set this to 0. */
+  /** How many entries it has evicted, also in transactions that were rolled back. */
   evicted = 0
 
   get hasUnsavedUses(): boolean {

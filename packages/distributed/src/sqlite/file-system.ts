@@ -1,10 +1,9 @@
 /** What a cache file needs of the file system: the files that belong to it, their identities, and how they are created. */
 import {
   type BigIntStats,
-  chmodSync,
-  chownSync,
   closeSync,
-  existsSync,
+  fchmodSync,
+  fchownSync,
   lstatSync,
   mkdirSync,
   openSync,
@@ -22,6 +21,11 @@ const MAX_LINKS = 40
 
 export function statOf(path: string): BigIntStats | undefined {
   return statSync(path, { bigint: true, throwIfNoEntry: false })
+}
+
+/** Tells files apart that are open: no other file can get their inodes meanwhile. */
+export function inodeOf(path: string): number | undefined {
+  return statSync(path, { throwIfNoEntry: false })?.ino
 }
 
 export function sizeOf(path: string): number {
@@ -52,28 +56,25 @@ export function createFile(path: string): void {
     target = resolve(realpathSync(dirname(target)), readlinkSync(target))
   }
   mkdirSync(dirname(target), { recursive: true, mode: 0o700 })
-  createIfMissing(target)
+  createFileLike(target, undefined)
 }
 
-/** Creates an empty file that the users of another file can use too, unless it exists. */
+/** Creates an empty file, unless it exists: for the users of `model`, or without one for its owner only. */
 export function createFileLike(path: string, model: BigIntStats | undefined): void {
-  if (existsSync(path) || !createIfMissing(path) || model === undefined) return
-  chmodSync(path, Number(model.mode) & 0o777)
-  if (process.geteuid?.() !== 0) return
+  let descriptor: number
   try {
-    chownSync(path, Number(model.uid), Number(model.gid))
-  } catch {
-    // In a container, root may lack that right.
-  }
-}
-
-/** Returns whether this call has created the file. */
-function createIfMissing(path: string): boolean {
-  try {
-    closeSync(openSync(path, 'wx', 0o600))
-    return true
+    descriptor = openSync(path, 'wx', 0o600)
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
-    return false
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return
+    throw error
+  }
+  try {
+    if (model === undefined) return
+    fchmodSync(descriptor, Number(model.mode) & 0o777)
+    if (process.geteuid?.() === 0) fchownSync(descriptor, Number(model.uid), Number(model.gid))
+  } catch {
+    // Some file systems have no permissions, and root in a container may lack the right to give a file away.
+  } finally {
+    closeSync(descriptor)
   }
 }

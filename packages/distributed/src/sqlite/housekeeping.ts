@@ -9,14 +9,16 @@ import { fitChanges, forgetOldChanges, hasOldChanges } from './change-log.js'
 import type { Database } from './database.js'
 import { DiskShare } from './disk-share.js'
 import type { OldRow } from './entry-rows.js'
-import { fileError, mayLackRoom } from './errors.js'
+import { fileError } from './errors.js'
 import { Eviction } from './eviction.js'
 import { ExpirySweep, removeExpired } from './expiry.js'
+import { recoverFromFullDisk } from './full-disk.js'
 import { resume, unclaimedInvalidations } from './invalidation.js'
 import type { WriteHooks } from './job-queue.js'
 import { hasEndedLeases, removeEndedLeases } from './leases.js'
 import type { Limits } from './limits.js'
 import { LogSize } from './log-size.js'
+import { freePages, pageCount, releasePages } from './pages.js'
 import { forgetRewrites, hasOldRewrites } from './rewrites.js'
 import { PAGE_BYTES } from './schema.js'
 
@@ -26,8 +28,6 @@ const FREE_STEP_BYTES = 256 * 1024
 const BYTES_PER_CANDIDATE = 32
 /** Free pages stay in the file for later writes, up to this many or an eighth of it. */
 const SPARE_PAGES = 64
-/** The log needs this much room for a small commit. */
-const MIN_COMMIT_BYTES = 64 * 1024
 
 export interface HousekeepingParts {
   readonly file: CacheFile
@@ -53,6 +53,7 @@ export class Housekeeping implements WriteHooks {
   /** `Database.storedBytes` when the transaction began, and when the size was last looked at. */
   #storedAtBegin = 0
   #storedAtCheck = 0
+  #evictedAtBegin = 0
   /** Only a process that stores evicts: a tool that looks into a file need not know its limit. */
   #mayBeTooLarge = false
   /** The connection that the size of the log was set for. */
@@ -78,7 +79,7 @@ export class Housekeeping implements WriteHooks {
     if (this.#configured !== database) this.#disk.measure(database)
     this.#configured = database
     this.#storedAtBegin = database.storedBytes
-    this.#eviction.evicted = 0
+    this.#evictedAtBegin = this.#eviction.evicted
     if (!backlog.isEmpty) backlog.write(database, now())
   }
 
@@ -107,7 +108,7 @@ export class Housekeeping implements WriteHooks {
   }
 
   afterCommit(database: Database): void {
-    this.#countEvictions()
+    this.parts.onEvicted?.(this.#eviction.evicted - this.#evictedAtBegin)
     try {
       this.#log.afterCommit(database)
     } catch {
@@ -115,30 +116,15 @@ export class Housekeeping implements WriteHooks {
     }
   }
 
-  /**
-   * Makes room after a failed transaction: gives the reserve up, and evicts until the log can be copied into the file and used again
-   * from its start. If not even an eviction can be committed, the cache starts anew, as it could otherwise never delete again.
-   */
   recover(): void {
-    const { file } = this.parts
-    const disk = this.#disk
-    disk.releaseReserve()
+    const { file, now } = this.parts
+    this.#disk.releaseReserve()
     if (!file.isOpen) return
-    const database = file.database()
-    // A value is in the log and in the file for a moment. One that can never fit is no reason to evict.
-    const attempted = database.storedBytes - this.#storedAtBegin
-    const wanted = MIN_COMMIT_BYTES + (3 * attempted <= disk.roomBytes ? 2 * attempted : 0)
-    for (let isFirst = true; ; isFirst = false) {
-      const isCopied = this.#unlessFull(() => restartLog(database)) !== undefined
-      if (isFirst && !isCopied) disk.noteRefusedGrowth()
-      disk.measure(database)
-      this.#mayBeTooLarge ||= database.storedBytes > 0
-      if (isCopied && disk.freeBytes + disk.logBytes >= wanted) return
-      const hasShrunk = this.#unlessFull(() => this.#shrink(database))
-      if (hasShrunk) continue
-      if (!isCopied || hasShrunk === undefined) file.discard()
-      return
-    }
+    const { storedBytes } = file.database()
+    const onEvicted = (count: number): void => this.parts.onEvicted?.(count)
+    this.#mayBeTooLarge ||= storedBytes > 0
+    const parts = { file, disk: this.#disk, eviction: this.#eviction, now, onEvicted }
+    recoverFromFullDisk(parts, storedBytes - this.#storedAtBegin)
   }
 
   /** The last connection that closes copies the log into the file, which may shrink only then. */
@@ -216,57 +202,10 @@ export class Housekeeping implements WriteHooks {
     }
     this.#mayBeTooLarge = !isDone
   }
-
-  /** Evicts some entries, and gives their pages back. Returns whether it has found any. */
-  #shrink(database: Database): boolean {
-    const bytes = Math.min(FREE_STEP_BYTES, this.#disk.limits.wal / 4)
-    this.#eviction.evicted = 0
-    const hasShrunk = database.write(() => {
-      const [before, now] = [pageCount(database), this.parts.now()]
-      if (freePages(database) * PAGE_BYTES < bytes) this.#eviction.evict(database, bytes, Number.POSITIVE_INFINITY, now)
-      releasePages(database, Math.ceil(bytes / PAGE_BYTES))
-      return this.#eviction.evicted > 0 || pageCount(database) < before
-    })
-    this.#countEvictions()
-    return hasShrunk
-  }
-
-  /** Returns `undefined` if the step fails for lack of room. */
-  #unlessFull(step: () => boolean): boolean | undefined {
-    try {
-      return step()
-    } catch (cause) {
-      if (mayLackRoom(this.parts.file.failure(cause))) return undefined
-      throw cause
-    }
-  }
-
-  #countEvictions(): void {
-    if (this.#eviction.evicted > 0) this.parts.onEvicted?.(this.#eviction.evicted)
-  }
-}
-
-/** Copies the log into the file. Unlike a truncation, this keeps the log's room on the disk for the next commits. */
-function restartLog(database: Database): true {
-  if (database.number('PRAGMA wal_checkpoint(RESTART)') !== 0) throw fileError(database.path, 'BUSY')
-  return true
-}
-
-function pageCount(database: Database): number {
-  return database.number('PRAGMA page_count')!
-}
-
-function freePages(database: Database): number {
-  return database.number('PRAGMA freelist_count')!
 }
 
 function surplusPages(database: Database): number {
   // A copy that a tool has made may lack incremental vacuum, and could never get rid of them.
   if (database.number('PRAGMA auto_vacuum') === 0) return 0
   return freePages(database) - Math.max(SPARE_PAGES, Math.floor(pageCount(database) / 8))
-}
-
-/** Gives free pages back to the file system. */
-function releasePages(database: Database, pages: number): void {
-  database.exec(`PRAGMA incremental_vacuum(${pages})`)
 }

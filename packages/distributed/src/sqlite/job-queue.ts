@@ -62,7 +62,10 @@ const MAX_BATCH_TIME = 10
 const MAX_READS_IN_A_ROW = 256
 /** Between two attempts to get the lock, ms. SQLite has no queue for it, so whoever pauses longer than the others starves. */
 const MAX_PAUSE = 4
-/** Each transaction checks that the path still leads to the open file. Reads in a row check after so many ms, as that costs more than a read. */
+/**
+ * The file and its logs are compared with their paths after so many ms, because that costs more than a read. A transaction always
+ * checks the file. A commit into a log that was just deleted is not lost: the log is copied into the file when its loss is noticed.
+ */
 const PATH_CHECK_PAUSE = 1
 
 const REAL_LOOP: EventLoop = {
@@ -115,12 +118,17 @@ export class JobQueue {
   }
 
   #readNow<R>(job: Job<R>): R {
+    const isFirstOfTurn = this.#readsInARow <= 1
+    return job.run(this.#databaseAtPath(isFirstOfTurn))
+  }
+
+  #databaseAtPath(mustCheckFile: boolean): Database {
     const now = this.loop.now()
-    if (now >= this.#pathCheckDueAt) {
-      this.file.closeIfReplaced()
+    if (now >= this.#pathCheckDueAt || (mustCheckFile && this.file.hasMoved)) {
       this.#pathCheckDueAt = now + PATH_CHECK_PAUSE
+      this.file.closeIfReplaced()
     }
-    return job.run(this.file.database())
+    return this.file.database()
   }
 
   #enqueue<R>(job: Job<R>, isWrite: boolean): Promise<R> {
@@ -135,7 +143,6 @@ export class JobQueue {
 
   readonly #turn = (): void => {
     this.#readsInARow = 0
-    this.#pathCheckDueAt = Number.NEGATIVE_INFINITY
     const isLocked = this.#runBatch()
     this.#isScheduled = this.#queue.length > 0
     if (this.#isScheduled) this.loop.schedule(this.#turn, isLocked)
@@ -177,8 +184,7 @@ export class JobQueue {
   /** Returns the results of as many jobs as it had time for, at least one. */
   #transact(batch: readonly Queued[]): unknown[] {
     const { hooks, loop } = this
-    this.file.closeIfReplaced()
-    const database = this.file.database()
+    const database = this.#databaseAtPath(true)
     const hasWrites = batch.some(({ isWrite }) => isWrite)
     const runJobs = (): unknown[] => {
       const results: unknown[] = []

@@ -10,30 +10,33 @@
 import { rmSync } from 'node:fs'
 import { type Connection, loadDriver } from './driver.js'
 import { asCacheError, fileError } from './errors.js'
-import { createFileLike, identityOf, LOG_SUFFIXES, statOf } from './file-system.js'
+import { createFileLike, identityOf, inodeOf, LOG_SUFFIXES, statOf } from './file-system.js'
 
 /** The inode of the database, and the identities of its logs. */
 type Owner = [file: string, ...logs: string[]]
+
+type Inode = number | undefined
 
 export const GUARD_SUFFIX = '-guard'
 
 /**
  * Takes the lock, removes the logs that belong to a former file of this path, and runs `body`.
  *
- * @param body - calls `claimLogs` once it has opened the file
+ * @param body - gets the inode of the file that the remaining logs belong to, and calls `claimLogs` for the file that it has opened
  * @throws an error that means `'BUSY'` while another process has the lock
  */
-export function guarded<R>(realPath: string, body: (claimLogs: () => void) => R): R {
+export function guarded<R>(realPath: string, body: (inode: Inode, claimLogs: (opened: Inode) => void) => R): R {
   const guardPath = realPath + GUARD_SUFFIX
   const guard = lock(guardPath, realPath)
   let owner: Owner | undefined
   try {
+    const inode = inodeOf(realPath)
     owner = ownerIn(guard)
-    if (owner !== undefined && owner[0] !== inodeOf(realPath)) {
+    if (owner !== undefined && owner[0] !== String(inode)) {
       for (const log of ownedLogs(realPath, owner)) rmSync(log, { force: true })
     }
-    return body(() => {
-      const current: Owner = [inodeOf(realPath), ...LOG_SUFFIXES.map((suffix) => identityOf(realPath + suffix) ?? '')]
+    return body(inode, (opened) => {
+      const current: Owner = [String(opened), ...LOG_SUFFIXES.map((suffix) => identityOf(realPath + suffix) ?? '')]
       if (current.join() === owner?.join()) return
       guard.exec('CREATE TABLE IF NOT EXISTS owner (file TEXT, wal TEXT, shm TEXT); DELETE FROM owner')
       guard.prepare('INSERT INTO owner VALUES (?, ?, ?)').run(...current)
@@ -74,10 +77,6 @@ function ownerIn(guard: Connection): Owner | undefined {
 /** The paths of the recorded logs that still exist. Other logs came with the database, as in a copy of the whole folder. */
 function ownedLogs(realPath: string, [, ...identities]: Owner): string[] {
   return LOG_SUFFIXES.map((suffix) => realPath + suffix).filter((log, index) => identityOf(log) === identities[index])
-}
-
-function inodeOf(path: string): string {
-  return String(statOf(path)?.ino)
 }
 
 function remove(guardPath: string): void {

@@ -7,7 +7,7 @@ import { accessSync, closeSync, constants, existsSync, openSync, readSync, renam
 import { dirname } from 'node:path'
 import { type Connection, loadDriver } from './driver.js'
 import { asCacheError, fileError } from './errors.js'
-import { createFileLike, LOG_SUFFIXES, sizeOf, statOf } from './file-system.js'
+import { createFileLike, inodeOf, LOG_SUFFIXES, sizeOf, statOf } from './file-system.js'
 import { completeTables, HEADER_BYTES, hasTables, isOurHeader, PAGE_BYTES } from './schema.js'
 
 /** Of pages, per connection. With SQLite's 2 MiB, the index of 100,000 keys does not fit. */
@@ -15,11 +15,20 @@ const PAGE_CACHE_KIB = 16 * 1024
 /** Up to this size a file is checked as a whole when it is opened, which takes a few ms. Damage in a larger one shows when it is read. */
 const MAX_CHECKED_BYTES = 4 * 1024 * 1024
 
-/** @param path - as the user knows it, for errors */
-export function connect(path: string, realPath: string, mustHoldCache: boolean): Connection {
+/** The file that is being opened. */
+export interface Target {
+  /** As the user knows it, for errors. */
+  readonly path: string
+  readonly realPath: string
+  /** Of the file that the logs at the path belong to. */
+  readonly inode: number | undefined
+}
+
+export function connect(target: Target, mustHoldCache: boolean): Connection {
+  const { path, realPath } = target
   // A connection that may write copies the log into the file when it closes, also in the database of another application.
-  if (existsSync(`${realPath}-wal`)) checkOwner(path, realPath)
-  const connection = loadDriver()(realPath, false)
+  if (existsSync(`${realPath}-wal`)) checkOwner(target)
+  const connection = openExactly(target, false)
   try {
     const isNew = !hasTables(connection, path)
     if (isNew && mustHoldCache) throw fileError(path, 'FILE_NOT_FOUND')
@@ -46,10 +55,11 @@ export function checkFile(path: string, realPath: string): void {
 }
 
 /** Only reads. @throws CacheConnectionError unless the database is empty or ours */
-export function checkOwner(path: string, realPath: string): void {
+export function checkOwner(target: Target): void {
+  const { path } = target
   let connection: Connection | undefined
   try {
-    connection = loadDriver()(realPath, true)
+    connection = openExactly(target, true)
     hasTables(connection, path)
   } catch (cause) {
     const error = asCacheError(path, cause)
@@ -66,9 +76,10 @@ export function checkOwner(path: string, realPath: string): void {
  * Every connection in WAL mode holds a shared lock on the file. In exclusive mode, SQLite asks for the exclusive lock before it
  * creates a log (`pagerOpenWal`), so a refusal leaves nothing behind.
  */
-export function isUsedWithoutLog(path: string, realPath: string): boolean {
+export function isUsedWithoutLog(target: Target): boolean {
+  const { path, realPath } = target
   if (existsSync(`${realPath}-wal`) || sizeOf(realPath) === 0) return false
-  const connection = loadDriver()(realPath, false)
+  const connection = openExactly(target, false)
   try {
     connection.exec('PRAGMA locking_mode = EXCLUSIVE; PRAGMA user_version')
     return false
@@ -100,6 +111,14 @@ export function replaceWithEmpty(realPath: string): void {
   // The file goes first: if this process is killed in between, the old file must not be left without the deletions in its log.
   renameSync(draft, realPath)
   for (const suffix of LOG_SUFFIXES) rmSync(realPath + suffix, { force: true })
+}
+
+/** SQLite opens the database at once, and its log only with the first statement. So a file that was just moved in gets no wrong log. */
+function openExactly({ path, realPath, inode }: Target, isReadOnly: boolean): Connection {
+  const connection = loadDriver()(realPath, isReadOnly)
+  if (inodeOf(realPath) === inode) return connection
+  connection.close()
+  throw fileError(path, 'BUSY')
 }
 
 function checkPages(connection: Connection, path: string): void {

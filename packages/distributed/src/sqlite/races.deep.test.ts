@@ -27,11 +27,10 @@ function twoClients(options = {}) {
 
 describe('a load', () => {
   it.each(['first', 'last'])('loses to a later forced one, if it ends %s', async (when) => {
-    const { a, b, clock } = twoClients()
+    const { a, b } = twoClients()
     const [old, forced] = [deferred(), deferred()]
     const loading = a.getOrSet('k', old.load)
     await old.started
-    await clock.advance(1)
     const refreshing = b.getOrSet('k', forced.load, { force: true })
     await forced.started
     const ends = [
@@ -69,6 +68,21 @@ describe('a load', () => {
     await loading
     expect(await b.get('k')).toBe(what === 'touched' ? 'new' : undefined)
   })
+})
+
+it('a forced load whose value is too large for the file removes the old one', async () => {
+  const { a, b } = twoClients({ maxBytes: '256kb' })
+  await a.set('k', 'old')
+  expect(await a.getOrSet('k', () => 'v'.repeat(300_000), { force: true })).toHaveLength(300_000)
+  expect(await b.get('k')).toBeUndefined()
+})
+
+it('an entry has 1,000 tags, and the last one removes it', async () => {
+  const { a, b } = twoClients()
+  await a.getOrSet('k', () => 1, { tags: numbered('t', 1000) })
+  expect((await b.getEntry('k'))?.tags).toHaveLength(1000)
+  await b.deleteByTag('t999')
+  expect(await a.has('k')).toBe(false)
 })
 
 describe('expire', () => {

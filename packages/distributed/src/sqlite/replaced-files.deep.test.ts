@@ -15,7 +15,7 @@ const start = fileProcesses()
 async function holder(path: string, library = 'SqliteCache') {
   const { child } = start(
     path,
-    `const cache = new (${library})({ path, operationTimeout: 60 })
+    `let cache = new (${library})({ path, operationTimeout: 60 })
     await cache.setMany(${JSON.stringify(numbered('old', 500))}.map((key) => [key, key.repeat(50)]))
     console.log(null)
     for await (const line of (await import('node:readline')).createInterface(process.stdin)) {
@@ -73,6 +73,24 @@ describe('a file that is moved over the open one', () => {
     expect([await cache.get('old1'), await cache.delete('warm1')]).toEqual([undefined, true])
     if (child.kill('SIGCONT')) expect(await ask("cache.get('warm2')")).toBe('warm2')
     expectIntact(path, 1999)
+  })
+
+  it('is not damaged by processes that are opening it at that moment', async () => {
+    const path = tempPath()
+    const holders = await Promise.all([holder(path), holder(path)])
+    const reopening = `(async () => {
+      const codes = []
+      for (let i = 0; !(await cache.has('stop').catch(({ code }) => void codes.push(code))) && codes.length === 0; i++) {
+        await cache.set('k' + i, 'v'.repeat(5000)).catch(({ code }) => codes.push(code))
+        await cache.close()
+        cache = new SqliteCache({ path, operationTimeout: 60 })
+      }
+      return codes
+    })()`
+    const failures = Promise.all(holders.map(({ ask }) => ask(reopening)))
+    for (let round = 0; round < 10; round++) await moveWarmFileTo(path)
+    await openFile(path).set('stop', 1)
+    expect(await failures).toEqual([[], []])
   })
 
   it('is left without the old log by a process that closes', async () => {

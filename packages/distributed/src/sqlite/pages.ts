@@ -1,0 +1,15 @@
+/** The pages of a file: how many it has, and giving free ones back. */
+import type { Database } from './database.js'
+
+export function pageCount(database: Database): number {
+  return database.number('PRAGMA page_count')!
+}
+
+export function freePages(database: Database): number {
+  return database.number('PRAGMA freelist_count')!
+}
+
+/** Gives free pages back to the file system. */
+export function releasePages(database: Database, pages: number): void {
+  database.exec(`PRAGMA incremental_vacuum(${pages})`)
+}
