@@ -60,17 +60,18 @@ describe.runIf(requireRedis())('a process', () => {
   it.each(stores)('does not exit inside an awaited call, even after it was busy: %s', async (_, open) => {
     const printed = await run(`
       const cache = ${await open()}
-      await cache.start()
+      await cache.set('k', 0)
       const calls = [
         () => cache.set('k', 1),
         () => cache.get('k'),
         () => cache.getOrSet('loaded', () => 1, { singleFlight: 'cluster' }),
       ]
       for (const call of calls) {
+        // The process is busy once the call has been sent, and before its answer arrives.
         const waiting = call()
-        block(1100)
+        setImmediate(() => block(1100))
         await waiting
-        await call()
+        await new Promise(setImmediate)
       }
       await cache.increment('k')
       await cache.transaction(async (txn) => txn.set('k', await txn.get('k', 0)))

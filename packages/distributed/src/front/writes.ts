@@ -104,7 +104,7 @@ export class Writes<T> {
         if (leavesOldValue(error)) await entries.discard([key], batch.call, error)
         throw error
       })
-      return report(key, wasThere)
+      return report(key, wasThere === true)
     }
     while (turns.length > 0) {
       // A window that another call waits for goes first.
@@ -123,8 +123,8 @@ export class Writes<T> {
    * the key held. Each result says whether the key had a value before that write; a `set` does not use it.
    */
   #apply(key: string, writes: readonly Write<T>[], call: StoreCall): Promise<StepResults> {
-    if (writes.length === 1) return this.#store(key, writes[0]!.next, call).then((wasThere) => [fulfilled(wasThere)])
-    return this.#applySeveral(key, writes, call)
+    if (writes.length > 1) return this.#applySeveral(key, writes, call)
+    return this.#store(key, writes[0]!.next, call).then((wasThere) => [fulfilled(wasThere === true)])
   }
 
   async #applySeveral(key: string, writes: readonly Write<T>[], call: StoreCall): Promise<StepResults> {
@@ -142,12 +142,11 @@ export class Writes<T> {
     }
   }
 
-  /** Resolves with `true` if it was a deletion that found a live value. */
-  #store(key: string, next: NewValue<T> | undefined, call: StoreCall): Promise<boolean> {
+  /** Resolves with `true` only for a deletion that found a live value. */
+  #store(key: string, next: NewValue<T> | undefined, call: StoreCall): Promise<unknown> {
     const { entries } = this
     if (next === undefined) return entries.store.remove(key, call)
-    const write = entries.withEntry(key, next.encoded, next.options, (entry) => entries.store.write(key, entry, call))
-    return write.then(() => false)
+    return entries.withEntry(key, next.encoded, next.options, (entry) => entries.store.write(key, entry, call))
   }
 
   #breakLoads(key: string): void {

@@ -45,6 +45,16 @@ export interface Footprint {
 /** Cleans up after a change that has failed or never began. It runs before the next call for the same entries. */
 export type GiveUp = (error: unknown) => Promise<unknown>
 
+/** What happens in a turn. */
+interface Work<R> {
+  begin(): Promise<R>
+  /** Is called instead of `begin` if the store is not ready or the turn comes too late. */
+  readonly giveUp: GiveUp | undefined
+  /** Is called if `begin` fails. */
+  readonly onFailure: GiveUp | undefined
+  end(): void
+}
+
 export interface OrderDependencies {
   readonly store: Pick<CacheStore, 'clock' | 'ready'>
   /** Counts work as under way, so that `close` waits for it. */
@@ -63,6 +73,7 @@ const NONE: readonly never[] = []
 
 /** The turn of a change of one or several keys. */
 export class ChangeTurn extends Turn {
+  readonly fullKeys: readonly string[]
   /** How many turns of its keys came before this one without a break. */
   depth = 0
   /** What the turn waits for; `undefined` if it can begin at once. Never rejects. */
@@ -81,6 +92,7 @@ export class ChangeTurn extends Turn {
     readonly keys: readonly string[],
   ) {
     super()
+    this.fullKeys = keys.map((key) => scope.keyPrefix + key)
   }
 }
 
@@ -159,8 +171,7 @@ export class KeyOrder {
   reserve(scope: Scope, keys: readonly string[], footprint: Footprint): ChangeTurn {
     const turn = new ChangeTurn(scope, keys)
     let earlier: Set<Promise<unknown>> | undefined
-    for (const key of keys) {
-      const fullKey = scope.keyPrefix + key
+    for (const fullKey of turn.fullKeys) {
       const previous = this.#changes.get(fullKey)
       this.#changes.set(fullKey, turn)
       if (previous === undefined) continue
@@ -192,25 +203,12 @@ export class KeyOrder {
   run<R>(turn: ChangeTurn, call: StoreCall, change: () => Promise<R>, giveUp?: GiveUp): Promise<R> {
     const begin = (): Promise<R> =>
       turn.readAfterTags === undefined ? change() : this.#awaitTags(turn, turn.readAfterTags, call).then(change)
-    const cleanUp = async (error: unknown): Promise<never> => {
-      await giveUp?.(error)
-      throw error
-    }
-    return this.#runAfter(
-      turn,
-      turn.wait,
-      call,
-      () => attempt(begin).catch(cleanUp),
-      giveUp,
-      () => this.#end(turn),
-    )
+    const end = (): void => this.#end(turn)
+    return this.#runAfter(turn, turn.wait, call, { begin, giveUp, onFailure: giveUp, end })
   }
 
   #end(turn: ChangeTurn): void {
-    for (const key of turn.keys) {
-      const fullKey = turn.scope.keyPrefix + key
-      if (this.#changes.get(fullKey) === turn) this.#changes.delete(fullKey)
-    }
+    for (const fullKey of turn.fullKeys) if (this.#changes.get(fullKey) === turn) this.#changes.delete(fullKey)
     turn.end()
   }
 
@@ -256,7 +254,8 @@ export class KeyOrder {
       if (walk !== undefined) this.#walks.delete(walk)
       turn.end()
     }
-    return this.#runAfter(turn, wait, call, () => scope.store.invalidate(invalidation, call, progress), giveUp, end)
+    const begin = (): Promise<void> => scope.store.invalidate(invalidation, call, progress)
+    return this.#runAfter(turn, wait, call, { begin, giveUp, onFailure: undefined, end })
   }
 
   #reservePrefixes(prefixes: readonly string[], turn: Turn): Promise<unknown> | undefined {
@@ -329,19 +328,20 @@ export class KeyOrder {
     return wait === undefined ? deleteKeys() : wait.then(deleteKeys)
   }
 
-  #runAfter<R>(
-    turn: Turn,
-    wait: Promise<unknown> | undefined,
-    call: StoreCall,
-    begin: () => Promise<R>,
-    giveUp: GiveUp | undefined,
-    end: () => void,
-  ): Promise<R> {
+  #runAfter<R>(turn: Turn, wait: Promise<unknown> | undefined, call: StoreCall, work: Work<R>): Promise<R> {
+    const { begin, giveUp, onFailure, end } = work
     const run = (): Promise<R> => {
       turn.isSealed = true
-      const result = attempt(begin)
-      result.then(end, end)
-      return result
+      return attempt(begin).then(
+        (result) => {
+          end()
+          return result
+        },
+        async (error: unknown) => {
+          await Promise.resolve(error).then(onFailure).then(end, end)
+          throw error
+        },
+      )
     }
     const admitted = this.#admit(wait, call)
     if (admitted === undefined) return run()

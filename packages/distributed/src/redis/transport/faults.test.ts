@@ -102,7 +102,7 @@ describe.runIf(requireRedis())('a cache', () => {
     closeAfterTest(() => server.close())
     // Each call has a client of its own, because a commit with an unknown outcome queues the deletion of its keys.
     const open = () => {
-      const cache = openCache([server.address() as AddressInfo], { operationTimeout: '200ms' })
+      const cache = openCache([server.address() as AddressInfo], { operationTimeout: 2 })
       cache.on('error', () => undefined)
       return cache
     }
