@@ -1,5 +1,5 @@
 /** Loads that hang, that cannot be stored, or that another process has outdated. */
-import type { LoadContext } from '@mtaio/core'
+import type { Cache, LoadContext } from '@mtaio/core'
 import { describe, expect, it, vi } from 'vitest'
 import { errorsOf, gate, type Open, until } from './fixture.js'
 
@@ -24,16 +24,33 @@ export function testOutdatedLoads(open: Open): void {
   })
 
   describe('a forced load', () => {
-    it('removes the old value if its own has a tag that was invalidated meanwhile', async () => {
+    const invalidations: Record<string, (cache: Cache) => Promise<unknown>> = {
+      'a tag of its call': (cache) => cache.deleteByTag('early'),
+      'a tag that it names late': (cache) => cache.deleteByTag('late'),
+      'a tag of the old entry expires': (cache) => cache.expireByTag('old'),
+      'its key expires': (cache) => cache.expire('k'),
+    }
+    it.each(Object.keys(invalidations))(
+      'that is refused leaves no old value, not even a stale one: %s',
+      async (name) => {
+        const { cache, other } = await open()
+        for (const client of [cache, other]) {
+          await cache.set('k', 'old', { tags: ['old'] })
+          const load = ({ setTags }: LoadContext<string>) =>
+            invalidations[name]!(client).then(() => setTags(['late']) ?? 'new')
+          expect(await cache.getOrSet('k', load, { force: true, tags: ['early'] })).toBe('new')
+          await expect(
+            cache.getOrSet('k', () => Promise.reject(new Error('down')), { staleIfError: '1h' }),
+          ).rejects.toThrow('down')
+        }
+      },
+    )
+
+    it('that is refused leaves a value that was set meanwhile', async () => {
       const { cache, other } = await open()
       await cache.set('k', 'old')
-      const load = async ({ setTags }: LoadContext<string>) => {
-        await other.deleteByTag('late')
-        setTags(['late'])
-        return 'new'
-      }
-      expect(await cache.getOrSet('k', load, { force: true })).toBe('new')
-      expect(await cache.has('k')).toBe(false)
+      await cache.getOrSet('k', () => other.set('k', 'set').then(() => 'loaded'), { force: true })
+      expect((await cache.getEntry('k'))?.value).toBe('set')
     })
   })
 

@@ -12,6 +12,8 @@ import { TagLog } from './tag-log.js'
 export class Fence {
   /** Whether its key has changed, or one of its `tags` was invalidated. */
   isBroken = false
+  /** Whether it broke because the key was written or deleted, or a forced load has begun: the entry that it found is not its to remove. */
+  isOvertaken = false
   /** Tags whose invalidation breaks it: see `Fences.watch`. */
   tags: Set<string> | undefined
   /** The position in the log of invalidated tags. */
@@ -87,8 +89,12 @@ export class Fences {
     if (this.size === 0) this.log.clear()
   }
 
-  breakKey(key: string): void {
-    for (const fence of this.#byKey.get(key) ?? []) fence.isBroken = true
+  /** @param isOvertaken - `false` if the entry stays, as a stale one */
+  breakKey(key: string, isOvertaken = true): void {
+    for (const fence of this.#byKey.get(key) ?? []) {
+      fence.isBroken = true
+      fence.isOvertaken ||= isOvertaken
+    }
   }
 
   breakPrefix(prefix: string): void {

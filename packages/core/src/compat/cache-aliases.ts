@@ -1,7 +1,8 @@
 /** The earlier names of the calls of every cache, written over `Cache<T>`. A cache gets them by extending this class. */
 import type { Cache, DeprecatedCalls, GetOrSetOptions, Inspection } from '../cache.js'
 
-export class CacheAliases<T> implements DeprecatedCalls<T> {
+/** For a cache that has an `inspect` of its own. */
+export class RenamedCalls<T> {
   deleteByTags(this: Cache<T>, tags: Iterable<string>): Promise<void> {
     return this.deleteByTag(tags)
   }
@@ -17,7 +18,9 @@ export class CacheAliases<T> implements DeprecatedCalls<T> {
   fetchMany(this: Cache<T>, keys: Iterable<string>, options?: GetOrSetOptions): Promise<Map<string, T>> {
     return this.getOrSetMany(keys, options)
   }
+}
 
+export class CacheAliases<T> extends RenamedCalls<T> implements DeprecatedCalls<T> {
   /** Knows live entries only. */
   async inspect(this: Cache<T>, key: string): Promise<Inspection> {
     const entry = await this.getEntry(key)

@@ -22,16 +22,17 @@ export function loadSync<T>(
   const run = new Run<T, undefined>(target, { key, options, found: undefined, stale: undefined })
   run.isSync = true
   const fence = target.fences.open(key)
-  if (options.isPrivate) fence.isBroken = true
+  if (options.isPrivate) fence.isBroken = fence.isOvertaken = true
   try {
     const value = atOnce<T>('load', run.call(load))
     atOnce('schema', run.validate(value))
     run.accept(value)
-    if (run.mustRemoveOld(fence)) target.delete(key)
+    if (run.isRefusedBy(fence) && run.mustRemoveOld(fence)) target.delete(key)
     return target.fill(key, value, run, fence, undefined)
   } catch (error) {
     const isAbsent = isAbsence(error, key)
-    if ((isAbsent || run.outdatesOld) && !fence.isBroken) target.delete(key)
+    run.outdatesOld ||= isAbsent
+    if (run.mustRemoveOld(fence)) target.delete(key)
     if (isAbsent && options.allowUndefined) return undefined as T
     target.loadFailed(key, error, run.seconds, false)
     throw error

@@ -120,11 +120,14 @@ export class Run<T, Found> implements Storing, ScopedRun {
     if (jitter > 0) this.ttl *= 1 - jitter * Math.random()
   }
 
-  /** Whether the accepted value is not stored, and the old one has to go for that. */
+  /** Whether the accepted value is not stored, as far as that concerns the old one. */
+  isRefusedBy(fence: Fence): boolean {
+    return !this.isStored || (this.request.options.force && (this.wasInvalidated ?? !fence.holds(this.tags)))
+  }
+
+  /** Whether the old value has to go if the load stores none. A forced load removes it even after an invalidation. */
   mustRemoveOld(fence: Fence): boolean {
-    // A forced load may name a tag that was invalidated while it ran, and that the old entry lacks.
-    const isRefused = !this.isStored || (this.request.options.force && !fence.holds(this.tags))
-    return isRefused && this.outdatesOld && !fence.isBroken
+    return this.outdatesOld && !(this.request.options.force ? fence.isOvertaken : fence.isBroken)
   }
 
   /** Ends the load's scope, and takes the tags of its parts. */

@@ -78,7 +78,7 @@ export class SingleFlight<T, Found> {
     const flight = new Flight<T, Found>(key, fences.log)
     flight.found = found
     flight.fingerprint = options.fingerprint
-    if (options.isPrivate) flight.isBroken = true
+    if (options.isPrivate) flight.isBroken = flight.isOvertaken = true
     fences.open(key, flight)
     fences.watch(flight, options.tags)
     fences.watch(flight, target.replacedTags?.(key, found))
@@ -126,7 +126,7 @@ export class SingleFlight<T, Found> {
       const filled = target.fill(key, value, run, flight, found)
       // Callers get the value in the turn in which it is stored.
       const stored = isPromise(filled) ? await filled : filled
-      if (run.mustRemoveOld(flight)) this.#removeOld(flight, run)
+      if (run.isRefusedBy(flight)) this.#removeOld(flight, run)
       this.#answer(flight, run, { value: stored, tags: run.tags, isStale: run.parts.isStale }, run.isStored)
       if (runs.includes(run)) runs.splice(runs.indexOf(run), 1)
       this.end(flight)
@@ -192,7 +192,8 @@ export class SingleFlight<T, Found> {
     flight.errorUntil = -FOREVER
     const isAbsent = isAbsence(error, key)
     const isFailure = !isNotFound(error, key) && !(isAbsent && allowUndefined)
-    if (isAbsent || run.outdatesOld) this.#removeOld(flight, run)
+    run.outdatesOld ||= isAbsent
+    this.#removeOld(flight, run)
     flight.failure = { error, tags: run.tags, isStale: run.parts.isStale }
     this.#answer(flight, run, flight.failure, isFailure && errorTtl > 0)
     if (isFailure && (isBackground || errorTtl > 0)) this.#remember(flight, run, error)
@@ -200,10 +201,10 @@ export class SingleFlight<T, Found> {
     if (isFailure) this.#target.loadFailed(key, error, run.seconds, isBackground)
   }
 
-  /** Removes the old value, which the load has outdated and does not replace. */
-  #removeOld(flight: Flight<T, Found>, { request }: Run<T, Found>): void {
-    const { key, options, found, stale } = request
-    if (!flight.isBroken && (stale !== undefined || options.force)) this.#target.delete(key, found)
+  /** Removes the old value, if the load has outdated it. */
+  #removeOld(flight: Flight<T, Found>, run: Run<T, Found>): void {
+    const { key, options, found, stale } = run.request
+    if (run.mustRemoveOld(flight) && (stale !== undefined || options.force)) this.#target.delete(key, found)
   }
 
   #remember(flight: Flight<T, Found>, run: Run<T, Found>, error: unknown): void {

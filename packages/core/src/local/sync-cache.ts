@@ -195,7 +195,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   expire(key: string): boolean {
     const slot = this.slotOf(key)
     if (scopes.defer?.(this.view, 'expire', [key])) return slot !== 0
-    this.fences.breakKey(key)
+    this.fences.breakKey(key, false)
     if (slot !== 0) this.store.expireNow(slot, this.clock.now())
     return slot !== 0
   }

@@ -24,7 +24,7 @@ import type {
   TransactionOptions,
 } from '../cache.js'
 import { checkFound, isPromise, showAsJson } from '../checks.js'
-import { CacheAliases } from '../compat/cache-aliases.js'
+import { RenamedCalls } from '../compat/cache-aliases.js'
 import { valuesOf } from '../loading/batches.js'
 import { DefaultLoading } from '../loading/defaults.js'
 import { type CheckedLoading, optionsInScope } from '../loading/options.js'
@@ -35,14 +35,13 @@ import { CacheState, type Hooks } from './cache-state.js'
 import { currentLimits, currentOptions } from './compat/options.js'
 import { SyncCacheWithAliases } from './compat/sync-aliases.js'
 import type { CacheDump } from './dump.js'
-import { coreOf } from './inspect.js'
 import { localBackend } from './local-transactions.js'
 
 /**
  * A namespace of a local cache. `TTLCache` is the root's. Calls that use another one take it from the prototype: a subclass
  * may override that, and call this from there.
  */
-class TTLNamespace<T> extends CacheAliases<T> implements Cache<T> {
+class TTLNamespace<T> extends RenamedCalls<T> implements Cache<T> {
   readonly sync: SyncCacheWithAliases<T>
   readonly #defaults: DefaultLoading<T>
 
@@ -265,7 +264,7 @@ class TTLNamespace<T> extends CacheAliases<T> implements Cache<T> {
     return this.sync.shared.callbacks.flush()
   }
 
-  override async inspect(key: string): Promise<Inspection> {
+  async inspect(key: string): Promise<Inspection> {
     return this.sync.inspect(key)
   }
 
@@ -348,7 +347,7 @@ export class TTLCache<T = any> extends TTLCacheBase<T> {
    * @throws CacheConfigError that names an invalid limit
    */
   resize(limits: Limits): void {
-    const core = coreOf(this)
+    const core = this.sync as SyncCacheWithAliases<T>
     core.checkOpen()
     core.shared.resize(currentLimits(limits, core.shared.options.weigher !== undefined))
   }

@@ -5,7 +5,7 @@
  */
 import type { Fence, Storing } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
-import type { EncodedValue } from '../../store/cache-store.js'
+import type { EncodedValue, Lookup, StoreCall } from '../../store/cache-store.js'
 import type { Entries } from '../entries.js'
 import { type EntryOptions, entryOf } from '../lifetime.js'
 import type { Reporter } from '../reporter.js'
@@ -63,8 +63,20 @@ export class Fills<T> {
     const isForced = found?.call.options.force
     if (found === undefined || (lookup === undefined && !isForced)) return entries.near?.drop(key)
     const call = client.optionalCall({})
-    const removal = lookup ? entries.removeIfUnchanged(key, lookup, call, toDiscard(found)) : entries.remove(key, call)
+    const removal = lookup ? this.#removeFound(found, lookup, call) : entries.remove(key, call)
     found.removal = client.track(removal).catch((error: unknown) => this.reporter.degraded(error))
+  }
+
+  /** Removes the entry that was found. A forced load also removes it if it was expired meanwhile, which counts as a change. */
+  async #removeFound(found: Found<T>, lookup: Lookup, call: StoreCall): Promise<void> {
+    const { entries } = this
+    const { key } = found
+    // The load may have given way to a later forced one, whose value a deletion would keep out.
+    const mayHaveGivenWay = found.fillResult === 'changed'
+    const isRemoved = !mayHaveGivenWay && (await entries.removeIfUnchanged(key, lookup, call, toDiscard(found)))
+    if (isRemoved || !found.call.options.force || (mayHaveGivenWay && found.live === undefined)) return
+    const latest = await entries.read(key, { withValue: false, purpose: 'change' }, call)
+    if (latest.staleSince !== undefined) await entries.removeIfUnchanged(key, latest, call, toDiscard(found))
   }
 
   /** For a new value that cannot be stored. Never rejects. */
@@ -111,10 +123,9 @@ export class Fills<T> {
     try {
       const result = await entries.fill(key, encoded, optionsOf(storing), found.lookup!, call, toDiscard(found))
       if (result === 'stored') this.reporter.stored(key, value)
+      found.fillResult = result
       storing.wasInvalidated = result !== 'stored'
       this.#isStoreReachable = true
-      // The old entry may lack the tag that was invalidated.
-      if (force && result === 'invalidated') await this.#removeOld(key, found)
     } catch (error) {
       const isRefused = !(error instanceof CacheConnectionError)
       this.#isStoreReachable = isRefused

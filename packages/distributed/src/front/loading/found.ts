@@ -1,7 +1,7 @@
 /** What the steps of `getOrSet` pass to each other: the call, and what its read found. */
 import type { Load } from '@mtaio/core'
 import type { CheckedLoading, Handle } from '@mtaio/core/engine'
-import type { Lookup, StoredEntry } from '../../store/cache-store.js'
+import type { FillResult, Lookup, StoredEntry } from '../../store/cache-store.js'
 import type { CallSettings } from '../client.js'
 import type { EntryFacts, NearEntry } from '../near/near-namespace.js'
 
@@ -37,6 +37,8 @@ export interface Found<T> {
   wasLoadedElsewhere?: boolean
   /** Set while the store looks for writes of the key. */
   stopWatching?: (() => void) | undefined
+  /** What the store has said to the loaded value. */
+  fillResult?: FillResult
   /** The removal of a value that the load has outdated and does not replace. */
   removal?: Promise<unknown>
 }
