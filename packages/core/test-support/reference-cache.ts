@@ -75,10 +75,15 @@ export interface ReferenceEntry {
 }
 
 /** A change of one key, of all keys with a prefix, or of all entries with these tags. */
-type Change = { readonly key: string } | { readonly prefix: string } | { readonly tags: readonly string[] }
+type Change =
+  | { readonly key: string; readonly isExpiry?: true }
+  | { readonly prefix: string }
+  | { readonly tags: readonly string[] }
 
 interface Run {
   readonly controller: AbortController
+  readonly startedAt: number
+  readonly timeout: number
   tags: readonly string[]
 }
 
@@ -289,7 +294,7 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
 
   async expire(key: string): Promise<boolean> {
     const entry = this.find(key)
-    this.changed({ key })
+    this.changed({ key, isExpiry: true })
     if (entry !== undefined) entry.expiresAt = this.clock.now()
     return entry !== undefined
   }
@@ -368,7 +373,7 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
   async expireByTag(tags: string | Iterable<string>): Promise<void> {
     const now = this.clock.now()
     for (const key of this.tagged(tags)) {
-      this.changed({ key })
+      this.changed({ key, isExpiry: true })
       const entry = this.space.entries.get(key)!
       if (!this.isLive(entry)) continue
       entry.staleUntil = Math.max(entry.expiresAt, entry.staleUntil)
@@ -516,9 +521,11 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
   /** Loads in the background, unless that has failed within a second. */
   refresh(key: string, load: Load<any>, options: CheckedLoading): void {
     const flight = this.flightOf(key, options, 1000)
-    if (flight.runs.length > 0 || flight.failure) return
+    const isPaused = flight.failure && flight.failure.until + 1000 > this.clock.now()
+    if (isPaused || (flight.runs.length > 0 && !this.isHung(flight, options))) return
+    if (flight.runs.length > 1) flight.runs.pop()!.controller.abort()
     flight.isBackground = true
-    flight.isOverdue = false
+    flight.isOverdue = flight.isAbandoned = false
     void this.run(key, load, options, flight)
   }
 
@@ -566,11 +573,23 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
 
   /** Whether the next caller starts a load: the first one, or one beside a load that hangs. */
   needsLoad(flight: Flight, options: CheckedLoading): boolean {
-    return flight.isOverdue || flight.isAbandoned || (flight.isBackground && !this.staleOf(flight.key, options))
+    const isTooSlow = !this.staleOf(flight.key, options) || this.isHung(flight, options)
+    return flight.isOverdue || flight.isAbandoned || (flight.isBackground && isTooSlow)
+  }
+
+  /** Whether the newest load has taken longer than its own `timeout`, or than this call's. */
+  isHung({ runs }: Flight, { timeout }: CheckedLoading): boolean {
+    const newest = runs.at(-1)
+    return newest !== undefined && this.clock.now() - newest.startedAt >= Math.min(timeout, newest.timeout)
   }
 
   async run(key: string, load: Load<any>, options: CheckedLoading, flight: Flight): Promise<void> {
-    const run: Run = { controller: new AbortController(), tags: options.tags ?? [] }
+    const run: Run = {
+      controller: new AbortController(),
+      startedAt: this.clock.now(),
+      timeout: options.timeout,
+      tags: options.tags ?? [],
+    }
     const storing = {
       ttlMs: options.ttl ?? (options.sliding ? Number.POSITIVE_INFINITY : this.defaultTtl),
       isStored: true,
@@ -593,7 +612,10 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
       },
     }
     const removeOld = () => {
-      if ((context.stale !== undefined || options.force) && this.isCurrent(flight)) this.remove(key)
+      const isOvertaken = this.space.log
+        .slice(flight.began)
+        .some((change) => 'key' in change && change.key === key && !change.isExpiry)
+      if (options.force ? !isOvertaken : context.stale !== undefined && this.isCurrent(flight)) this.remove(key)
     }
     const outcome = (async () => {
       const value = await load(context)
@@ -609,6 +631,7 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
       this.space.counts.loads++
       if (!storing.isStored) removeOld()
       else if (this.isCurrent(flight, run.tags)) this.storeLoaded(key, settled.value, storing.ttlMs, run.tags, options)
+      else if (options.force) removeOld()
       this.space.events.emit('load', key, settled.value, 0)
       this.answer(flight, run, outcome, storing.isStored)
       return this.end(flight)
