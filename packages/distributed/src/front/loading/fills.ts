@@ -63,7 +63,7 @@ export class Fills<T> {
     const isForced = found?.call.options.force
     if (found === undefined || (lookup === undefined && !isForced)) return entries.near?.drop(key)
     const call = client.optionalCall({})
-    const removal = lookup ? this.#removeFound(found, lookup, call) : entries.remove(key, call)
+    const removal: Promise<unknown> = lookup ? this.#removeFound(found, lookup, call) : entries.remove(key, call)
     found.removal = client.track(removal).catch((error: unknown) => this.reporter.degraded(error))
   }
 
