@@ -128,7 +128,7 @@ function bundle() {
     '@mtaio/core/engine': source('core/src/engine.ts'),
     '#runtime': source('core/src/runtime/node.ts'),
     '@mtaio/decorators': source('decorators/src/index.ts'),
-    '#compat': source('core/src/local/compat/other.ts'),
+    '#compat': source('core/src/local/compat/node.ts'),
   }
   return build({
     entryPoints: [fileURLToPath(new URL('src/index.ts', import.meta.url))],

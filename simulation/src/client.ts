@@ -41,7 +41,7 @@ export class SimulatedClient {
   /** @param skew - how far its date is ahead, ms */
   constructor(
     readonly name: string,
-    settings: Settings,
+    readonly settings: Settings,
     nodes: readonly string[],
     time: VirtualTime,
     network: SimulatedNetwork,

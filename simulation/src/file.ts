@@ -24,7 +24,8 @@ export class SharedFile implements Deployment {
   readonly counts = { commands: 0, mishaps: 0 }
   /** Times in the file are whole ms. */
   readonly skew = 1
-  readonly lateness = LONGEST_PAUSE
+  /** A write that fails tries once more, to remove the old value. */
+  readonly lateness = 2 * LONGEST_PAUSE
   readonly #folder = mkdtempSync(join(tmpdir(), 'mtaio-simulation-'))
   readonly #path = join(this.#folder, 'cache.db')
   #lock: Connection | undefined

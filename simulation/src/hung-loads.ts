@@ -8,6 +8,7 @@ import { broken, type Violation } from './violation.js'
 export function hungLoads(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
   return calls.flatMap((read) => {
     if (read.timeout === undefined || read.isDegraded) return []
+    if (calls.some(({ load }) => load?.caller === read)) return []
     const isForKey = ({ kind, client, key, fingerprint, load }: Call): boolean =>
       kind === 'fill' &&
       load!.result !== 'private' &&

@@ -1,11 +1,12 @@
 /** The calls that may load, and the decorators: how each is made, and what the history records of it. */
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
+import { scopes } from '../../packages/core/src/scope.js'
 import type { Call } from './call.js'
 import { CallerLeft } from './deadlines.js'
 import type { Operation } from './plain-operations.js'
 import { invalidationsOf, WALK_BUDGETS, writeOf } from './recorded-client.js'
-import { type LoadScript, RecordedLoad, recordGetOrSet, type ScriptedLoad } from './recorded-load.js'
+import { type LoadScript, RecordedLoad, recordGetOrSet, type ScriptedLoad, staleWindowOf } from './recorded-load.js'
 import type { CallStart } from './recorder.js'
 import { type Actor, formOf, isValueOf, type Step, valueFor } from './step.js'
 
@@ -17,7 +18,13 @@ export const PART_OPERATIONS = Object.keys(PARTS) as (keyof typeof PARTS)[]
 
 export const LOADING_OPERATIONS = {
   getOrSet,
-  force: (actor, step) => getOrSet(actor, { ...step, loading: { ...step.loading, force: true } }),
+  force(actor, step) {
+    const forced = { ...step, loading: { ...step.loading, force: true } }
+    // A batch has no parts: it might be the load of one of them.
+    return step.load.part === undefined
+      ? formOf(step, getOrSet, getOrSet, getOrSetMany)(actor, forced)
+      : getOrSet(actor, forced)
+  },
   getOrSetMany,
   fetch: (actor, step) => loadByCache(actor, step, [step.key], () => actor.client.cache.fetch(step.key)),
   fetchMany: (actor, step) => loadByCache(actor, step, step.keys, () => actor.client.cache.fetchMany(step.keys)),
@@ -77,7 +84,12 @@ function scriptOf(actor: Actor, step: Step): LoadScript {
     await actor.sleep(takes)
     return reads ?? []
   }
-  return { ...script, value: `v${step.number}`, work }
+  return { ...script, value: `v${step.number}`, work, isCheck }
+}
+
+/** `verifyHits` runs its loads as in a database transaction. Nothing else tells them from those of a refresh. */
+function isCheck(): boolean {
+  return scopes.current?.transaction !== undefined
 }
 
 /** A decorated function has no context by which it could name tags or a TTL. */
@@ -96,12 +108,12 @@ export function signalOf({ sleep }: Actor, abortsAfter: number): AbortSignal {
 }
 
 function callCached(actor: Actor, step: Step): Reads {
-  const isPrivate = formOf(step, false, false, false, false, true)
-  const script = { ...plainScriptOf(actor, step), isPrivate }
+  const isUsed = formOf(step, true, true, true, true, false)
+  const script = { ...plainScriptOf(actor, step), isPrivate: step.load.isPrivate || !isUsed }
   // A call that `when` keeps from the cache cannot leave.
-  const { signal } = isPrivate ? step.cached : optionsOf(actor, step)
+  const { signal } = isUsed ? optionsOf(actor, step) : step.cached
   return new RecordedLoad(actor.client, [step.key], script, step.cached).run((load) =>
-    cachedFunction(actor, step, load, !isPrivate)(idOf(step), signal),
+    cachedFunction(actor, step, load, isUsed)(idOf(step), signal),
   )
 }
 
@@ -124,7 +136,8 @@ function put(actor: Actor, step: Step): Promise<void> {
   const { ttl, tags = [] } = step.writing
   const hasRow = step.load.outcome !== 'no row'
   const value = valueFor(step, key)
-  const write = writeOf(key, value, { ...cached, ttl: ttl ?? cached.ttl, tags: [...(cached.tags ?? []), ...tags] })
+  const storing = { ...cached, ttl: ttl ?? cached.ttl, tags: [...(cached.tags ?? []), ...tags] }
+  const write = { ...writeOf(key, value, storing), staleFor: staleWindowOf(cached) }
   // A writer takes the options of the readers that its process has wrapped.
   cachedFunction(actor, step)
   const save = cachePut(client.cache, { ...addressOf(step), ttl, tags: () => tags })

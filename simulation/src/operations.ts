@@ -1,12 +1,13 @@
 /** Every call that a history can make, and how a client makes several of them without awaiting any. */
 import type { StandardSchema } from '@mtaio/core'
 import type { SharedCache } from '../../packages/distributed/src/front/types.js'
+import { databaseTransaction } from './database-transaction.js'
 import { LOADING_OPERATIONS, signalOf } from './loading-operations.js'
 import { type Operation, PLAIN_OPERATIONS, prepareCommit } from './plain-operations.js'
 import type { RecordedClient } from './recorded-client.js'
 import type { Actor, Step } from './step.js'
 
-const OPERATIONS = { ...PLAIN_OPERATIONS, ...LOADING_OPERATIONS }
+const OPERATIONS = { ...PLAIN_OPERATIONS, ...LOADING_OPERATIONS, aroundTransaction: databaseTransaction }
 
 export type OperationName = keyof typeof OPERATIONS | 'commit'
 export const OPERATION_NAMES = [...Object.keys(OPERATIONS), 'commit'] as OperationName[]

@@ -1,6 +1,6 @@
 /** The calls that load nothing: how each is made, and what the history records of it. */
 import type { Cache, Transaction } from '@mtaio/core'
-import { CacheKeyError } from '@mtaio/exceptions'
+import { CacheKeyError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import { type Call, SOME_VALUE } from './call.js'
 import { CallerLeft } from './deadlines.js'
 import { COUNTER, KEYS } from './keys.js'
@@ -32,12 +32,17 @@ export const PLAIN_OPERATIONS = {
   }),
   getOrThrow: reading((cache, { key }) => cache.getOrThrow(key).catch(ignoreAbsence)),
   getEntry: reading(async (cache, { key }) => (await cache.getEntry(key))?.value),
+  inspect: reading(async (cache, { key }) => presence((await cache.inspect(key)).state === 'live')),
   peek: reading((cache, { key }) => cache.peek(key)),
   has: reading(async (cache, { key }) => presence(await cache.has(key))),
   ttl: reading(async (cache, { key }) => presence((await cache.ttl(key)) !== undefined)),
   getMany: ({ client }, { keys }) => client.getMany(keys),
   entries: walking(
     (cache, prefix) => (prefix === '' ? cache : cache.entries({ prefix })),
+    (entry) => entry,
+  ),
+  items: walking(
+    (cache) => cache.items(),
     (entry) => entry,
   ),
   keys: walking(
@@ -76,7 +81,7 @@ export const PLAIN_OPERATIONS = {
     client.record(
       [
         { kind: 'read', key },
-        { kind: 'delete', key, isQueued: false },
+        { kind: 'delete', key },
       ],
       async ([read]) => {
         const value = await client.cache.take(key)
@@ -175,15 +180,21 @@ async function transaction({ client, sleep }: Actor, step: Step): Promise<void> 
     await sleep(Math.min(step.load.takes, 100))
     const staged = await stage(txn, step)
     if (step.load.outcome === 'failure') throw new CallerLeft('the transaction is rolled back')
-    changes = staged.map((start) => client.begin({ ...start, isOrdered: false, isQueued: false }))
+    changes = staged.map((start) => client.begin({ ...start, isOrdered: false }))
   }
   try {
     await cache.transaction(body, { retries })
     read!.isAtomic = true
     for (const call of changes) recorder.end(call)
   } catch (error) {
-    for (const call of changes) recorder.fail(call, error)
+    for (const call of changes) recorder.fail(call, commitFailureOf(error))
   }
+}
+
+/** A commit that finds too few replicas applies nothing, and says so. Unlike other changes it does not remove the old values. */
+function commitFailureOf(error: unknown): unknown {
+  const isRefused = error instanceof CacheQuorumError && error.message.endsWith('nothing was applied')
+  return isRefused ? new CacheTransactionError(error.message, { keys: [], code: 'CONFLICT' }) : error
 }
 
 /** Resolves to what a commit is going to do. */
@@ -210,9 +221,9 @@ async function stage(txn: Transaction<unknown>, step: Step): Promise<CallStart[]
 export async function prepareCommit(client: RecordedClient, step: Step): Promise<() => Promise<unknown>> {
   try {
     const txn = client.cache.transaction()
-    const starts = (await stage(txn, step)).map((start) => ({ ...start, isQueued: false }))
+    const starts = await stage(txn, step)
     if (step.load.outcome === 'failure') return () => client.record([], () => txn.rollback())
-    return () => client.record(starts, () => txn.commit())
+    return () => client.record(starts, () => txn.commit().catch((error) => Promise.reject(commitFailureOf(error))))
   } catch (error) {
     return () => client.record([{ kind: 'read', key: step.key }], () => Promise.reject(error))
   }

@@ -14,6 +14,8 @@ import type { View } from './step.js'
 export interface Profile {
   /** Options of all clients, beside those of the scenario. */
   readonly settings: Settings
+  /** Whether `verifyHits` loads every hit again. */
+  readonly verifiesHits: boolean
   /** How often each is drawn. */
   readonly operations: Readonly<Partial<Record<OperationName, number>>>
   readonly keys: readonly string[]
@@ -90,7 +92,9 @@ const SHORT_LOADS = [0, 5, 100, 1000]
 export function drawProfile(random: SeededRandom, scenario: Scenario): Profile {
   // With one key, calls conflict all the time.
   const keys = random.chance(0.6) ? [random.pick(KEYS)] : KEYS
-  return scenario.operations === 'all' ? drawFeatures(random, keys) : plainProfile(scenario, scenario.operations, keys)
+  return scenario.operations === 'all'
+    ? drawFeatures(random, scenario, keys)
+    : plainProfile(scenario, scenario.operations, keys)
 }
 
 /** For the scenarios that are about failing servers: plain calls, one after the other. */
@@ -98,6 +102,7 @@ function plainProfile({ loading = {} }: Scenario, operations: Profile['operation
   const { deleteByTag = 0, set = 1 } = operations
   return {
     settings: {},
+    verifiesHits: false,
     operations,
     keys,
     namespaces: [''],
@@ -117,14 +122,19 @@ function plainProfile({ loading = {} }: Scenario, operations: Profile['operation
   }
 }
 
-function drawFeatures(random: SeededRandom, keys: readonly string[]): Profile {
+function drawFeatures(random: SeededRandom, { store }: Scenario, keys: readonly string[]): Profile {
   const sometimes = (share: number, value: number): number => (random.chance(share) ? value : 0)
   const some = <V>(values: readonly V[], share: number): V[] => values.filter(() => random.chance(share))
-  const nested = sometimes(0.2, 0.6)
+  const nested = store === 'reference' ? 0 : sometimes(0.2, 0.6)
+  // The reference has the calls of `Cache`, and none of the functions that reach into a cache.
+  const isReal = store !== 'reference'
+  const inheritTags = isReal && nested > 0 && random.chance(0.5)
+  const { aroundTransaction = sometimes(0.05, 1), ...operations } = drawOperations(random)
   const { fingerprint, allowUndefined, ...cached } = drawLoading(random)
   return {
-    settings: drawOptions(random, SETTINGS, 0.08),
-    operations: drawOperations(random),
+    settings: { ...drawOptions(random, SETTINGS, 0.08), ...(inheritTags && { inheritTags }) },
+    verifiesHits: isReal && random.chance(0.1),
+    operations: isReal ? { ...operations, ...(aroundTransaction && { aroundTransaction }) } : operations,
     keys: nested > 0 ? KEYS : keys,
     namespaces: random.chance(0.75) ? [''] : [random.pick(NAMESPACES), random.pick(NAMESPACES)],
     views: [undefined, undefined, ...some(VIEWS, 0.06)],

@@ -81,7 +81,8 @@ export class RecordedClient {
         this.recorder.end(call)
       }
     } catch (error) {
-      for (const call of calls) this.recorder.fail(call, error)
+      // A call that concerns no key still has to show its error.
+      for (const call of calls.length > 0 ? calls : [this.begin({ kind: 'read' })]) this.recorder.fail(call, error)
     }
   }
 
@@ -111,7 +112,7 @@ export class RecordedClient {
 
   /** Writes several keys, at once or not at all. */
   commit(pairs: ReadonlyMap<string, string>): Promise<void> {
-    const starts = [...pairs].map(([key, value]) => ({ ...writeOf(key, value), isOrdered: false, isQueued: false }))
+    const starts = [...pairs].map(([key, value]) => ({ ...writeOf(key, value), isOrdered: false }))
     return this.record(starts, () => this.cache.transaction((txn) => txn.setMany(pairs)))
   }
 

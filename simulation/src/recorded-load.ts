@@ -24,6 +24,8 @@ export interface LoadScript {
   readonly lateTtl?: number | undefined
   /** Whether the call does not use the cache. */
   readonly isPrivate?: boolean
+  /** Whether it is running for `verifyHits`. */
+  isCheck?(): boolean
   /** Whether the constructor's loader runs it, which may do so for another caller. */
   readonly isOfCache?: boolean
 }
@@ -54,6 +56,7 @@ export class RecordedLoad {
   readonly #reads = new Map<string, Call>()
   readonly #fills: Call[] = []
   readonly #degradedBefore: number
+  #checks = 0
 
   /** @param options - those that the call passes */
   constructor(
@@ -104,6 +107,8 @@ export class RecordedLoad {
     const { outcome = 'value', lateTags, lateTtl } = script
     const read = this.#reads.get(context.key)!
     const { force, refreshAhead } = this.#options
+    // No write has this value, so a read that returns it is found out.
+    if (!script.isPrivate && script.isCheck?.()) return `check ${++this.#checks} of ${script.value}@${context.key}`
     if (context.stale !== undefined) this.#saw(context.key, nameOf(context.stale), FOREVER)
     if (!force && !refreshAhead && !script.isPrivate && read.endedAt === FOREVER) this.#saw(context.key, undefined, 0)
     const fill = this.#beginFill(context.key, read)
@@ -124,7 +129,6 @@ export class RecordedLoad {
     const { client, script } = this
     const { outcome = 'value', lateTags = [], lateTtl } = script
     const { tags = [], ttl, sliding, fingerprint, errorTtl, negativeTtl } = this.#options
-    const { staleWhileRevalidate, staleIfError, singleFlight } = this.#options
     const result = script.isPrivate ? 'private' : RESULTS[outcome]
     // The life of what is not stored is the time for which callers may still get it.
     const remembered = msOf(errorTtl ?? negativeTtl, 0)
@@ -135,7 +139,7 @@ export class RecordedLoad {
       tags: outcome === 'failure' ? tags : [...tags, ...lateTags],
       life: result === 'value' ? msOf(lateTtl ?? ttl) : remembered,
       sliding: msOf(sliding),
-      staleFor: Math.max(msOf(staleWhileRevalidate, 0), msOf(staleIfError, 0)),
+      staleFor: staleWindowOf(this.#options),
       fingerprint,
       isOrdered: false,
       isForced: caller.isForced,
@@ -144,7 +148,7 @@ export class RecordedLoad {
         result,
         mayBeDeclined: outcome === 'unstorable' || script.isOfCache === true,
         namesTagsLate: lateTags.length > 0,
-        isShared: singleFlight === 'cluster',
+        isShared: this.#options.singleFlight === 'cluster',
         parts: [],
         inheritsTags: client.traits.inheritsTags,
       },
@@ -210,6 +214,11 @@ export class RecordedLoad {
       return Number.NaN
     }
   }
+}
+
+/** How long a value that is loaded with these options is kept after its TTL, ms. */
+export function staleWindowOf({ staleWhileRevalidate, staleIfError }: GetOrSetOptions): number {
+  return Math.max(msOf(staleWhileRevalidate, 0), msOf(staleIfError, 0))
 }
 
 /** Whether it is the error of a caller that needs a value, and whose load or batch has found none. */

@@ -1,4 +1,5 @@
 /** One history: its clients, calls and faults, all drawn from a seed, from the first call to the verdict of the checkers. */
+import { type Mismatch, verifyHits } from '@mtaio/core'
 import { INVALIDATION_TTL } from '../../packages/distributed/src/redis/format/marker.js'
 import { MAX_STALENESS } from '../../packages/distributed/src/store/cache-store.js'
 import type { Settings } from './client.js'
@@ -72,7 +73,7 @@ export class SimulationRun implements Members {
     const clients = isAlone ? 1 : 2 + random.integer(2)
     this.#profile = drawProfile(random, scenario)
     this.#workload = drawWorkload(random, this.#profile, clients)
-    this.trace?.settings(this.#profile.settings)
+    this.trace?.settings({ ...this.#profile.settings, verifyHits: this.#profile.verifiesHits || undefined })
     this.deployment = this.#deploy(random)
     for (let place = 0; place < clients; place++) this.#start(place)
     this.#plan(this.deployment.drawFaults(clients, this.#workload.span))
@@ -132,7 +133,12 @@ export class SimulationRun implements Members {
       loadTime: this.#workload.loadTime,
       loading: settings.loading ?? {},
       waitsForWrite: settings.waitForWrite !== false,
+      inheritsTags: settings.inheritTags === true,
     })
+    // Each of its loads returns another value, as one with a timestamp does.
+    const onMismatch = ({ key }: Mismatch): unknown =>
+      this.violations.push(broken('false-alarm', `${name} reports ${key}, whose value differs in every load`))
+    if (this.#profile.verifiesHits) verifyHits(cache, { share: 1, onMismatch })
     for (const namespace of this.#profile.namespaces) client.within(namespace)
     const sleep = (ms: number): Promise<void> => new Promise((resolve) => process.clock.setTimer(resolve, ms))
     this.#clients[place] = Object.assign(member, { client, sleep, loads })

@@ -26,6 +26,8 @@ export interface Step<Name extends string = string> {
   /** The options of the function that `withCache` wraps. All clients run the same code, so they are the same in a whole history. */
   readonly cached: GetOrSetOptions
   readonly load: PlannedLoad<Name>
+  /** The calls within a database transaction. */
+  readonly inside: readonly Step<Name>[]
   /** When the caller's signal aborts. */
   readonly leavesAfter: number | undefined
 }
@@ -36,6 +38,8 @@ export interface PlannedLoad<Name extends string> {
   readonly lateTags: readonly string[] | undefined
   /** Seconds. */
   readonly lateTtl: number | undefined
+  /** Whether its call is in a database transaction, where the cache is not used. */
+  readonly isPrivate: boolean
   /** A cached call that the load makes first. */
   readonly part: Step<Name> | undefined
 }

@@ -42,9 +42,10 @@ export class Trace {
         : /set|add|touch|commit|transaction/.test(operation)
           ? writing
           : {}
-    const { part, ...script } = load
+    const { part, isPrivate, ...script } = load
     const how = { namespace: namespace || undefined, view, ...options, ...(loads && { ...script, leavesAfter }) }
     this.note(`${client} calls   ${operation} v${step.number} ${shownOptions(how)}`)
+    for (const inner of step.inside) this.step(`${client}, in that transaction,`, inner)
     if (loads && part !== undefined) this.step(`${client}, in that load,`, part)
   }
 

@@ -18,6 +18,8 @@ export type Rule =
   | 'lost-update'
   /** No second load began beside one that was overdue. */
   | 'hung-load'
+  /** `verifyHits` has reported an entry that it cannot know to be stale. */
+  | 'false-alarm'
   /** A read saw a value that was never written. */
   | 'invention'
   /** A read saw what had expired. */

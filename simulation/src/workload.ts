@@ -1,4 +1,5 @@
 /** The calls of all clients in one history and their times, drawn from its seed. */
+import { INNER_OPERATIONS } from './database-transaction.js'
 import { KEYS, PREFIXES, TAGS } from './keys.js'
 import { PART_OPERATIONS } from './loading-operations.js'
 import type { OperationName } from './operations.js'
@@ -70,6 +71,11 @@ class StepSource {
     const { random, profile } = this
     const operation = random.weighted(profile.operations as Record<OperationName, number>)
     const step = this.#stepOf(operation, random.pick(profile.keys), random.pick(profile.namespaces))
+    if (operation === 'aroundTransaction') {
+      const inner = (): Step<OperationName> =>
+        this.#stepOf(random.pick(INNER_OPERATIONS) as OperationName, random.pick(profile.keys), step.namespace)
+      return { ...step, inside: Array.from({ length: 1 + random.integer(3) }, inner) }
+    }
     // Only the first key has parts, so no load waits for itself.
     const isPage = step.key === KEYS[0] && !operation.endsWith('Many') && random.chance(profile.loadShares.nested)
     if (!isPage) return step
@@ -79,7 +85,7 @@ class StepSource {
   }
 
   repeat(step: Step<OperationName>): Step<OperationName> {
-    return { ...step, number: this.count++, load: { ...step.load, part: undefined } }
+    return { ...step, number: this.count++, inside: [], load: { ...step.load, part: undefined } }
   }
 
   #stepOf(operation: OperationName, key: string, namespace: string): Step<OperationName> {
@@ -99,15 +105,18 @@ class StepSource {
       number: this.count++,
       variant: random.integer(VARIANTS),
       writing: { ...random.pick(profile.writing), tags: own },
-      loading: { ...random.pick(profile.loading), tags: namesTagsLate ? undefined : own },
+      // With two tags, the call names one and the load the other.
+      loading: { ...random.pick(profile.loading), tags: namesTagsLate ? own?.slice(1) : own },
       cached: profile.cached,
       load: {
         takes: random.pick(profile.loadTimes),
         outcome: random.pick(profile.outcomes),
-        lateTags: namesTagsLate ? own : undefined,
+        lateTags: namesTagsLate ? own?.slice(0, 1) : undefined,
         lateTtl: random.chance(loadShares.lateTtl) ? 3 : undefined,
+        isPrivate: false,
         part: undefined,
       },
+      inside: [],
       leavesAfter: random.chance(shares.left) ? random.pick([1, 50, 1500]) : undefined,
     }
   }

@@ -1,0 +1,126 @@
+/** Fails when the API has a call or an option that histories do not use. Names are read from the interfaces that declare them. */
+import { readFileSync } from 'node:fs'
+import { aroundTransaction, verifyHits } from '@mtaio/core'
+import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
+import ts from 'typescript'
+import { beforeAll, expect, it, vi } from 'vitest'
+import type { SimulatedClient } from './client.js'
+import { simulate } from './index.js'
+
+const used = new Set<string>()
+
+/** Notes the methods that are called on an object and on what it hands out, and the options that they get. */
+function watched<T extends object>(kind: string, target: T): T {
+  return new Proxy(target, {
+    get(_, name) {
+      const member = Reflect.get(target, name)
+      if (typeof member !== 'function' || name === 'constructor') {
+        if (kind === 'context') used.add(`context.${String(name)}`)
+        return member
+      }
+      return (...args: unknown[]) => {
+        used.add(`${kind}.${String(name)}`)
+        noteOptions(String(name), args)
+        const result = member.apply(
+          target,
+          args.map((arg) => watchedCallback(String(name), arg)),
+        )
+        if (name === 'namespace' || name === 'with') return watched('cache', result)
+        return name === 'transaction' && args.length === 0 ? watched('txn', result) : result
+      }
+    },
+  })
+}
+
+function watchedCallback(call: string, arg: unknown): unknown {
+  if (typeof arg !== 'function' || (call !== 'transaction' && call !== 'getOrSet')) return arg
+  return (given: object) => arg(watched(call === 'transaction' ? 'txn' : 'context', given))
+}
+
+function noteOptions(call: string, args: readonly unknown[]): void {
+  for (const arg of args) {
+    if (typeof arg !== 'object' || arg === null) continue
+    for (const [name, value] of Object.entries(arg)) if (value !== undefined) used.add(`${call}.${name}`)
+  }
+}
+
+vi.mock('@mtaio/core', { spy: true })
+vi.mock('@mtaio/decorators', { spy: true })
+
+const CACHE = 'core/src/cache.ts'
+const LOADING = [CACHE, 'LoadingOptions', 'GetOrSetOptions']
+
+/** For each kind of use: the file and the interfaces that name all there are. */
+const API: Record<string, string[][]> = {
+  cache: [
+    [CACHE, 'Cache', 'DeprecatedCalls'],
+    ['distributed/src/front/types.ts', 'SharedCache'],
+  ],
+  txn: [[CACHE, 'Transaction']],
+  context: [[CACHE, 'LoadContext']],
+  set: [[CACHE, 'SetOptions']],
+  increment: [[CACHE, 'IncrementOptions']],
+  entries: [[CACHE, 'IterationOptions']],
+  namespace: [[CACHE, 'NamespaceOptions']],
+  transaction: [[CACHE, 'TransactionOptions']],
+  getOrSet: [LOADING],
+  getOrSetMany: [LOADING],
+  with: [['distributed/src/front/types.ts', 'CallOptions']],
+  withCache: [
+    [CACHE, 'LoadingOptions'],
+    ['decorators/src/types.ts', 'CallOptions'],
+  ],
+  cacheEvict: [['decorators/src/companions.ts', 'CacheEvictOptions']],
+  constructor: [['distributed/src/front/options.ts', 'SharedCacheOptions']],
+}
+
+/** What histories leave out, and why. */
+const LEFT_OUT: Record<string, string> = {
+  'cache.resetStats': 'the recorder tells by a counter whether a call went on without the cache',
+  'context.signal': 'loads ignore it, which is the harder case',
+  'withCache.allowUndefined': 'it is no option there: a function may always return undefined',
+  'withCache.keyThis': 'it only spells the key',
+  'constructor.namespace': 'it only spells the keys',
+  'constructor.classes': 'it only converts values',
+  'constructor.enabled': 'a cache that stores nothing has no history',
+  'constructor.operationTimeout': 'with({ timeout }) varies the same limit',
+  'constructor.clock': 'every history has its virtual one',
+}
+
+function membersOf([path, ...interfaces]: string[]): string[] {
+  const text = readFileSync(new URL(`../../packages/${path}`, import.meta.url), 'utf8')
+  const { statements } = ts.createSourceFile(path!, text, ts.ScriptTarget.Latest, true)
+  return interfaces.flatMap((name) => {
+    const declared = statements.filter(ts.isInterfaceDeclaration).find((each) => each.name.text === name)
+    expect(declared, `${name} in ${path}`).toBeDefined()
+    return declared!.members.map((member) => member.name!.getText())
+  })
+}
+
+const NAMES = Object.entries(API).flatMap(([kind, places]) =>
+  places.flatMap(membersOf).map((name) => `${kind}.${name}`),
+)
+
+beforeAll(async () => {
+  const watch = (client: SimulatedClient): void => {
+    noteOptions('constructor', [client.settings])
+    Object.assign(client, { cache: watched('cache', client.cache) })
+  }
+  const mutation = { name: 'watch', says: 'nothing is wrong', client: watch }
+  await simulate({ seeds: 400, most: 400, scenario: 'all calls: near cache', mutation })
+  for (const [name, decorator] of Object.entries({ withCache, cacheEvict })) {
+    for (const args of vi.mocked(decorator).mock.calls) noteOptions(name, args.slice(1))
+  }
+})
+
+it('histories use every call and every option', () => {
+  expect([...new Set(NAMES)].filter((name) => !used.has(name) && !(name in LEFT_OUT))).toEqual([])
+})
+
+it('histories use the decorators, and the functions that keep a cache as fresh as its database', () => {
+  for (const each of [withCache, cachePut, cacheEvict, aroundTransaction, verifyHits]) expect(each).toHaveBeenCalled()
+})
+
+it('what is said to be left out exists, and is left out', () => {
+  expect(Object.keys(LEFT_OUT).filter((name) => !NAMES.includes(name) || used.has(name))).toEqual([])
+})
