@@ -19,13 +19,13 @@ async function holder(path: string, library = 'SqliteCache') {
     await cache.setMany(${JSON.stringify(numbered('old', 500))}.map((key) => [key, key.repeat(50)]))
     console.log(null)
     for await (const line of (await import('node:readline')).createInterface(process.stdin)) {
-      console.log(JSON.stringify((await eval(line)) ?? null))
+      console.log(JSON.stringify((await eval(JSON.parse(line))) ?? null))
     }`,
   )
   const lines = createInterface(child.stdout!)[Symbol.asyncIterator]()
   await lines.next()
   const ask = async (code: string): Promise<unknown> => {
-    child.stdin!.write(`${code}\n`)
+    child.stdin!.write(`${JSON.stringify(code)}\n`)
     return JSON.parse((await lines.next()).value)
   }
   const kill = async (): Promise<void> => {
