@@ -108,6 +108,8 @@ export async function requestHead(
   const { reply, error } = await server.request(['GETRANGE', key!, '0', String(headBytes - 1)], { deadline })
   // MGET, too, returns nothing for a value of another type.
   if (error !== undefined) return error.code === 'WRONGTYPE' ? null : error
+  // For an absent key Redis returns an empty string, and Kvrocks nil.
+  if (reply === null) return null
   if (!(reply instanceof Uint8Array)) return wrongReply(server.id)
   return reply.length === 0 ? null : reply
 }

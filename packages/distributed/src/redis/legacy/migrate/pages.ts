@@ -43,7 +43,9 @@ async function startOf(run: Run, replica: Replica, key: string): Promise<Uint8Ar
   const { reply, error } = await replica.request(command, run.call())
   if (error?.code === 'WRONGTYPE') return new Uint8Array(0)
   if (error !== undefined && !isTransient(error)) throw error
-  return (reply ?? (await run.request(replica, command))) as Uint8Array
+  const start = error === undefined ? reply : await run.request(replica, command)
+  // Kvrocks returns nil for a key that has gone since the scan.
+  return start instanceof Uint8Array ? start : new Uint8Array(0)
 }
 
 function recordIn(key: string, bytes: Uint8Array): RawRecord | undefined {
