@@ -10,9 +10,9 @@ import { formatCount } from './units.js'
 
 export const migrate: Command = {
   help: `mtaio migrate                 converts all that earlier releases have stored in a cache. Safe beside running applications,
-                              and to interrupt and repeat. Exits with 2 if old clients or some entries are in the way
+                              and to interrupt and repeat. Exits with 2 if old clients, entries or a full server are in the way
   --force                     does not wait for clients of the earlier release to show themselves (up to 65 s)
-  --discard                   removes the entries that cannot be converted
+  --discard                   removes the entries that cannot be converted, and lets a full server evict
   --ambiguous json|buffer     what entries are that may be JSON of commit 391b045 or a Buffer of 655075d
   --codec-id ID               the id that the application's codec had with commit 391b045, if not 15
   --json                      prints the result as JSON`,
@@ -22,7 +22,7 @@ export const migrate: Command = {
 
 const NOTHING: MigrationReport = { converted: 0, removed: 0, discarded: 0, cleaned: 0 }
 /** The codes of errors that are an answer: the cache is not ready for it. */
-const OBSTACLES = ['OLD_CLIENTS', 'OLD_NODES', 'UNCONVERTIBLE']
+const OBSTACLES = ['OLD_CLIENTS', 'OLD_NODES', 'UNCONVERTIBLE', 'SERVER_FULL']
 /** The messages of the library name its options. */
 const NAMES: Readonly<Record<string, string>> = {
   force: '--force',

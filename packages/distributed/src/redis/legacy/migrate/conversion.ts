@@ -8,6 +8,7 @@
  * An invalidation during a walk writes its timestamp first and its marker then. A record that is converted in between may escape the
  * marker, but not the timestamp. So the last walk is one that has converted nothing.
  */
+
 import { ValueCodec } from '../../../codec/value-codec.js'
 import type { StoredEntry } from '../../../store/cache-store.js'
 import { DELETION, encodeRecord, GAP, isGap, keptUntil, MIN_TTL, type StoredRecord } from '../../format/envelope.js'
@@ -24,8 +25,9 @@ import type { Replica } from '../../server/replica.js'
 import { format0StaleFor } from '../format-0-records.js'
 import { decodeOldRecord, type Obstacle, type OldRecord, type OldRecordOptions } from '../format-1-entries.js'
 import { decodeTimestamp, Origin, originOf, parseTimestampKey } from '../format-1-timestamps.js'
+import type { MemoryWatch } from './memory-watch.js'
 import { Evidence, type RawRecord, recordsUnder } from './pages.js'
-import { PAGE, type Run } from './run.js'
+import { MAX_EXAMPLES, PAGE, type Run } from './run.js'
 
 /** What a walk has found. */
 export interface Walk {
@@ -53,7 +55,6 @@ interface Item {
   readonly markers: MarkerGroup
 }
 
-const MAX_EXAMPLES = 3
 /** Two times that differ by less belong to one event, ms. */
 const TOLERANCE = 5000
 const RESTORES = Flag.RESTAMPS | Flag.REPLACES_ANYWAY
@@ -69,7 +70,11 @@ export class Conversion {
   #walk!: Walk
   #options!: WalkOptions
 
-  constructor(private readonly run: Run) {
+  /** @param memory - `undefined` if the servers may evict entries */
+  constructor(
+    private readonly run: Run,
+    private readonly memory: MemoryWatch | undefined,
+  ) {
     this.#beganAt = run.replicas.time.now() * 1000
   }
 
@@ -87,6 +92,7 @@ export class Conversion {
         if (replicas.formats.state !== 'migrating' && (await run.checkState()) === 'current') return undefined
         await this.#noteTimestamps(replica, keys)
         const entries = keys.filter((key) => parseKey(root, key)?.kind === 'entry')
+        if (entries.length > 0) await this.memory?.check(replica)
         for await (const records of recordsUnder(run, replica, entries)) await this.#convertAll(replica, records)
         scanned += entries.length
         run.report(options.phase, scanned)

@@ -22,6 +22,7 @@ import { writeGuard, writeLastInvalidation } from '../stored-state.js'
 import { hasOldValue } from '../survey.js'
 import { cleanUp, format0KeysOn } from './cleanup.js'
 import { Conversion, type Walk } from './conversion.js'
+import { MemoryWatch } from './memory-watch.js'
 import { awaitOldClients, checkServers, forgetOldClients } from './old-clients.js'
 import { type MigrationProgress, type MigrationReport, oldClientHasReturned, PAGE, Run, WAIT_STEP } from './run.js'
 
@@ -36,7 +37,10 @@ export interface MigrateOptions {
    * Only for when you know that none is running. @defaultValue false
    */
   force?: boolean | undefined
-  /** Removes the entries that cannot be converted, such as those whose encryption key is lost. @defaultValue false */
+  /**
+   * Accepts the loss of entries: removes those that cannot be converted, such as those whose encryption key is lost,
+   * and goes on although a full server evicts. @defaultValue false
+   */
   discard?: boolean | undefined
   /**
    * What entries are that may be the JSON of commit 391b045 or a `Buffer` of 655075d with the same text.
@@ -69,7 +73,8 @@ const ADVICE: Readonly<Record<Obstacle, string>> = {
  * @example
  * const { converted } = await migrate(cache, { onProgress: ({ phase, scanned }) => console.log(phase, scanned) })
  *
- * @throws CacheConfigError `'OLD_CLIENTS'` or `'OLD_NODES'` while the earlier release is in use, `'OTHER_NODES'` if servers are missing
+ * @throws CacheConfigError `'OLD_CLIENTS'` or `'OLD_NODES'` while the earlier release is in use, `'SERVER_FULL'` before a server
+ * would evict entries, `'OTHER_NODES'` if servers are missing
  * from the list; CacheSerializationError `'UNCONVERTIBLE'` that says what some entries need; CacheConnectionError; the signal's reason.
  * Nothing is lost in any of these cases
  */
@@ -110,7 +115,9 @@ async function runSteps(run: Run, options: MigrateOptions): Promise<void> {
   await replicas.readiness.wait({ ...run.call(), deadline: replicas.call().deadline })
   await checkServers(run, options.force === true)
   if (await isConverted(run)) return cleanUp(run, undefined)
-  const conversion = new Conversion(run)
+  const memory = options.discard ? undefined : new MemoryWatch(run)
+  for (const replica of replicas.all) await memory?.check(replica)
+  const conversion = new Conversion(run, memory)
   if (formats.detection.hasSeenOldClient) conversion.seen.add(1)
   if (await hasFormat0(run)) conversion.seen.add(0)
   if (formats.state === 'mixed') {

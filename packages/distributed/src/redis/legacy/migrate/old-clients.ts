@@ -2,16 +2,15 @@
  * Makes sure that nothing of format 1 is running.
  *
  * Its clients keep a key alive, which outlasts them by up to 150 s. Each one renews it with its first call after 60 s. So once that key
- * is older, no such client has just made a call, and an idle one announces itself with its next.
+ * is older, no such client has just made a call, and an idle one is looked for among the connections.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { nodeListKeyOf } from '../../format/keys.js'
 import type { Replica } from '../../server/replica.js'
-import { type Reply, textOf } from '../../transport/reply.js'
-import type { NetworkTransport } from '../../transport/transport.js'
+import { textOf } from '../../transport/reply.js'
 import { latestKeyOf, PRESENCE_TTL, presenceKeyOf } from '../format-1-timestamps.js'
 import { guardIn } from '../stored-state.js'
-import type { Run } from './run.js'
+import { MAX_EXAMPLES, type Run } from './run.js'
 
 /** A presence key that is older than this shows no active client, ms. It must exceed `MAX_CURRENT_AGE`, too. */
 const MAX_RUNNING_AGE = 65_000
@@ -19,6 +18,20 @@ const MAX_RUNNING_AGE = 65_000
 const POLL_INTERVAL = 500
 /** `CLIENT LIST` has whole seconds. */
 const AGE_TOLERANCE = 2000
+
+/** An old client renews the presence key with its first call after this time, ms. */
+const RENEWAL_INTERVAL = 60_000
+/** The commands with which a call of an old client can end. */
+const OLD_COMMANDS = new Set(['get', 'mget', 'set', 'eval', 'evalsha', 'scan', 'time', 'ping'])
+
+/** A line of `CLIENT LIST`. Times are in ms. */
+interface Connection {
+  readonly address: string
+  readonly age: number
+  readonly idle: number
+  /** True if an old client could have sent its last command. */
+  readonly isLikeOldClient: boolean
+}
 
 /** What a server shows of old clients. */
 interface Signs {
@@ -64,6 +77,7 @@ export async function awaitOldClients(run: Run): Promise<void> {
         throw stillRunning(replica)
       before.set(replica, signs)
       const age = signs.age ?? 0
+      if (age >= MAX_RUNNING_AGE) await refuseQuietClients(run, replica, age)
       if (age >= MAX_RUNNING_AGE || !(await mayHaveOldConnection(run, replica, age))) continue
       left = Math.max(left, signs.age === undefined ? PRESENCE_TTL - waited : MAX_RUNNING_AGE - age, 1)
     }
@@ -98,32 +112,44 @@ async function signsOn(run: Run, replica: Replica): Promise<Signs> {
  * server does not tell.
  */
 async function mayHaveOldConnection(run: Run, replica: Replica, keyAge: number): Promise<boolean> {
-  const call = run.call()
-  const transport = run.replicas.deps.transport as Partial<NetworkTransport>
-  try {
-    const { kind, servers } = await transport.describe!(replica.id, call)
-    // Each command over such an endpoint may reach another server.
-    if (kind === 'slotted') return true
-    const masters = servers.filter(({ role }) => role === 'master')
-    const listOf = (server: (typeof masters)[number]): Promise<Reply> =>
-      kind === 'cluster' ? server.request(['CLIENT', 'LIST'], call) : run.request(replica, ['CLIENT', 'LIST'])
-    const lists = await Promise.all(masters.map(listOf))
-    return lists.some((list) =>
-      textOf(list)
-        .trim()
-        .split('\n')
-        .some((line) => mayBeOld(line, keyAge)),
-    )
-  } catch {
-    return true
-  }
+  const connections = await connectionsTo(run, replica)
+  return connections?.some(({ age }) => age >= keyAge - AGE_TOLERANCE) ?? true
+}
+
+/**
+ * An old client that makes no calls lets the presence key grow old, and would then meet records that it cannot read. Only its
+ * silence and its last command set its connection apart.
+ *
+ * @throws CacheConfigError if a connection looks like that
+ */
+async function refuseQuietClients(run: Run, replica: Replica, keyAge: number): Promise<void> {
+  const age = Math.min(keyAge, PRESENCE_TTL) - AGE_TOLERANCE
+  const quiet = ((await connectionsTo(run, replica)) ?? []).filter(
+    (each) => each.age >= age && each.idle >= age - RENEWAL_INTERVAL && each.isLikeOldClient,
+  )
+  if (quiet.length === 0) return
+  const addresses = quiet.slice(0, MAX_EXAMPLES).map(({ address }) => address)
+  const text = `${replica.id} has idle connections that may be clients of the earlier release (${quiet.length}, such as from ${addresses.join(', ')}), and those could not read what a migration writes: upgrade or stop them first, or use \`force\` if they are something else`
+  throw new CacheConfigError(text, { node: replica.id, code: 'OLD_CLIENTS' })
+}
+
+/** Returns the connections of applications; `undefined` if a server does not tell. */
+async function connectionsTo(run: Run, replica: Replica): Promise<Connection[] | undefined> {
+  const lists = await run.askMasters(replica, ['CLIENT', 'LIST'])
+  const lines = lists?.flatMap((list) => list.trim().split('\n'))
+  // This leaves out the connection that asks, replicas, and Sentinels.
+  return lines?.filter((line) => !/ cmd=client\|list | flags=\w*[SM]| name=sentinel-/.test(line)).map(connectionOf)
 }
 
 /** @param line - of `CLIENT LIST` */
-function mayBeOld(line: string, keyAge: number): boolean {
-  // The connection that asks, replicas, and Sentinels.
-  if (/ cmd=client\|list | flags=\w*[SM]| name=sentinel-/.test(line)) return false
-  return Number(/ age=(\d+)/.exec(line)?.[1] ?? Number.POSITIVE_INFINITY) * 1000 >= keyAge - AGE_TOLERANCE
+function connectionOf(line: string): Connection {
+  const field = (name: string): string | undefined => new RegExp(`(?:^| )${name}=(\\S+)`).exec(line)?.[1]
+  return {
+    address: field('addr') ?? 'an unknown address',
+    age: Number(field('age') ?? Number.POSITIVE_INFINITY) * 1000,
+    idle: Number(field('idle') ?? 0) * 1000,
+    isLikeOldClient: OLD_COMMANDS.has(field('cmd') ?? ''),
+  }
 }
 
 function stillRunning({ id }: Replica): CacheConfigError {

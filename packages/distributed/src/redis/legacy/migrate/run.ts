@@ -9,7 +9,8 @@ import { ask } from '../../replicas/walk.js'
 import type { Call } from '../../server/call.js'
 import type { Write } from '../../server/format.js'
 import type { Replica } from '../../server/replica.js'
-import type { Command, Reply } from '../../transport/reply.js'
+import { type Command, type Reply, textOf } from '../../transport/reply.js'
+import type { NetworkTransport } from '../../transport/transport.js'
 import type { KeySpaceFormat } from '../key-space-format.js'
 import type { FormatState } from '../stored-state.js'
 
@@ -49,6 +50,9 @@ const MIN_TIMEOUT = 30_000
 /** How often a waiting migration checks its signal and reports progress, ms. */
 export const WAIT_STEP = 250
 
+/** How many keys or addresses an error names. */
+export const MAX_EXAMPLES = 3
+
 export class Run {
   readonly counts = { converted: 0, removed: 0, discarded: 0, cleaned: 0 }
 
@@ -80,6 +84,24 @@ export class Run {
   /** @throws CacheError if the server does not answer, or refuses it */
   request(replica: Replica, command: Command): Promise<Reply> {
     return ask(this.replicas, replica, command, this.call(), (reply) => reply)
+  }
+
+  /** Returns the text that each master behind a replica answers to CLIENT LIST or INFO; `undefined` if they do not tell. */
+  async askMasters(replica: Replica, command: Command): Promise<string[] | undefined> {
+    const call = this.call()
+    const transport = this.replicas.deps.transport as Partial<NetworkTransport>
+    try {
+      const { kind, servers } = await transport.describe!(replica.id, call)
+      // Each command over such an endpoint may reach another server.
+      if (kind === 'slotted') return undefined
+      const masters = servers.filter(({ role }) => role === 'master')
+      const replies = masters.map((server) =>
+        kind === 'cluster' ? server.request(command, call) : this.request(replica, command),
+      )
+      return (await Promise.all(replies)).map(textOf)
+    } catch {
+      return undefined
+    }
   }
 
   /** Returns whether the server has done it, and holds no newer record. @throws CacheError */
