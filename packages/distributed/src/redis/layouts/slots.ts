@@ -4,13 +4,18 @@ import type { KeySpace } from '../format/keys.js'
 import { SLOT_COUNT, slotOf } from '../format/slot.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import { pauseBeforeRetry } from '../replicas/retry.js'
-import { scanServer } from '../replicas/walk.js'
+import { MAX_SCAN_COUNT, scanServer } from '../replicas/walk.js'
 import type { Call } from '../server/call.js'
 
-/** A walk that takes more pages costs more than a command for every slot. */
-const SHORT_WALK = { pages: 24, count: 4000 }
+/** Beyond two million keys, a command for every slot is much faster than the scan. */
+const MAX_PAGES = 200
+/** How long a client does without the scan after the Cluster has proved too large for it, ms. */
+const RETRY_SCAN_AFTER = 60_000
 
 export class Slots {
+  /** ms on the monotonic clock. */
+  #scanAgainAt = Number.NEGATIVE_INFINITY
+
   constructor(private readonly replicas: ReplicaSet) {}
 
   /** The transport knows better if a user's client adds a `keyPrefix`. */
@@ -21,9 +26,13 @@ export class Slots {
   /** The slots in which the namespace may have a marker: all, unless a short walk over the Cluster finds out. Never rejects. */
   async usedBy(space: KeySpace, call: Call): Promise<readonly number[]> {
     const { replicas } = this
-    const now = replicas.deps.clock.now()
-    // A shard that is down must leave time for the others.
-    const brief = { ...call, deadline: now + (call.deadline - now) / 4, maxWaitWhileDown: 0 }
+    const { clock } = replicas.deps
+    const now = clock.now()
+    if (now < this.#scanAgainAt) return this.#all()
+    // The scan leaves half of the time to the commands that follow. A shard that hangs may take only a quarter.
+    const quarter = (call.deadline - now) / 4
+    const end = now + 2 * quarter
+    const callOf = (): Call => ({ ...call, deadline: Math.min(end, clock.now() + quarter), maxWaitWhileDown: 0 })
     const slots = new Set<number>()
     let pages = 0
     try {
@@ -31,11 +40,13 @@ export class Slots {
         replicas,
         replicas.all[0]!,
         space.slotMarkerPattern,
-        () => brief,
-        SHORT_WALK.count,
+        callOf,
+        MAX_SCAN_COUNT,
       )) {
         for (const key of keys) slots.add(this.of(key))
-        if (++pages > SHORT_WALK.pages) return this.#all()
+        if (++pages < MAX_PAGES) continue
+        this.#scanAgainAt = clock.now() + RETRY_SCAN_AFTER
+        return this.#all()
       }
     } catch {
       return this.#all()

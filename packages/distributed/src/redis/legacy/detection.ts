@@ -22,8 +22,16 @@ import { clearedKeysOf, Origin, PRESENCE_TTL, presenceKeyOf } from './format-1-t
 import type { OldServers } from './format-1-writes.js'
 import { GuardKeeper } from './guard-keeper.js'
 import type { InvalidationLog } from './invalidation-log.js'
-import { LONG_AGO, STATE_TIMEOUT } from './limits.js'
-import { readServerState, removeGuard, renewServerState, type ServerState, sendInBackground } from './stored-state.js'
+import { STATE_TIMEOUT } from './limits.js'
+import {
+  type Guard,
+  readServerState,
+  removeGuard,
+  renewGuard,
+  renewServerState,
+  type ServerState,
+  sendInBackground,
+} from './stored-state.js'
 import { hasOldValue } from './survey.js'
 
 const RENEW_EVERY = 3_600_000
@@ -136,9 +144,16 @@ export class Detection {
     else if (agreed.state === 'mixed' && guard === 'intact') void removeGuard(replica)
     const mayGetState = agreed.state !== 'current' || guards.isClear(replica)
     if (mayGetState && agreed.isAheadOf(stored)) void agreed.writeTo(replica, stored !== undefined)
+    if (stored !== undefined) this.#renewIfDue(replica, guard)
+  }
+
+  #renewIfDue(replica: Replica, guard: Guard): void {
     const now = this.replicas.time.clock.now()
-    if (stored === undefined || now < (this.#renewedAt.get(replica) ?? LONG_AGO) + RENEW_EVERY) return
+    const last = this.#renewedAt.get(replica)
+    if (last !== undefined && now < last + RENEW_EVERY) return
     this.#renewedAt.set(replica, now)
-    renewServerState(replica, guard)
+    // A process that has just started sends one command instead of three. If the state expires, an intact guard restores it.
+    if (last === undefined && guard === 'intact') renewGuard(replica)
+    else renewServerState(replica, guard)
   }
 }

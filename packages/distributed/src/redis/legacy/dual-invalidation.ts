@@ -4,6 +4,7 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { Version } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Bookkeeping } from '../server/bookkeeping.js'
 import type { Call } from '../server/call.js'
 import type {
   Cause,
@@ -15,7 +16,14 @@ import type {
 import { versionOfFailure } from '../server/version-of-failure.js'
 import type { AgreedState } from './agreed-state.js'
 import { timestampWrite, writeTimestamps } from './format-1-invalidation.js'
-import { AHEAD, bucketKeyOf, clearedKeysOf, loadsKeyOf, parseTimestampKey } from './format-1-timestamps.js'
+import {
+  AHEAD,
+  bucketKeyOf,
+  clearedKeysOf,
+  loadsKeyOf,
+  parseTimestampKey,
+  presenceKeyOf,
+} from './format-1-timestamps.js'
 import type { InvalidationLog } from './invalidation-log.js'
 import { oldLayoutOf } from './old-layout.js'
 
@@ -75,7 +83,11 @@ export class DualInvalidation implements InvalidationFormat {
     return timestamp?.kind === 'loads' ? undefined : timestamp?.path
   }
 
-  publishingRefusal(): CacheConfigError | undefined {
+  /** An idle near cache asks this again and again, so only the presence key is read unless there is a reason for more. */
+  async publishingRefusal(bookkeeping: Bookkeeping, deadline: number): Promise<CacheConfigError | undefined> {
+    const { formats, deps } = this.replicas
+    const { reply } = await bookkeeping.get(presenceKeyOf(deps.root))
+    if (reply instanceof Uint8Array || this.agreed.state === 'mixed') await formats.refreshNow(deadline)
     if (this.agreed.state !== 'mixed') return undefined
     const text = 'clients of the earlier release publish no changes: upgrade them, and run mtaio migrate'
     return new CacheConfigError(text, { code: 'NEAR_REFUSED' })

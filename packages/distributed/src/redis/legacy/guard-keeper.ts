@@ -5,7 +5,7 @@ import type { Replica } from '../server/replica.js'
 import { isTransient } from '../transport/errors.js'
 import { oldLayoutOf } from './old-layout.js'
 import { type Guard, writeGuard, writeLastInvalidation } from './stored-state.js'
-import { survey } from './survey.js'
+import { Survey } from './survey.js'
 
 export interface GuardEvents {
   /** `isSurveying` or `isClear` has changed. */
@@ -71,8 +71,9 @@ export class GuardKeeper {
   async #survey(replica: Replica, endQuickPart: () => void): Promise<void> {
     const { replicas, events } = this
     const isNeeded = async (): Promise<boolean> => (await events.isNeeded(replica)) && !this.isClear(replica)
+    const survey = new Survey(replicas, replica, { onLong: endQuickPart, isNeeded, isDecided: events.isDecided })
     try {
-      const hasOldData = await survey(replicas, replica, { onLong: endQuickPart, isNeeded }).catch((error: unknown) => {
+      const hasOldData = await survey.run().catch((error: unknown) => {
         if (isTransient(error)) throw error
         // SCAN is forbidden. Old records are found when they are read.
         return false
@@ -82,7 +83,7 @@ export class GuardKeeper {
         // The first call does not wait a round trip for the guard. If that call overtakes the guard, it only reads the
         // state again.
         this.#clear.add(replica)
-        void this.#plant(replica, false)
+        void this.#plant(replica, survey.hasStoredProgress)
       }
     } catch {
       this.#retryAt.set(replica, replicas.deps.clock.now() + oldLayoutOf(replicas.layout).surveyRetryDelay)

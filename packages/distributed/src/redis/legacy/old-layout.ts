@@ -25,6 +25,8 @@ export interface OldLayout {
   readonly surveyRetryDelay: number
   /** Looks for old clients beside an invalidation, unless the script of the invalidation does. */
   lookForOldClients(readState: () => Promise<void>): Promise<void> | undefined
+  /** Runs the probe if the server can be an embedded one, which never has hash slots. */
+  lookForOldServer(probe: () => Promise<CacheError | undefined>): Promise<CacheError | undefined> | undefined
   /** The error of a command on shared keys, if it means that the server cannot serve entries either. */
   blockingError(error: CacheError | undefined): CacheError | undefined
 }
@@ -41,6 +43,7 @@ const SINGLE: OldLayout = {
   maxAgeForReads: FOREVER,
   surveyRetryDelay: 0,
   lookForOldClients: () => undefined,
+  lookForOldServer: (probe) => probe(),
   blockingError: (error) => error,
 }
 
@@ -53,6 +56,7 @@ const SLOTTED: OldLayout = {
   maxAgeForReads: MAX_STATE_AGE,
   surveyRetryDelay: 5000,
   lookForOldClients: (readState) => readState(),
+  lookForOldServer: () => undefined,
   blockingError: () => undefined,
 }
 

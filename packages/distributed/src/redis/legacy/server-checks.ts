@@ -35,11 +35,17 @@ export class ServerChecks {
 
   async #check(replica: Replica): Promise<CacheError | undefined> {
     const { replicas, detection } = this
+    const error = await replica.timeCheck.join().answered
+    if (error !== undefined && isTransient(error)) return error
     const began = replicas.time.clock.now()
-    const [stateError, scriptError] = await Promise.all([detection.readState(replica), this.#probeScripts(replica)])
+    const oldLayout = oldLayoutOf(replicas.layout)
+    const [stateError, scriptError] = await Promise.all([
+      detection.readState(replica),
+      oldLayout.lookForOldServer(() => this.#probeScripts(replica)),
+    ])
     await detection.guards.quickPartOf(replica)
     this.poll.noteRead(began)
-    return oldLayoutOf(replicas.layout).blockingError(stateError ?? scriptError)
+    return oldLayout.blockingError(stateError ?? scriptError)
   }
 
   /** Runs the script of format 2 with a step that changes nothing. An embedded server of format 1 refuses it. */

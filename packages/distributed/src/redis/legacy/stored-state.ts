@@ -3,7 +3,8 @@
  *
  *   mtaio#//format       the state and its generation: `mixed 1767225600000`. The highest generation on any server counts
  *   mtaio//latest        the *guard*: a text that shows that no client of format 1 has invalidated anything since the server was
- *                        surveyed. Each invalidation of such a client overwrites this key, and lets it expire
+ *                        surveyed. Each invalidation of such a client overwrites this key, and lets it expire. During a long
+ *                        survey it holds the progress: `surveying 500 <cursor>`
  *   mtaio#//invalidated  about when the last invalidation was that wrote no timestamp, ms since the epoch; 0 if there was none
  */
 import type { CacheError } from '@mtaio/exceptions'
@@ -42,9 +43,9 @@ const TTL = { state: DAY, guard: DAY, invalidated: 30 * DAY }
 export async function readServerState(node: RemoteServer): Promise<ServerState> {
   const { root } = node.deps
   const [state, presence, latest] = await Promise.all([
-    sendInBackground(node, ['GET', formatKeyOf(root)]),
-    sendInBackground(node, ['GET', presenceKeyOf(root)]),
-    sendInBackground(node, ['GET', latestKeyOf(root)]),
+    node.bookkeeping.get(formatKeyOf(root)),
+    node.bookkeeping.get(presenceKeyOf(root)),
+    node.bookkeeping.get(latestKeyOf(root)),
   ])
   const match = /^(current|mixed|migrating) (\d+)$/.exec(textOf(state.reply))
   const guard = guardIn(root, latest.reply)
@@ -60,6 +61,7 @@ export async function readServerState(node: RemoteServer): Promise<ServerState> 
 export function guardIn(root: string, value: Reply | undefined): Guard {
   if (!(value instanceof Uint8Array)) return 'missing'
   if (value.length === GUARD_TEXT.length) return 'intact'
+  if (progressIn(value) !== undefined) return 'missing'
   const timestamp = decodeTimestamp(latestKeyOf(root), value)
   return timestamp !== undefined && originOf(timestamp.version) === Origin.oldClient ? 'tripped' : 'covered'
 }
@@ -70,11 +72,11 @@ export function writeState(
   { state, generation }: VersionedState,
   replaces: boolean,
 ): Promise<CacheError | undefined> {
-  return replicas(node, formatKeyOf(node.deps.root), `${state} ${generation}`, TTL.state, replaces)
+  return setText(node, formatKeyOf(node.deps.root), `${state} ${generation}`, TTL.state, replaces)
 }
 
 export function writeGuard(node: RemoteServer, replaces: boolean): Promise<CacheError | undefined> {
-  return replicas(node, latestKeyOf(node.deps.root), GUARD_TEXT, TTL.guard, replaces)
+  return setText(node, latestKeyOf(node.deps.root), GUARD_TEXT, TTL.guard, replaces)
 }
 
 export async function removeGuard(node: RemoteServer): Promise<CacheError | undefined> {
@@ -83,7 +85,7 @@ export async function removeGuard(node: RemoteServer): Promise<CacheError | unde
 
 /** Returns `undefined` if the server does not know. */
 export async function readLastInvalidation(node: RemoteServer): Promise<number | undefined> {
-  const text = textOf((await sendInBackground(node, ['GET', invalidatedKeyOf(node.deps.root)])).reply)
+  const text = textOf((await node.bookkeeping.get(invalidatedKeyOf(node.deps.root))).reply)
   return /^\d+$/.test(text) ? Number(text) : undefined
 }
 
@@ -92,7 +94,7 @@ export function writeLastInvalidation(
   at: number,
   replaces: boolean,
 ): Promise<CacheError | undefined> {
-  return replicas(node, invalidatedKeyOf(node.deps.root), String(Math.floor(at)), TTL.invalidated, replaces)
+  return setText(node, invalidatedKeyOf(node.deps.root), String(Math.floor(at)), TTL.invalidated, replaces)
 }
 
 /** Restarts the TTLs of the three keys, in the background. */
@@ -100,7 +102,35 @@ export function renewServerState(node: RemoteServer, guard: Guard): void {
   const { root } = node.deps
   void sendInBackground(node, ['PEXPIRE', formatKeyOf(root), String(TTL.state)])
   void sendInBackground(node, ['PEXPIRE', invalidatedKeyOf(root), String(TTL.invalidated)])
-  if (guard === 'intact') void sendInBackground(node, ['PEXPIRE', latestKeyOf(root), String(TTL.guard)])
+  if (guard === 'intact') renewGuard(node)
+}
+
+export function renewGuard(node: RemoteServer): void {
+  void sendInBackground(node, ['PEXPIRE', latestKeyOf(node.deps.root), String(TTL.guard)])
+}
+
+/** How far the survey of a server has come. */
+export interface SurveyProgress {
+  /** How many more entries it looks into. */
+  readonly entriesLeft: number
+  readonly cursor: string
+}
+
+export async function readSurveyProgress(node: RemoteServer): Promise<SurveyProgress | undefined> {
+  return progressIn((await node.bookkeeping.get(latestKeyOf(node.deps.root))).reply)
+}
+
+/** The progress takes the place of the guard, so an invalidation by an old client voids it as it would trip the guard. */
+export function writeSurveyProgress(
+  node: RemoteServer,
+  { entriesLeft, cursor }: SurveyProgress,
+): Promise<CacheError | undefined> {
+  return setText(node, latestKeyOf(node.deps.root), `surveying ${entriesLeft} ${cursor}`, TTL.guard, true)
+}
+
+function progressIn(value: Reply | undefined): SurveyProgress | undefined {
+  const match = /^surveying (\d+) (.+)$/.exec(textOf(value))
+  return match === null ? undefined : { entriesLeft: Number(match[1]), cursor: match[2]! }
 }
 
 /** Sends a command that keeps no process alive. */
@@ -112,7 +142,7 @@ function invalidatedKeyOf(root: string): string {
   return `${root}#//invalidated`
 }
 
-async function replicas(
+async function setText(
   node: RemoteServer,
   key: string,
   text: string,

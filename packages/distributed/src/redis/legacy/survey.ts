@@ -3,7 +3,7 @@
 import { isTombstone } from '../format/envelope.js'
 import { KeySpace, parseKey } from '../format/keys.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { readAll, scanServer } from '../replicas/walk.js'
+import { readAll, scanPage } from '../replicas/walk.js'
 import type { Call } from '../server/call.js'
 import type { RemoteServer } from '../server/remote-server.js'
 import type { Replica } from '../server/replica.js'
@@ -12,7 +12,7 @@ import { type Command, type Reply, textOf } from '../transport/reply.js'
 import { FORMAT_1, isEnvelope } from './format-1-envelope.js'
 import { decodeTimestamp, Origin, originOf, parseTimestampKey } from './format-1-timestamps.js'
 import { LONG_AGO } from './limits.js'
-import { sendInBackground } from './stored-state.js'
+import { readSurveyProgress, type SurveyProgress, sendInBackground, writeSurveyProgress } from './stored-state.js'
 
 /** The keys that the server looks at for one command: about a millisecond of its time. */
 const SCAN_COUNT = 2500
@@ -28,53 +28,116 @@ const MAX_ENTRIES = 500
 /** One client at a time scans a large server. Another client takes over after this much silence, ms. */
 const TURN_TTL = 5000
 
+const START: SurveyProgress = { entriesLeft: MAX_ENTRIES, cursor: '0' }
+
 export interface SurveyListener {
+  /** True if the key space is known to have been current. */
+  isDecided(): boolean
   /** Called when the quick part is over. The rest is done slowly, in the background. */
   onLong(): void
   /** Resolves with `false` if another client has found the answer meanwhile. */
   isNeeded(): Promise<boolean>
 }
 
-/**
- * Returns whether the server has a value or a timestamp of an old format; `undefined` if the survey was no longer needed.
- *
- * @throws CacheError if the server fails, or forbids SCAN
- */
-export async function survey(
-  replicas: ReplicaSet,
-  replica: Replica,
-  listener: SurveyListener,
-): Promise<boolean | undefined> {
-  const { root, clock } = replicas.deps
-  const quickUntil = clock.now() + QUICK_PART.ms
-  const callOf = (): Call & { background: true } => ({
-    ...replicas.call(),
-    deadline: replica.probeDeadline,
-    maxWaitWhileDown: 0,
-    background: true,
-  })
-  let pages = 0
-  let entriesLeft = MAX_ENTRIES
-  let turnUntil = LONG_AGO
-  for await (const keys of scanServer(replicas, replica, new KeySpace(root).patternBelow, callOf, SCAN_COUNT)) {
+/** The survey of one server. It stores its progress there, so a process that ends too soon has not scanned in vain. */
+export class Survey {
+  /** True if the progress is stored under the guard's key, which the guard then has to replace. */
+  hasStoredProgress = false
+  #progress = START
+  #hasRestarted = false
+  /** Until when this client has the turn, ms on the monotonic clock. */
+  #turnUntil = LONG_AGO
+
+  constructor(
+    private readonly replicas: ReplicaSet,
+    private readonly replica: Replica,
+    private readonly listener: SurveyListener,
+  ) {}
+
+  /**
+   * Returns whether the server has a value or a timestamp of an old format; `undefined` if the survey was no longer needed.
+   *
+   * @throws CacheError if the server fails, or forbids SCAN
+   */
+  async run(): Promise<boolean | undefined> {
+    const { replicas, listener } = this
+    const { clock } = replicas.deps
+    const quickUntil = clock.now() + QUICK_PART.ms
+    await this.#loadProgress()
+    for (let pages = 1; ; pages++) {
+      if (await this.#hasOldKey(await this.#nextPage())) return true
+      if (this.#progress.cursor === START.cursor) return false
+      if (pages < QUICK_PART.pages && (pages === 1 || clock.now() < quickUntil)) continue
+      const isTurnOver = clock.now() > this.#turnUntil
+      if (isTurnOver) {
+        if (!(await listener.isNeeded())) return undefined
+        await this.#storeProgress()
+      }
+      listener.onLong()
+      await sleep(replicas, PAUSE)
+      if (isTurnOver && !(await this.#awaitTurn())) return undefined
+    }
+  }
+
+  async #nextPage(): Promise<readonly string[]> {
+    const { replicas, replica } = this
+    const pattern = new KeySpace(replicas.deps.root).patternBelow
+    const { cursor } = this.#progress
+    try {
+      const { next, keys } = await scanPage(replicas, replica, { cursor, pattern, count: SCAN_COUNT }, this.#call())
+      this.#progress = { ...this.#progress, cursor: next }
+      return keys
+    } catch (error) {
+      if (isTransient(error) || cursor === START.cursor || this.#hasRestarted) throw error
+      // The stored cursor is that of a client which reaches the server in another way.
+      this.#hasRestarted = true
+      this.#progress = START
+      return this.#nextPage()
+    }
+  }
+
+  async #hasOldKey(keys: readonly string[]): Promise<boolean> {
+    const { replicas, replica } = this
+    const { root } = replicas.deps
+    const { entriesLeft, cursor } = this.#progress
     const entries = keys.filter((key) => parseKey(root, key)?.kind === 'entry').slice(0, entriesLeft)
-    entriesLeft -= entries.length
+    this.#progress = { entriesLeft: entriesLeft - entries.length, cursor }
     const timestamps = keys.filter((key) => parseTimestampKey(root, key) !== undefined)
-    for (const [key, bytes] of await readAll(replicas, replica, timestamps, callOf())) {
+    for (const [key, bytes] of await readAll(replicas, replica, timestamps, this.#call())) {
       const timestamp = decodeTimestamp(key, bytes)
       if (timestamp !== undefined && originOf(timestamp.version) !== Origin.provisional) return true
     }
-    if (await hasOldValue(replica, entries)) return true
-    if (++pages < QUICK_PART.pages && (pages === 1 || clock.now() < quickUntil)) continue
-    listener.onLong()
-    await sleep(replicas, PAUSE)
-    while (clock.now() > turnUntil) {
-      if (replicas.isClosed || !(await listener.isNeeded())) return undefined
-      if (await takeTurn(replica)) turnUntil = clock.now() + TURN_TTL / 4
-      else await sleep(replicas, TURN_TTL / 10)
-    }
+    return hasOldValue(replica, entries)
   }
-  return false
+
+  /** Resolves with `false` if the survey is no longer needed. */
+  async #awaitTurn(): Promise<boolean> {
+    const { replicas, replica } = this
+    while (!(await takeTurn(replica))) {
+      await sleep(replicas, TURN_TTL / 10)
+      if (replicas.isClosed || !(await this.listener.isNeeded())) return false
+      await this.#loadProgress()
+    }
+    this.#turnUntil = replicas.deps.clock.now() + TURN_TTL / 4
+    return true
+  }
+
+  async #loadProgress(): Promise<void> {
+    const stored = await readSurveyProgress(this.replica)
+    this.hasStoredProgress ||= stored !== undefined
+    this.#progress = stored ?? this.#progress
+  }
+
+  async #storeProgress(): Promise<void> {
+    // In a key space that is known to be current, a client of 5a49678 would replace the progress by a guard without a survey.
+    if (this.listener.isDecided() && !this.hasStoredProgress) return
+    this.hasStoredProgress = true
+    await writeSurveyProgress(this.replica, this.#progress)
+  }
+
+  #call(): Call & { background: true } {
+    return { ...this.replicas.call(), deadline: this.replica.probeDeadline, maxWaitWhileDown: 0, background: true }
+  }
 }
 
 /** True if one of the keys holds a value of format 0 or 1. @throws CacheConnectionError */

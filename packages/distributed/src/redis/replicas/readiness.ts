@@ -2,11 +2,12 @@
  * What a client has to learn before its first call, and learns again with each connection and every minute: the time of the
  * servers, the record format, and whether other clients use the same servers.
  */
+
 import type { Clock } from '@mtaio/core'
 import { CacheConfigError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import { type Call, RETRY_PAUSES, SAME_DEADLINE } from '../server/call.js'
-import { askTime, compareNodeLists } from '../server/check-in.js'
 import type { Replica } from '../server/replica.js'
+import { readServerList, writeServerList } from '../server/server-list.js'
 import type { Timers } from '../server/timers.js'
 import { isTransient } from '../transport/errors.js'
 import { type ServerErrors, unreachable } from './failures.js'
@@ -36,6 +37,9 @@ export class Readiness {
   #waiting: (Pick<Call, 'deadline' | 'maxWaitWhileDown'> & { readonly ready: Promise<void> }) | undefined
   /** ms on the monotonic clock. */
   #checkInAt: number
+  readonly #checkingIn = new Set<Replica>()
+  /** True from the first regular check-in on. */
+  #isLongRunning = false
   /** The last list of another client that was reported. */
   #otherList: string | undefined
 
@@ -71,14 +75,24 @@ export class Readiness {
 
   /** Asks one server again, in the background. */
   checkIn(replica: Replica): void {
+    // The commands of a check-in that is under way go over the new connection, and have often caused it.
+    if (this.#checkingIn.has(replica)) return
+    this.#checkingIn.add(replica)
+    this.replicas.formats.check(replica)
+    void this.#compareLists(replica).then(() => this.#checkingIn.delete(replica))
+  }
+
+  async #compareLists(replica: Replica): Promise<void> {
     const { replicas } = this
-    replicas.formats.check(replica)
-    void askTime(replica).then(async () => {
-      replicas.mergeSeeds()
-      if (!replicas.all.includes(replica)) return
-      const other = await compareNodeLists(replica, replicas.all.map(({ id }) => id).join(' '))
-      if (other !== undefined) this.#reportOtherList(other)
-    })
+    // The check of the format waits for the same answer, so both read their keys with one command.
+    await replica.timeCheck.join().answered
+    replicas.mergeSeeds()
+    if (!replicas.all.includes(replica)) return
+    const stored = await readServerList(replica)
+    const own = replicas.all.map(({ id }) => id).join(' ')
+    // A short process leaves the renewal to those that stay. If the list expires, the next client writes it.
+    if (stored === null || (stored === own && this.#isLongRunning)) writeServerList(replica, own)
+    else if (stored !== undefined && stored !== own) this.#reportOtherList(stored)
   }
 
   async #becomeReady({ deadline, maxWaitWhileDown }: Call): Promise<void> {
@@ -129,7 +143,7 @@ export class Readiness {
   async #prepare(replica: Replica, deadline: number): Promise<CacheError | undefined> {
     const { replicas } = this
     // If TIME is forbidden, this machine's date is used.
-    const error = await askTime(replica, deadline)
+    const error = await replica.timeCheck.begin(deadline).measured
     if (error !== undefined && isTransient(error)) return error
     replicas.mergeSeeds()
     if (!replicas.all.includes(replica)) return this.#prepare(replicas.all[0]!, deadline)
@@ -143,6 +157,7 @@ export class Readiness {
     const now = this.replicas.deps.clock.now()
     if (now < this.#checkInAt) return
     this.#checkInAt = now + CHECK_IN_EVERY
+    this.#isLongRunning = true
     for (const replica of this.replicas.all) if (replica.isUp) this.checkIn(replica)
   }
 

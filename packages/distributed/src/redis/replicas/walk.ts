@@ -9,8 +9,12 @@ import { unreachable } from './failures.js'
 import type { ReplicaSet } from './replica-set.js'
 import { firstAnswer } from './retry.js'
 
-/** Keys of one SCAN. */
+/** About how many matching keys a page should have. */
 const PAGE = 256
+/** The most keys that a server looks at for one SCAN, which blocks it for a few ms. */
+export const MAX_SCAN_COUNT = 10_000
+/** By what factor COUNT grows at most after a page with few matches. */
+const MAX_GROWTH = 4
 /** Work in the background handles so many keys a second at most, for other clients are served meanwhile. */
 const BACKGROUND_RATE = 5000
 
@@ -57,21 +61,37 @@ export async function* scan(
   }
 }
 
-/** The keys of one server that match, page by page. @param count - how many keys the server looks at for each */
+/**
+ * The keys of one server that match, page by page.
+ *
+ * @param count - how many keys the server looks at for each page. By default that number grows while few of them match, so the keys
+ *   of other applications cost few commands
+ */
 export async function* scanServer(
   replicas: ReplicaSet,
   replica: Replica,
   pattern: string,
   callOf: () => Call,
-  count = PAGE,
+  count?: number,
 ): AsyncGenerator<readonly string[]> {
   let cursor = '0'
+  let fitting = PAGE
   do {
-    const command = ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(count)]
-    const { next, keys } = await ask(replicas, replica, command, callOf(), pageIn)
+    const { next, keys } = await scanPage(replicas, replica, { cursor, pattern, count: count ?? fitting }, callOf())
     cursor = next
+    fitting = Math.min(MAX_SCAN_COUNT, Math.max(PAGE, Math.floor(fitting * Math.min(MAX_GROWTH, PAGE / keys.length))))
     yield keys
   } while (cursor !== '0')
+}
+
+/** Sends one SCAN. The cursor is `'0'` at the start, and `next` is `'0'` at the end. */
+export function scanPage(
+  replicas: ReplicaSet,
+  replica: Replica,
+  { cursor, pattern, count }: { readonly cursor: string; readonly pattern: string; readonly count: number },
+  call: Call,
+): Promise<{ readonly next: string; readonly keys: readonly string[] }> {
+  return ask(replicas, replica, ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(count)], call, pageIn)
 }
 
 /** What SCAN returned. */

@@ -2,10 +2,12 @@
  * The part of a `RecordFormat` that invalidates. The store writes the markers of format 2, and hands that work to these methods, which
  * add whatever the clients and records of an older format need.
  */
+
 import type { CacheConfigError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { Step } from '../format/plan.js'
 import type { Version } from '../format/version.js'
+import type { Bookkeeping } from './bookkeeping.js'
 import type { Call } from './call.js'
 
 /** What is invalidated in a namespace. */
@@ -47,7 +49,7 @@ export interface InvalidationFormat {
   /** The path of the namespace that near caches must drop if this key changes, which is neither an entry nor a signal. */
   pathInvalidatedBy(key: string): string | undefined
   /** Why near caches cannot rely on the writers to publish their changes; `undefined` if they can. */
-  publishingRefusal(): CacheConfigError | undefined
+  publishingRefusal(bookkeeping: Bookkeeping, deadline: number): Promise<CacheConfigError | undefined>
 }
 
 /** Format 2 needs nothing besides its markers. */
@@ -57,5 +59,5 @@ export const MARKERS_ONLY: InvalidationFormat = {
   defer: () => ({ blockedReads: (marker) => ({ marker: marker() }), writeAfterMarker: () => undefined }),
   causeOf: () => undefined,
   pathInvalidatedBy: () => undefined,
-  publishingRefusal: () => undefined,
+  publishingRefusal: async () => undefined,
 }

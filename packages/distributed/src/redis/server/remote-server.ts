@@ -4,6 +4,7 @@
  * A server is down when it refuses a connection, or when nothing has come back for a while, and it is up again with its next
  * answer. Commands go to servers that are down only where the others do not suffice, so a wrong guess costs only time.
  */
+
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { Script } from '../format/scripts.js'
@@ -12,11 +13,13 @@ import { isTransient, isWriteRefusal } from '../transport/errors.js'
 import type { Command } from '../transport/reply.js'
 import type { Answer, ReplyHandler, SendOptions, Transport } from '../transport/transport.js'
 import { Announcer } from './announcer.js'
+import { Bookkeeping } from './bookkeeping.js'
 import type { ClusterClock } from './cluster-clock.js'
 import type { KeyLayout } from './key-layout.js'
 import { Latency } from './latency.js'
 import { MissedWrites } from './missed-writes.js'
 import { ScriptRunner } from './script-runner.js'
+import { TimeCheck } from './time-check.js'
 
 export interface ServerDependencies {
   readonly transport: Transport
@@ -66,6 +69,8 @@ export class RemoteServer {
   readonly latency = new Latency()
   readonly missedWrites: MissedWrites
   readonly announcer: Announcer = new Announcer(this)
+  readonly bookkeeping: Bookkeeping = new Bookkeeping(this)
+  readonly timeCheck: TimeCheck = new TimeCheck(this)
   readonly scripts = new ScriptRunner()
   /** Commands that wait for their answer. */
   inFlight = 0

@@ -22,6 +22,13 @@ const LONG_AGO = Number.NEGATIVE_INFINITY
 const RETRY_AFTER_REFUSAL = 10_000
 /** How long writers go on publishing after the last near cache has stopped listening, ms. */
 const LISTENERS_TTL = 10_000
+/** How often their key is renewed, ms. The checks in between only read it. */
+const RENEW_LISTENERS_EVERY = 4000
+/**
+ * Without client tracking a check takes two commands, and some services bill each. So it waits until the last check is about to run
+ * out, ms. A near cache asks twice a second, which makes one check in 1.5 s.
+ */
+const CHECK_MARGIN = 750
 /** The error codes of servers that lack a command or forbid it. Other errors are transient, or hit every call. */
 const REFUSALS = new Set(['ERR', 'UNKNOWN_COMMAND', 'NOPERM', 'NOPROTO', 'NEAR_REFUSED'])
 
@@ -47,6 +54,7 @@ export class Subscription {
   #trackingRefusal: CacheError | undefined
   #connection: PushConnection | undefined
   #retryAt = LONG_AGO
+  #renewAt = LONG_AGO
   /** The value of the listeners' key, and the time from which all writers know of that key. */
   #listeners = { value: '', noticedAt: LONG_AGO }
 
@@ -59,6 +67,7 @@ export class Subscription {
   /** Subscribes, or checks that no report is missing. Resolves when that is known, or the connection was given up. */
   async verify(): Promise<void> {
     const wasTracking = this.#trackingRefusal === undefined
+    if (!wasTracking && this.completeUntil - this.replicas.time.clock.now() > CHECK_MARGIN) return
     await this.#check()
     if (wasTracking && this.#trackingRefusal !== undefined) await this.#check()
   }
@@ -69,12 +78,12 @@ export class Subscription {
     if (sentAt < this.#retryAt) return
     let connection = this.#connection
     try {
-      const commands = connection === undefined ? this.#subscribing() : []
+      const isNew = connection === undefined
       connection ??= this.#open()
       const options = { deadline: this.replicas.deps.clock.now() + MAX_STALENESS, background: true }
       const ask = (command: Command): Promise<Reply> =>
         new Promise((onReply, onError) => connection!.send(command, options, { onReply, onError }))
-      await Promise.all([...commands, ['PING']].map(ask))
+      await Promise.all([...(isNew ? this.#subscribe(ask) : []), ask(['PING'])])
       if (this.#trackingRefusal !== undefined) await this.#tellWriters(options)
       if (this.#connection !== connection) return
       const left = this.#listeners.noticedAt - sentAt
@@ -92,12 +101,15 @@ export class Subscription {
     this.#connection = undefined
   }
 
-  #subscribing(): Command[] {
+  #subscribe(ask: (command: Command) => Promise<Reply>): Promise<unknown>[] {
     const { root } = this.replicas.deps
-    if (this.#trackingRefusal !== undefined) return [['SUBSCRIBE', channelOf(root)]]
+    if (this.#trackingRefusal !== undefined) return [ask(['SUBSCRIBE', channelOf(root)])]
     return [
-      ['HELLO', '3'],
-      ['CLIENT', 'TRACKING', 'ON', 'BCAST', 'PREFIX', `${root}:`, 'PREFIX', `${root}/`],
+      ask(['HELLO', '3']),
+      ask(['CLIENT', 'TRACKING', 'ON', 'BCAST', 'PREFIX', `${root}:`, 'PREFIX', `${root}/`]),
+      // A server buffers the reports for a frozen process without limit, and evicts entries to make room. Only subscribers have a limit
+      // by default, so this subscribes to a channel on which nothing is published. Tracking works without it.
+      ask(['SUBSCRIBE', `${channelOf(root)}/none`]).catch(() => undefined),
     ]
   }
 
@@ -119,21 +131,38 @@ export class Subscription {
   /** Keeps the key alive that tells writers to publish their changes. @throws CacheError */
   async #tellWriters(options: SendOptions): Promise<void> {
     const { replicas, server } = this
-    const { time, formats, deps } = replicas
-    await replicas.readiness.wait({ ...replicas.call(), deadline: options.deadline, maxWaitWhileDown: 0 })
-    const fresh = `${Math.ceil(time.now())} ${deps.random()}`
-    const [{ reply, error }] = await Promise.all([
-      server.runScript(LISTEN, [listenersKeyOf(deps.root)], [fresh, String(LISTENERS_TTL)], options),
-      formats.refreshNow(options.deadline),
+    const { time, formats } = replicas
+    // Only the first check needs the time and the format. Later ones would make an idle client poll for both.
+    if (this.completeUntil === LONG_AGO) {
+      await replicas.readiness.wait({ ...replicas.call(), deadline: options.deadline, maxWaitWhileDown: 0 })
+    }
+    const [value, refusal] = await Promise.all([
+      this.#keepListenersKey(options),
+      formats.current.invalidations.publishingRefusal(server.bookkeeping, options.deadline),
     ])
-    if (error !== undefined) throw error
-    const refusal = formats.current.invalidations.publishingRefusal()
     if (refusal !== undefined) throw refusal
-    const value = textOf(reply)
     if (value === this.#listeners.value) return
     const age = time.now() - Number.parseFloat(value) - UNCERTAINTY
     this.#listeners = { value, noticedAt: age > NOTICE ? LONG_AGO : time.clock.now() + NOTICE }
     this.#gap()
+  }
+
+  /** Returns the value of the listeners' key, after creating or renewing the key if needed. @throws CacheError */
+  async #keepListenersKey(options: SendOptions): Promise<string> {
+    const { server } = this
+    const { time, deps } = this.replicas
+    const key = listenersKeyOf(deps.root)
+    const now = time.clock.now()
+    if (now < this.#renewAt) {
+      const { reply, error } = await server.bookkeeping.get(key)
+      if (error !== undefined) throw error
+      if (reply !== null) return textOf(reply)
+    }
+    const fresh = `${Math.ceil(time.now())} ${deps.random()}`
+    const { reply, error } = await server.runScript(LISTEN, [key], [fresh, String(LISTENERS_TTL)], options)
+    if (error !== undefined) throw error
+    this.#renewAt = now + RENEW_LISTENERS_EVERY
+    return textOf(reply)
   }
 
   #verified(at: number): void {

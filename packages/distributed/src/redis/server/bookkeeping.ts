@@ -1,0 +1,50 @@
+/**
+ * Reads the small keys that a cache keeps about itself, such as its format and its list of servers. The reads of one tick share a
+ * command as far as the layout allows, because some services bill each command.
+ */
+import { wrongReply } from '../transport/errors.js'
+import type { Command } from '../transport/reply.js'
+import type { Answer, SendOptions } from '../transport/transport.js'
+import type { KeyLayout } from './key-layout.js'
+
+/** The part of a `RemoteServer` that is used here. */
+interface Server {
+  readonly id: string
+  readonly layout: KeyLayout
+  readonly probeDeadline: number
+  request(command: Command, options: SendOptions): Promise<Answer>
+}
+
+export class Bookkeeping {
+  #batch: { readonly keys: Set<string>; readonly answers: Promise<Map<string, Promise<Answer>>> } | undefined
+
+  constructor(private readonly server: Server) {}
+
+  /** Answers like a GET, keeps no process alive, and never rejects. The layout must be known. */
+  async get(key: string): Promise<Answer> {
+    this.#batch ??= { keys: new Set(), answers: Promise.resolve().then(() => this.#send()) }
+    this.#batch.keys.add(key)
+    return (await this.#batch.answers).get(key)!
+  }
+
+  #send(): Map<string, Promise<Answer>> {
+    const { server } = this
+    const keys = [...this.#batch!.keys]
+    this.#batch = undefined
+    const options = { deadline: server.probeDeadline, background: true }
+    const answers = new Map<string, Promise<Answer>>()
+    for (const group of server.layout.groupsOf(keys)) {
+      const answer = server.request([group.length === 1 ? 'GET' : 'MGET', ...group], options)
+      for (const [i, key] of group.entries()) {
+        answers.set(key, group.length === 1 ? answer : answer.then((all) => this.#itemOf(all, i)))
+      }
+    }
+    return answers
+  }
+
+  #itemOf(answer: Answer, index: number): Answer {
+    if (answer.error !== undefined) return answer
+    const reply = Array.isArray(answer.reply) ? answer.reply[index] : undefined
+    return reply === undefined ? { error: wrongReply(this.server.id), mayHaveRun: true } : { reply }
+  }
+}
