@@ -138,9 +138,10 @@ export class Detection {
   }
 
   /** Brings the guard and the state on a server up to date, and keeps them from expiring. */
-  #maintain(replica: Replica, { stored, guard }: ServerState): void {
+  #maintain(replica: Replica, found: ServerState): void {
+    const { stored, guard } = found
     const { agreed, guards } = this
-    if (agreed.state === 'current') guards.found(replica, guard)
+    if (agreed.state === 'current') guards.found(replica, found)
     else if (agreed.state === 'mixed' && guard === 'intact') void removeGuard(replica)
     const mayGetState = agreed.state !== 'current' || guards.isClear(replica)
     if (mayGetState && agreed.isAheadOf(stored)) void agreed.writeTo(replica, stored !== undefined)

@@ -4,7 +4,7 @@ import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
 import { isTransient } from '../transport/errors.js'
 import { oldLayoutOf } from './old-layout.js'
-import { type Guard, writeGuard, writeLastInvalidation } from './stored-state.js'
+import { type ServerState, type SurveyProgress, writeGuard, writeLastInvalidation } from './stored-state.js'
 import { Survey } from './survey.js'
 
 export interface GuardEvents {
@@ -55,7 +55,7 @@ export class GuardKeeper {
   }
 
   /** Takes note of what the server has under the guard's key. */
-  found(replica: Replica, guard: Guard): void {
+  found(replica: Replica, { guard, survey }: ServerState): void {
     // An invalidation at the very end of a migration may have overwritten the guard.
     const isCovered = guard === 'covered' && this.events.isDecided()
     if (guard === 'intact') {
@@ -64,16 +64,16 @@ export class GuardKeeper {
     } else if (isCovered || this.#refusing.has(replica)) void this.#plant(replica, isCovered)
     else if (!this.#surveys.has(replica) && this.replicas.deps.clock.now() >= (this.#retryAt.get(replica) ?? 0)) {
       this.#clear.delete(replica)
-      this.#surveys.set(replica, new Promise((resolve) => void this.#survey(replica, resolve)))
+      this.#surveys.set(replica, new Promise((resolve) => void this.#survey(replica, survey, resolve)))
     }
   }
 
-  async #survey(replica: Replica, endQuickPart: () => void): Promise<void> {
+  async #survey(replica: Replica, stored: SurveyProgress | undefined, endQuickPart: () => void): Promise<void> {
     const { replicas, events } = this
     const isNeeded = async (): Promise<boolean> => (await events.isNeeded(replica)) && !this.isClear(replica)
     const survey = new Survey(replicas, replica, { onLong: endQuickPart, isNeeded, isDecided: events.isDecided })
     try {
-      const hasOldData = await survey.run().catch((error: unknown) => {
+      const hasOldData = await survey.run(stored).catch((error: unknown) => {
         if (isTransient(error)) throw error
         // SCAN is forbidden. Old records are found when they are read.
         return false

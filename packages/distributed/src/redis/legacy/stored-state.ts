@@ -29,6 +29,8 @@ export type Guard = 'intact' | 'missing' | 'tripped' | 'covered'
 export interface ServerState {
   readonly stored: VersionedState | undefined
   readonly guard: Guard
+  /** What a survey has left in the place of a missing guard. */
+  readonly survey: SurveyProgress | undefined
   /** True if a client of format 1 is running, or was a moment ago. */
   readonly hasOldClient: boolean
   /** The error that has left some of these fields unknown. */
@@ -52,6 +54,7 @@ export async function readServerState(node: RemoteServer): Promise<ServerState> 
   return {
     stored: match === null ? undefined : { state: match[1] as FormatState, generation: Number(match[2]) },
     guard,
+    survey: progressIn(latest.reply),
     hasOldClient: presence.reply instanceof Uint8Array || guard === 'tripped',
     error: state.error ?? presence.error ?? latest.error,
   }

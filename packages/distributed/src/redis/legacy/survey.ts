@@ -59,11 +59,11 @@ export class Survey {
    *
    * @throws CacheError if the server fails, or forbids SCAN
    */
-  async run(): Promise<boolean | undefined> {
+  async run(stored: SurveyProgress | undefined): Promise<boolean | undefined> {
     const { replicas, listener } = this
     const { clock } = replicas.deps
     const quickUntil = clock.now() + QUICK_PART.ms
-    await this.#loadProgress()
+    this.#resume(stored)
     for (let pages = 1; ; pages++) {
       if (await this.#hasOldKey(await this.#nextPage())) return true
       if (this.#progress.cursor === START.cursor) return false
@@ -116,14 +116,13 @@ export class Survey {
     while (!(await takeTurn(replica))) {
       await sleep(replicas, TURN_TTL / 10)
       if (replicas.isClosed || !(await this.listener.isNeeded())) return false
-      await this.#loadProgress()
+      this.#resume(await readSurveyProgress(replica))
     }
     this.#turnUntil = replicas.deps.clock.now() + TURN_TTL / 4
     return true
   }
 
-  async #loadProgress(): Promise<void> {
-    const stored = await readSurveyProgress(this.replica)
+  #resume(stored: SurveyProgress | undefined): void {
     this.hasStoredProgress ||= stored !== undefined
     this.#progress = stored ?? this.#progress
   }
