@@ -103,6 +103,30 @@ describe.runIf(requireRedis())('on a real server', () => {
     expect(await find('7')).toBe('saved')
   })
 
+  it.each<[string, (cache: any) => any]>([
+    ['all of a namespace of the cache', (cache) => cacheEvict(cache, { all: true })],
+    ['a tag', (cache) => cacheEvict(cache, { tags: () => ['users'] })],
+  ])('cacheEvict of %s does not walk over 300,000 other keys', async (_name, decoratorOf) => {
+    const raw = rawClient(server.port)
+    onTestFinished(() => raw.disconnect())
+    const [reading, writing] = [client(), client()].map((cache) => cache.namespace('users'))
+    const find = withCache(reading, { namespace: 'user', ttl: '1h', tags: () => ['users'] })(async (id: string) => id)
+    const write = decoratorOf(writing)(async () => undefined)
+    // Both clients get to know the server first.
+    await Promise.all([find('7'), write()])
+    await raw.eval("for i = 1, 300000 do redis.call('SET', 'other:' .. i, 1) end", 0)
+    await raw.config('RESETSTAT')
+    const writes = 5
+    for (let time = 0; time < writes; time++) {
+      await find('7')
+      await write()
+      expect(await reading.has(find.keyOf('7'))).toBe(false)
+    }
+    // After a `clear()`, a sample of one page decides whether a sweep pays.
+    const scans = /cmdstat_scan:calls=(\d+)/.exec(await raw.info('commandstats'))?.[1] ?? 0
+    expect(Number(scans)).toBeLessThanOrEqual(writes)
+  })
+
   describe('services', () => {
     /** Writes the script of a service, and returns what starts a process of it. Each result names its process. */
     function service(packageName: string, table: string, body: string) {

@@ -53,7 +53,7 @@ describe.runIf(requireRedis())('the first call of a process', () => {
       await cache.close()
     }
     let processes = 0
-    for (; processes < 20 && (await stateOn(server)) === ''; processes++) await runProcess()
+    for (; processes < 20 && !(await stateOn(server)).startsWith('current'); processes++) await runProcess()
     expect(processes).toBeLessThanOrEqual(11)
     expect(log.count('SCAN')).toBeLessThan(420)
     log.commands.length = 0
@@ -77,6 +77,28 @@ describe.runIf(requireRedis())('beside the keys of other applications', () => {
     expect((await total('total_commands_processed')) - before).toBeLessThan(300)
     expect(await total('cmdstat_del')).toBeLessThan(150)
     expect(await Promise.all(names.map((name) => cache.has(name)))).not.toContain(true)
+  }, 60_000)
+
+  it('clear() sweeps a few entries only if they would never expire', async () => {
+    const server = await startRedisServer()
+    const log = await logCommands(server)
+    await useBefore(log)
+    await addForeignKeys(server, 300_000)
+    const cache = openCache([log], PATIENT)
+    const [expiring, immortal] = [cache.namespace('expiring'), cache.namespace('immortal')]
+    await Promise.all([
+      expiring.set('key', 1, { ttl: '1h' }),
+      immortal.set('key', 1, { ttl: Number.POSITIVE_INFINITY }),
+    ])
+    log.commands.length = 0
+    await expiring.clear()
+    await immortal.clear()
+    // Sweeps run one after another, so the first one is over by then.
+    await vi.waitFor(async () => expect(await command(server, 'EXISTS', 'mtaio/immortal:key')).toBe(0), SOON)
+    const scans = log.commands.filter(([name]) => name === 'SCAN')
+    expect(scans.filter((scan) => scan[3]!.includes('expiring'))).toHaveLength(1)
+    expect(scans.length).toBeLessThan(120)
+    expect(await expiring.get('key')).toBeUndefined()
   }, 60_000)
 
   it('deleteByPrefix takes one SCAN for about 10,000 of them', async () => {

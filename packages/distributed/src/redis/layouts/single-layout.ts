@@ -115,14 +115,22 @@ export class SingleLayout implements Layout {
     return undefined
   }
 
-  async clear(space: KeySpace, _progress: ClearProgress, call: Call, version?: Version): Promise<void> {
+  async clear(space: KeySpace, _progress: ClearProgress, call: Call, version?: Version): Promise<boolean> {
     const { replicas } = this
     const target = {
       id: space.clearSignal,
       marker: space.markers.at(-1)!,
       write: (at: Version) => clearStep(space, at),
     }
-    await invalidateMarker(replicas, space, target, version ?? replicas.time.versionAhead(MAX_LEAD), call)
+    const isImmortal = await invalidateMarker(
+      replicas,
+      space,
+      target,
+      version ?? replicas.time.versionAhead(MAX_LEAD),
+      call,
+    )
+    // A prescribed version is for records that the marker knows nothing of.
+    return isImmortal || version !== undefined
   }
 
   clearOn(

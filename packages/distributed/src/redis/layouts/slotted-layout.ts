@@ -131,9 +131,11 @@ export class SlottedLayout implements Layout {
     return spaceMarkers.every(isKept) ? undefined : this.#claim(spaceMarkers, copy, call)
   }
 
-  async clear(space: KeySpace, progress: ClearProgress, call: Call): Promise<void> {
+  async clear(space: KeySpace, progress: ClearProgress, call: Call): Promise<boolean> {
     const error = await this.#deleteMarkers(space, progress, call)
     if (error !== undefined) throw error
+    // The markers are deleted unread.
+    return true
   }
 
   clearOn(_server: RemoteServer, space: KeySpace, progress: ClearProgress): Promise<CacheError | undefined> {

@@ -20,7 +20,7 @@ import type { Replica } from '../server/replica.js'
 import { readRecord } from './read.js'
 import { removalOf } from './removal.js'
 import type { ReplicaSet } from './replica-set.js'
-import { pauseAfter, readAll, scanServer } from './walk.js'
+import { pauseAfter, readAll, scanPage, scanServer } from './walk.js'
 
 /** Namespaces that may wait for their sweep. With more, the whole cache is swept instead. */
 const MAX_WAITING = 1000
@@ -29,12 +29,17 @@ const MAX_MARKERS = 200_000
 /** Between two sweeps lies so many times the duration of the first, and a second at least. */
 const REST = { times: 4, least: 1000 }
 
+/** Entries that expire by themselves are swept only if they are this share of a sample of the server's keys, or more. */
+const SAMPLE = { count: 2500, minShare: 0.01 }
+
 export class Sweeper {
   /** How many records the last sweep has looked at. */
   lastCount = 0
   readonly #waiting = new Map<string, KeySpace>()
   /** Namespaces that have lost an entry without a TTL, which may have been their last. */
   readonly #released = new Map<string, KeySpace>()
+  /** Namespaces that were cleared of entries which all have a TTL. */
+  readonly #cleared = new Map<string, KeySpace>()
   #isRunning = false
 
   constructor(private readonly replicas: ReplicaSet) {}
@@ -46,6 +51,15 @@ export class Sweeper {
       return this.request(spaceAt(space.root, ''))
     }
     this.#waiting.set(space.path, space)
+    if (!this.#isRunning) void this.#run()
+  }
+
+  /** Sweeps a namespace whose invalid entries will expire anyway, on the servers where that frees enough to be worth a walk. */
+  requestIfWorthIt(space: KeySpace): void {
+    const isFull = this.#cleared.size >= MAX_WAITING
+    if (isFull) this.#cleared.clear()
+    const swept = isFull ? spaceAt(space.root, '') : space
+    this.#cleared.set(swept.path, swept)
     if (!this.#isRunning) void this.#run()
   }
 
@@ -102,18 +116,25 @@ export class Sweeper {
     const { clock } = replicas.deps
     this.#isRunning = true
     if (delay > 0) await this.#rest(delay)
-    while (this.#waiting.size + this.#released.size > 0 && !replicas.isClosed) {
+    while (this.#waiting.size + this.#released.size + this.#cleared.size > 0 && !replicas.isClosed) {
       const began = clock.now()
       const released = [...this.#released.values()]
       this.#released.clear()
       if (released.length > 0)
         for (const space of await this.#unneededAmong(released)) this.#waiting.set(space.path, space)
       const spaces = [...this.#waiting.values()]
+      const optional = [...this.#cleared.values()].filter(({ path }) => !this.#waiting.has(path))
       this.#waiting.clear()
+      this.#cleared.clear()
       for (const space of spaces) {
         for (const replica of replicas.sources) {
           // What is left is invisible, and the next sweep finds it.
           if (replica.isUp) await this.#sweep(replica, space).catch(() => undefined)
+        }
+      }
+      for (const space of optional) {
+        for (const replica of replicas.sources) {
+          if (replica.isUp) await this.#sweepIfWorthIt(replica, space).catch(() => undefined)
         }
       }
       const rest = Math.max(REST.least, REST.times * (clock.now() - began))
@@ -125,6 +146,13 @@ export class Sweeper {
   /** Keeps no process alive. */
   #rest(ms: number): Promise<void> {
     return new Promise((resolve) => void this.replicas.deps.clock.setTimer(resolve, ms))
+  }
+
+  async #sweepIfWorthIt(replica: Replica, space: KeySpace): Promise<void> {
+    const page = { cursor: '0', pattern: space.patternBelow, count: SAMPLE.count }
+    const { next, keys } = await scanPage(this.replicas, replica, page, this.#call())
+    const isSmallServer = next === '0'
+    if (isSmallServer || keys.length >= SAMPLE.count * SAMPLE.minShare) await this.#sweep(replica, space)
   }
 
   async #sweep(replica: Replica, space: KeySpace): Promise<void> {

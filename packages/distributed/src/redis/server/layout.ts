@@ -27,8 +27,12 @@ export interface Layout extends KeyLayout {
   apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions, watchedKey?: string): Promise<Applied>
   /** Makes sure that a load notices a `clear`. Returns a promise if that takes a command. */
   prepareLoad(spaceMarkers: readonly string[], found: Found, call: Call): Promise<void> | undefined
-  /** Clears a namespace on all servers. @param version - if the record format prescribes one */
-  clear(space: KeySpace, progress: ClearProgress, call: Call, version?: Version): Promise<void>
+  /**
+   * Clears a namespace on all servers. Resolves with true if it may have hit records that never expire.
+   *
+   * @param version - if the record format prescribes one
+   */
+  clear(space: KeySpace, progress: ClearProgress, call: Call, version?: Version): Promise<boolean>
   /** Finishes a `clear` on a server that has missed it. Resolves with the error that prevents it. */
   clearOn(
     server: RemoteServer,

@@ -55,14 +55,18 @@ export async function clear(context: RedisContext, space: KeySpace, storeCall: S
   const { replicas, sweeper } = context
   const call = callOf(replicas, storeCall)
   const progress: ClearProgress = {}
-  const writeMarkers = (version?: Version): Promise<void> => replicas.layout.clear(space, progress, call, version)
+  let mayLeaveImmortals = true
+  const writeMarkers = async (version?: Version): Promise<void> => {
+    mayLeaveImmortals = await replicas.layout.clear(space, progress, call, version)
+  }
   try {
     await invalidateWhenReady(replicas, { space, subjects: [CLEAR], isExpiry: false }, call, writeMarkers)
   } catch (error) {
     if (isOutage(error)) queueClear(context, space, progress)
     throw error
   }
-  sweeper.request(space)
+  if (mayLeaveImmortals) sweeper.request(space)
+  else sweeper.requestIfWorthIt(space)
 }
 
 async function invalidateWhenReady(

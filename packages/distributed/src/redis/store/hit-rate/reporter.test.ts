@@ -14,7 +14,7 @@ function setUp(stored: string | null = null, random = () => 0) {
     onReply(server.stored)
   }
   const replicas = {
-    parts: { transport: { send }, root: 'shop', random },
+    deps: { transport: { send }, root: 'shop', random },
     time: { writer: 7, now: () => now },
     replicas: [
       { id: 'down', isUp: false },
