@@ -87,7 +87,7 @@ describe.runIf(requireRedis())('a cache', () => {
   })
 
   it('takes no damaged reply for a commit', async () => {
-    const server = createServer((socket) => {
+    const server = createServer({ noDelay: true }, (socket) => {
       socket.on('error', () => undefined)
       socket.on('data', (data) => {
         for (const command of data.toString('latin1').split(/^\*/m).slice(1)) {
