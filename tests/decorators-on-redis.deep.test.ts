@@ -113,7 +113,7 @@ describe.runIf(requireRedis())('on a real server', () => {
     const find = withCache(reading, { namespace: 'user', ttl: '1h', tags: () => ['users'] })(async (id: string) => id)
     const write = decoratorOf(writing)(async () => undefined)
     // Both clients get to know the server first.
-    await Promise.all([find('7'), write()])
+    await Promise.all([find('7'), writing.has('any')])
     await raw.eval("for i = 1, 300000 do redis.call('SET', 'other:' .. i, 1) end", 0)
     await raw.config('RESETSTAT')
     const writes = 5

@@ -16,7 +16,7 @@ function setUp(stored: string | null = null, random = () => 0) {
   const replicas = {
     deps: { transport: { send }, root: 'shop', random },
     time: { writer: 7, now: () => now },
-    replicas: [
+    all: [
       { id: 'down', isUp: false },
       { id: 'up', isUp: true },
     ],
