@@ -64,6 +64,7 @@ describe('a bundle of TTLCache alone', () => {
     expect([...packages].sort()).toEqual(['core', 'exceptions', 'policies'])
     expect(inputs.filter((path) => /testing/.test(path))).toEqual([])
     expect(text).not.toContain('ManualClock')
+    expect(text).not.toContain('mtaio.changes')
   })
 
   it('knows nothing of one runtime: no node:* is in it', async () => {

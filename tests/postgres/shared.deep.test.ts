@@ -14,11 +14,12 @@ import {
   startRedisServer,
   temporaryFolder,
 } from '../../packages/distributed/test-support/redis-server.js'
-import { command } from '../../packages/distributed/test-support/redis-topologies.js'
+import { command, startRedisCluster } from '../../packages/distributed/test-support/redis-topologies.js'
 import { Gate } from '../adapters/listen.js'
 import { sharedCaches, twoReplicas } from '../adapters/shared-cache.js'
 import {
   ALL_FOLLOWED,
+  ALL_POSTS,
   BY_SYNC,
   eventually,
   type Following,
@@ -282,6 +283,14 @@ describe.runIf(CAN_RUN)('the cursor', () => {
     ])
     proxy.end(cut)
     await eventually(() => gone().catch(String)).toEqual(['user 1'])
+  })
+
+  it('moves in a Redis Cluster, where it is on another shard than most tags', async () => {
+    const database = await postgres.open()
+    const { url } = await startRedisCluster({ replicas: false })
+    const gone = await probeBlog(await database.follow(BY_SYNC, closedAfterTest(new DistributedCache({ nodes: [url] }))))
+    await database.query('update posts set author_id = 2')
+    expect([await gone(), await gone()]).toEqual([ALL_POSTS, []])
   })
 
   it('moves while one of two replicas is down', async () => {
