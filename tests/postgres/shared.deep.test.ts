@@ -288,7 +288,9 @@ describe.runIf(CAN_RUN)('the cursor', () => {
   it('moves in a Redis Cluster, where it is on another shard than most tags', async () => {
     const database = await postgres.open()
     const { url } = await startRedisCluster({ replicas: false })
-    const gone = await probeBlog(await database.follow(BY_SYNC, closedAfterTest(new DistributedCache({ nodes: [url] }))))
+    const gone = await probeBlog(
+      await database.follow(BY_SYNC, closedAfterTest(new DistributedCache({ nodes: [url] }))),
+    )
     await database.query('update posts set author_id = 2')
     expect([await gone(), await gone()]).toEqual([ALL_POSTS, []])
   })
