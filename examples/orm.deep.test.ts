@@ -12,7 +12,10 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const MAIN = 'examples/orm/dist/main.js'
 
 function start(CACHE_URL: string | undefined, [command, ...args]: string[]) {
-  const { url, stop } = startServer(command, args, { cwd: root, env: { ...process.env, PORT: '0', CACHE_URL } })
+  const { url, stop } = startServer(command, args, {
+    cwd: root,
+    env: { ...process.env, PORT: '0', CACHE_URL, DATABASE_URL: '' },
+  })
   onTestFinished(stop)
   return url
 }
@@ -25,6 +28,11 @@ const [ada, lovelace, grace] = [
 ]
 const teapot = (price: string, seller = ada) => product(1, 'Teapot', price, seller)
 const cup = (seller: object) => product(2, 'Cup', '4.10', seller)
+const teapotPage = (price: string) => ({
+  title: 'Teapot by Lovelace',
+  price: '21.00',
+  moreFromSeller: [{ name: 'Cup', price }],
+})
 const compiler = product(3, 'Compiler', '99.00', grace)
 const manual = product(4, 'Manual', '0.10', grace)
 
@@ -54,6 +62,15 @@ const VISIT: [request: string, body: object | undefined, response: unknown, quer
   ['DELETE /products/3', undefined, 204, 1],
   ['GET /products/3', undefined, 404, 1],
   ['GET /products', undefined, [teapot('21.00', lovelace), cup(lovelace), manual], 1],
+  // A composed page has the tags of its parts, which are cached here.
+  ['GET /products/1', undefined, teapot('21.00', lovelace), 0],
+  ['GET /products/1/page', undefined, teapotPage('4.10'), 0],
+  // A transaction is applied whole or not at all.
+  ['PATCH /prices', { 2: '4.20' }, 204, 4],
+  ['GET /products/1/page', undefined, teapotPage('4.20'), 1],
+  ['PATCH /prices', { 2: '9.99', 4: '0' }, { error: 'product 4 would be sold below its cost' }, 6],
+  ['GET /products/1/page', undefined, teapotPage('4.20'), 1],
+  ['GET /products/1/page', undefined, teapotPage('4.20'), 0],
   // The import does not invalidate.
   ['POST /import', { 1: '17.50' }, 204, 1],
   ['GET /products/1', undefined, teapot('21.00', lovelace), 0],

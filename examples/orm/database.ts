@@ -1,10 +1,12 @@
-/** A database in memory with a few rows. It counts its queries, to show what the cache saves. */
+/** A database with a few rows: PostgreSQL at DATABASE_URL, else one in memory. It counts its queries, to show what the cache saves. */
 import { Decimal } from 'decimal.js'
 import { DataSource, type EntitySubscriberInterface } from 'typeorm'
 import { Product, Seller } from './entities.js'
 
+const url = process.env.DATABASE_URL
+
 export const database = await new DataSource({
-  type: 'sqljs',
+  ...(url ? { type: 'postgres', url } : { type: 'sqljs' }),
   entities: [Product, Seller],
   synchronize: true,
 }).initialize()
@@ -12,15 +14,20 @@ export const database = await new DataSource({
 export const products = database.getRepository(Product)
 export const sellers = database.getRepository(Seller)
 
-const [ada, grace] = await sellers.save([
-  { name: 'Ada', passwordHash: 'hash-of-ada' },
-  { name: 'Grace', passwordHash: 'hash-of-grace' },
-])
-await products.save([
-  { name: 'Teapot', price: new Decimal('19.90'), cost: new Decimal('18.47'), seller: ada },
-  { name: 'Cup', price: new Decimal('4.10'), cost: new Decimal('1.23'), seller: ada },
-  { name: 'Compiler', price: new Decimal('99.00'), cost: new Decimal('61.35'), seller: grace },
-])
+/** False if another process of the shop, or an earlier one, has filled the database. */
+export const isNew: boolean = !(await sellers.exists())
+
+if (isNew) {
+  const [ada, grace] = await sellers.save([
+    { name: 'Ada', passwordHash: 'hash-of-ada' },
+    { name: 'Grace', passwordHash: 'hash-of-grace' },
+  ])
+  await products.save([
+    { name: 'Teapot', price: new Decimal('19.90'), cost: new Decimal('18.47'), seller: ada },
+    { name: 'Cup', price: new Decimal('4.10'), cost: new Decimal('1.23'), seller: ada },
+    { name: 'Compiler', price: new Decimal('99.00'), cost: new Decimal('61.35'), seller: grace },
+  ])
+}
 
 export const counts = { queries: 0 }
 const counter: EntitySubscriberInterface = { beforeQuery: () => void counts.queries++ }

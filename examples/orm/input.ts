@@ -17,3 +17,8 @@ export function textOf(value: unknown, name: string): string {
   if (typeof value === 'string' && value !== '') return value
   throw new BadRequest(`${name} must be text`)
 }
+
+/** Takes prices by product id: `{ "1": "17.50" }`. */
+export function pricesOf(body: object): { id: number; price: Decimal }[] {
+  return Object.entries(body).map(([id, price]) => ({ id: integerOf(id, 'id'), price: amountOf(price, 'price') }))
+}

@@ -2,8 +2,8 @@
 import type { AddressInfo } from 'node:net'
 import express, { type NextFunction, type Request, type Response } from 'express'
 import { cache } from './cache.js'
-import { counts } from './database.js'
-import { amountOf, BadRequest, integerOf, textOf } from './input.js'
+import { counts, isNew } from './database.js'
+import { amountOf, BadRequest, integerOf, pricesOf, textOf } from './input.js'
 import * as shop from './shop.js'
 
 const app = express()
@@ -17,6 +17,12 @@ app.get('/products/:id', async ({ params }, response) => {
   const product = await shop.findProduct(integerOf(params.id, 'id'))
   if (product === null) response.sendStatus(404)
   else response.json(product)
+})
+
+app.get('/products/:id/page', async ({ params }, response) => {
+  const page = await shop.productPage(integerOf(params.id, 'id'))
+  if (page === null) response.sendStatus(404)
+  else response.json(page)
 })
 
 app.get('/products/:id/total', async ({ params, query }, response) => {
@@ -51,13 +57,13 @@ app.patch('/sellers/:id', async ({ params, body = {} }, response) => {
   response.sendStatus(exists ? 204 : 404)
 })
 
-/** Takes prices by product id: `{ "1": "17.50" }`. */
+app.patch('/prices', async ({ body = {} }, response) => {
+  await shop.setPrices(pricesOf(body))
+  response.sendStatus(204)
+})
+
 app.post('/import', async ({ body = {} }, response) => {
-  const prices = Object.entries(body).map(([id, price]) => ({
-    id: integerOf(id, 'id'),
-    price: amountOf(price, 'price'),
-  }))
-  await shop.importPrices(prices)
+  await shop.importPrices(pricesOf(body))
   response.sendStatus(204)
 })
 
@@ -68,11 +74,12 @@ app.get('/stats', (_request, response) => {
 
 app.use((error: unknown, _request: Request, response: Response, next: NextFunction) => {
   if (error instanceof BadRequest) response.status(400).json({ error: error.message })
+  else if (error instanceof shop.Refusal) response.status(409).json({ error: error.message })
   else next(error)
 })
 
-// The database is new with each start, so what an earlier run has cached is wrong. With a lasting database, keep it.
-await cache.clear()
+// What was cached from an earlier database is wrong.
+if (isNew) await cache.clear()
 
 const server = app.listen(Number(process.env.PORT ?? 3000), '127.0.0.1', (error) => {
   if (error) throw error

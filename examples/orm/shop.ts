@@ -2,13 +2,24 @@
  * Reads through the cache, and writes that invalidate it. Each entry has a tag for every row that it shows, so a write
  * names the row that it changed and need not know the pages.
  */
+import { aroundTransaction } from '@mtaio/core'
 import type { Decimal } from 'decimal.js'
+import type { EntityManager } from 'typeorm'
 import { cache } from './cache.js'
-import { products, sellers } from './database.js'
-import type { Product } from './entities.js'
+import { database, products, sellers } from './database.js'
+import { Product } from './entities.js'
 
 /** On entries that a new product changes. */
 const CATALOG = 'catalog'
+
+/** A write that the shop does not allow. */
+export class Refusal extends Error {}
+
+interface ProductPage {
+  title: string
+  price: string
+  moreFromSeller: { name: string; price: string }[]
+}
 
 function tagsOf(product: Product): string[] {
   return [`product:${product.id}`, `seller:${product.seller.id}`]
@@ -23,11 +34,25 @@ export function listProducts(): Promise<Product[]> {
 }
 
 /** That a product does not exist is cached, too, as `null`. */
-export function findProduct(id: number): Promise<Product | null> {
+export function findProduct(id: number, manager: EntityManager = database.manager): Promise<Product | null> {
   return cache.getOrSet(`products/${id}`, async ({ setTags }) => {
-    const [product = null] = await products.find({ where: { id }, relations: { seller: true } })
+    const [product = null] = await manager.find(Product, { where: { id }, relations: { seller: true } })
     setTags(product === null ? [CATALOG] : tagsOf(product))
     return product
+  })
+}
+
+/** Made of both cached reads above. It names no tags: it inherits theirs. */
+export function productPage(id: number): Promise<ProductPage | null> {
+  return cache.getOrSet(`pages/${id}`, async () => {
+    const [product, all] = await Promise.all([findProduct(id), listProducts()])
+    if (product === null) return null
+    const others = all.filter((other) => other.seller.id === product.seller.id && other.id !== id)
+    return {
+      title: `${product.name} by ${product.seller.name}`,
+      price: product.price.toFixed(2),
+      moreFromSeller: others.map(({ name, price }) => ({ name, price: price.toFixed(2) })),
+    }
   })
 }
 
@@ -46,8 +71,12 @@ export async function addProduct(
 // These write first and invalidate then: in the other order, a read in between would cache the old row again.
 // They return whether the row exists. None of them changes a cached entity, which other requests may share.
 
-export async function setPrice(id: number, price: Decimal): Promise<boolean> {
-  const { affected } = await products.update(id, { price })
+export async function setPrice(
+  id: number,
+  price: Decimal,
+  manager: EntityManager = database.manager,
+): Promise<boolean> {
+  const { affected } = await manager.update(Product, id, { price })
   await cache.deleteByTag(`product:${id}`)
   return affected === 1
 }
@@ -62,6 +91,25 @@ export async function renameSeller(id: number, name: string): Promise<boolean> {
   const { affected } = await sellers.update(id, { name })
   await cache.deleteByTag(`seller:${id}`)
   return affected === 1
+}
+
+/**
+ * Sets all prices or none, with the same functions as above. Within `aroundTransaction`, `findProduct` asks the database and
+ * caches nothing, and the invalidation of `setPrice` waits until the transaction has ended.
+ *
+ * @throws Refusal if a product does not exist, or would be sold below its cost
+ */
+export function setPrices(prices: readonly { id: number; price: Decimal }[]): Promise<void> {
+  return aroundTransaction(cache, () =>
+    database.transaction(async (manager) => {
+      for (const { id, price } of prices) {
+        await setPrice(id, price, manager)
+        const product = await findProduct(id, manager)
+        if (product === null) throw new Refusal(`there is no product ${id}`)
+        if (product.price.lessThan(product.cost)) throw new Refusal(`product ${id} would be sold below its cost`)
+      }
+    }),
+  )
 }
 
 /**
