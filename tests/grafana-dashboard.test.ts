@@ -21,7 +21,7 @@ async function metricsOf(): Promise<Map<string, readonly string[]>> {
   collectCaches(
     {
       cluster: {
-        getStats: () => ({ ...cache.getStats(), degraded: 0, nodes: [node] }),
+        getStats: () => ({ ...cache.getStats(), degraded: 0, mismatches: 0, nodes: [node] }),
         on: (event, listener) => cache.on(event, listener),
       },
     },
