@@ -7,7 +7,7 @@
  */
 import type { Cache, Load, SyncCache } from '../cache.js'
 import { checkFunction, checkOptions, numberOf, type OptionChecks, quoted, valid, warn } from '../checks.js'
-import { setWaitingTimer } from '../clock.js'
+import { setWaitingTimer, systemClock } from '../clock.js'
 import { FOREVER } from '../duration.js'
 import type { CheckedLoading } from '../loading/options.js'
 import { isNotFound, matchesFingerprint } from '../loading/rules.js'
@@ -127,7 +127,7 @@ class Verifier {
 
   async flush(): Promise<void> {
     // The timers of checks keep no process alive.
-    const cancel = setWaitingTimer(this.root.clock, () => undefined, 2 * LOAD_TIMEOUT + PAUSE)
+    const cancel = setWaitingTimer(systemClock, () => undefined, 2 * LOAD_TIMEOUT + PAUSE)
     await Promise.all(this.#checks.values())
     cancel()
   }
