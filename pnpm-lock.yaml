@@ -31,9 +31,6 @@ importers:
       '@mtaio/policies':
         specifier: workspace:*
         version: link:packages/policies
-      papaparse:
-        specifier: ^5.7.2
-        version: 5.7.2
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: 0.18.5
@@ -101,6 +98,9 @@ importers:
       node-cache:
         specifier: 5.1.2
         version: 5.1.2
+      papaparse:
+        specifier: ^5.7.2
+        version: 5.7.2
       prom-client:
         specifier: ^15.1.3
         version: 15.1.3
@@ -249,10 +249,10 @@ importers:
   packages/core:
     dependencies:
       '@mtaio/exceptions':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../exceptions
       '@mtaio/policies':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../policies
     devDependencies:
       '@opentelemetry/api':
@@ -301,10 +301,10 @@ importers:
   packages/decorators:
     dependencies:
       '@mtaio/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@mtaio/exceptions':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../exceptions
     devDependencies:
       '@types/big.js':
@@ -347,17 +347,14 @@ importers:
   packages/distributed:
     dependencies:
       '@mtaio/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@mtaio/exceptions':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../exceptions
       '@mtaio/policies':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../policies
-      papaparse:
-        specifier: ^5.7.2
-        version: 5.7.2
     devDependencies:
       '@keyv/redis':
         specifier: ^5.1.6
@@ -398,6 +395,9 @@ importers:
       msgpackr:
         specifier: ^1.11
         version: 1.12.1
+      papaparse:
+        specifier: ^5.7.2
+        version: 5.7.2
       playwright-core:
         specifier: 1.64.1
         version: 1.64.1
@@ -431,7 +431,7 @@ importers:
   packages/policies:
     dependencies:
       '@mtaio/exceptions':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../exceptions
 
   simulation:

@@ -1,4 +1,4 @@
-# Keeps a pull request open that applies the pending changesets. Merging it publishes the packages to npm.
+# Keeps a pull request open that applies the pending changesets. Merging it publishes the packages to npm, once all tests have passed.
 name: Release
 
 on:
@@ -8,7 +8,13 @@ on:
 concurrency: release
 
 jobs:
+  tests:
+    uses: ./.github/workflows/ci.yml
+    permissions:
+      contents: read
+
   release:
+    needs: tests
     runs-on: ubuntu-latest
     timeout-minutes: 30
     permissions:

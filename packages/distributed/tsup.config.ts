@@ -1,5 +1,8 @@
 import { copyFile } from 'node:fs/promises'
+import { createRequire } from 'node:module'
 import { defineConfig } from 'tsup'
+
+const { resolve } = createRequire(import.meta.url)
 
 export default defineConfig([
   {
@@ -22,6 +25,12 @@ export default defineConfig([
     dts: { compilerOptions: { noCheck: true } },
     clean: ['**/*', '!dashboard/**'],
     treeshake: true,
+    // The command bundles papaparse. Its main file calls `require`, and the shim for that would end up in a chunk that every
+    // entry imports, where the bundlers of applications warn of it.
+    esbuildOptions: (options) => {
+      options.alias = { papaparse: 'papaparse/papaparse.min.js' }
+    },
+    onSuccess: async () => copyFile(resolve('papaparse/LICENSE'), 'dist/papaparse.LICENSE'),
   },
   {
     // The dashboard's page: three files, which need nothing from anywhere else.

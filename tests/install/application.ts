@@ -9,7 +9,7 @@ import { expect, onTestFinished } from 'vitest'
 import { entryPointsOf, readPackages } from '../../scripts/lib/packages.mjs'
 
 export const root = fileURLToPath(new URL('../../', import.meta.url))
-const packages = readPackages(root)
+export const packages = readPackages(root)
 
 /** The scope by which a program imports: `@mtaio/core`, or `mtaio/core`. */
 type Scope = '@mtaio' | 'mtaio'
@@ -106,6 +106,7 @@ export async function expectEveryEntryPoint(project: string, scope: Scope): Prom
 export async function expectCommandToRun(project: string): Promise<void> {
   const mtaio = join(project, 'node_modules/.bin/mtaio')
   expect(await run(project, mtaio, '--version')).toBe(packages[0].manifest.version)
-  writeFileSync(join(project, 'trace.txt'), 'a\nb\na\n')
-  expect(await run(project, mtaio, 'simulate', 'trace.txt', '--policies', 'lru', '--sizes', '2')).toContain('33.3')
+  // Quoted cells need the parser that is bundled into the command.
+  writeFileSync(join(project, 'trace.csv'), 'key,size\n"a,1",1\n"a,2",1\n"a,1",1\n')
+  expect(await run(project, mtaio, 'simulate', 'trace.csv', '--policies', 'lru', '--sizes', '2')).toContain('33.3')
 }

@@ -4,7 +4,6 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, it } from 'vitest'
 import { readPackages } from '../../scripts/lib/packages.mjs'
-import { pnpm } from '../../scripts/lib/run.mjs'
 import {
   emptyProject,
   expectCommandToRun,
@@ -14,6 +13,9 @@ import {
   run,
   temporaryFolder,
 } from './application.js'
+
+/** Users have another version than the one that package.json pins. */
+const OTHER_PNPM = 'pnpm@10.34.7'
 
 /** Commits the files as they are now to a new repository, so that neither history nor a clean checkout is needed. */
 async function repositoryOfWorkingTree() {
@@ -55,11 +57,15 @@ it('with npm, under the names @mtaio/*', async () => {
   }
 }, 900_000)
 
+it('pnpm does not switch to the pinned version, which a mirror without signatures cannot supply', async () => {
+  expect(`pnpm@${await run(root, 'npx', '-y', OTHER_PNPM, '--version')}`).toBe(OTHER_PNPM)
+})
+
 it('with pnpm, under the names mtaio/*', async () => {
   const project = emptyProject()
   const { url, commit } = await repositoryOfWorkingTree()
   writeFileSync(join(project, 'pnpm-workspace.yaml'), `onlyBuiltDependencies:\n  - "mtaio@${url}#${commit}"\n`)
-  await run(project, 'npx', '-y', pnpm, 'add', url)
+  await run(project, 'npx', '-y', OTHER_PNPM, 'add', url)
 
   await expectProgramToRun(project, 'mtaio')
   await expectEveryEntryPoint(project, 'mtaio')
