@@ -1,6 +1,6 @@
 /** TTLs in code that never awaits, under fake timers, and in the units that users mix up. */
 import { mock } from 'node:test'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { runWithCore } from '../../test-support/core-process.js'
 import { TTLCache } from '../index.js'
 import { ManualClock } from '../testing/manual-clock.js'
@@ -8,6 +8,16 @@ import { ManualClock } from '../testing/manual-clock.js'
 function spin(ms: number): void {
   const end = performance.now() + ms
   while (performance.now() < end);
+}
+
+/** Stops the machine's clock. The function that it returns moves the clock without letting the event loop turn. */
+function stopClock(): (ms: number) => void {
+  let now = performance.now()
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now)
+  onTestFinished(() => clock.mockRestore())
+  return (ms) => {
+    now += ms
+  }
 }
 
 describe('in code that never awaits', () => {
@@ -39,11 +49,12 @@ describe('in code that never awaits', () => {
   })
 
   it('a TTL of just under a second is kept, too, and one starts when the value is stored', () => {
+    const advance = stopClock()
     const { sync } = new TTLCache<number>()
     sync.set('k', 1, '700ms')
-    spin(400)
+    advance(400)
     sync.set('later', 1, '700ms')
-    spin(350)
+    advance(350)
     expect([sync.get('k'), sync.get('later')]).toEqual([undefined, 1])
   })
 
@@ -59,11 +70,12 @@ describe('in code that never awaits', () => {
   })
 
   it('a TTL of seconds starts when the value is stored', () => {
+    const advance = stopClock()
     const { sync } = new TTLCache<number>()
     sync.set('before', 1, 30)
-    spin(400)
+    advance(400)
     sync.set('k', 1, 30)
-    expect(sync.ttl('k')).toBeGreaterThan(29.7)
+    expect(sync.ttl('k')).toBeCloseTo(30)
   })
 })
 

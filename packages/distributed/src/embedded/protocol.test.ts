@@ -75,16 +75,22 @@ describe('requests', () => {
     ])
   })
 
-  it('take time for what has come, not again for all parts with each piece', () => {
-    const timeOf = (text: string) => {
-      const bytes = Buffer.from(text)
-      const pieces = Array.from({ length: bytes.length / 200 }, (_, i) => bytes.subarray(200 * i, 200 * i + 200))
-      const start = performance.now()
-      read(pieces)
-      return performance.now() - start
+  it('have the place of each part written once, not again with each piece', () => {
+    const reader = new RequestReader()
+    let writes = 0
+    const set = (starts: number[], i: string, start: number) => {
+      writes++
+      return Reflect.set(starts, i, start)
     }
-    const many = timeOf('*1\r\n$4\r\npart\r\n'.repeat(100_000))
-    expect(timeOf(`*100000\r\n${'$4\r\npart\r\n'.repeat(100_000)}`)).toBeLessThan(5 * many)
+    Object.assign(reader, { starts: new Proxy([], { set }) })
+    const bytes = Buffer.from(`*10000\r\n${'$4\r\npart\r\n'.repeat(10_000)}`)
+    let isWhole = false
+    for (let at = 0; at < bytes.length; at += 200) {
+      reader.push(bytes.subarray(at, at + 200))
+      isWhole = reader.next()
+      reader.keep()
+    }
+    expect([isWhole, reader.count, writes]).toEqual([true, 10_000, 10_000])
   })
 
   it('leave no memory behind when they are read', () => {

@@ -735,9 +735,11 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     await cache.set('k', 1)
     hung.process.kill('SIGSTOP')
     await cache.getOrSet('first', () => 1)
-    const began = performance.now()
+    const timeouts = () => cache.getStats().nodes.reduce((sum, node) => sum + node.timeouts, 0)
+    const before = timeouts()
     for (let i = 0; i < 4; i++) expect(await cache.getOrSet(`later${i}`, () => i)).toBe(i)
-    expect(performance.now() - began).toBeLessThan(2000)
+    // Each load that waited would end in a timeout. A ping in the background may end in one, too.
+    expect(timeouts() - before).toBeLessThan(4)
   })
 
   it('says why a write has too few copies, and does not report a replica as down that serves reads', async () => {

@@ -1,5 +1,5 @@
 import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { at, entryWith, storeStep } from '../../../test-support/records.js'
 import { ScriptedNodes } from '../../../test-support/scripted-nodes.js'
 import { DELETION } from '../format/envelope.js'
@@ -23,14 +23,15 @@ it('still counts the commands under way when a reply was damaged', () => {
   expect(replica.inFlight).toBe(1)
 })
 
-it('takes no longer for each command where tens of thousands wait', async () => {
+it('does not search or shift a list of the commands that wait, for each reply', async () => {
   const { replica, sent } = setUp()
-  const replies = Array.from({ length: 100_000 }, () => replica.request(['PING'], { deadline: 1000 }))
-  const before = process.cpuUsage()
+  const replies = Array.from({ length: 1000 }, () => replica.request(['PING'], { deadline: 1000 }))
+  const spies = (['indexOf', 'splice', 'shift'] as const).map((name) => vi.spyOn(Array.prototype, name))
   for (const { onReply } of sent) onReply('PONG')
+  const calls = spies.map((spy) => spy.mock.calls.length)
+  for (const spy of spies) spy.mockRestore()
   await Promise.all(replies)
-  expect(process.cpuUsage(before).user / 1000).toBeLessThan(2000)
-  expect(replica.inFlight).toBe(0)
+  expect([calls, replica.inFlight]).toEqual([[0, 0, 0], 0])
 })
 
 it('sends sets and deletions of one tick in one command', async () => {
