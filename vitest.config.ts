@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
-import { defineConfig } from 'vitest/config'
+import type { ViteUserConfig } from 'vitest/config'
 import { sqlitePool } from './scripts/lib/sqlite-node.mjs'
+import { filesWithoutIsolation } from './scripts/lib/test-files.mjs'
 
 const source = (path: string) => fileURLToPath(new URL(`./packages/${path}`, import.meta.url))
 
@@ -35,17 +36,31 @@ export const workspaceAlias = {
   '@mtaio/decorators': source('decorators/src/index.ts'),
 }
 
-export default defineConfig({
-  resolve: { alias: workspaceAlias },
-  test: {
-    include: ['**/*.test.ts'],
-    exclude: ['**/{node_modules,dist}/**'],
+/** A function, because tests import this file for its aliases and should not pay for the rest. */
+export default async function config(): Promise<ViteUserConfig> {
+  const resolve = { alias: workspaceAlias }
+  const common = {
     pool: await sqlitePool(),
     setupFiles: ['tests/setup/random-cases.ts'],
-    // Many tests wait for servers and sockets: one worker a core keeps the cores busy.
-    maxWorkers: availableParallelism(),
     // For tests that hang, not for slow machines.
     testTimeout: 300_000,
     hookTimeout: 300_000,
-  },
-})
+  }
+  const shared = filesWithoutIsolation()
+  const deep = '**/*.deep.test.ts'
+  const generated = '**/{node_modules,dist}/**'
+  return {
+    test: {
+      // Many tests wait for servers and sockets: one worker a core keeps the cores busy.
+      maxWorkers: availableParallelism(),
+      projects: [
+        {
+          resolve,
+          test: { ...common, name: 'isolated', include: ['**/*.test.ts'], exclude: [generated, deep, ...shared] },
+        },
+        { resolve, test: { ...common, name: 'shared', include: shared, isolate: false } },
+        { resolve, test: { ...common, name: 'deep', include: [deep], exclude: [generated] } },
+      ],
+    },
+  }
+}

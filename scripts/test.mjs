@@ -9,7 +9,8 @@
 import { accessSync, constants, existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { build, install, isInstalled, run } from './lib/run.mjs'
-import { filesOfDeepRun, runTests } from './lib/tests.mjs'
+import { filesOfDeepRun } from './lib/test-files.mjs'
+import { runTests } from './lib/tests.mjs'
 
 const isDeep = process.argv[2] === '--deep'
 const filters = process.argv.slice(isDeep ? 3 : 2)

@@ -1,11 +1,5 @@
 /** Runs the tests in this process and counts them. */
-import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { basename, join } from 'node:path'
-import { root } from './run.mjs'
-
-const DRAWS_CASES = /fast-check|random-cases/
 
 /**
  * @param {readonly string[]} filters parts of the paths of test files; none runs all
@@ -14,24 +8,10 @@ const DRAWS_CASES = /fast-check|random-cases/
 export async function runTests(filters, { isDeep }) {
   const { startVitest } = await import('vitest/node')
   // Quick tests spend a third of their time waiting for servers, so one more worker than cores keeps the cores busy.
-  const quick = { cliExclude: ['**/*.deep.test.ts'], maxWorkers: availableParallelism() + 1 }
+  const quick = { project: ['isolated', 'shared'], maxWorkers: availableParallelism() + 1 }
   const vitest = await startVitest('test', filters, { watch: false, ...(isDeep ? {} : quick) })
   await vitest.close()
   return countTests(vitest.state.getTestModules(), vitest.state.getUnhandledErrors())
-}
-
-/** @returns {string[]} the deep test files, and the quick ones that draw more random cases in the deep run */
-export function filesOfDeepRun() {
-  const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard', '*.ts'], { cwd: root, encoding: 'utf8' })
-  const paths = listed.split('\n').filter((path) => path !== '' && existsSync(join(root, path)))
-  const textOf = (path) => readFileSync(join(root, path), 'utf8')
-  const helpers = paths
-    .filter((path) => path.includes('/test-support/') && DRAWS_CASES.test(textOf(path)))
-    .map((path) => `/${basename(path, '.ts')}.js`)
-  const drawsCases = (text) => DRAWS_CASES.test(text) || helpers.some((helper) => text.includes(helper))
-  return paths.filter(
-    (path) => path.endsWith('.deep.test.ts') || (path.endsWith('.test.ts') && drawsCases(textOf(path))),
-  )
 }
 
 /** Counts tests. What fails outside of a test counts as one failure: a file that does not load, an unhandled error, no test at all. */
