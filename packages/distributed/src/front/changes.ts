@@ -1,5 +1,5 @@
 /** The calls that change one key depending on what it holds, with their statistics and events. Arguments have been checked. */
-import { sumOf } from '@mtaio/core/engine'
+import { type Fences, sumOf } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { Counter, StoreCall } from '../store/cache-store.js'
 import type { Entries } from './entries.js'
@@ -20,9 +20,11 @@ export class Changes<T> {
   readonly #updateRounds: Rounds<Update<unknown>>
   readonly #incrementRounds: Rounds<Increment>
 
+  /** @param loads - a change of the value breaks them, because a store that is away cannot tell a load that it is out of date */
   constructor(
     private readonly entries: Entries<T>,
     private readonly reporter: Reporter<T>,
+    private readonly loads: Fences,
   ) {
     this.#updates = new Updates(entries)
     this.#updateRounds = new Rounds(entries, (key, updates, call) => this.#updates.apply(key, updates, call))
@@ -44,7 +46,7 @@ export class Changes<T> {
       return true
     }
     const isStored = await this.#update(key, { needsValue: false, tags: options.tags, validation, apply }, call)
-    if (isStored) this.reporter.stored(key, value)
+    if (isStored) this.#stored(key, value)
     return isStored
   }
 
@@ -62,6 +64,7 @@ export class Changes<T> {
 
   /** Deletes a key and returns its value. */
   async take(key: string, call: StoreCall): Promise<T | undefined> {
+    this.entries.checkKey(key)
     const { codec } = this.entries.client.options
     const apply = async (draft: KeyDraft): Promise<T | undefined> => {
       const entry = liveEntryOf(draft)
@@ -69,6 +72,7 @@ export class Changes<T> {
       replaceEntry(draft, undefined)
       return value
     }
+    this.loads.breakKey(key)
     // A value that this client cannot decode is left for a client that can.
     const removesOn = (error: unknown): boolean => error instanceof CacheConnectionError
     const value = await this.#update(key, { needsValue: true, removesOn, apply }, call)
@@ -80,21 +84,28 @@ export class Changes<T> {
   /** Writes the key even if it is absent, so that loads under way are not stored. */
   expire(key: string, call: StoreCall): Promise<boolean> {
     const { entries } = this
+    entries.checkKey(key)
     const apply = (draft: KeyDraft): boolean => {
       const wasLive = liveEntryOf(draft) !== undefined
       const stale = draft.entry && expired(draft.entry, draft.staleSince, entries.now())
       replaceEntry(draft, stale, stale?.expiresAt)
       return wasLive
     }
+    this.loads.breakKey(key)
     return this.#update(key, { needsValue: true, removesOn: () => true, apply }, call)
   }
 
   /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */
   increment(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
     return this.#incrementRounds.run(key, { by, ttlMs, usesEntry: true }, call, (counter: Counter) => {
-      this.reporter.stored(key, counter.value as T)
+      this.#stored(key, counter.value as T)
       return counter
     })
+  }
+
+  #stored(key: string, value: T): void {
+    this.loads.breakKey(key)
+    this.reporter.stored(key, value)
   }
 
   #update<R>(key: string, update: Update<R>, call: StoreCall): Promise<R> {

@@ -69,7 +69,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
 }
 
 /** Takes one turn for all keys of the transaction. */
-function commit<T>({ entries }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
+function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
   const { reads, writes } = changes
   const keys = [...new Set([...reads.keys(), ...writes.keys()])]
   const tags = new Set([
@@ -77,8 +77,17 @@ function commit<T>({ entries }: NamespaceState<T>, changes: Changes<T>, call: St
     ...[...writes.values()].flatMap((write) => (write.kind === 'set' ? (write.options.tags ?? []) : [])),
   ])
   const replaced = [...writes].filter(([, { kind }]) => kind !== 'touch').map(([key]) => key)
-  const toDiscard = (error: unknown): string[] => (mayBeLost(error) ? replaced : [])
-  return entries.run(entries.reserve(keys, { tags: [...tags] }), call, () => apply(entries, changes, call), toDiscard)
+  // A refused commit stops no load, so the fences are broken only once the old values are known to be gone.
+  const breakLoads = (): void => {
+    for (const key of replaced) loads.fences.breakKey(key)
+  }
+  const toDiscard = (error: unknown): string[] => {
+    if (!mayBeLost(error)) return []
+    breakLoads()
+    return replaced
+  }
+  const run = (): Promise<void> => apply(entries, changes, call).then(breakLoads)
+  return entries.run(entries.reserve(keys, { tags: [...tags] }), call, run, toDiscard)
 }
 
 /**

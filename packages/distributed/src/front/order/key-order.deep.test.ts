@@ -200,3 +200,20 @@ describe('a change that fails', () => {
     expect(await cache.get('k')).toBe(1)
   })
 })
+
+it.each<[string, (cache: any) => Promise<unknown>]>([
+  ['take', (cache) => cache.take('k')],
+  ['expire', (cache) => cache.expire('k')],
+  ['add', (cache) => cache.add('k', 1)],
+  ['increment', (cache) => cache.increment('k')],
+  ['a commit', (cache) => cache.transaction((txn: any) => txn.set('k', 1))],
+])('after %s, a call in an outage does not get the error of an earlier load', async (_, change) => {
+  let isDown = false
+  const { cache } = openGatedCache(() => (isDown ? Promise.reject(new CacheConnectionError('down')) : undefined))
+  cache.on('error', () => undefined)
+  const options = { errorTtl: '1h' }
+  await expect(cache.getOrSet('k', () => Promise.reject(new Error('old')), options)).rejects.toThrow('old')
+  await change(cache)
+  isDown = true
+  expect(await cache.getOrSet('k', () => 'new', options)).toBe('new')
+})
