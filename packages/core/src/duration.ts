@@ -4,6 +4,8 @@ import { invalid, isKind, numberOf, warn } from './checks.js'
 
 /** A time that never ends. */
 export const FOREVER: number = Number.POSITIVE_INFINITY
+/** The time of what has never happened. */
+export const LONG_AGO: number = Number.NEGATIVE_INFINITY
 
 /** The spellings of each unit, and its milliseconds. A capital `M` is none: some libraries mean months by it. */
 const UNITS: readonly (readonly [RegExp, number])[] = [

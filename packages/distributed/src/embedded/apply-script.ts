@@ -1,5 +1,6 @@
 /** The native twin of `APPLY` in `../redis/format/scripts.ts`, which has the reasons. */
 
+import { FOREVER } from '@mtaio/core/engine'
 import { FORMAT, hasVersion, isTombstone, STAMPS_AT, stampsEnd, VERSION_AT } from '../redis/format/envelope.js'
 import { INVALIDATION_TTL, MAX_EXPIRATIONS, withExpiration } from '../redis/format/marker.js'
 import { Action, Answer, Flag } from '../redis/format/plan.js'
@@ -16,7 +17,6 @@ import {
   stamped,
 } from './plan-run.js'
 
-const FOREVER = Number.POSITIVE_INFINITY
 const PREFIX_LOG_TTL = INVALIDATION_TTL + 60_000
 
 type AddExpiration = typeof withExpiration

@@ -1,5 +1,7 @@
 /** The commands of a node, and how one is run. Replies and errors are those of Redis. */
+
 import { createHash, timingSafeEqual } from 'node:crypto'
+import { FOREVER } from '@mtaio/core/engine'
 import type { NodeEngine } from './engine.js'
 import { matchesGlob } from './glob.js'
 import type { RequestReader } from './protocol.js'
@@ -15,7 +17,6 @@ interface Command {
   readonly run: Run
 }
 
-const NEVER = Number.POSITIVE_INFINITY
 const MAX_INT64 = 2n ** 63n - 1n
 /** Commands and bytes that a client may queue for EXEC. */
 const MAX_QUEUED = 16_384
@@ -232,7 +233,7 @@ function instantOf(request: RequestReader, i: number, unit: Unit, now: number): 
 function write(request: RequestReader, node: NodeEngine, value: number, options: WriteOptions): void {
   const { out } = node
   const { unit, amount, only, keepsTtl } = options
-  let expiresAt = unit === undefined ? NEVER : instantOf(request, amount!, unit, node.now)
+  let expiresAt = unit === undefined ? FOREVER : instantOf(request, amount!, unit, node.now)
   if (Number.isNaN(expiresAt)) return out.error(NOT_AN_INTEGER)
   if (unit !== undefined && request.integer(amount!) <= 0)
     return out.error(`ERR invalid expire time in '${request.text(0).toLowerCase()}' command`)
@@ -246,13 +247,13 @@ function write(request: RequestReader, node: NodeEngine, value: number, options:
 
 function setnx(request: RequestReader, node: NodeEngine): void {
   if (node.find(request, 1) >= 0) node.out.integer(0)
-  else if (node.write(request, 1, request.part(2), NEVER)) node.out.integer(1)
+  else if (node.write(request, 1, request.part(2), FOREVER)) node.out.integer(1)
 }
 
 function mset(request: RequestReader, node: NodeEngine): void {
   if (request.count % 2 === 0) return node.out.error(wrongArity('mset'))
   for (let i = 1; i < request.count; i += 2) {
-    if (!node.write(request, i, request.part(i + 1), NEVER)) return
+    if (!node.write(request, i, request.part(i + 1), FOREVER)) return
   }
   node.out.ok()
 }
@@ -265,7 +266,7 @@ function add(request: RequestReader, node: NodeEngine, by: bigint | undefined, s
   const sum = old + sign * by
   if (sum > MAX_INT64 || sum < -MAX_INT64 - 1n) return out.error('ERR increment or decrement would overflow')
   const value = Buffer.from(String(sum))
-  if (node.write(request, 1, value, slot < 0 ? NEVER : store.expiryOf(slot))) out.integer(sum)
+  if (node.write(request, 1, value, slot < 0 ? FOREVER : store.expiryOf(slot))) out.integer(sum)
 }
 
 function expire(request: RequestReader, node: NodeEngine, unit: Unit): void {
@@ -283,13 +284,13 @@ function expire(request: RequestReader, node: NodeEngine, unit: Unit): void {
 function ttl(request: RequestReader, node: NodeEngine, unit: number): void {
   const slot = node.find(request, 1)
   const left = slot < 0 ? 0 : node.store.expiryOf(slot) - node.now
-  node.out.integer(slot < 0 ? -2 : left === NEVER ? -1 : Math.round(left / unit))
+  node.out.integer(slot < 0 ? -2 : left === FOREVER ? -1 : Math.round(left / unit))
 }
 
 function keys(request: RequestReader, { store, out, now }: NodeEngine): void {
   const pattern = request.part(1)
   const found: Uint8Array[] = []
-  store.scan(0, NEVER, now, (key) => {
+  store.scan(0, FOREVER, now, (key) => {
     if (matchesGlob(pattern, key)) found.push(key)
   })
   out.array(found.length)

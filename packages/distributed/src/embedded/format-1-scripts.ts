@@ -1,4 +1,5 @@
 /** The native equivalents of `../redis/legacy/format-1-scripts.ts`, for clients that write record format 1. */
+import { FOREVER } from '@mtaio/core/engine'
 import { crc32 } from '../codec/crc32.js'
 import { FORMAT, isTombstone, VERSION_AT } from '../redis/format/envelope.js'
 import { compareVersions, newest, timeOf, VERSION_BYTES, type Version } from '../redis/format/version.js'
@@ -6,7 +7,6 @@ import type { NodeEngine } from './engine.js'
 import type { NativeScript } from './native-script.js'
 import type { RequestReader } from './protocol.js'
 
-const NEVER = Number.POSITIVE_INFINITY
 const EXPIRY_AT = 18
 const HEAD_BYTES = 24
 
@@ -57,7 +57,7 @@ function setUnlessNewer(request: RequestReader, keys: number, node: NodeEngine, 
     const envelope = envelopes + i
     if (lengths[envelope] === 0) return true
     const ttl = request.integer(envelopes + records + (hasOneTtl ? 0 : i))
-    const expiresAt = ttl === 0 ? NEVER : node.now + ttl
+    const expiresAt = ttl === 0 ? FOREVER : node.now + ttl
     const key = 3 + timestamps + i
     const value = request.part(envelope)
     const isKnown =
@@ -107,7 +107,7 @@ export const increment: NativeScript = (request, keys, node) => {
 
   let sum = Number(request.text(first + 1))
   const ttl = request.integer(first + 4)
-  let expiresAt = ttl === 0 ? NEVER : node.now + ttl
+  let expiresAt = ttl === 0 ? FOREVER : node.now + ttl
   const ownExpiry = request.integer(first + 3)
   view.setUint16(EXPIRY_AT, Math.floor(ownExpiry / 2 ** 32))
   view.setUint32(EXPIRY_AT + 2, ownExpiry % 2 ** 32)

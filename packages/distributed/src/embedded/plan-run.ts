@@ -1,5 +1,6 @@
 /** One run of a script of record format 2: its plan, its keys and its markers. The native twin of `MARKERS` in `../redis/format/scripts.ts`. */
 
+import { FOREVER } from '@mtaio/core/engine'
 import { decodeMarker, encodeMarker, INVALIDATION_TTL, type Marker } from '../redis/format/marker.js'
 import { Flag } from '../redis/format/plan.js'
 import type { Instant, Version } from '../redis/format/version.js'
@@ -8,7 +9,6 @@ import type { NodeEngine } from './engine.js'
 import type { NativeScript } from './native-script.js'
 import type { RequestReader } from './protocol.js'
 
-const FOREVER = Number.POSITIVE_INFINITY
 const FIRST_KEY = 3
 
 /** A marker while the script runs. */

@@ -8,6 +8,7 @@
  *
  * Reference: S. Rumble et al., "Log-structured Memory for DRAM-based Storage", FAST 2014.
  */
+import { NO_BYTES } from '../redis/format/envelope.js'
 import { copyBytes } from '../redis/transport/resp-writer.js'
 
 /** In the place of a slot: the record is deleted. */
@@ -188,5 +189,4 @@ export class Records {
   }
 }
 
-const NO_BYTES = new Uint8Array(0)
 const NO_WORDS = new Int32Array(0)

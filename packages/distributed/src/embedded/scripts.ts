@@ -2,6 +2,7 @@
  * Scripts that run natively, by their digest: a node has no Lua. Tests compare each with a server that runs the script.
  */
 
+import { FOREVER } from '@mtaio/core/engine'
 import { APPLY, INCREMENT, type VersionedScript } from '../redis/format/scripts.js'
 import { INCREMENT_FORMAT_1, SET_IF_NEWER, SET_IF_NEWEST } from '../redis/legacy/format-1-scripts.js'
 import { apply, applyOf5a49678 } from './apply-script.js'
@@ -9,15 +10,13 @@ import * as format1 from './format-1-scripts.js'
 import { increment } from './increment-script.js'
 import type { NativeScript } from './native-script.js'
 
-const NEVER = Number.POSITIVE_INFINITY
-
 /** rate-limit-redis: counts a hit in a window that argument `windowAt` says, in ms. */
 function hit(windowAt: number, mayRestart: boolean): NativeScript {
   return (request, keys, node) => {
     const { store, out, now } = node
     const slot = node.find(request, 3)
     const window = request.integer(3 + keys + windowAt)
-    const isOpen = slot >= 0 && store.expiryOf(slot) < NEVER
+    const isOpen = slot >= 0 && store.expiryOf(slot) < FOREVER
     const hits = isOpen ? Number(Buffer.from(store.valueOf(slot)).toString('latin1')) + 1 : 1
     if (Number.isNaN(window + hits)) return out.error('ERR value is not an integer or out of range')
     const restarts = !isOpen || (mayRestart && request.text(3 + keys) === '1')
@@ -36,7 +35,7 @@ const hitsOf: NativeScript = (request, _keys, node) => {
   node.out.array(2)
   node.replyValue(slot)
   const left = slot < 0 ? -2 : node.store.expiryOf(slot) - node.now
-  node.out.integer(left === NEVER ? -1 : left)
+  node.out.integer(left === FOREVER ? -1 : left)
 }
 
 function underAllDigests({ sha1, released }: VersionedScript, twin: NativeScript): [string, NativeScript][] {

@@ -6,7 +6,9 @@
  * one at a time. Keys are found through buckets, each a chain of slots. Their number is fixed, so no call has to copy a large
  * table.
  */
+
 import { randomInt } from 'node:crypto'
+import { FOREVER } from '@mtaio/core/engine'
 import { createPolicy, type Policy, type PolicyFactory } from '@mtaio/policies'
 import { timeOf } from '../redis/format/version.js'
 import { Records } from './records.js'
@@ -22,7 +24,6 @@ const OFFSET = 3
 const FREE = -1
 /** Four words more a slot: its bucket, and about what the eviction policy keeps. */
 const PAGE_BYTES = PAGE_SLOTS * (SLOT_WORDS + 4) * 4
-const NEVER = Number.POSITIVE_INFINITY
 /** Bytes of `maxMemory` for each bucket: chains of the smallest entries are a few slots long. */
 const BYTES_PER_BUCKET = 512
 /** A larger table costs more than longer chains: each search would read another page of memory. */
@@ -289,7 +290,7 @@ export class ByteStore {
   }
 
   private makeRoom(entries: number, bytes: number): void {
-    const { maxSize = NEVER, maxMemory } = this.options
+    const { maxSize = FOREVER, maxMemory } = this.options
     while (this.size - this.pinned + entries > maxSize || this.memoryFor(this.records.liveBytes + bytes) > maxMemory) {
       const victim = this.policy.victim()
       if (victim < 0) return

@@ -1,10 +1,11 @@
 /** Store contract: what is written comes back, until it ends or is invalidated. */
+
 import { deepStrictEqual as equal, ok } from 'node:assert'
+import { FOREVER } from '@mtaio/core/engine'
 import { NUMBER } from '../codec/encoded.js'
 import type { StoredEntry } from '../store/cache-store.js'
 import { type StoreChecks, type StoreClient, TTL } from './store-client.js'
 
-const FOREVER = Number.POSITIVE_INFINITY
 const ODD_TEXTS = ['a\0b', 'a\0c', '\x01', '\x010000', "'; --", '%_*?[', '/:', 'ü😀', '\ufeff', '\u{10ffff}', ' ']
 
 /** The fields that have to come back exactly. */

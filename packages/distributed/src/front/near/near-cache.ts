@@ -4,7 +4,7 @@
  * Entries are valid as long as the store reports changes without a gap. After a gap everything is read again.
  */
 import { type Clock, memoryLimit } from '@mtaio/core'
-import { FOREVER, scopes, systemClock } from '@mtaio/core/engine'
+import { FOREVER, LONG_AGO, scopes, systemClock } from '@mtaio/core/engine'
 import {
   type CacheStore,
   type ChangeFeed,
@@ -26,7 +26,6 @@ import type { CheckedNearOptions } from './options.js'
 const VERIFY_INTERVAL = MAX_STALENESS / 4
 /** The checks stop after this many without a read. That is a minute, in which most entries have expired. */
 const MAX_IDLE_CHECKS = 120
-const LONG_AGO = Number.NEGATIVE_INFINITY
 
 export class NearCache implements ChangeListener, NearDependencies {
   period: Period = { completeUntil: LONG_AGO }

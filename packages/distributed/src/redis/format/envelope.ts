@@ -25,8 +25,11 @@
  * The checksum is the CRC-32 of the head, begun from a hash of the key, XOR that of the payload. The head repeats the latter,
  * so that it can be checked and replaced alone. The checksum leaves out the stamps, which the server fills in; a damaged stamp matches no marker.
  */
+
+import { FOREVER } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import { crc32 } from '../../codec/crc32.js'
+import { NUMBER } from '../../codec/encoded.js'
 import type { SlidingExpiry, StoredEntry } from '../../store/cache-store.js'
 import { murmur3 } from './hash.js'
 import { copyVersion, putWord, timeOf, VERSION_BYTES, type Version, wordAt } from './version.js'
@@ -67,7 +70,7 @@ export const MAX_NARROW_TAGS = 255
 export const NO_TAGS: readonly string[] = []
 export const NO_BYTES = new Uint8Array(0)
 /** The codec of counters, which servers add to. */
-export const NUMBER_CODEC = 4
+export const NUMBER_CODEC = NUMBER
 /**
  * How long a server keeps a value at least, ms, expired or not. A short-lived value must outlast the loads and the repeated writes
  * that began before it, or they would store an older one in its place.
@@ -91,7 +94,6 @@ const MINUTE = 60_000
 const CHECKSUM_SEED = 0x6d746131
 /** Formats of our own stay below this: text and other applications' bytes are no newer format. */
 const FIRST_FOREIGN_FORMAT = 0x10
-const FOREVER = Number.POSITIVE_INFINITY
 
 /** What a tombstone holds. */
 export const DELETION: StoredEntry = {

@@ -2,10 +2,10 @@
  * The state of a key space as this client knows it, and how clients agree on it. Each change has a higher generation than the last, and
  * the highest generation on any server wins. No server is in charge, so any client can change the state while others are down.
  */
+import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
-import { LONG_AGO } from './limits.js'
 import { type FormatState, type VersionedState, writeState } from './stored-state.js'
 
 export interface StateEvents {

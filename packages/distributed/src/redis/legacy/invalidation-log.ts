@@ -1,12 +1,12 @@
 /** Remembers a client's invalidations while the key space is not mixed, in case it turns out to be mixed. */
 
+import { LONG_AGO } from '@mtaio/core/engine'
 import { Action } from '../format/plan.js'
 import type { Version } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
 import { timestampWrite } from './format-1-invalidation.js'
 import { Origin } from './format-1-timestamps.js'
-import { LONG_AGO } from './limits.js'
 import { readLastInvalidation, writeLastInvalidation } from './stored-state.js'
 
 /**

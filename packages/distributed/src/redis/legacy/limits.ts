@@ -1,7 +1,5 @@
 /** The times that several parts of the legacy code must agree on. */
 
-export const LONG_AGO = Number.NEGATIVE_INFINITY
-
 /** No client writes format 1 on knowledge that is older than this, ms. `migrate` waits this long before it converts. */
 export const MAX_STATE_AGE = 1000
 

@@ -1,5 +1,6 @@
 /** Scans a server that has no guard for what an old format has left. */
 
+import { LONG_AGO } from '@mtaio/core/engine'
 import { isTombstone } from '../format/envelope.js'
 import { KeySpace, parseKey } from '../format/keys.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
@@ -11,7 +12,6 @@ import { isTransient } from '../transport/errors.js'
 import { type Command, type Reply, textOf } from '../transport/reply.js'
 import { FORMAT_1, isEnvelope } from './format-1-envelope.js'
 import { decodeTimestamp, Origin, originOf, parseTimestampKey } from './format-1-timestamps.js'
-import { LONG_AGO } from './limits.js'
 import { readSurveyProgress, type SurveyProgress, sendInBackground, writeSurveyProgress } from './stored-state.js'
 
 /** The keys that the server looks at for one command: about a millisecond of its time. */

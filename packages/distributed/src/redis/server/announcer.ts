@@ -5,8 +5,10 @@
  * subscription once that key has existed for `NOTICE`, and starts empty if the key has been away. So a writer that cannot
  * publish deletes the key.
  */
+
 import { createHash } from 'node:crypto'
 import type { Clock } from '@mtaio/core'
+import { LONG_AGO } from '@mtaio/core/engine'
 import { channelOf, listenersKeyOf } from '../format/keys.js'
 import type { Script } from '../format/scripts.js'
 import { isTransient } from '../transport/errors.js'
@@ -20,7 +22,6 @@ export const NOTICE = 1000
 /** How long a write waits to learn whether anyone listens, ms. In a Redis Cluster that key may be on a shard that hangs. */
 const LISTENER_CHECK_TIMEOUT = 100
 const REFUSED_IN_SCRIPT = 'NOPUBLISH'
-const LONG_AGO = Number.NEGATIVE_INFINITY
 
 /** Takes a channel and a message from the end of the arguments. As part of the script, no crash can come between the two. */
 const PUBLISH_FIRST = `do

@@ -10,6 +10,7 @@
  *   with a margin; and an invalidation that this client knew of before the read is always older.
  * - A `deleteByPrefix` counts only if its prefix matches.
  */
+import { NO_BYTES } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import type { Marker, Markers } from '../format/marker.js'
 import { keysOf, type MarkerGroup, type StepFence } from '../format/plan.js'
@@ -25,7 +26,6 @@ export const UNCERTAINTY = 500
 /** Characters of the keys of markers whose last invalidation is remembered, and of prefix logs. */
 const MAX_KNOWN_WEIGHT = 1_000_000
 const ITEM_WEIGHT = 100
-const NO_BYTES = new Uint8Array(0)
 
 /** What this client remembers of invalidations. Without it a loaded value may be refused once, and never stored wrongly. */
 export class KnownInvalidations {

@@ -1,12 +1,11 @@
 /** Reports the changes of all clients, from one subscription per server. */
 
+import { LONG_AGO } from '@mtaio/core/engine'
 import type { ChangeFeed, ChangeListener } from '../../store/cache-store.js'
 import { parseKey } from '../format/keys.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
 import { Subscription, type SubscriptionEvents } from './subscription.js'
-
-const LONG_AGO = Number.NEGATIVE_INFINITY
 
 export class RedisFeed implements ChangeFeed, SubscriptionEvents {
   #subscriptions: ReadonlyMap<Replica, Subscription> = new Map()

@@ -6,6 +6,7 @@
  */
 
 import { createHash } from 'node:crypto'
+import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { MAX_STALENESS } from '../../store/cache-store.js'
 import { channelOf, listenersKeyOf } from '../format/keys.js'
@@ -15,8 +16,6 @@ import { UNCERTAINTY } from '../server/fence.js'
 import type { Replica } from '../server/replica.js'
 import { type Command, type Reply, textOf } from '../transport/reply.js'
 import type { PushConnection, SendOptions } from '../transport/transport.js'
-
-const LONG_AGO = Number.NEGATIVE_INFINITY
 
 /** ms */
 const RETRY_AFTER_REFUSAL = 10_000
