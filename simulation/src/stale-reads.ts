@@ -82,6 +82,7 @@ export class ValueHistory {
     if (change.kind === 'delete' && read.endedAt >= change.startedAt + this.#tombstoneLife - this.#skew) return false
     // Without the cache, a caller cannot know what other clients have done to a load that it joins.
     if (read.isDegraded && change.client !== read.client && mayShareLoad(read, source)) return false
+    if (change.isForced && read.staleFor > 0 && this.#wasExpiredAgain(source, change)) return false
     const changes = change.isForced ? this.#rivalsOf(change) : [change]
     return changes.every((each) => each !== undefined && this.#outdates(each, source, read))
   }
@@ -104,6 +105,17 @@ export class ValueHistory {
       }
     }
     return [...rivals]
+  }
+
+  /** A store cannot tell `expire` of a stale entry from the beginning of a later forced load, so the stale value stays. */
+  #wasExpiredAgain(source: Call, forced: Call): boolean {
+    const { caller } = forced.load!
+    const expiries = this.#changes.filter((call) => call.isExpiry && !precedes(call, source))
+    const hasRunOut = source.startedAt + Math.min(source.life, source.sliding) - this.#skew <= forced.startedAt
+    return expiries.some((again) => {
+      if (again.kind !== 'delete' || again.end < caller.start || again.start > caller.end) return false
+      return hasRunOut || expiries.some((first) => first !== again && first.start < again.end)
+    })
   }
 
   #outdates(change: Call, source: Call, read: Call): boolean {
