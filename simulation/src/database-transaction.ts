@@ -1,5 +1,6 @@
 /** `aroundTransaction`: the source changes when the database commits, so the calls inside count as changes that begin then. */
 import { aroundTransaction } from '@mtaio/core'
+import { CacheLoadError, CacheSerializationError } from '@mtaio/exceptions'
 import type { Call } from './call.js'
 import { CallerLeft } from './deadlines.js'
 import { LOADING_OPERATIONS } from './loading-operations.js'
@@ -52,9 +53,9 @@ export async function databaseTransaction(actor: Actor, step: Step): Promise<voi
       else await LOADS[inner.operation]!(actor, { ...inner, load: { ...inner.load, isPrivate: true } })
     }
     await actor.sleep(Math.min(step.load.takes, 100))
-    // A change that fails at the end is reported as an event.
+    // A change that fails at the end is reported as an event, as are the failures of other calls' loads.
     stopListening = cache.on('error', (error) => {
-      failure ??= error
+      if (!(error instanceof CacheLoadError || error instanceof CacheSerializationError)) failure ??= error
     })
     changes = deferring.deferred.map((start) => client.begin({ ...start, isOrdered: false, budgets: WALK_BUDGETS }))
     if (step.load.outcome === 'failure') throw rollback
