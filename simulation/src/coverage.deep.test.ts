@@ -4,7 +4,7 @@ import { aroundTransaction, verifyHits } from '@mtaio/core'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import ts from 'typescript'
 import { beforeAll, expect, it, vi } from 'vitest'
-import type { SimulatedClient } from './client.js'
+import type { SimulatedClient } from './deployments/client.js'
 import { simulate } from './index.js'
 
 const used = new Set<string>()

@@ -4,8 +4,8 @@ import { isTombstone } from '../../packages/distributed/src/redis/format/envelop
 import { Action } from '../../packages/distributed/src/redis/format/plan.js'
 import { makeVersion, timeOf, writerOf } from '../../packages/distributed/src/redis/format/version.js'
 import type { Write } from '../../packages/distributed/src/redis/server/format.js'
-import type { Settings, SimulatedClient } from './client.js'
-import type { SimulatedNode } from './node.js'
+import type { Settings, SimulatedClient } from './deployments/client.js'
+import type { SimulatedNode } from './deployments/node.js'
 
 export interface Mutation {
   readonly name: string

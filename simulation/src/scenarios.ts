@@ -1,7 +1,7 @@
 /** The scenarios of histories: settings, calls, and the faults under which each guarantee must hold. */
 import type { GetOrSetOptions } from '@mtaio/core'
-import type { Settings } from './client.js'
-import type { OperationName } from './operations.js'
+import type { OperationName } from './calls/operations.js'
+import type { Settings } from './deployments/client.js'
 
 /**
  * `'regular'`: a read sees the latest completed write or a newer one. `'converging'`: clients agree once all faults have

@@ -5,10 +5,10 @@
  * two events. They share nothing: a seed is the whole of a history.
  */
 import type { Mutation } from './mutations.js'
+import type { Violation } from './rules/violation.js'
 import { SCENARIOS, type Scenario } from './scenarios.js'
 import { SeededRandom } from './seeded-random.js'
 import { SimulationRun } from './simulation-run.js'
-import type { Violation } from './violation.js'
 
 /** Histories side by side. More make a turn cheaper, and the processor's cache colder. */
 const AT_ONCE = 4

@@ -7,8 +7,8 @@ import { APPLY, INCREMENT } from '../../packages/distributed/src/redis/format/sc
 import { versionAt } from '../../packages/distributed/src/redis/format/version.js'
 import { SET_IF_NEWEST } from '../../packages/distributed/src/redis/legacy/format-1-scripts.js'
 import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
-import { type Call, describeCall } from './call.js'
-import type { Step } from './step.js'
+import type { Step } from './calls/step.js'
+import { type Call, describeCall } from './recording/call.js'
 
 const MOST_SHOWN = 60
 const SCRIPTS = new Map([

@@ -1,13 +1,13 @@
 /** A simulated node: the real engine without a socket, with a clock of its own, that can be down, slow, stopped, emptied or restarted from a snapshot. */
 
-import { hasVersion } from '../../packages/distributed/src/redis/format/envelope.js'
-import { decodeMarker } from '../../packages/distributed/src/redis/format/marker.js'
-import { slotOf } from '../../packages/distributed/src/redis/format/slot.js'
-import { timeOf } from '../../packages/distributed/src/redis/format/version.js'
-import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
+import { hasVersion } from '../../../packages/distributed/src/redis/format/envelope.js'
+import { decodeMarker } from '../../../packages/distributed/src/redis/format/marker.js'
+import { slotOf } from '../../../packages/distributed/src/redis/format/slot.js'
+import { timeOf } from '../../../packages/distributed/src/redis/format/version.js'
+import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type { VirtualTime } from '../virtual-time.js'
 import { DirectNode } from './direct-node.js'
 import { Process } from './process.js'
-import type { VirtualTime } from './virtual-time.js'
 
 /** Enough for any history, and fast to allocate. */
 const MEMORY = 2 ** 20

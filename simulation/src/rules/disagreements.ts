@@ -1,5 +1,5 @@
 /** Checks that all clients read the same after all faults have ended. */
-import type { Call } from './call.js'
+import type { Call } from '../recording/call.js'
 import type { Violation } from './violation.js'
 
 /** Keys under which the last reads of all clients do not agree, or could not be made. */

@@ -1,22 +1,22 @@
 /** A simulated client process: the real cache, with a date that may be wrong, that can stop and die. */
 
-import { Front } from '../../packages/distributed/src/front/front.js'
-import type { NearCache } from '../../packages/distributed/src/front/near/near-cache.js'
-import { assemble } from '../../packages/distributed/src/redis/cache/assemble.js'
-import type { ClusterCache } from '../../packages/distributed/src/redis/cache/distributed-cache.js'
+import { Front } from '../../../packages/distributed/src/front/front.js'
+import type { NearCache } from '../../../packages/distributed/src/front/near/near-cache.js'
+import { assemble } from '../../../packages/distributed/src/redis/cache/assemble.js'
+import type { ClusterCache } from '../../../packages/distributed/src/redis/cache/distributed-cache.js'
 import {
   checkDistributedOptions,
   type DistributedCacheOptions,
-} from '../../packages/distributed/src/redis/cache/options.js'
-import { slotOf } from '../../packages/distributed/src/redis/format/slot.js'
-import type { ReplicaSet } from '../../packages/distributed/src/redis/replicas/replica-set.js'
-import { ClusterClock } from '../../packages/distributed/src/redis/server/cluster-clock.js'
-import { MAX_MISSED_WRITES } from '../../packages/distributed/src/redis/server/missed-writes.js'
-import { COUNTER, KEYS, NAMESPACES } from './keys.js'
+} from '../../../packages/distributed/src/redis/cache/options.js'
+import { slotOf } from '../../../packages/distributed/src/redis/format/slot.js'
+import type { ReplicaSet } from '../../../packages/distributed/src/redis/replicas/replica-set.js'
+import { ClusterClock } from '../../../packages/distributed/src/redis/server/cluster-clock.js'
+import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/server/missed-writes.js'
+import { COUNTER, KEYS, NAMESPACES } from '../calls/keys.js'
+import type { SeededRandom } from '../seeded-random.js'
+import type { VirtualTime } from '../virtual-time.js'
 import type { SimulatedNetwork } from './network.js'
 import { Process } from './process.js'
-import type { SeededRandom } from './seeded-random.js'
-import type { VirtualTime } from './virtual-time.js'
 
 /** When every history begins, ms since the epoch. */
 export const EPOCH = 1_700_000_000_000

@@ -1,10 +1,11 @@
 /** The calls of all clients in one history and their times, drawn from its seed. */
+
+import type { SeededRandom } from '../seeded-random.js'
 import { INNER_OPERATIONS } from './database-transaction.js'
 import { KEYS, PREFIXES, TAGS } from './keys.js'
 import { PART_OPERATIONS } from './loading-operations.js'
 import type { OperationName } from './operations.js'
 import { LONG_LOAD, type Profile } from './profile.js'
-import type { SeededRandom } from './seeded-random.js'
 import type { Step } from './step.js'
 
 /** The calls that one client makes in one turn. */

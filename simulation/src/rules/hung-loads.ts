@@ -1,6 +1,6 @@
 /** Checks that a load which hangs does not block its key: once its `timeout` is over, the next caller that needs a value starts another. */
 import { CacheLoadError } from '@mtaio/exceptions'
-import { type Call, describeCall, hasSaid } from './call.js'
+import { type Call, describeCall, hasSaid } from '../recording/call.js'
 import { type Tolerances, ValueHistory } from './stale-reads.js'
 import { broken, type Violation } from './violation.js'
 

@@ -1,11 +1,11 @@
 /** The faults of one history and their times, drawn from its seed within the limits of its scenario. */
-import type { Quorums } from '../../packages/distributed/src/redis/server/quorums.js'
+import type { Quorums } from '../../../packages/distributed/src/redis/server/quorums.js'
+import type { Scenario } from '../scenarios.js'
+import type { SeededRandom } from '../seeded-random.js'
 import type { SimulatedClient } from './client.js'
 import type { Fault, Member, Members } from './deployment.js'
 import type { Cut, NetworkConditions, SimulatedNetwork } from './network.js'
 import type { SimulatedNode } from './node.js'
-import type { Scenario } from './scenarios.js'
-import type { SeededRandom } from './seeded-random.js'
 
 /** What the faults of servers are drawn for. */
 export interface Targets {

@@ -1,14 +1,12 @@
 /** Checks that every call ends by its deadline, and fails only with documented errors. */
 import { CacheClosedError, CacheConnectionError, CacheError, CacheTransactionError } from '@mtaio/exceptions'
-import { type Call, describeCall } from './call.js'
-import { isNoRow, SourceError } from './recorded-load.js'
+import { type Call, describeCall } from '../recording/call.js'
+import { CallerLeft } from '../recording/recorded-client.js'
+import { isNoRow, SourceError } from '../recording/recorded-load.js'
 import type { Violation } from './violation.js'
 
 /** A timer may be late by so much in the machine's own terms, ms. */
 const GRACE = 1
-
-/** The reason of the signals that end calls. */
-export class CallerLeft extends Error {}
 
 /** Calls that took longer than their budgets. @param operationTimeout - the budget of one operation, ms */
 export function overdue(calls: readonly Call[], operationTimeout: number): Violation[] {

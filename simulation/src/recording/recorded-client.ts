@@ -19,6 +19,9 @@ const PLAIN: ClientTraits = { lag: 0, loadTime: 0, loading: {}, waitsForWrite: t
 /** A walk over all keys has the time of a call for each page. */
 export const WALK_BUDGETS = 8
 
+/** Why a caller has ended its call: by its signal, or by rolling a transaction back. */
+export class CallerLeft extends Error {}
+
 export class RecordedClient {
   readonly traits: ClientTraits
   /** What the history puts before the keys and tags of this handle: `''`, or a namespace and `/`. */

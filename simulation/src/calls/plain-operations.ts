@@ -1,10 +1,9 @@
 /** The calls that load nothing: how each is made, and what the history records of it. */
 import type { Cache, Transaction } from '@mtaio/core'
 import { CacheKeyError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
-import { type Call, SOME_VALUE } from './call.js'
-import { CallerLeft } from './deadlines.js'
-import { COUNTER, KEYS } from './keys.js'
+import { type Call, SOME_VALUE } from '../recording/call.js'
 import {
+  CallerLeft,
   invalidationsOf,
   msOf,
   nameOf,
@@ -12,8 +11,9 @@ import {
   type RecordedClient,
   WALK_BUDGETS,
   writeOf,
-} from './recorded-client.js'
-import type { CallStart } from './recorder.js'
+} from '../recording/recorded-client.js'
+import type { CallStart } from '../recording/recorder.js'
+import { COUNTER, KEYS } from './keys.js'
 import { type Actor, formOf, keyIn, type Step, valueFor } from './step.js'
 
 /** Never rejects. */

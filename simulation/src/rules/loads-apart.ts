@@ -1,5 +1,5 @@
 /** Checks `singleFlight: 'cluster'`: while one client loads a key, no other one does. */
-import { type Call, describeCall } from './call.js'
+import { type Call, describeCall } from '../recording/call.js'
 import type { Violation } from './violation.js'
 
 /** Loads of one key by two clients at the same time. */

@@ -1,16 +1,16 @@
 /** Simulated servers, their network and their clients. */
-import { repair } from '../../packages/distributed/src/redis/replicas/repair.js'
-import { resolveQuorums } from '../../packages/distributed/src/redis/server/quorums.js'
+import { repair } from '../../../packages/distributed/src/redis/replicas/repair.js'
+import { resolveQuorums } from '../../../packages/distributed/src/redis/server/quorums.js'
+import type { Mutation } from '../mutations.js'
+import type { Scenario } from '../scenarios.js'
+import type { SeededRandom } from '../seeded-random.js'
+import type { Trace } from '../trace.js'
+import type { VirtualTime } from '../virtual-time.js'
 import { EPOCH, type Settings, SimulatedClient } from './client.js'
 import type { Deployment, Fault, Member } from './deployment.js'
 import { drawConditions, drawFaults, SKEW } from './faults.js'
-import type { Mutation } from './mutations.js'
 import { SimulatedNetwork } from './network.js'
 import { SimulatedNode } from './node.js'
-import type { Scenario } from './scenarios.js'
-import type { SeededRandom } from './seeded-random.js'
-import type { Trace } from './trace.js'
-import type { VirtualTime } from './virtual-time.js'
 
 /** Maximum error of the nodes' dates, ms. */
 const NODE_SKEW = 50

@@ -4,15 +4,19 @@
  */
 import type { CancelTimer } from '@mtaio/core'
 import { CacheClosedError, CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
-import { errorOfReply } from '../../packages/distributed/src/redis/transport/errors.js'
-import { type Command, type Reply, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
-import type { ReplyHandler, SendOptions, Transport } from '../../packages/distributed/src/redis/transport/transport.js'
+import { errorOfReply } from '../../../packages/distributed/src/redis/transport/errors.js'
+import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type {
+  ReplyHandler,
+  SendOptions,
+  Transport,
+} from '../../../packages/distributed/src/redis/transport/transport.js'
+import type { SeededRandom } from '../seeded-random.js'
+import type { Trace } from '../trace.js'
+import type { VirtualTime } from '../virtual-time.js'
 import type { SimulatedNode } from './node.js'
 import type { Process } from './process.js'
 import { SimulatedPushConnection } from './push-connection.js'
-import type { SeededRandom } from './seeded-random.js'
-import type { Trace } from './trace.js'
-import type { VirtualTime } from './virtual-time.js'
 
 /** How the network behaves at present. Shares from 0 to 1. */
 export interface NetworkConditions {

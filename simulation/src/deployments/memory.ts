@@ -1,11 +1,11 @@
 /** One cache in memory: the real one, or the reference that the model tests compare all caches with. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import type { ManualClock } from '@mtaio/core/testing'
-import { ReferenceCache } from '../../packages/core/test-support/reference-cache.js'
+import { ReferenceCache } from '../../../packages/core/test-support/reference-cache.js'
+import type { VirtualTime } from '../virtual-time.js'
 import type { Settings } from './client.js'
 import type { Deployment, Fault, Member } from './deployment.js'
 import { Process } from './process.js'
-import type { VirtualTime } from './virtual-time.js'
 
 export class Memory implements Deployment {
   readonly counts = { commands: 0, mishaps: 0 }

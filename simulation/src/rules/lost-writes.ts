@@ -2,7 +2,7 @@
  * Checks that a read finds a value unless something excuses the miss: a removal, the end of a TTL, or a failure. The same holds for the
  * stale value of a reader that takes one. Also checks that atomic calls take turns. O(reads · changes²) per key.
  */
-import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from './call.js'
+import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from '../recording/call.js'
 import { beginningOf, isOlder, mustReflect, precedes } from './order.js'
 import { hits, LONGEST_WAIT, type Tolerances } from './stale-reads.js'
 import { broken, type Violation } from './violation.js'

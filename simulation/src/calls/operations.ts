@@ -1,10 +1,10 @@
 /** Every call that a history can make, and how a client makes several of them without awaiting any. */
 import type { StandardSchema } from '@mtaio/core'
-import type { SharedCache } from '../../packages/distributed/src/front/types.js'
+import type { SharedCache } from '../../../packages/distributed/src/front/types.js'
+import type { RecordedClient } from '../recording/recorded-client.js'
 import { databaseTransaction } from './database-transaction.js'
 import { LOADING_OPERATIONS, signalOf } from './loading-operations.js'
 import { type Operation, PLAIN_OPERATIONS, prepareCommit } from './plain-operations.js'
-import type { RecordedClient } from './recorded-client.js'
 import type { Actor, Step } from './step.js'
 
 const OPERATIONS = { ...PLAIN_OPERATIONS, ...LOADING_OPERATIONS, aroundTransaction: databaseTransaction }

@@ -1,12 +1,12 @@
 /** A node without a socket: commands in, replies out, in the same turn. For simulations and tests. */
 import { lru } from '@mtaio/policies'
-import { runRequest } from '../../packages/distributed/src/embedded/commands.js'
-import { NodeEngine, type NodeEngineOptions } from '../../packages/distributed/src/embedded/engine.js'
-import { RequestReader } from '../../packages/distributed/src/embedded/protocol.js'
-import type { Client } from '../../packages/distributed/src/embedded/tracking.js'
-import type { Command, Reply } from '../../packages/distributed/src/redis/transport/reply.js'
-import { ReplyDecoder } from '../../packages/distributed/src/redis/transport/reply-decoder.js'
-import { RespWriter } from '../../packages/distributed/src/redis/transport/resp-writer.js'
+import { runRequest } from '../../../packages/distributed/src/embedded/commands.js'
+import { NodeEngine, type NodeEngineOptions } from '../../../packages/distributed/src/embedded/engine.js'
+import { RequestReader } from '../../../packages/distributed/src/embedded/protocol.js'
+import type { Client } from '../../../packages/distributed/src/embedded/tracking.js'
+import type { Command, Reply } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { ReplyDecoder } from '../../../packages/distributed/src/redis/transport/reply-decoder.js'
+import { RespWriter } from '../../../packages/distributed/src/redis/transport/resp-writer.js'
 
 /** For all nodes: its buffer is large. */
 const writer = new RespWriter()

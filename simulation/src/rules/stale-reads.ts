@@ -5,7 +5,7 @@
  * read (`order.ts`). This is regularity for several writers (L. Lamport: On interprocess communication, 1986; C. Shao et al.:
  * Multiwriter consistency conditions for shared memory registers, 2011, the weakest of theirs). O(reads · changes) per key.
  */
-import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from './call.js'
+import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from '../recording/call.js'
 import { isOlder, mustReflect, precedes } from './order.js'
 import { broken, type Violation } from './violation.js'
 

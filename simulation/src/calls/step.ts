@@ -1,7 +1,7 @@
 /** One call of a history as data, and the process that makes it. Durations in options are seconds; all others are ms. */
 import type { GetOrSetOptions, SetOptions } from '@mtaio/core'
-import type { RecordedClient } from './recorded-client.js'
-import type { Outcome, ScriptedLoad } from './recorded-load.js'
+import type { RecordedClient } from '../recording/recorded-client.js'
+import type { Outcome, ScriptedLoad } from '../recording/recorded-load.js'
 
 /** How a call reaches the cache, if not directly: by `cache.with` and this option, or by a namespace with a schema. */
 export type View = 'timeout' | 'signal' | 'consistency' | 'schema' | 'async schema'

@@ -1,10 +1,10 @@
 /** The rules, each on the smallest history that breaks it and on one beside it that does not. */
 import { CacheLoadError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
-import { type Call, type CallKind, type LoadFacts, NO_ROW, SOME_VALUE } from './call.js'
+import { type Call, type CallKind, type LoadFacts, NO_ROW, SOME_VALUE } from '../recording/call.js'
+import { HistoryRecorder } from '../recording/recorder.js'
 import { hungLoads } from './hung-loads.js'
 import { lostUpdates, lostWrites } from './lost-writes.js'
-import { HistoryRecorder } from './recorder.js'
 import { staleReads } from './stale-reads.js'
 
 const never = Number.POSITIVE_INFINITY

@@ -1,13 +1,18 @@
 /** The calls that may load, and the decorators: how each is made, and what the history records of it. */
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
-import { scopes } from '../../packages/core/src/scope.js'
-import type { Call } from './call.js'
-import { CallerLeft } from './deadlines.js'
+import { scopes } from '../../../packages/core/src/scope.js'
+import type { Call } from '../recording/call.js'
+import { CallerLeft, invalidationsOf, WALK_BUDGETS, writeOf } from '../recording/recorded-client.js'
+import {
+  type LoadScript,
+  RecordedLoad,
+  recordGetOrSet,
+  type ScriptedLoad,
+  staleWindowOf,
+} from '../recording/recorded-load.js'
+import type { CallStart } from '../recording/recorder.js'
 import type { Operation } from './plain-operations.js'
-import { invalidationsOf, WALK_BUDGETS, writeOf } from './recorded-client.js'
-import { type LoadScript, RecordedLoad, recordGetOrSet, type ScriptedLoad, staleWindowOf } from './recorded-load.js'
-import type { CallStart } from './recorder.js'
 import { type Actor, formOf, isValueOf, type Step, valueFor } from './step.js'
 
 type Reads = Promise<readonly Call[]>

@@ -3,17 +3,17 @@
  * the client noticing.
  */
 import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
-import { errorOfReply } from '../../packages/distributed/src/redis/transport/errors.js'
-import { type Command, ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
+import { errorOfReply } from '../../../packages/distributed/src/redis/transport/errors.js'
+import { type Command, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
 import type {
   PushConnection,
   PushListener,
   ReplyHandler,
   SendOptions,
-} from '../../packages/distributed/src/redis/transport/transport.js'
+} from '../../../packages/distributed/src/redis/transport/transport.js'
+import type { VirtualTime } from '../virtual-time.js'
 import type { SimulatedNode } from './node.js'
 import type { Process } from './process.js'
-import type { VirtualTime } from './virtual-time.js'
 
 /** What the connection goes through. */
 export interface Wire {

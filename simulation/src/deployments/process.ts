@@ -1,6 +1,6 @@
 /** A process that runs timers and receives messages. It can be stopped for a while, and it can die. */
 import type { Clock } from '@mtaio/core'
-import type { VirtualTime } from './virtual-time.js'
+import type { VirtualTime } from '../virtual-time.js'
 
 export class Process {
   private state: 'running' | 'stopped' | 'dead' = 'running'

@@ -1,12 +1,11 @@
 /** `aroundTransaction`: the source changes when the database commits, so the calls inside count as changes that begin then. */
 import { aroundTransaction } from '@mtaio/core'
 import { CacheLoadError, CacheSerializationError } from '@mtaio/exceptions'
-import type { Call } from './call.js'
-import { CallerLeft } from './deadlines.js'
+import type { Call } from '../recording/call.js'
+import { CallerLeft, RecordedClient, WALK_BUDGETS } from '../recording/recorded-client.js'
+import type { CallStart } from '../recording/recorder.js'
 import { LOADING_OPERATIONS } from './loading-operations.js'
 import { type Operation, PLAIN_OPERATIONS } from './plain-operations.js'
-import { RecordedClient, WALK_BUDGETS } from './recorded-client.js'
-import type { CallStart } from './recorder.js'
 import type { Actor, Step } from './step.js'
 
 const { set, setMany, expire, clear, deleteMany, deleteByPrefix, deleteByTag, expireByTag } = PLAIN_OPERATIONS

@@ -3,12 +3,12 @@
  * (A. Groce et al.: Swarm testing, ISSTA 2012). Durations in options are seconds.
  */
 import type { GetOrSetOptions, SetOptions } from '@mtaio/core'
-import type { Settings } from './client.js'
+import type { Settings } from '../deployments/client.js'
+import type { Outcome } from '../recording/recorded-load.js'
+import type { Scenario } from '../scenarios.js'
+import type { SeededRandom } from '../seeded-random.js'
 import { KEYS, NAMESPACES, TAGS } from './keys.js'
 import { OPERATION_NAMES, type OperationName, SCHEMA } from './operations.js'
-import type { Outcome } from './recorded-load.js'
-import type { Scenario } from './scenarios.js'
-import type { SeededRandom } from './seeded-random.js'
 import type { View } from './step.js'
 
 export interface Profile {

@@ -5,7 +5,7 @@
  * The source of truth is in this order, too. Each change of the cache follows a change of the source, and a load reads the source
  * when it begins. So a loaded value is out of date once a change has begun after its load.
  */
-import type { Call } from './call.js'
+import type { Call } from '../recording/call.js'
 
 /** The instant from which a change counts. A forced load replaces what was there when it was called. */
 export function beginningOf(change: Call): number {
