@@ -42,7 +42,7 @@ jobs:
           done
       - uses: changesets/action@v1
         with:
-          version: pnpm exec changeset version
+          version: pnpm run apply-changesets
           publish: pnpm exec changeset publish
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
