@@ -1,5 +1,7 @@
 /** What an invalidation must remove although it fails at first, and what it must leave alone. */
+
 import { describe, expect, it, vi } from 'vitest'
+import { storeOf } from '../../../../test-support/cache-files.js'
 import { FaultProxy } from '../../../../test-support/fault-proxy.js'
 import { openCache } from '../../../../test-support/open-cache.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
@@ -7,6 +9,7 @@ import { command, startOneShardCluster } from '../../../../test-support/redis-to
 import { keysOn } from '../../../../test-support/server-keys.js'
 import { presenceKeyOf } from '../../legacy/format-1-timestamps.js'
 import { MAX_MISSED_WRITES } from '../../server/missed-writes.js'
+import type { RedisStore } from '../../store/redis-store.js'
 
 const PATIENT = { operationTimeout: 20 }
 const eventually = <R>(call: () => Promise<R>) => vi.waitFor(call, { timeout: 60_000, interval: 20 })
@@ -68,34 +71,41 @@ describe.runIf(requireRedis())('a queued change', () => {
     expect([await eventually(() => all.get('user:1')), await eventually(() => all.get('kept'))]).toEqual([undefined, 1])
   })
 
-  const overflowing = Array.from({ length: MAX_MISSED_WRITES + 100 }, (_, i) => `{lost}${i}`)
+  /** Pushes the oldest writes out of the queue. Real calls would take many seconds to fill it. */
+  function overflow(cache: ReturnType<typeof openCache>) {
+    const [{ missedWrites }] = (storeOf(cache) as RedisStore).replicas.all
+    for (let i = 0; i < MAX_MISSED_WRITES; i++)
+      missedWrites.add({ id: `mtaio:{lost}${i}`, send: async () => undefined })
+  }
 
   it('that the queue has no room for costs its slot of a Redis Cluster, and no other', async () => {
     const { masters } = await startOneShardCluster()
     const a = await openImpatient(masters)
     const b = openCache(masters, PATIENT)
     await b.setMany([
-      [overflowing[0], 'old'],
+      ['{lost}key', 'old'],
       ['kept', 'old'],
     ])
     await command(masters[0], 'CLUSTER', 'DELSLOTS', Number(await command(masters[0], 'CLUSTER', 'KEYSLOT', 'lost')))
-    await expect(a.deleteMany(overflowing)).rejects.toThrow()
+    await expect(a.delete('{lost}key')).rejects.toThrow()
+    overflow(a)
     await command(masters[0], 'CLUSTER', 'ADDSLOTS', Number(await command(masters[0], 'CLUSTER', 'KEYSLOT', 'lost')))
-    expect(await eventually(() => a.get(overflowing[0]))).toBeUndefined()
+    expect(await eventually(() => a.get('{lost}key'))).toBeUndefined()
     expect(await eventually(() => b.get('kept'))).toBe('old')
-  }, 120_000)
+  })
 
   it('that the queue has no room for is made up for while old clients are about', async () => {
     const { server, proxy, cut, restore } = await startBehindProxy()
     await command(server, 'SET', presenceKeyOf('mtaio'), 'old client')
     const [a, b] = [await openImpatient([proxy]), openCache([server], PATIENT)]
-    await b.set(overflowing[0], 'old')
-    expect(await command(server, 'GETRANGE', `mtaio:${overflowing[0]}`, 0, 0)).toEqual(Buffer.of(1))
+    await b.set('{lost}key', 'old')
+    expect(await command(server, 'GETRANGE', 'mtaio:{lost}key', 0, 0)).toEqual(Uint8Array.of(1))
     cut()
-    await expect(a.deleteMany(overflowing)).rejects.toThrow()
+    await expect(a.delete('{lost}key')).rejects.toThrow()
+    overflow(a)
     restore()
-    expect(await eventually(() => a.get(overflowing[0]))).toBeUndefined()
-  }, 120_000)
+    expect(await eventually(() => a.get('{lost}key'))).toBeUndefined()
+  })
 })
 
 describe.runIf(requireRedis())('a cache whose name begins with that of another', () => {
