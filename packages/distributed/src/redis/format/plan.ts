@@ -11,7 +11,7 @@
  *   steps   u8 action, u8 flags, f64 TTL, u32 group; the expected version if `EXPECTS`; if `FENCED`, f64 sequence and a stamp for each
  *           marker of the group
  */
-import { allocate, DELETION, encodeRecord } from './envelope.js'
+import { allocate, DELETION, encodeRecord, NO_TAGS } from './envelope.js'
 import { spareOf } from './keys.js'
 import { instantOf, makeVersion, VERSION_BYTES, type Version } from './version.js'
 
@@ -85,8 +85,7 @@ export interface MarkerGroup {
   readonly watched: readonly string[]
 }
 
-const NONE: readonly string[] = []
-export const NO_MARKERS: MarkerGroup = { spaces: NONE, tags: NONE, watched: NONE }
+export const NO_MARKERS: MarkerGroup = { spaces: NO_TAGS, tags: NO_TAGS, watched: NO_TAGS }
 
 /** What a read saw on one server. */
 export interface StepFence {

@@ -76,7 +76,7 @@ export class Counters {
     else if (this.#waiting.get(key) === waiting) this.#waiting.delete(key)
   }
 
-  /** @returns `undefined` where the value is not a plain number, and nothing was changed */
+  /** @returns `undefined` if the value is not a plain number, and nothing was changed */
   #send(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
     const { replicas } = this
     const { space, key, name } = request
@@ -99,7 +99,7 @@ export class Counters {
           throw new CacheConnectionError(text, facts)
         }
         if (answer.kind !== 'missing') continue
-        // It may have lost a number that others have. Reading all copies restores that.
+        // The replica may have lost a number that others have. Reading all copies restores that.
         await compareCopies(replicas, space, name, call)
         mayStart = true
       }

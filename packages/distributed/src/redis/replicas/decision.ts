@@ -22,7 +22,7 @@ export interface DecisionRequest {
   readonly deciders?: readonly Replica[] | undefined
 }
 
-/** The outcome of each write, if one of them is in conflict; `undefined` where everything was written. */
+/** The outcome of each write, if one of them is in conflict; `undefined` if everything was written. */
 export type Conflicts = readonly WriteOutcome[] | undefined
 
 /** @throws CacheTransactionError `'UNKNOWN_OUTCOME'` if the answer was lost and no replica shows the outcome */
@@ -104,7 +104,7 @@ export async function runExclusively<R>(
         if (locked.length === majority) return await run(locked)
       }
     } finally {
-      // Also where the answer was lost, or is on its way. The lock of another client stays.
+      // The lock is also released on replicas whose answer was lost, or is on its way. The lock of another client stays.
       for (const replica of asked) void replica.storeOrQueue(() => removalOf(replicas, lock, version, NO_VERSION))
     }
     if (conflicts === undefined) {

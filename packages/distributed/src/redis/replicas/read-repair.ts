@@ -45,7 +45,7 @@ function replaceOlder(replicas: ReplicaSet, entry: Entry, found: Found, copy: Co
     replicas.repairs++
     void server.storeOrQueue(() => deletionOf(replicas, key, record.version))
   } else if (canCopy(found)) {
-    // Where there was no value, one may have been loaded and taken back since.
+    // If there was no value, one may have been loaded and taken back since.
     const isEmpty = old === undefined || isTombstone(old)
     sendCopy(replicas, entry, found, server, isEmpty ? (old ? copyVersion(old, VERSION_AT) : NO_VERSION) : undefined)
   } else if (old !== undefined && !isTombstone(old)) {

@@ -40,9 +40,9 @@ export interface ReadRequest {
   readonly key: string
   /** Tags whose markers are read with the record. Those of its other tags take a second round trip. */
   readonly tags?: readonly string[] | undefined
-  /** Leaves the payload on the server, where the format allows it. */
+  /** Leaves the payload on the server, if the format allows it. */
   readonly isHeadOnly?: boolean | undefined
-  /** Fails where a marker cannot be reached, instead of finding no entry. */
+  /** Fails if a marker cannot be reached, instead of finding no entry. */
   readonly mustKnow?: boolean | undefined
   /** Asks this server alone. */
   readonly from?: Replica | undefined
@@ -213,7 +213,7 @@ class QuorumRead implements Fetch {
       if (isEnough && !this.#candidates.slice(0, this.#next).some(isAwaited)) this.#judge(true)
       return
     }
-    // A replica that has just failed may have the value, so the read tries it again. One that is catching up soon answers.
+    // A replica that has just failed may have the value, so the read tries it again. A replica that is catching up soon answers.
     const isShown = !this.#needsAll && this.#copies.some(showsRecord)
     const isCatchingUp = [...(this.#errors?.values() ?? [])].some(({ code }) => code === 'CATCHING_UP')
     const isSettled = isCatchingUp ? isShown && answers >= quorums.read : isShown || this.#rounds > 0

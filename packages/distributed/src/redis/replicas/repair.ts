@@ -68,7 +68,7 @@ async function moveHome(replicas: ReplicaSet, from: Replica, space: KeySpace, na
     const errors = await Promise.all(
       replicas.routing.routeOf(name).owners.map((owner) => (owner.isUp ? owner.store(make) : owner.failure)),
     )
-    // Where an owner has not received it, this may be the only copy.
+    // If an owner has not received the record, this may be the only copy.
     if (errors.some((error) => error !== undefined)) return false
   }
   return (await from.store(() => removalOf(replicas, key, version))) === undefined

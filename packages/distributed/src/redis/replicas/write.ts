@@ -4,9 +4,9 @@
  *
  * - There is a newer record, or a marker with a newer invalidation: clocks differ, or another client writes at the same time. The
  *   record gets a version past that one and is sent again, unless the write is conditional.
- * - A loaded value is refused by one replica: others that lack the reason, such as one that restarted empty, have stored it. It is
- *   removed there.
- * - A replica is down or slow: another server takes its place (`'sloppy'`), and this client keeps a hint for it.
+ * - A loaded value is refused by one replica: others that lack the reason, such as one that restarted empty, have stored it. The value
+ *   is removed there.
+ * - A replica is down or slow: another server takes its place (`'sloppy'`), and this client queues the write as missed.
  */
 
 import type { CacheError } from '@mtaio/exceptions'
@@ -31,7 +31,7 @@ import { pauseBeforeRetry } from './retry.js'
 
 export interface WriteRequest {
   /**
-   * - `'set'` replaces whatever is older, and takes a newer version where it has to.
+   * - `'set'` replaces whatever is older, and takes a newer version if it has to.
    * - `'change'` has an expected version, and fails on any conflict.
    * - `'fill'` is the same for a loaded value, which is taken back where it was stored if one replica refuses it.
    * - `'copy'` spreads a record that one replica has stored. A newer record or invalidation counts as stored.
@@ -92,7 +92,7 @@ class QuorumWrite implements WriteHandler {
   #passed: readonly Replica[] | undefined
   #isPartial = false
   #isImmortal = false
-  /** `'settled'`: the caller has its answer, and replicas that fail later get hints. `'replaced'`: it was refused or is sent anew. */
+  /** `'settled'`: the caller has its answer, and the write is queued for replicas that fail later. `'replaced'`: the write was refused or is sent anew. */
   #state: 'open' | 'settled' | 'replaced' = 'open'
   /** Whether a loaded value is sent again with another version. */
   #hasSuccessor = false
@@ -121,7 +121,7 @@ class QuorumWrite implements WriteHandler {
     this.#next = 0
     const needed = this.call.quorums.isStrict ? this.#needed : 1
     for (let i = this.#stored.length; i < this.#owners.length; i++) {
-      // One that is down gets a hint instead, unless it is needed.
+      // For a replica that is down the write is queued instead, unless the quorum needs that replica.
       if (i >= needed && this.#targets[this.#next]?.isUp === false) break
       this.#sendNext()
     }
@@ -143,7 +143,7 @@ class QuorumWrite implements WriteHandler {
 
   onWriteError(replica: Replica, error: CacheError): void {
     this.#pending.splice(this.#pending.indexOf(replica), 1)
-    // It may have been stored all the same.
+    // The replica may have stored the record all the same.
     if (this.#state === 'replaced') return this.#takeBack(replica)
     if (this.#state === 'settled') return this.#queueFor(replica)
     this.#errors = new Map(this.#errors).set(replica.id, error)
@@ -172,7 +172,7 @@ class QuorumWrite implements WriteHandler {
       // What the server has stamped since its first answer was written during this call.
       return kind === 'invalidation' && this.#passed?.includes(replica) === true
     }
-    // This client has invalidated it by a later call, and the record has replaced the older one all the same.
+    // A concurrent call of this client has invalidated the record, which has replaced the older one all the same.
     return kind === 'set' && outcome.kind === 'older' && outcome.writer === this.replicas.time.writer
   }
 
@@ -190,7 +190,7 @@ class QuorumWrite implements WriteHandler {
     if (outcome.kind === 'format-changed' && request.kind === 'copy') return this.#end('stored')
     // The invalidation happened before our read, so the loaded value is valid. Retry with a newer version.
     this.#hasSuccessor = request.kind === 'fill' && outcome.kind === 'older' && !isLast
-    // Any of them may have stored it in an earlier round.
+    // Any target may have stored the value in an earlier round.
     for (const each of this.#targets) {
       if (each !== replica && !this.#pending.includes(each)) this.#takeBack(each)
     }
@@ -225,7 +225,7 @@ class QuorumWrite implements WriteHandler {
     void replica.storeOrQueue(() => removalOf(replicas, key, version, NO_VERSION))
     // A deletion that is newer than before would refuse the next version, too.
     if (this.#hasSuccessor) return
-    // The deletion that it has replaced comes back: older values may still be on their way. It is newer than before, so that
+    // The tombstone that the value has replaced comes back, because older values may still be on their way. Its version is newer, so that
     // read repairs under way do not bring the loaded value again.
     const expected = request.isNew ? this.write.expected! : NO_VERSION
     void replica.store(() => deletionOf(replicas, key, successorOf(expected, 0), expected))
@@ -265,7 +265,7 @@ class QuorumWrite implements WriteHandler {
   #settle(): void {
     this.#state = 'settled'
     if (this.#stored.length < this.#owners.length || this.#targets.length > this.#owners.length) {
-      // Where it is still under way, a failure is noticed later. But owners that others stand in for may be read before it arrives.
+      // If the write is still under way, its failure is noticed later. But an owner that a fallback stands in for may be read before then.
       const isComplete = this.#stored.every((replica) => this.#owners.includes(replica))
       for (const owner of this.#owners) {
         if (!isComplete || !owner.isUp || !this.#pending.includes(owner)) this.#queueFor(owner)
@@ -293,8 +293,8 @@ class QuorumWrite implements WriteHandler {
 }
 
 /**
- * Keeps the news of a write for a replica. When it has arrived the copies are compared, which brings the value. In a function of its
- * own, a hint keeps no write in memory.
+ * Keeps the news of a write for a replica. When the news has arrived the copies are compared, which brings the value. In a function of its
+ * own, the queued closure keeps no value in memory.
  *
  * @param fallbacks - the servers that may have stood in for the replica
  */

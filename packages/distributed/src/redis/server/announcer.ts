@@ -1,7 +1,7 @@
 /**
  * Publishes the keys that this client changes on a server, for near caches that the server refuses client tracking.
  *
- * Only while there is such a near cache: it keeps a key on the server, which writers look for twice a second. It trusts its
+ * Writers publish only while such a near cache keeps a key on the server, which they look for twice a second. The near cache trusts its
  * subscription once that key has existed for `NOTICE`, and starts empty if the key has been away. So a writer that cannot
  * publish deletes the key.
  */
@@ -11,6 +11,7 @@ import type { Clock } from '@mtaio/core'
 import { LONG_AGO } from '@mtaio/core/engine'
 import { channelOf, listenersKeyOf } from '../format/keys.js'
 import type { Script } from '../format/scripts.js'
+import { LONG_AGO } from '../format/version.js'
 import { isTransient } from '../transport/errors.js'
 import { type Command, textOf } from '../transport/reply.js'
 import type { Answer, SendOptions } from '../transport/transport.js'

@@ -6,7 +6,7 @@
  *
  * - A marker that the read has seen must be the same, and not invalidated since.
  * - A load may name its tags at its end. Their markers were not read, but the server numbers its invalidations, and the read has seen
- *   the last number. Where it has not (another shard of a Redis Cluster, or another replica), the time of the invalidation decides,
+ *   the last number. If the read has not (another shard of a Redis Cluster, or another replica), the time of the invalidation decides,
  *   with a margin; and an invalidation that this client knew of before the read is always older.
  * - A `deleteByPrefix` counts only if its prefix matches.
  */
@@ -45,7 +45,7 @@ export class KnownInvalidations {
     return known !== undefined && known.order <= learned ? known.instant : 0
   }
 
-  /** The namespace's log on a server, with at least the item `latest`. One that cannot be read counts as lost. */
+  /** The namespace's log on a server, with at least the item `latest`. A log that cannot be read counts as lost. */
   prefixLogOn(server: RemoteServer, space: KeySpace, latest: number, deadline: number): Promise<PrefixLog> {
     const id = `${server.id} ${space.path}`
     const known = this.#logs.get(id)

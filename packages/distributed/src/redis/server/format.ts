@@ -41,9 +41,9 @@ export type WriteOutcome =
   | { readonly kind: 'done'; readonly isImmortal?: boolean; readonly number?: number; readonly markers?: Markers }
   /** The key holds a newer record. For an invalidation, which is applied all the same: its marker has stamped one. */
   | { readonly kind: 'newer'; readonly version: Version }
-  /** One of its markers was invalidated after its version, by the client `writer` where that is known. */
+  /** One of its markers was invalidated after its version, by the client `writer` if that is known. */
   | { readonly kind: 'older'; readonly version: Version; readonly writer?: number }
-  /** Its fence has refused it. */
+  /** The write's fence has refused it. */
   | { readonly kind: 'invalidated' }
   /** There is no record to patch. */
   | { readonly kind: 'missing' }
@@ -89,7 +89,7 @@ export interface RecordFormat {
   canPatch(record: StoredRecord): boolean
   /** The markers of namespaces that will stamp a value that is loaded now. */
   markersForLoad(space: KeySpace, key: string): readonly string[]
-  /** The keys that are read with every entry of a namespace. The same array each time, where that is possible. */
+  /** The keys that are read with every entry of a namespace. Returns the same array each time, if possible. */
   keysToRead(space: KeySpace, key: string): readonly string[]
   tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[]
   /** @param values - of `keys`, and perhaps more after them */

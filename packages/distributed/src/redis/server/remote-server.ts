@@ -2,7 +2,7 @@
  * One server as this client sees it: commands to it, whether it answers, and the writes that it missed.
  *
  * A server is down when it refuses a connection, or when nothing has come back for a while, and it is up again with its next
- * answer. Commands go to servers that are down only where the others do not suffice, so a wrong guess costs only time.
+ * answer. Commands go to servers that are down only if the others do not suffice, so a wrong guess costs only time.
  */
 
 import type { CancelTimer, Clock } from '@mtaio/core'
@@ -24,7 +24,7 @@ import { TimeCheck } from './time-check.js'
 export interface ServerDependencies {
   readonly transport: Transport
   readonly clock: Required<Clock>
-  /** Its `clock` is the machine's own, which goes on while the process is frozen. */
+  /** `time.clock` is the machine's own, which goes on while the process is frozen. */
   readonly time: ClusterClock
   readonly layouts: { readonly current: KeyLayout }
   /** What all keys of the cache start with. */
@@ -57,11 +57,11 @@ export type { Answer }
 
 export class RemoteServer {
   isUp = true
-  /** A hash of the server's run id; 0 where it is not known or not needed. */
+  /** A hash of the server's run id; 0 if that is not known or not needed. */
   run = 0
-  /** Whether it takes large records under a key of their own, and moves them. */
+  /** Whether the server takes large records under a key of their own, and moves them. */
   canMove = true
-  /** Only while it is down: since when, ms on the monotonic clock, and why. */
+  /** Only while the server is down: since when, ms on the monotonic clock, and why. */
   downSince = 0
   failure: CacheError | undefined
   errors = 0
@@ -174,7 +174,7 @@ export class RemoteServer {
       slowAt: sentAt + this.#slowAfter(),
       onReply: (reply) => {
         const answeredAt = clock.now()
-        // Throws where the reply was damaged: `onError` follows.
+        // The handler throws if the reply was damaged: `onError` follows.
         handler.onReply(reply)
         ended()
         // A server that is loading its data, or a replica that has lost its primary, answers TIME and INFO and nothing else.
@@ -214,7 +214,7 @@ export class RemoteServer {
     else this.#pingIfDue()
   }
 
-  /** Finds out soon whether the server is down, also where calls are rare. */
+  /** Finds out soon whether the server is down, even if calls are rare. */
   #pingIfDue(): void {
     if (this.deps.clock.now() - this.#pingedAt >= this.#slowAfter()) void this.#ping()
   }
@@ -250,7 +250,7 @@ export class RemoteServer {
       this.isUp = false
       this.missedWrites.failure = undefined
       this.downSince = this.deps.clock.now()
-      // One that answers pings and no other commands is pinged less and less often.
+      // A server that answers pings and no other commands is pinged less and less often.
       if (this.downSince - this.#upSince > PROBES.cap) this.#probes = 0
       this.deps.onDown(this.id, cause)
       for (const handler of this.#late.keys()) handler.onSlow?.()

@@ -57,19 +57,19 @@ export class Replica extends RemoteServer {
     return quorums.copies > 1 && transport.distinctNodes?.length !== 1
   }
 
-  /** Whether reads are about to be sent to it: one more costs little. */
+  /** True if reads are about to be sent to the server, so that one more costs little. */
   get isGathering(): boolean {
     return this.#batcher.hasReads
   }
 
-  /** Whether its data for a key is up to date. */
+  /** Whether the server's data for a key is up to date. */
   canRead(key: string): boolean {
     const { missedWrites } = this
     if (!this.isUp || !this.restartCheck.isDone) return false
     return missedWrites.size === 0 || !(missedWrites.hasInvalidations || missedWrites.concern(key, NO_TAGS))
   }
 
-  /** Why it must not be asked for the key and these markers yet; `undefined` if it may. Starts what it is waiting for. */
+  /** Why the server must not be asked for the key and these markers yet; `undefined` if it may be. Starts the delivery of what it has missed. */
   refusalOf(key: string | undefined, markers: readonly string[], more = NO_TAGS): CacheError | undefined {
     const { missedWrites } = this
     if (missedWrites.size === 0) return undefined
@@ -146,7 +146,7 @@ export class Replica extends RemoteServer {
     this.scripts.forgetFallbacks()
     this.canMove = true
     this.restartCheck.begin()
-    // One that is down may only accept connections: its first answer starts the delivery.
+    // A server that is down may only accept connections: its first answer starts the delivery.
     if (this.isUp) this.missedWrites.deliver()
   }
 

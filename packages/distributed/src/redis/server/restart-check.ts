@@ -93,7 +93,7 @@ export class RestartCheck {
     return (await server.layout.apply(server, [write], options)).error
   }
 
-  /** Where INFO is forbidden: a server forgets its scripts when it restarts. `SCRIPT FLUSH` then counts as a restart, too. */
+  /** For servers that forbid INFO: a server forgets its scripts when it restarts. `SCRIPT FLUSH` then counts as a restart, too. */
   async #checkScriptCache(marker: string, options: SendOptions): Promise<CacheError | undefined> {
     const name = createHash('sha1').update(marker).digest('hex')
     const text = `-- ${name}\nif ARGV[1] == 'restarted' then redis.call('DEL', KEYS[1], KEYS[2]) end return 1`

@@ -1,6 +1,6 @@
 /**
- * The commit of a transaction. One replica checks what was read and writes everything in one step, or nothing. So all keys of a
- * transaction must be on the same servers, which a hash tag in their names ensures.
+ * The commit of a transaction. One replica checks what was read and writes everything in one step, or nothing. So one script must
+ * reach all keys of a transaction: on several servers, and in a Redis Cluster, a hash tag in their names ensures that.
  */
 
 import { CacheTransactionError } from '@mtaio/exceptions'
