@@ -34,6 +34,7 @@ const STEPS: Readonly<Record<Derivation, { readonly least: number; readonly spre
   'forced-load': { least: 2 ** 24, spread: MAX_SPREAD },
   change: { least: 2 ** 25, spread: MAX_SPREAD },
 }
+export const MAX_COUNTER = 0xffff
 const TAIL_RANGE = 2 ** 48
 /** Older than every version that a clock gives. */
 export const NO_VERSION: Version = new Uint8Array(VERSION_BYTES)
@@ -72,6 +73,11 @@ export function writerOf(version: Version): number {
   return wordAt(version, 8)
 }
 
+/** True if a writer has drawn the version at the time that it shows. Other versions can have been made before their time. */
+export function isOfItsTime(version: Version): boolean {
+  return counterOf(version) === 0 && version[12] === 0 && version[13] === 0
+}
+
 /** Builds a version of its parts; every part must lie in its range. */
 export function makeVersion(time: number, counter: number, writer: number, edition = 0): Version {
   const version = new Uint8Array(VERSION_BYTES)
@@ -98,7 +104,12 @@ export function successorOf(version: Version, random: number, derivation: Deriva
   const sum = tailOf(version) + least + Math.floor(random * spread)
   const counter = counterOf(version) + Math.floor(sum / TAIL_RANGE)
   const tail = sum % TAIL_RANGE
-  return makeVersion(timeOf(version) + (counter >>> 16), counter & 0xffff, Math.floor(tail / 0x1_0000), tail % 0x1_0000)
+  return makeVersion(
+    timeOf(version) + (counter >>> 16),
+    counter & MAX_COUNTER,
+    Math.floor(tail / 0x1_0000),
+    tail % 0x1_0000,
+  )
 }
 
 /** Whether two versions are fills of the same one. */

@@ -10,13 +10,13 @@
 
 import type { Clock } from '@mtaio/core'
 import { RESERVED_MS } from '../format/plan.js'
-import { counterOf, makeVersion, timeOf, type Version } from '../format/version.js'
+import { counterOf, MAX_COUNTER, makeVersion, timeOf, type Version } from '../format/version.js'
 
 /** After so long any new measurement replaces the last one, ms: clients measure once a minute. */
 const MEASUREMENT_LIFE = 50_000
 /** How far versions can be ahead of the shared time, ms: a `clear` goes past those that markers have reserved, with a margin. */
 export const MAX_LEAD = RESERVED_MS + 100
-const MAX_COUNTER = 0xffff
+
 /** The latest time that a version can carry, for the sake of servers' scripts. */
 const MAX_TIME = 2 ** 47 - 1
 
@@ -90,19 +90,23 @@ export class ClusterClock {
 
   /** A version newer than all that this client has drawn or seen. */
   nextVersion(): Version {
-    return this.#draw(Math.max(this.clock.now(), this.#notBefore) + this.#offset)
+    const now = this.clock.now()
+    return now < this.#notBefore ? this.#draw(this.#notBefore + this.#offset, 1) : this.#draw(now + this.#offset, 0)
   }
 
-  /** @param earliest - ms since the epoch */
-  #draw(earliest: number): Version {
+  /**
+   * @param earliest - ms since the epoch
+   * @param firstCounter - 1 for a time that is ahead, so that the counter 0 marks a version as drawn at its own time
+   */
+  #draw(earliest: number, firstCounter: number): Version {
     const time = Math.floor(earliest)
     if (time > this.#time && time <= MAX_TIME) {
       this.#time = time
-      this.#counter = 0
+      this.#counter = firstCounter
     } else if (this.#counter < MAX_COUNTER) this.#counter++
     else {
       this.#time++
-      this.#counter = 0
+      this.#counter = 1
     }
     return makeVersion(this.#time, this.#counter, this.writer)
   }
@@ -112,7 +116,7 @@ export class ClusterClock {
    * of other clients which this one has not seen.
    */
   versionAhead(ahead: number): Version {
-    return this.#draw(this.now() + ahead)
+    return this.#draw(this.now() + ahead, 1)
   }
 
   /** The same before a server has told its time. The result gives the version once one has; this client's later versions are newer. */
@@ -120,6 +124,11 @@ export class ClusterClock {
     const at = this.clock.now() + ahead
     this.#notBefore = Math.max(this.#notBefore, at + 1)
     return () => makeVersion(Math.floor(at + this.#offset), MAX_COUNTER, this.writer)
+  }
+
+  /** The shared time at `at` on the monotonic clock, ms since the epoch. */
+  timeAt(at: number): number {
+    return at + this.#offset
   }
 
   /** Draws only newer versions from now on. @param at - where the version stands in `bytes` */

@@ -7,10 +7,12 @@ import type { Version } from '../format/version.js'
 import { invalidateMarker, type MarkerTarget } from '../replicas/invalidate-marker.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Call } from '../server/call.js'
+import { MAX_LEAD } from '../server/cluster-clock.js'
 import type { InvalidationRequest, Subject } from '../server/invalidation-format.js'
 import type { ClearProgress } from '../server/layout.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
+import { FailedChange } from './failed-change.js'
 import { isOutage } from './outage-queue.js'
 
 /** The tags that are invalidated in one step. Each step gets the timeout of a call. */
@@ -87,13 +89,13 @@ function queueTags(
   tags: readonly string[],
   isExpiry: boolean,
 ): void {
-  const version = versionOfFailure(replicas.time)
-  const deferred = replicas.formats.current.invalidations.defer(space, version)
+  const change = new FailedChange(replicas)
+  const deferred = replicas.formats.current.invalidations.defer(space, change.limit)
   for (const tag of tags) {
     const { id, marker, write } = tagTarget(replicas, space, tag, isExpiry)
     for (const replica of replicas.all) {
       const send = async (): Promise<CacheError | undefined> => {
-        const outcome = await replica.apply(write(version()))
+        const outcome = await change.sendTo(replica, write)
         if ('error' in outcome) return outcome.error
         if (outcome.kind === 'format-changed') return send()
         if (outcome.kind === 'done' && outcome.isImmortal) sweeper.request(space)
@@ -106,7 +108,7 @@ function queueTags(
 }
 
 function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progress: ClearProgress): void {
-  const version = versionOfFailure(replicas.time)
+  const version = versionOfFailure(replicas.time, MAX_LEAD)
   const deferred = replicas.formats.current.invalidations.defer(space, version)
   const concerns = (key: string): boolean => space.contains(key) && !progress.hasReached?.(key)
   for (const replica of replicas.all) {

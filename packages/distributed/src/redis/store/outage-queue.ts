@@ -5,12 +5,11 @@
 
 import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import { KeySpace } from '../format/keys.js'
-import { deletionOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { ClearProgress } from '../server/layout.js'
 import type { Replica } from '../server/replica.js'
-import { versionOfFailure } from '../server/version-of-failure.js'
 import { isTransient } from '../transport/errors.js'
+import { FailedChange } from './failed-change.js'
 
 /** True if a call has failed because the servers are unreachable, and not because they refuse it. */
 export function isOutage(error: unknown): boolean {
@@ -28,9 +27,9 @@ export function queueDeletion(
 ): void {
   if (isOutage(error)) {
     const key = space.keyOf(name)
-    const version = versionOfFailure(replicas.time)
+    const change = new FailedChange(replicas)
     for (const replica of replicas.routing.routeOf(name).owners) {
-      replica.missedWrites.add({ id: key, send: () => replica.store(() => deletionOf(replicas, key, version())) })
+      replica.missedWrites.add({ id: key, send: () => change.deleteOn(replica, key) })
     }
   }
 }

@@ -12,7 +12,6 @@ import { encodePrefix } from '../format/prefix-log.js'
 import { NO_VERSION } from '../format/version.js'
 import { tooFew } from '../replicas/failures.js'
 import { HEAD_BYTES } from '../replicas/read.js'
-import { deletionOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import { firstAnswer } from '../replicas/retry.js'
 import { scan, scanServer } from '../replicas/walk.js'
@@ -20,9 +19,9 @@ import type { Call } from '../server/call.js'
 import { requestHead } from '../server/fetch.js'
 import type { Found } from '../server/found.js'
 import type { Replica } from '../server/replica.js'
-import { versionOfFailure } from '../server/version-of-failure.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
 import { removeEntry } from './deletion.js'
+import { FailedChange } from './failed-change.js'
 import { isOutage } from './outage-queue.js'
 
 export async function deleteByPrefix(
@@ -129,14 +128,14 @@ async function fenceLoadsOn(
   return replicas.layout.forEachMarkerSet(space, call, mark)
 }
 
-/** Queues the deletion for one server, which is scanned when it is back. Entries that are written well after the failure stay. */
+/** Queues the deletion for one server, which is scanned when it is back. Entries that are written after the failure stay. */
 function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix: string): void {
-  const version = versionOfFailure(replicas.time)
+  const change = new FailedChange(replicas)
   const start = space.keyOf(prefix)
   const callNow = (): Call => ({ ...replicas.call(), maxWaitWhileDown: 0 })
   const remove = async (key: string): Promise<void> => {
     if (await belongsToAnotherCache(replica, space, key, callNow())) return
-    const error = await replica.store(() => deletionOf(replicas, key, version()))
+    const error = await change.deleteOn(replica, key)
     if (error !== undefined) throw error
   }
   const send = async (): Promise<CacheError | undefined> => {

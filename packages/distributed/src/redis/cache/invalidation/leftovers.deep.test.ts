@@ -56,6 +56,24 @@ describe.runIf(requireRedis())('a queued change', () => {
     expect(await eventually(() => a.get('key'))).toBeUndefined()
   })
 
+  it('removes a value that was loaded just after a clear, also behind a later entry with its tag', async () => {
+    const { server, proxy, cut, restore } = await startBehindProxy()
+    const [a, b] = [await openImpatient([proxy]), openCache([server], PATIENT)]
+    await b.clear()
+    await b.getOrSetMany(['key', 'tagged'], (keys) => new Map(keys.map((key) => [key, 1])), { tags: ['t'] })
+    cut()
+    const brief = a.with({ timeout: 0.05 })
+    await Promise.allSettled([brief.delete('key'), brief.deleteByTag('t')])
+    await new Promise((resolve) => setTimeout(resolve, 1300))
+    await b.set('later', 1, { tags: ['t'] })
+    restore()
+    expect([...(await eventually(() => a.getMany(['key', 'tagged', 'later']))).values()]).toEqual([
+      undefined,
+      undefined,
+      1,
+    ])
+  })
+
   it('deletes by prefix on a replica that was away, and that alone has the key', async () => {
     const [near, far] = [await startBehindProxy(), await startBehindProxy()]
     const a = await openImpatient([near.proxy, far.proxy], { operationTimeout: 2 })
