@@ -31,6 +31,8 @@ export interface AbsentServer {
   readonly isUp: boolean
   /** Checks later whether it is back. */
   probeSoon(): void
+  /** Returns a promise if something has to be learned before a delivery. It resolves with the error that prevents that. */
+  prepareDelivery?(): Promise<CacheError | undefined> | undefined
   /** The oldest write was dropped. Called once for each attempt to deliver the others; `isRepeated` until one succeeds. */
   onOverflow(isRepeated: boolean): void
   /** Called for each write that is dropped. @param key - of its entry; `undefined` for an invalidation */
@@ -111,8 +113,9 @@ export class MissedWrites {
 
   async #deliverAll(): Promise<void> {
     this.#isDelivering = true
-    let failure: CacheError | undefined
-    do {
+    const preparing = this.server.prepareDelivery?.()
+    let failure = preparing && (await preparing)
+    while (failure === undefined && this.#writes.size > 0) {
       // Invalidations first: they concern more reads. A shard that is down must not hold back the writes of the others.
       const all = [...this.#writes.values()].sort((a, b) => Number(isPlain(a)) - Number(isPlain(b)))
       this.#hasOverflowed = false
@@ -120,7 +123,7 @@ export class MissedWrites {
         const errors = await Promise.all(all.slice(from, from + AT_ONCE).map((write) => this.#send(write)))
         failure ??= errors.find((error) => error !== undefined)
       }
-    } while (failure === undefined && this.#writes.size > 0)
+    }
     this.failure = failure
     this.#isDelivering = false
     if (failure === undefined) this.#hasLostWrites = false

@@ -65,3 +65,13 @@ it('counts a Redis Cluster as down when no master answers, and not without the m
   }
   expect([isUpAfterTimeouts('GET', 'key'), isUpAfterTimeouts('PING')]).toEqual([true, false])
 })
+
+it('delivers what was queued before the first connection only once it knows the time of the server', async () => {
+  const { nodes, replica } = setUp()
+  const sentAt: number[] = []
+  replica.missedWrites.add({ id: 'k', send: async () => void sentAt.push(replica.deps.time.now()) })
+  replica.missedWrites.deliver()
+  for (let round = 0; round < 2; round++) for (const { onReply } of await nodes.take('TIME')) onReply(['1000', '0'])
+  await nodes.take('TIME')
+  expect(sentAt).toEqual([1_000_000])
+})

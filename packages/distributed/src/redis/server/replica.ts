@@ -141,6 +141,15 @@ export class Replica extends RemoteServer {
     })
   }
 
+  /** Writes that were queued before any server had told its time get their versions on delivery, and this machine's date may be wrong. */
+  prepareDelivery(): Promise<CacheError | undefined> | undefined {
+    if (this.deps.time.isKnown) return undefined
+    // If TIME is forbidden, this machine's date has to do.
+    return this.timeCheck
+      .join()
+      .measured.then((error) => (error !== undefined && isTransient(error) ? error : undefined))
+  }
+
   /** A connection was opened: the server may have been away, and may have restarted. */
   connected(): void {
     this.scripts.forgetFallbacks()
