@@ -15,9 +15,6 @@
 export type Version = Uint8Array
 
 export const VERSION_BYTES = 14
-/** Times before and after all others. */
-export const LONG_AGO = Number.NEGATIVE_INFINITY
-export const FOREVER = Number.POSITIVE_INFINITY
 /**
  * What is derived from a version, weakest first: a new lifetime, a loaded value, the start of a forced load, and any other change, such
  * as `expire`.

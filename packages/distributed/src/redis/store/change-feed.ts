@@ -3,7 +3,6 @@
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { ChangeFeed, ChangeListener } from '../../store/cache-store.js'
 import { parseKey } from '../format/keys.js'
-import { LONG_AGO } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Replica } from '../server/replica.js'
 import { Subscription, type SubscriptionEvents } from './subscription.js'
