@@ -24,6 +24,20 @@ export function testOutdatedLoads(open: Open): void {
   })
 
   describe('a forced load', () => {
+    it('wins over an earlier load that ends first', async () => {
+      const { cache, other } = await open()
+      const [early, forced] = [gate(), gate()]
+      const first = cache.getOrSet('k', () => early.wait().then(() => 'old'))
+      await early.reached
+      const second = other.getOrSet('k', () => forced.wait().then(() => 'new'), { force: true })
+      await forced.reached
+      early.open()
+      await first
+      forced.open()
+      await second
+      expect((await other.getEntry('k'))?.value).toBe('new')
+    })
+
     const invalidations: Record<string, (cache: Cache) => Promise<unknown>> = {
       'a tag of its call': (cache) => cache.deleteByTag('early'),
       'a tag that it names late': (cache) => cache.deleteByTag('late'),
