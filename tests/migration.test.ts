@@ -170,13 +170,14 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
     allowStale: staleValuesAreLimited,
     noDeleteOnFetchRejection: staleValuesAreLimited,
     updateAgeOnGet: async () => {
-      const { clock, sync } = cacheOf({ defaultTtl: 10 })
-      sync.set('a', 1)
+      const { clock, sync } = cacheOf()
+      sync.set('a', 1, { sliding: 10, ttl: 20 })
       clock.advance(8000)
       expect(sync.get('a')).toBe(1)
-      expect(sync.touch('a')).toBe(true)
       clock.advance(8000)
       expect(sync.get('a')).toBe(1)
+      clock.advance(8000)
+      expect(sync.get('a')).toBe(undefined)
     },
     'dispose, disposeAfter': async () => {
       const reported: unknown[] = []
@@ -256,7 +257,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       expect(sync.get('a')).toBe(value)
     },
     'deleteOnExpire: false': staleValuesAreLimited,
-    'mget, mset, del([…]), take': manyAtOnce,
+    'mget, mset, del([…]), take': async () => {
+      await manyAtOnce()
+      const { sync } = cacheOf()
+      sync.set('a', 1)
+      expect([sync.take('a'), sync.take('a')]).toEqual([1, undefined])
+    },
     'ttl(key, s), getTtl(key)': async () => {
       const { clock, sync } = cacheOf()
       sync.set('a', 1)
@@ -409,14 +415,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       expect([...sync.keys()]).toEqual(['u'])
     },
     'expire({ key }), expireByTag': async () => {
-      const { clock, cache } = cacheOf<string>()
+      const { cache } = cacheOf<string>()
       await cache.getOrSet('a', () => 'old', { ttl: 60, staleIfError: 60, tags: ['t'] })
       await cache.expireByTag('t')
       expect(await cache.get('a')).toBe(undefined)
       expect(await cache.getOrSet('a', fails, { staleIfError: 60 })).toBe('old')
       await cache.set('b', 'x')
-      await cache.touch('b', '1ms')
-      clock.advance(2)
+      await cache.expire('b')
       expect(await cache.get('b')).toBe(undefined)
     },
     'namespace(name)': namespacesAreApart,

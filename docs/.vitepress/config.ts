@@ -21,7 +21,7 @@ export default defineConfig({
     outline: [2, 3],
     nav: [
       { text: 'Guide', link: '/getting-started' },
-      { text: 'Cluster', link: '/clusters' },
+      { text: 'Redis', link: '/connecting' },
       { text: 'Migrate', link: '/migration' },
       { text: 'API', link: '/api/' },
     ],
