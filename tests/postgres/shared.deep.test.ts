@@ -98,6 +98,7 @@ describe.runIf(CAN_RUN).each(['memory', 'a file', 'Redis', 'a near cache'])('in 
     const tags = db.rows('users', { id: 1 })
     await expect(readName({ cache: tenant, db, errors: [] }, database)).rejects.toThrow('nobody invalidates')
     await expect(tenant.set('name', 'Ada', { tags })).rejects.toThrow(CacheConfigError)
+    await expect(tenant.transaction((staged) => staged.set('name', 'Ada', { tags }))).rejects.toThrow(CacheConfigError)
     await expect(new TTLCache().getOrSet('name', () => 'Ada', { tags })).rejects.toThrow(CacheConfigError)
     await tenant.set('own', 'tags of the application stay free', { tags: ['pg:13'] })
     const gone = await probeBlog(await database.follow(BY_SYNC, tenant))

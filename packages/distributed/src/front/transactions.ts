@@ -4,6 +4,7 @@ import {
   andThen,
   conflictError,
   parseStored,
+  scopes,
   type TransactionBackend,
   type TransactionChanges,
   type TransactionWrite,
@@ -51,6 +52,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
     },
     prepare(key, given, options) {
       client.checkEntryNames(options)
+      scopes.tagGuard?.admits(state.loads, options.tags)
       const payload = entries.encode(key, given)
       const value = codec.asRead(key, given, payload) as T
       const validation = schema && validateValues(schema, codec, [[key, { value: given, encoded: payload, options }]])
