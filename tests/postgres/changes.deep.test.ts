@@ -150,6 +150,10 @@ describe.runIf(HAS_POSTGRES)('what fires no trigger', () => {
       'alter table posts alter title type text using upper(title)',
       'alter table posts add views integer default 7',
       'alter table posts rename title to heading',
+      "create type state as enum ('draft'); alter table posts add state state default 'draft'",
+      "alter type state rename value 'draft' to 'hidden'",
+      'create policy readers on posts using (true)',
+      'alter policy readers on posts using (false)',
       `alter table posts disable trigger user; delete from posts; alter table posts ${again}`,
     ]) {
       await query(sql)
@@ -194,6 +198,9 @@ describe.runIf(HAS_POSTGRES)('what fires no trigger', () => {
       await database.query('update users set name = $1', [name])
       expect(await readName(following, reader)).toBe(name)
     }
+    const gone = await probe(following, { 'stored by set': following.db.table('users') })
+    await database.query('update users set name = null')
+    expect(await gone()).toEqual(['stored by set'])
     expect(following.errors.map((error) => error.message)).toEqual([expect.stringContaining(message)])
   })
 

@@ -3,7 +3,8 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { CacheClosedError } from '@mtaio/core'
+import { CacheClosedError, TTLCache } from '@mtaio/core'
+import { followPostgres } from '@mtaio/core/postgres'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { build } from 'esbuild'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -17,6 +18,7 @@ import {
 import { temporaryFolder } from '../../packages/distributed/test-support/redis-server.js'
 import {
   ALL_FOLLOWED,
+  BLOG_TABLES,
   BY_SYNC,
   type Database,
   eventually,
@@ -156,6 +158,17 @@ describe.runIf(HAS_POSTGRES)('while the database cannot be polled', () => {
     expect(await gone()).toEqual(['user 2'])
   })
 
+  it('nothing is stored on the word of a follower of another database with the same tables', async () => {
+    const [database, other] = [await postgres.open(), await postgres.open()]
+    const { proxy, query } = await throughProxy(database, postgres.server())
+    const following = await database.follow({ ...QUICK, query })
+    await other.follow(BY_SYNC, following.cache)
+    proxy.begin(FAULTS[0])
+    await eventually(() => following.errors.map(({ code }) => code)).toContain('POSTGRES_LAG')
+    await readName(following, database)
+    expect(await following.cache.has('name')).toBe(false)
+  })
+
   it('a process that was frozen serves no followed entry, even before its timers have run', async () => {
     const database = await postgres.open()
     const following = await database.follow(QUICK)
@@ -187,6 +200,23 @@ describe.runIf(HAS_POSTGRES)('a follower', () => {
     expect([await cache.get('name'), await cache.get('late')]).toEqual([undefined, undefined])
     expect(() => db.table('users')).toThrow(CacheClosedError)
     await expect(db.sync()).rejects.toThrow(CacheClosedError)
+  })
+
+  it('loses its place in a database that was made anew from a template', async () => {
+    const server = postgres.server()
+    const { name } = await postgres.open()
+    const disconnect = `select pg_terminate_backend(pid, 60000) from pg_stat_activity where datname = '${name}';`
+    await server.psql(`${disconnect} create database saved template ${name}`)
+    let pool = openPool(server.url(name, 'app'))
+    const query = (text: string, values?: string[]) => pool.query(text, values)
+    await query("update users set name = 'after the copy'")
+    const cache = new TTLCache()
+    const db = await followPostgres(cache, { ...BY_SYNC, tables: BLOG_TABLES, query })
+    onTestFinished(() => db.close())
+    const gone = await probeBlog({ cache, db, errors: [] })
+    await server.psql(`drop database ${name} with (force); create database ${name} template saved`)
+    pool = openPool(server.url(name, 'app'))
+    expect(await gone()).toEqual(ALL_FOLLOWED)
   })
 
   it('ends with its cache', async () => {

@@ -49,6 +49,35 @@ describe.runIf(HAS_POSTGRES)('the SQL', () => {
     expect([await triggers(), await value('select count(*)::integer from posts')]).toEqual([0, 0])
   })
 
+  it('is removed for a table that was renamed, and stays for the one that has its old name', async () => {
+    const { query, value } = await postgres.open()
+    await query(`alter table users rename to people; create table users (id integer);
+      select mtaio.follow('users'); select mtaio.unfollow('people')`)
+    const triggered = "select array(select distinct tgrelid::regclass::text from pg_trigger where tgname like 'mtaio%')"
+    expect((await value(triggered)).sort()).toEqual(['posts', 'users'])
+  })
+
+  it('is removed as its first lines say without a deadlock with a writer, also after a table was dropped', async () => {
+    const { query, value, begin } = await postgres.open()
+    await query('drop table posts')
+    const writer = await begin('select from users for update')
+    const removal = query(/To remove all of it: (.*)/.exec(postgresSetup(BLOG_TABLES))![1]!)
+    await eventually(() => value('select count(*)::integer from pg_locks where not granted')).toBe(1)
+    await Promise.all([writer("update users set name = 'written'; commit"), removal])
+    expect(await value("select to_regnamespace('mtaio')")).toBeNull()
+  })
+
+  it('runs as a member of its first role, and fails no write when that member has lost its rights', async () => {
+    const database = await postgres.open(BLOG, { users: ['id'] })
+    await database.asSuperuser('create role migrator login in role app')
+    const migrate = () => postgres.server().psql(postgresSetup(BLOG_TABLES), database.name, 'migrator')
+    await migrate()
+    await database.asSuperuser('revoke app from migrator')
+    await database.query('delete from posts where id = 10')
+    expect(await database.value('select keys from mtaio.changes')).toContain('id=10')
+    await expect(migrate()).rejects.toThrow('set up by the role app')
+  })
+
   it('needs no rights for writers, and tells a follower which it lacks', async () => {
     const database = await postgres.open()
     await database.asSuperuser('create role "Clerk" login; grant select, update on users to "Clerk"')

@@ -76,6 +76,19 @@ describe.runIf(HAS_POSTGRES)('keys', () => {
     expect(rows('users', { id: ids(501) })).toEqual(table('users'))
   })
 
+  it("give way to the table for a value that an enum lacks, such as an ORM's name for it", async () => {
+    const schema = `${TYPES} create domain temper as mood; create table people (mood mood, temper temper)`
+    const database = await postgres.open(schema, { people: ['mood', 'temper'] })
+    const { rows, table, sync } = (await database.follow()).db
+    for (const column of ['mood', 'temper']) {
+      expect(rows('people', { [column]: ['sad', null] })).toContain(`pg:people:${column}=sad`)
+      expect(rows('people', { [column]: ['sad', 'SAD'] })).toEqual(table('people'))
+    }
+    await database.query("alter type mood add value 'SAD'")
+    await sync()
+    expect(rows('people', { mood: 'SAD' })).toContain('pg:people:mood=SAD')
+  })
+
   it('are refused for what is not followed, and for values without a certain spelling', async () => {
     const { rows, table } = (await (await postgres.open()).follow()).db
     expect(() => table('comments')).toThrow(CacheConfigError)

@@ -14,6 +14,8 @@ export interface TableState {
   readonly fingerprint: string
   /** How its triggers spell the followed columns. */
   readonly spellings: ReadonlyMap<string, Spelling>
+  /** The values of its enum columns. */
+  readonly labels: ReadonlyMap<string, readonly string[]>
   /** Why nothing may be cached from it. */
   readonly problem: Error | undefined
   /** Whether all that is wrong is a partition without triggers. Scheduled jobs add partitions, which must not keep an application from starting. */
@@ -34,14 +36,17 @@ export function catalogOf(tables: readonly Table[], descriptions: readonly (Desc
 function stateOf(table: Table, description: Description | null): TableState {
   if (description === null) {
     const problem = needsFollow(table, 'does not exist (names are case-sensitive)')
-    return { relation: undefined, fingerprint: '', spellings: new Map(), problem, hasNewPartition: false }
+    const none = new Map<string, never>()
+    return { relation: undefined, fingerprint: '', spellings: none, labels: none, problem, hasNewPartition: false }
   }
   const { relation, fingerprint, followed, untriggered } = description
   const ownProblem = problemOf(table, description)
   const [partition] = untriggered
   const hasNewPartition = ownProblem === undefined && partition !== undefined
   const problem = hasNewPartition ? needsFollow(table, `has no triggers on its partition ${partition}`) : ownProblem
-  return { relation, fingerprint, spellings: new Map(Object.entries(followed ?? {})), problem, hasNewPartition }
+  const spellings = new Map(Object.entries(followed ?? {}))
+  const labels = new Map(Object.entries(description.labels ?? {}))
+  return { relation, fingerprint, spellings, labels, problem, hasNewPartition }
 }
 
 function problemOf(table: Table, description: Description): Error | undefined {

@@ -132,7 +132,7 @@ function checkTiming(options: PostgresOptions): Timing {
   return { interval, maxLag }
 }
 
-function tagsOfRows({ name, columns }: Table, { spellings, problem }: TableState, where: RowFilter): string[] {
+function tagsOfRows({ name, columns }: Table, { spellings, labels, problem }: TableState, where: RowFilter): string[] {
   const conditions = isRecord(where) ? Object.entries(where) : []
   if (conditions.length === 0) {
     throw invalid('the rows', 'named by a column, as in { id: 7 } (table() stands for all rows)', where, CacheKeyError)
@@ -143,10 +143,14 @@ function tagsOfRows({ name, columns }: Table, { spellings, problem }: TableState
   }
   // The spelling of keys is not certain then, and the application has to go on.
   if (problem !== undefined) return [tableTag(name)]
-  const keys = conditions.flatMap(([column, given]) => {
+  const cells = conditions.flatMap(([column, given]) => {
     const values: readonly unknown[] = Array.isArray(given) ? given : [given]
-    return values.map((value) => keyOf(name, column, spellings.get(column)!, value))
+    return values.map((value) => ({ column, value }))
   })
-  const distinct = [...new Set(keys)]
-  return distinct.length > MAX_VALUES ? [tableTag(name)] : rowTags(name, distinct)
+  const keys = [...new Set(cells.map(({ column, value }) => keyOf(name, column, spellings.get(column)!, value)))]
+  // No trigger records an ORM's own name for the value of an enum. It is no error, because the value may be new.
+  const hasUnknownLabel = cells.some(
+    ({ column, value }) => value !== null && labels.get(column)?.includes(String(value)) === false,
+  )
+  return hasUnknownLabel || keys.length > MAX_VALUES ? [tableTag(name)] : rowTags(name, keys)
 }

@@ -57,7 +57,10 @@ class FollowedTags implements TagGuard {
       if (!this.#tableTags.has(tag)) continue
       // After `close` it is no mistake: loads may still be under way.
       if (!cache?.everFollowed.get(path)?.has(tag)) throw notFollowed(tag, path)
-      isAdmitted &&= [...cache.registrations].some((each) => each.path === path && isCurrent(each, tag))
+      // Tables of one name in two databases have the same tags, so the entry may depend on any of these followers.
+      const followers = [...cache.registrations].filter((each) => each.path === path && each.tables.has(tag))
+      isAdmitted &&=
+        followers.length > 0 && followers.every(({ tables, follower }) => follower.isCurrent(tables.get(tag)!))
     }
     return isAdmitted
   }
@@ -68,11 +71,6 @@ export function register(namespace: NamespaceName, tables: readonly string[], fo
   scopes.tagGuard ??= new FollowedTags()
   // It may be from the other build of this module, CommonJS or ESM.
   return (scopes.tagGuard as FollowedTags).register(namespace, tables, follower)
-}
-
-function isCurrent({ tables, follower }: Registration, tag: string): boolean {
-  const table = tables.get(tag)
-  return table !== undefined && follower.isCurrent(table)
 }
 
 function notFollowed(tag: string, path: string): CacheConfigError {

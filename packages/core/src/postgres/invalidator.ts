@@ -93,8 +93,10 @@ export class Invalidator {
       this.counts.resets++
       return this.#allTags()
     }
-    return [...this.catalog].flatMap(([table, { relation = '', fingerprint }]) => {
-      if (this.#altered.has(table) || from.fingerprints[table] !== fingerprint) return changedTags(table, null)
+    return [...this.catalog].flatMap(([table, { relation = '', fingerprint, problem }]) => {
+      const isAltered = this.#altered.has(table) || from.fingerprints[table] !== fingerprint
+      // A table that lacks a trigger may have changed at any time. Loads store nothing of it, but `set` does.
+      if (isAltered || problem !== undefined) return changedTags(table, null)
       const keys = changes[relation]
       return keys === undefined ? [] : changedTags(table, keys)
     })

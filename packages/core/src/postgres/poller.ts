@@ -147,18 +147,17 @@ export class Poller implements Guarded {
     }
   }
 
-  /** Expires the entries that may be out of date. Loads store no more of them, but `set` does, so this is repeated after each `maxLag`. */
+  /** Expires the followed entries while the lag is too long. Loads store no more of them, but `set` does, so this is repeated after each `maxLag`. */
   #protect(): void {
     const { dependencies, timing } = this
     const isLagging = this.#isLagging()
     const hasBegunToLag = isLagging && !this.#isLagReported
     this.#isLagReported = isLagging
-    if (hasBegunToLag || systemClock.now() >= this.#expiredAt + timing.maxLag) {
+    if (hasBegunToLag || (isLagging && systemClock.now() >= this.#expiredAt + timing.maxLag)) {
       this.#expiredAt = systemClock.now()
-      const outdated = dependencies.tables.filter(({ name }) => !this.isCurrent(name))
-      const tags = outdated.flatMap(({ name }) => changedTags(name, null))
+      const tags = dependencies.tables.flatMap(({ name }) => changedTags(name, null))
       // A shared cache that cannot be reached drops its near copies at once, and queues the rest.
-      if (tags.length > 0) dependencies.cache.expireByTag(tags).catch(() => undefined)
+      dependencies.cache.expireByTag(tags).catch(() => undefined)
     }
     if (hasBegunToLag) dependencies.namespace.reportError(this.#lagError())
   }

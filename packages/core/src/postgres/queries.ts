@@ -34,6 +34,8 @@ export interface Description {
   /** The table that it is a partition of, or inherits from. */
   readonly parent: string | null
   readonly columns: Readonly<Record<string, Spelling | null>>
+  /** The values of its enum columns; `null` if it has none. */
+  readonly labels: Readonly<Record<string, readonly string[]>> | null
   /** The columns that its triggers record, and how they spell them. */
   readonly followed: Readonly<Record<string, Spelling>> | null
   /** Itself and its partitions, as far as they lack a trigger. */

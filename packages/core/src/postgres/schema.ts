@@ -18,6 +18,16 @@ const TABLES = `
     create schema mtaio;
   end if;
 
+  -- Only the role that owns the functions below can replace them.
+  declare
+    log_owner regrole := (
+      select relowner from pg_class where relnamespace = to_regnamespace('mtaio') and relname = 'changes');
+  begin
+    if not pg_has_role(log_owner, 'usage') then
+      raise 'mtaio was set up by the role %: run this as that role, or as a member of it', log_owner;
+    end if;
+  end;
+
   -- One row: the version of this schema, and how far the log has been pruned.
   if to_regclass('mtaio.state') is null then
     create table mtaio.state (
@@ -89,22 +99,34 @@ const CATALOG = `
     select 'record_' || left(encode(sha256(convert_to(target::text, 'UTF8')), 'hex'), 24)
   $$;
 
+  -- A table and its partitions.
+  create or replace function mtaio.members(target regclass) returns oid[]
+  language plpgsql stable set search_path = pg_catalog, pg_temp as $$
+  begin
+    return array(
+      with recursive tree (member) as (
+        select target::oid union select inhrelid from pg_inherits join tree on inhparent = member)
+      select member from tree order by member);
+  end $$;
+
   -- What the catalog says about a table and its partitions. The fingerprint differs after all that fires no trigger:
-  -- ALTER TABLE, REFRESH MATERIALIZED VIEW, a partition that comes or goes, triggers that were off for a while.
+  -- ALTER TABLE, REFRESH MATERIALIZED VIEW, a partition that comes or goes, triggers that were off for a while,
+  -- a changed enum or policy.
   create or replace function mtaio.describe(target regclass) returns jsonb
   language plpgsql stable strict set search_path = pg_catalog, pg_temp as $$
   declare
     recorder oid := to_regproc('mtaio.' || mtaio.recorder(target));
-    members oid[] := array(
-      with recursive tree (member) as (
-        select target::oid union select inhrelid from pg_inherits join tree on inhparent = member)
-      select member from tree order by member);
+    members oid[] := mtaio.members(target);
   begin
     return jsonb_build_object(
       'relation', target::text,
       'kind', (select relkind from pg_class where oid = target),
       'parent', (select inhparent::regclass::text from pg_inherits where inhrelid = target limit 1),
       'columns', mtaio.spellings(target),
+      'labels', (select jsonb_object_agg(attname, labels) from (
+        select attname, array_agg(enumlabel order by enumsortorder) as labels
+        from pg_attribute join pg_type on pg_type.oid = atttypid join pg_enum on enumtypid in (atttypid, typbasetype)
+        where attrelid = target group by attname) enums),
       'followed', (select columns from mtaio.followed where relation = target::text),
       'untriggered', array(
         select oid::regclass::text from pg_class
@@ -116,6 +138,10 @@ const CATALOG = `
         array(select xmin from pg_inherits where inhrelid = any (members) order by inhrelid, inhseqno),
         array(select xmin from pg_trigger where tgrelid = any (members) and tgfoid = recorder order by tgrelid, tgname),
         array(select xmin from pg_attribute where attrelid = target and attnum > 0 order by attnum),
+        array(select pg_enum.xmin
+          from pg_attribute join pg_type on pg_type.oid = atttypid join pg_enum on enumtypid in (atttypid, typbasetype)
+          where attrelid = target order by pg_enum.oid),
+        array(select xmin from pg_policy where polrelid = target order by oid),
         array(select xmin from mtaio.followed where relation = target::text)), 'UTF8')), 'hex'), 16));
   end $$;`
 
@@ -207,6 +233,9 @@ const FOLLOWING = `
         end $body$,
         target, coalesce(expressions, 'null'), (select count(*) from jsonb_object_keys(spellings))));
     execute format('revoke all on function mtaio.%I() from public', mtaio.recorder(target));
+    -- The role that runs a migration may lose its rights afterwards. The owner of the log can always write to it.
+    execute format('alter function mtaio.%I() owner to %s', mtaio.recorder(target),
+      (select relowner::regrole from pg_class where oid = 'mtaio.changes'::regclass));
 
     for member in select jsonb_array_elements_text(mtaio.describe(target)->'untriggered') loop
       for event, transition_tables in values
@@ -226,8 +255,18 @@ const FOLLOWING = `
 
   -- Removes the triggers of a table and its partitions.
   create or replace function mtaio.unfollow(target regclass) returns void
-  language plpgsql set search_path = pg_catalog, pg_temp as $$
+  language plpgsql strict set search_path = pg_catalog, pg_temp as $$
+  declare
+    command text;
   begin
+    -- The triggers of a table that was renamed call the function of its old name, which another table may have by now.
+    for command in
+      select format('drop trigger %I on %s', tgname, tgrelid::regclass)
+      from pg_trigger join pg_proc on pg_proc.oid = tgfoid
+      where pronamespace = 'mtaio'::regnamespace and tgrelid = any (mtaio.members(target))
+    loop
+      execute command;
+    end loop;
     execute format('drop function if exists mtaio.%I() cascade', mtaio.recorder(target));
     delete from mtaio.followed where relation = target::text;
   end $$;`
@@ -269,8 +308,9 @@ const READING = `
     return jsonb_build_object(
       'version', state.version,
       -- A snapshot means nothing after a restart, a failover or a restore, or in a log that was made anew.
+      -- A database that was made anew from a template differs in nothing but its oid.
       'source', concat_ws(' ', extract(epoch from pg_postmaster_start_time()), pg_is_in_recovery(),
-        pg_relation_filenode('mtaio.changes'), current_database()),
+        pg_relation_filenode('mtaio.changes'), (select oid from pg_database where datname = current_database())),
       'snapshot', snapshot::text,
       'isStandby', pg_is_in_recovery(),
       'isInTransaction', pg_current_xact_id_if_assigned() is not null

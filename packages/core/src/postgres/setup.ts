@@ -6,7 +6,7 @@ import { checkTables, type PostgresTables, type Table } from './tables.js'
  * Returns the SQL that makes PostgreSQL 14 or later record the changes of these tables, for a migration.
  *
  * It is one statement, and safe to run again. It needs the owner of the tables, and no superuser. It only adds: tables and columns
- * of earlier runs stay followed. `drop schema mtaio cascade` removes all of it.
+ * of earlier runs stay followed. Its first lines say how to remove it.
  *
  * @throws CacheConfigError for an invalid name
  * @example
@@ -19,7 +19,7 @@ export function postgresSetup(tables: PostgresTables): string {
 export function setupOf(tables: readonly Table[]): string {
   return `-- Lets mtaio follow the changes of the tables at the end of this statement. Safe to run again.
 -- To stop for one table:  select mtaio.unfollow('users');
--- To remove all of it:    drop schema mtaio cascade;
+-- To remove all of it:    select mtaio.unfollow(to_regclass(relation)) from mtaio.followed; drop schema mtaio cascade;
 do $mtaio$
 begin
 ${SCHEMA}
