@@ -10,7 +10,7 @@ const docs = fileURLToPath(new URL('..', import.meta.url))
 
 export default defineConfig({
   title: 'mtaio',
-  description: 'One cache API for TypeScript, from one process to a cluster.',
+  description: 'One cache API for TypeScript, in memory, in a file or on Redis.',
   lang: 'en',
   srcExclude: ['node_modules/**'],
   ignoreDeadLinks: false,

@@ -48,7 +48,7 @@ export interface SetOptions {
   sliding?: Duration | undefined
   /** Labels by which `deleteByTag` and `expireByTag` find the entry. Up to 1,000 work in every store. */
   tags?: readonly string[] | undefined
-  /** What the entry counts against `maxWeight`, 0 or more. No effect in a cluster. */
+  /** What the entry counts against `maxWeight`, 0 or more. No effect in a shared cache. */
   weight?: number | undefined
   /** Says which code made the value. A `getOrSet` that names another fingerprint treats the entry as absent. */
   fingerprint?: string | undefined
@@ -142,7 +142,7 @@ export interface LoadingOptions extends DeprecatedLoadingOptions {
   jitter?: number | string | undefined
   /** Returns a loader's `undefined` instead of throwing `CacheValueError`. It is not stored, and an old value is removed. @defaultValue false */
   allowUndefined?: boolean | string | undefined
-  /** Who shares a load: callers in this process, or those of all clients of a cluster. @defaultValue 'process' */
+  /** Who shares a load: callers in this process, or those of all clients of a shared cache. @defaultValue 'process' */
   singleFlight?: 'process' | 'cluster' | undefined
   /** Receives the promise of each background refresh, such as `ctx.waitUntil` of a Cloudflare Worker. */
   waitUntil?: ((refresh: Promise<unknown>) => void) | undefined
