@@ -168,7 +168,7 @@ describe.runIf(requireRedis())('on a real server', () => {
     })
 
     it('of release 1.0 and of today read and remove the results of each other', async () => {
-      const old = await oldBuild('5a49678')
+      const old = await oldBuild('1.0.0')
       const oldCache = new old.distributed.DistributedCache({
         nodes: [`127.0.0.1:${server.port}`],
         operationTimeout: 30,

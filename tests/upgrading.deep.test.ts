@@ -1,5 +1,5 @@
 /**
- * The examples that commit 391b045 documents compile and run, or fail as docs/upgrading.md says. They are read from the history,
+ * The examples that release 0.1 documents compile and run, or fail as docs/upgrading.md says. They are read from the history,
  * so a shallow clone needs `git fetch --unshallow`.
  */
 import { execFileSync } from 'node:child_process'
@@ -10,8 +10,9 @@ import { runSnippet } from './docs/run-snippet.js'
 import { withNodes } from './docs/snippet-nodes.js'
 import { type Snippet, snippetsOf } from './docs/snippets.js'
 import { typeCheck } from './docs/type-check.js'
+import { COMMITS } from './releases/versions.js'
 
-const COMMIT = '391b045'
+const COMMIT = COMMITS['0.1']
 const root = fileURLToPath(new URL('..', import.meta.url))
 const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
 
@@ -30,7 +31,7 @@ const BROKEN: Record<string, { compiler: RegExp; run?: RegExp }> = {
   'packages/decorators/README.md:89': { compiler: /'maxItems' does not exist/, run: /no option 'maxItems'/ },
 }
 
-/** That commit compiled its examples without `noUncheckedIndexedAccess`. */
+/** That release compiled its examples without `noUncheckedIndexedAccess`. */
 const UNCHECKED_INDEX = /TS2532/
 
 /** One example takes port 1 for a server that is down. It gets the port of a node that `withNodes` has stopped, as it does where code names `new CacheNode`. */
@@ -52,7 +53,7 @@ it('there are examples', () => {
   expect(named.map(([name]) => name)).toEqual(expect.arrayContaining(Object.keys(BROKEN)))
 })
 
-describe(`the examples of ${COMMIT} compile`, () => {
+describe('the examples of 0.1 compile', () => {
   let complaints: Map<Snippet, string[]>
   beforeAll(() => {
     complaints = typeCheck(root, snippets)
@@ -65,7 +66,7 @@ describe(`the examples of ${COMMIT} compile`, () => {
   })
 })
 
-describe(`the examples of ${COMMIT} run, and print what they say`, () => {
+describe('the examples of 0.1 run, and print what they say', () => {
   it.each(named.filter(([, { runs }]) => runs))('%s', async (name, snippet) => {
     const { ok, output } = await withNodes(snippet, (here) => runSnippet(root, here, workspaceAlias))
     const failure = BROKEN[name]?.run

@@ -15,7 +15,7 @@ export interface Target {
   readonly isCluster: boolean
   /** Of all keys; it has the same length for each client. */
   readonly prefix: string
-  /** The URL of `@mtaio/distributed` as the last release had it. */
+  /** The URL of `@mtaio/distributed` as the earlier release had it. */
   readonly releaseUrl?: string | undefined
 }
 

@@ -19,8 +19,8 @@ export interface Suite {
 
 type Lineup = Partial<Record<ClientName, string>>
 
-/** The commit of the last release. */
-export const RELEASE = '655075d'
+/** The earlier release that today's code is compared with. */
+export const RELEASE = '0.2'
 
 const ALL_LOADS = { sizes: [200, 2000, 50_000], inFlight: [1, 64] }
 const ON_ONE_SERVER: Lineup = {

@@ -3,6 +3,6 @@ import { expect, it } from 'vitest'
 import { breaksSince } from './api/breaks.js'
 import { readReleases } from './recorded.js'
 
-it.each(readReleases())('the sources offer all that $commit declares', (release) => {
+it.each(readReleases())('the sources offer all that $version declares', (release) => {
   expect(breaksSince(release, 'sources'), 'keep it, and mark it @deprecated if it has a successor').toEqual([])
 })

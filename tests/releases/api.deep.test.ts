@@ -21,7 +21,7 @@ const builtCode = readPackages(root)
   .map(({ folder, name }) => readFileSync(join(folder, 'dist', name), 'utf8'))
   .join('\n')
 
-describe.each(readReleases())('of $commit', (release) => {
+describe.each(readReleases())('of $version', (release) => {
   const { errors, errorCodes, commands, environmentVariables, dashboardRoutes } = release.api
 
   it('every declaration is published', () => expect(breaksSince(release, 'build')).toEqual([]))

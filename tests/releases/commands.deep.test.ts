@@ -1,4 +1,4 @@
-/** The commands on a cache that the release 655075d is using, which stores format 1. */
+/** The commands on a cache that release 0.2 is using, which stores format 1. */
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
 import { command, until } from '../../packages/distributed/test-support/redis-topologies.js'
@@ -11,7 +11,7 @@ const formatsOf = async (env: Record<string, string>) =>
 
 describe.runIf(requireRedis())('with clients of format 1', () => {
   it('entries are shown, explained and deleted, and doctor points to the migration', async () => {
-    const { distributed } = await oldBuild('655075d')
+    const { distributed } = await oldBuild('0.2')
     const server = await startRedisServer()
     const key = Buffer.alloc(32, 1).toString('base64')
     const env = { MTAIO_URL: `127.0.0.1:${server.port}`, MTAIO_ENCRYPTION_KEY: key }
@@ -45,7 +45,7 @@ describe.runIf(requireRedis())('with clients of format 1', () => {
   })
 
   it('doctor names an embedded node of that release', async () => {
-    const node = new (await oldBuild('655075d')).distributed.CacheNode({ port: 0 })
+    const node = new (await oldBuild('0.2')).distributed.CacheNode({ port: 0 })
     await node.start()
     onTestFinished(() => node.stop())
     expect((await formatsOf({ MTAIO_URL: node.address })).message).toContain(`${node.address} runs an earlier release`)

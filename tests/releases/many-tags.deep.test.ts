@@ -23,7 +23,7 @@ describe.runIf(requireRedis()).each<[string, () => Promise<readonly { port: numb
   it('is read, touched and invalidated by any of them, and an old client never takes it for valid', async () => {
     const servers = await start()
     const [a, b] = [openCache(servers, { operationTimeout: 20 }), openCache(servers, { operationTimeout: 20 })]
-    const { distributed } = await oldBuild('5a49678')
+    const { distributed } = await oldBuild('1.0.0')
     const old = new distributed.DistributedCache({
       nodes: servers.map(({ port }) => `127.0.0.1:${port}`),
       operationTimeout: 20,

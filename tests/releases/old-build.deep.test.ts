@@ -8,19 +8,20 @@ import { TTLCache } from '@mtaio/core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { oldBuild, requireCommit } from './old-build.js'
 
+// The manifests of these releases had other numbers.
 describe.each([
-  ['391b045', '0.0.0'],
-  ['655075d', '1.0.0'],
-])('the build of %s', (commit, version) => {
+  ['0.1', '0.0.0'],
+  ['0.2', '1.0.0'],
+] as const)('the build of %s', (version, inManifest) => {
   it('is its own code, with one copy of each class', async () => {
-    const { core, load } = await oldBuild(commit)
+    const { core, load } = await oldBuild(version)
     expect(core.TTLCache).not.toBe(TTLCache)
     expect(core.CacheKeyError).toBe((await load('@mtaio/exceptions')).CacheKeyError)
     await expect(load('@mtaio/core/absent')).rejects.toThrow('has no entry point')
   })
 
   it('memoizes a function in a cache on its embedded node', async () => {
-    const { distributed, decorators } = await oldBuild(commit)
+    const { distributed, decorators } = await oldBuild(version)
     const node = new distributed.CacheNode({ port: 0 })
     await node.start()
     onTestFinished(() => node.stop())
@@ -33,8 +34,8 @@ describe.each([
   })
 
   it('has its command', async () => {
-    const { command } = await oldBuild(commit)
-    expect(execFileSync(process.execPath, [command, '--version'], { encoding: 'utf8' })).toBe(`${version}\n`)
+    const { command } = await oldBuild(version)
+    expect(execFileSync(process.execPath, [command, '--version'], { encoding: 'utf8' })).toBe(`${inManifest}\n`)
   })
 })
 

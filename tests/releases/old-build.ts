@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
+import { COMMITS, type ReleaseVersion } from './versions.js'
 
 /** The exports of an old module. Today's types do not describe them. */
 export type OldModule = Record<string, any>
@@ -35,10 +36,10 @@ const run = promisify(execFile)
 /**
  * Returns the build of a release. The first call takes a few seconds and needs the npm registry.
  *
- * @param commit - such as `655075d` (stored format 1) or `391b045` (format 0)
- * @throws Error if the commit is not in the history and cannot be fetched
+ * @throws Error if its commit is not in the history and cannot be fetched
  */
-export async function oldBuild(commit: string): Promise<OldBuild> {
+export async function oldBuild(version: ReleaseVersion): Promise<OldBuild> {
+  const commit = COMMITS[version]
   // A change to this file makes new builds.
   const recipe = createHash('sha256').update(await readFile(join(root, 'tests/releases/old-build.ts')))
   const folder = join(cache, `${commit}-${recipe.digest('hex').slice(0, 8)}`)
@@ -46,7 +47,7 @@ export async function oldBuild(commit: string): Promise<OldBuild> {
 
   const urlOf = (specifier: string): string => {
     const path = join(folder, 'dist', `${fileNameOf(specifier)}.js`)
-    if (!existsSync(path)) throw new Error(`release ${commit} has no entry point ${specifier}`)
+    if (!existsSync(path)) throw new Error(`release ${version} has no entry point ${specifier}`)
     return pathToFileURL(path).href
   }
   const load = async (specifier: string): Promise<OldModule> => import(urlOf(specifier))
@@ -119,7 +120,7 @@ async function bundlePackages(folder: string): Promise<void> {
     alias[specifier] = specifier.startsWith('#') ? source.replace(/[^/]+$/, 'node.ts') : source
     if (!specifier.startsWith('#')) entryPoints[fileNameOf(specifier)] = source
   }
-  // The node of 391b045 starts this file by name.
+  // The node of 0.1 starts this file by name.
   const worker = 'packages/distributed/src/node/sockets/worker-process.ts'
   if (existsSync(join(folder, worker))) entryPoints['socket-worker'] = worker
 

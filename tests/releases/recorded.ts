@@ -10,6 +10,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { type ReleaseVersion, versionOf } from './versions.js'
 
 export interface RecordedApi {
   /** Entry point → the namespace that stands for it in the report of its package. */
@@ -48,7 +49,7 @@ export interface RecordedData {
   cases: Record<string, StoredKey[]>
   /** A dump of a `TTLCache`, as JSON. */
   dump: string
-  /** The release 655075d had no cache in a file. */
+  /** Release 0.2 had no cache in a file. */
   file?: RecordedFile
 }
 
@@ -60,11 +61,11 @@ export interface RecordedScripts {
 }
 
 export interface Release {
-  readonly commit: string
+  readonly version: ReleaseVersion
   readonly folder: string
   readonly api: RecordedApi
   readonly stored: RecordedData & { sha256: string }
-  /** Not recorded for 655075d, whose digests 5a49678 has, too. */
+  /** Not recorded for 0.2, whose digests 1.0.0 has, too. */
   readonly scripts: RecordedScripts | undefined
 }
 
@@ -77,7 +78,7 @@ export function readReleases(): Release[] {
     const folder = join(releasesFolder, commit)
     const read = (name: string): any => JSON.parse(readFileSync(join(folder, name), 'utf8'))
     const scripts = existsSync(join(folder, 'scripts.json')) ? read('scripts.json') : undefined
-    return { commit, folder, api: read('api.json'), stored: read('stored.json'), scripts }
+    return { version: versionOf(commit), folder, api: read('api.json'), stored: read('stored.json'), scripts }
   })
 }
 

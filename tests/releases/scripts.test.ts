@@ -4,9 +4,11 @@ import { SCRIPTS } from '../../packages/distributed/src/embedded/scripts.js'
 import * as today from '../../packages/distributed/src/redis/format/scripts.js'
 import { readReleases } from './recorded.js'
 
-const recorded = readReleases().flatMap(({ commit, scripts }) => (scripts === undefined ? [] : { commit, ...scripts }))
+const recorded = readReleases().flatMap(({ version, scripts }) =>
+  scripts === undefined ? [] : { version, ...scripts },
+)
 
-it.each(recorded)('a node knows every digest of $commit', ({ digests }) => {
+it.each(recorded)('a node knows every digest of $version', ({ digests }) => {
   expect(digests.filter((digest) => !SCRIPTS.has(digest))).toEqual([])
 })
 

@@ -9,11 +9,11 @@ import { CASES } from './stored/cases.js'
 import { sha256Of } from './stored/checksum.js'
 import { FILE_NAME, readFromFile } from './stored/file-cases.js'
 
-const files = readReleases().flatMap(({ commit, folder, stored: { file } }) =>
-  file === undefined ? [] : { commit, path: join(folder, FILE_NAME), ...file },
+const files = readReleases().flatMap(({ version, folder, stored: { file } }) =>
+  file === undefined ? [] : { version, path: join(folder, FILE_NAME), ...file },
 )
 
-describe.each(files)('the file of $commit', ({ path, cases, sha256 }) => {
+describe.each(files)('the file of $version', ({ path, cases, sha256 }) => {
   it('is as it was recorded', () => expect(sha256Of(readFileSync(path))).toBe(sha256))
 
   it.each(cases)('%s', async (name) => {

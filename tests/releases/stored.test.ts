@@ -33,7 +33,7 @@ async function startNode() {
 
 const lastsADay = ({ ttl = Number.POSITIVE_INFINITY }: StoredKey) => ttl > 86_400_000
 
-describe.each(readReleases())('what $commit stored', ({ stored }) => {
+describe.each(readReleases())('what $version stored', ({ stored }) => {
   const recorded = Object.entries(stored.cases)
 
   it('is as it was recorded', () => expect(checksumOf(stored)).toBe(stored.sha256))

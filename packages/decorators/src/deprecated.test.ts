@@ -1,4 +1,4 @@
-/** The calls that the README of the first release showed. */
+/** The calls that the README of release 0.1 showed. */
 import { TTLCache } from '@mtaio/core'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { beforeEach, expect, it, vi } from 'vitest'

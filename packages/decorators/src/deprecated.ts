@@ -1,4 +1,4 @@
-/** The calls of the first release that have newer forms. */
+/** The calls of release 0.1 that have newer forms. */
 import type { Cache, Duration, GetOrSetOptions } from '@mtaio/core'
 import { checkFunction, valid, warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -85,7 +85,7 @@ export function putByWholeKey(source: CacheSource<any, any>, options: WholeKeyPu
   return put
 }
 
-/** Whether they are the options of the first release. With `tags` alone they cannot be told from today's. */
+/** Whether they are the options of release 0.1. With `tags` alone they cannot be told from today's. */
 export function evictsByWholeKey(options: object | null): boolean {
   const { keys, before, unless } = (options ?? {}) as WholeKeyEvictOptions
   return keys !== undefined || before !== undefined || unless !== undefined

@@ -46,7 +46,7 @@ export function laterSampleValues(): Record<string, unknown> {
 export const COMPRESSIBLE = Array.from({ length: 300 }, (_, id) => ({ id: id % 10, name: 'a name' }))
 
 /**
- * Returns the payloads that the `ValueCodec` of a release wrote, by name: commit 391b045 for format 0, and 655075d for
+ * Returns the payloads that the `ValueCodec` of a release wrote, by name: release 0.1 for format 0, and 0.2 for
  * format 1. Each is its codec number, whether it is compressed, and its base64. They are never written again.
  */
 export function payloadsOfFormat(format: 0 | 1): Record<string, Encoded> {

@@ -25,8 +25,8 @@ function releaseOf(name: string, scripts: RecordedScripts['format2']): ScriptRel
 export const TODAY: ScriptRelease = releaseOf('today', today)
 
 /** The releases that have a script which has changed since. */
-export const CHANGED_RELEASES: ScriptRelease[] = readReleases().flatMap(({ commit, scripts }) => {
+export const CHANGED_RELEASES: ScriptRelease[] = readReleases().flatMap(({ version, scripts }) => {
   if (scripts === undefined) return []
   const isChanged = Object.entries(today).some(([name, { sha1 }]) => scripts.format2[name]?.sha1 !== sha1)
-  return isChanged ? releaseOf(commit, scripts.format2) : []
+  return isChanged ? releaseOf(version, scripts.format2) : []
 })

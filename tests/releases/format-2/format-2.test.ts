@@ -1,5 +1,5 @@
 /**
- * Format 2 is written as the release 5a49678 wrote it, so that its clients can share a cache with today's. A failure here means that
+ * Format 2 is written as release 1.0.0 wrote it, so that its clients can share a cache with today's. A failure here means that
  * stored bytes would change. The sample is never recorded again.
  */
 import { readFileSync } from 'node:fs'

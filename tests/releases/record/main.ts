@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { oldBuild, requireCommit } from '../old-build.js'
 import { type RecordedApi, releasesFolder } from '../recorded.js'
 import { checksumOf } from '../stored/checksum.js'
+import { versionOf } from '../versions.js'
 import { recordCommand } from './command.js'
 import { recordDeclarations } from './declarations.js'
 import { recordErrors } from './errors.js'
@@ -15,10 +16,11 @@ async function record(revision: string | undefined): Promise<void> {
   if (revision === undefined) throw new Error('name the commit of the release: npm run record-release -- COMMIT')
   await requireCommit(revision)
   const commit = execFileSync('git', ['rev-parse', '--short=7', `${revision}^{commit}`], { encoding: 'utf8' }).trim()
+  const version = versionOf(commit)
   const folder = join(releasesFolder, commit)
-  if (existsSync(folder)) throw new Error(`${commit} is recorded already. To record it again, delete ${folder}`)
+  if (existsSync(folder)) throw new Error(`${version} is recorded already. To record it again, delete ${folder}`)
 
-  const release = await oldBuild(commit)
+  const release = await oldBuild(version)
   const write = (name: string, content: object): void =>
     writeFileSync(join(folder, name), `${JSON.stringify(content, null, 2)}\n`)
   mkdirSync(folder)
@@ -36,7 +38,7 @@ async function record(revision: string | undefined): Promise<void> {
     rmSync(folder, { recursive: true })
     throw error
   }
-  console.log(`recorded ${commit}: commit ${folder}`)
+  console.log(`recorded ${version}: commit ${folder}`)
 }
 
 await record(process.argv[2])

@@ -1,4 +1,4 @@
-/** Clients and embedded nodes of the release 5a49678 beside those of today, whose scripts have other digests. */
+/** Clients and embedded nodes of release 1.0.0 beside those of today, whose scripts have other digests. */
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
@@ -17,7 +17,7 @@ vi.mock('../../../packages/distributed/src/redis/format/scripts.js', async (impo
   return Object.fromEntries(changed)
 })
 
-const old = (await oldBuild('5a49678')).distributed
+const old = (await oldBuild('1.0.0')).distributed
 const mtaio = useCommand()
 
 async function start(Node: any, port = 0) {
@@ -117,7 +117,7 @@ it('a client that has fallen back sends one command a write, and returns to its 
 })
 
 it('a node of format 1 is still found out', async () => {
-  const node = await start((await oldBuild('655075d')).distributed.CacheNode)
+  const node = await start((await oldBuild('0.2')).distributed.CacheNode)
   const cache = connect(DistributedCache, node)
   await cache.set('key', 1)
   expect(await cache.get('key')).toBe(1)

@@ -9,7 +9,7 @@ import { oldBuild } from '../old-build.js'
 export type Kind = 'one server' | 'replicas' | 'a Redis Cluster' | 'embedded nodes' | 'old embedded nodes'
 
 /** By the format that they write. */
-export const RELEASES = { 0: '391b045', 1: '655075d' } as const
+export const RELEASES = { 0: '0.1', 1: '0.2' } as const
 
 export interface Deployment {
   kind: Kind

@@ -1,4 +1,4 @@
-/** What the real 391b045 has stored, before and after `migrate`. */
+/** What release 0.1 has stored, before and after `migrate`. */
 import { migrate } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
 import { requireRedis } from '../../../packages/distributed/test-support/redis-server.js'
@@ -41,14 +41,14 @@ describe.runIf(requireRedis()).concurrent.each(DEPLOYMENTS)('on $kind', (deploym
       await old.deleteByPrefix('p:')
     }
     await site.longAgo(write, {}, 0)
-    await site.longAgo((old) => old.getOrSet('p:of 655075d', async () => 1, { tags: ['tag'] }))
+    await site.longAgo((old) => old.getOrSet('p:of 0.2', async () => 1, { tags: ['tag'] }))
     const today = site.today()
     await today.set('p:set', 2, { tags: ['tag'] })
     await today.getOrSet('p:loaded', async () => 3, { tags: ['tag'] })
     await today.set('buffer', Buffer.from('{}'))
     for (const key of ['cleared', 'count', 'p:count']) await today.increment(key)
     const counters = { cleared: 1, count: 6, 'p:count': 1 }
-    const expected = { 'p:of 655075d': 1, 'p:set': 2, 'p:loaded': 3, buffer: Buffer.from('{}'), ...counters }
+    const expected = { 'p:of 0.2': 1, 'p:set': 2, 'p:loaded': 3, buffer: Buffer.from('{}'), ...counters }
     expect(await contentOf(site.today())).toEqual(expected)
     await migrate(today)
     expect(await contentOf(today)).toEqual(expected)
@@ -68,7 +68,7 @@ describe.runIf(requireRedis()).concurrent('format 0', () => {
     expect(await today.get('key')).toEqual({ a: [1] })
   })
 
-  it('JSON is known by the other traces of 391b045', async (context) => {
+  it('JSON is known by the other traces of 0.1', async (context) => {
     const site = new Site(deployment, context)
     await site.longAgo((old) => writeJson(old).then(() => old.deleteByTag('tag')), { codec: 'json' }, 0)
     const today = site.today()
@@ -86,7 +86,7 @@ describe.runIf(requireRedis()).concurrent('format 0', () => {
     expect(await today.get('key')).toEqual({ a: [1] })
   })
 
-  it('a Buffer of 655075d that holds JSON stays one', async (context) => {
+  it('a Buffer of 0.2 that holds JSON stays one', async (context) => {
     const site = new Site(deployment, context)
     const buffer = Buffer.from('{"a":[1]}')
     await site.longAgo((old) => old.set('key', buffer).then(() => old.deleteByTag('tag')))

@@ -1,4 +1,4 @@
-/** `migrate` over what the real 655075d has stored. */
+/** `migrate` over what release 0.2 has stored. */
 import { CacheNode, type MigrationProgress, migrate } from '@mtaio/distributed'
 import { describe, expect, it, type TestContext, vi } from 'vitest'
 import { requireRedis } from '../../../packages/distributed/test-support/redis-server.js'

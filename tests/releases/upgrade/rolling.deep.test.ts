@@ -1,4 +1,4 @@
-/** A rolling deployment: clients and embedded nodes of 655075d and of today work on the same keys. */
+/** A rolling deployment: clients and embedded nodes of 0.2 and of today work on the same keys. */
 import { describe, expect, it, vi } from 'vitest'
 import { requireRedis } from '../../../packages/distributed/test-support/redis-server.js'
 import { deploy, gate, type Kind, Site } from './deployments.js'
@@ -28,13 +28,13 @@ describe.runIf(requireRedis()).each(KINDS)('on %s', (kind) => {
   }
 
   describe.concurrent.each(Object.entries(OPTIONS))('%s', (_name, options) => {
-    it('today reads what 655075d has stored, and not what it has invalidated', async (context) => {
+    it('today reads what 0.2 has stored, and not what it has invalidated', async (context) => {
       const site = new Site(deployment, context, options)
       await site.longAgo(writeOldData)
       await expectOldData(site.today())
     })
 
-    it('655075d reads what today stores beside it', async (context) => {
+    it('0.2 reads what today stores beside it', async (context) => {
       const [old, today] = await bothOn(new Site(deployment, context, options))
       await writeOldData(today)
       await expectOldData(old)
@@ -60,7 +60,7 @@ describe.runIf(requireRedis()).each(KINDS)('on %s', (kind) => {
     it.for(invalidations)('a load is not stored after the %s of the other', async ([name, invalidate], context) => {
       const both = await bothOn(new Site(deployment, context))
       for (const [loader, other] of [both, [...both].reverse()]) {
-        // In a Redis Cluster 655075d does not honour its own `deleteByPrefix` either.
+        // In a Redis Cluster 0.2 does not honour its own `deleteByPrefix` either.
         if (deployment.isCluster && loader === both[0] && name === 'deleteByPrefix') continue
         const [begun, value] = [gate(), gate<string>()]
         const load = () => {
@@ -108,7 +108,7 @@ describe.runIf(requireRedis()).each(KINDS)('on %s', (kind) => {
       }
     })
 
-    // 655075d has no near cache over a client of the user, which it needs for a Redis Cluster.
+    // Release 0.2 has no near cache over a client of the user, which it needs for a Redis Cluster.
     it.for(invalidations)('near caches hear of the %s of the other', async ([, invalidate], context) => {
       const site = new Site(deployment, context)
       const [old] = await bothOn(site, { nearCache: !deployment.isCluster })

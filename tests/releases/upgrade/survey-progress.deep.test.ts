@@ -9,9 +9,9 @@ import { command } from '../../../packages/distributed/test-support/redis-topolo
 import { addForeignKeys } from '../../../packages/distributed/test-support/server-keys.js'
 import { oldBuild } from '../old-build.js'
 
-describe.runIf(requireRedis())('a client of 5a49678', () => {
+describe.runIf(requireRedis())('a client of 1.0.0', () => {
   it('works beside the stored progress of a survey, which a later client finishes', async () => {
-    const { distributed } = await oldBuild('5a49678')
+    const { distributed } = await oldBuild('1.0.0')
     const server = await startRedisServer()
     await addForeignKeys(server, 150_000)
     const guard = async () => Buffer.from((await command(server, 'GET', 'mtaio//latest')) as Uint8Array).toString()

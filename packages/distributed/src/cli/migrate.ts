@@ -13,8 +13,8 @@ export const migrate: Command = {
                               and to interrupt and repeat. Exits with 2 if old clients, entries or a full server are in the way
   --force                     does not wait for clients of the earlier release to show themselves (up to 65 s)
   --discard                   removes the entries that cannot be converted, and lets a full server evict
-  --ambiguous json|buffer     what entries are that may be JSON of commit 391b045 or a Buffer of 655075d
-  --codec-id ID               the id that the application's codec had with commit 391b045, if not 15
+  --ambiguous json|buffer     what entries are that may be JSON of release 0.1 or a Buffer of 0.2
+  --codec-id ID               the id that the application's codec had with release 0.1, if not 15
   --json                      prints the result as JSON`,
   note: CONNECTION_NOTE,
   run: runMigrate,

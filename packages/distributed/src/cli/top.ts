@@ -23,7 +23,7 @@ import {
 const ALTERNATE_SCREEN = '\x1b[?1049h\x1b[?25l'
 const MAIN_SCREEN = '\x1b[?25h\x1b[?1049l'
 
-/** The release 391b045 had these. Hot keys are gone, so they are always left out, and no key is placed here. */
+/** Release 0.1 had these. Hot keys are gone, so they are always left out, and no key is placed here. */
 const IGNORED = { options: ['replication-factor'], flags: ['no-hot-keys'] } as const
 
 export const top: Command = {

@@ -1,4 +1,4 @@
-/** The metrics that commit 391b045 had for a `DistributedCache` beyond those of `@mtaio/core`, as far as they are still counted. */
+/** The metrics that release 0.1 had for a `DistributedCache` beyond those of `@mtaio/core`, as far as they are still counted. */
 import type { Attributes, Measure, MeasuredCache, Reading } from '@mtaio/core/otel'
 import type { DistributedCacheStats, NodeStats } from '../redis/cache/statistics.js'
 

@@ -1,4 +1,4 @@
-/** `@mtaio/distributed/otel`, for programs of commit 391b045. `@mtaio/core/otel` measures and traces every cache. */
+/** `@mtaio/distributed/otel`, for programs of release 0.1. `@mtaio/core/otel` measures and traces every cache. */
 import { TTLCache } from '@mtaio/core'
 import {
   type MeterCachesOptions,

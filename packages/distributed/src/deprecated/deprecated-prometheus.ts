@@ -1,4 +1,4 @@
-/** `@mtaio/distributed/prometheus`, for programs of commit 391b045. `@mtaio/core/prometheus` measures every cache. */
+/** `@mtaio/distributed/prometheus`, for programs of release 0.1. `@mtaio/core/prometheus` measures every cache. */
 import { type CollectCachesOptions, collect, collectCaches as collectAnyCaches } from '@mtaio/core/prometheus'
 import { register } from 'prom-client'
 import { EARLIER_MEASURES, type MeasuredDistributedCache } from './deprecated-measures.js'

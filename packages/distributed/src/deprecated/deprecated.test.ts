@@ -1,4 +1,4 @@
-/** The subpaths `otel` and `prometheus` of commit 391b045, with the real SDKs. */
+/** The subpaths `otel` and `prometheus` of release 0.1, with the real SDKs. */
 import { TTLCache } from '@mtaio/core'
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
 import { BasicTracerProvider, InMemorySpanExporter, SimpleSpanProcessor } from '@opentelemetry/sdk-trace-base'

@@ -23,8 +23,8 @@ type AddExpiration = typeof withExpiration
 
 export const apply: NativeScript = planScript((plan) => runSteps(plan, withExpiration))
 
-/** The script of release 5a49678 keeps the last expirations, and drops the others. */
-export const applyOf5a49678: NativeScript = planScript((plan) =>
+/** The script of release 1.0.0 keeps the last expirations, and drops the others. */
+export const applyOfRelease1_0: NativeScript = planScript((plan) =>
   runSteps(plan, (expirations, added) => [...expirations.slice(1 - MAX_EXPIRATIONS), added]),
 )
 

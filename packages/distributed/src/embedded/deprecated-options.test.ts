@@ -1,4 +1,4 @@
-/** The options that `CacheNode` had in commit 391b045. */
+/** The options that `CacheNode` had in release 0.1. */
 import { expect, it, vi } from 'vitest'
 import { openCache } from '../../test-support/open-cache.js'
 import { makeCertificate } from '../../test-support/secure-server.js'

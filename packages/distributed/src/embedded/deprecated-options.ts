@@ -1,4 +1,4 @@
-/** Turns the options that `CacheNode` had in commit 391b045 into those of today. */
+/** Turns the options that `CacheNode` had in release 0.1 into those of today. */
 import type { TlsOptions } from 'node:tls'
 import type { Duration } from '@mtaio/core'
 import { isRecord } from '@mtaio/core/engine'

@@ -1,4 +1,4 @@
-/** Errors and warnings for programs that were written for commit 391b045 and use something that has been removed. */
+/** Errors and warnings for programs that were written for release 0.1 and use something that has been removed. */
 import { warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 

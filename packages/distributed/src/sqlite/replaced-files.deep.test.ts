@@ -180,8 +180,8 @@ it('the target of a link is created, with its folder', async () => {
   ]).toEqual([true, 1])
 })
 
-it('a process of the release 5a49678 shares the file, and follows to an empty one', async () => {
-  const url = (await oldBuild('5a49678')).urlOf('@mtaio/distributed/sqlite')
+it('a process of release 1.0.0 shares the file, and follows to an empty one', async () => {
+  const url = (await oldBuild('1.0.0')).urlOf('@mtaio/distributed/sqlite')
   const path = tempPath()
   const { ask } = await holder(path, `(await import('${url}')).SqliteCache`)
   const cache = openFile(path)

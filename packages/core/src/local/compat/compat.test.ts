@@ -1,4 +1,4 @@
-/** What programs for commit 391b045 call on a local cache. The contract has the calls that every cache has. */
+/** What programs for release 0.1 call on a local cache. The contract has the calls that every cache has. */
 import vm from 'node:vm'
 import { CacheClosedError, CacheConfigError } from '@mtaio/exceptions'
 import { POLICIES } from '@mtaio/policies'
@@ -123,7 +123,7 @@ describe('resize', () => {
   })
 })
 
-it('a dump of 391b045 is restored whole, by restore and by load', () => {
+it('a dump of 0.1 is restored whole, by restore and by load', () => {
   const dumped: CacheDump = JSON.parse(
     '{"version":1,"at":1798226571998,"entries":[{"key":"plain","value":{"a":[1,null]},"ttl":60},{"key":"endless","value":"x"},{"key":"tagged","value":2,"ttl":63072000,"tags":["t","u"],"weight":2.5},{"key":"k","value":false,"ttl":300,"namespace":["outer","inner"]}]}',
   )

@@ -31,7 +31,7 @@ const USE_TOP = 'check a node with mtaio top --once, and get its figures with --
 const USE_DASHBOARD = 'run mtaio dashboard --nodes HOST:PORT beside the node'
 const USE_SNAPSHOTS = `a node starts empty; for entries that survive a restart, ${USE_REDIS} snapshots`
 
-/** Options of the release 391b045 whose features are gone, their places in the file, and what to do instead. */
+/** Options of release 0.1 whose features are gone, their places in the file, and what to do instead. */
 const REMOVED = {
   workers: ['workers', 'a node is one process; run several with mtaio cluster, or run Valkey or Redis'],
   'max-clients': ['maxClients', `a node takes 10,000 clients; for another limit ${USE_REDIS} maxclients`],
@@ -97,7 +97,7 @@ function refuseRemoved(values: NodeArguments, env: NodeJS.ProcessEnv): void {
     const isUsed = (value: string | undefined): boolean =>
       value !== undefined && !(option === 'workers' && value === '0')
     if (isUsed(values[option as Option])) throw new CacheConfigError(`--${option} is gone: ${wayOut}`)
-    // The release 655075d ran with such variables, and `mtaio dashboard` reads its token from one.
+    // Release 0.2 ran with such variables, and `mtaio dashboard` reads its token from one.
     if (option !== 'dashboard-token' && isUsed(fromEnvironment(option, env))) {
       warn(`${variableOf(option)} is ignored: ${wayOut}`)
     }

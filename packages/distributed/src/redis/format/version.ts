@@ -114,7 +114,7 @@ export function areSiblings(a: Version, b: Version): boolean {
   return instantOf(a) === instantOf(b) && Math.abs(tailOf(a) - tailOf(b)) < MAX_SPREAD
 }
 
-/** Whether `later` is near enough to be `earlier` with a new lifetime. All successors that release 5a49678 makes are that near. */
+/** Whether `later` is near enough to be `earlier` with a new lifetime. All successors that release 1.0.0 makes are that near. */
 export function isWithinRenewals(later: Version, earlier: Version): boolean {
   const distance = tailOf(later) - tailOf(earlier)
   return instantOf(later) === instantOf(earlier) && distance > 0 && distance < STEPS.fill.least

@@ -128,7 +128,7 @@ export class Survey {
   }
 
   async #storeProgress(): Promise<void> {
-    // In a key space that is known to be current, a client of 5a49678 would replace the progress by a guard without a survey.
+    // In a key space that is known to be current, a client of 1.0.0 would replace the progress by a guard without a survey.
     if (this.listener.isDecided() && !this.hasStoredProgress) return
     this.hasStoredProgress = true
     await writeSurveyProgress(this.replica, this.#progress)

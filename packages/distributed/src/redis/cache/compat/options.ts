@@ -1,5 +1,5 @@
 /**
- * Turns the options of commit 391b045 into those of today. A setting that only tuned what is gone is ignored with a warning.
+ * Turns the options of release 0.1 into those of today. A setting that only tuned what is gone is ignored with a warning.
  * One that promised something about results is refused.
  */
 import type { Duration } from '@mtaio/core'

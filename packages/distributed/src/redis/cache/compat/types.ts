@@ -1,4 +1,4 @@
-/** The types that programs for commit 391b045 import. */
+/** The types that programs for release 0.1 import. */
 import type { CacheEntry as Entry } from '@mtaio/core'
 import type { EncryptionKey } from '../../../codec/encryption.js'
 import type { CallOptions } from '../../../front/types.js'

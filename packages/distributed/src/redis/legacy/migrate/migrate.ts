@@ -43,11 +43,11 @@ export interface MigrateOptions {
    */
   discard?: boolean | undefined
   /**
-   * What entries are that may be the JSON of commit 391b045 or a `Buffer` of 655075d with the same text.
+   * What entries are that may be the JSON of release 0.1 or a `Buffer` of 0.2 with the same text.
    * @defaultValue what the release wrote that has left traces, if only one has
    */
   ambiguous?: 'json' | 'buffer' | undefined
-  /** For data of commit 391b045: the `id` that the cache's `codec` had there, if that was not 15. @defaultValue none */
+  /** For data of release 0.1: the `id` that the cache's `codec` had there, if that was not 15. @defaultValue none */
   codecId?: number | undefined
 }
 
@@ -59,7 +59,7 @@ const MAX_WALKS = 10
 
 const ADVICE: Readonly<Record<Obstacle, string>> = {
   key: 'encrypted with a key that this client lacks: add it to `encryption`',
-  ambiguous: "JSON of commit 391b045 or a Buffer of 655075d: say which with `ambiguous`, 'json' or 'buffer'",
+  ambiguous: "JSON of release 0.1 or a Buffer of 0.2: say which with `ambiguous`, 'json' or 'buffer'",
   codec: 'written by a codec with an id of its own: pass that as `codecId` if the cache has the same codec today',
   value: 'values that are not stored any more, such as those that contain themselves: set them again',
 }
@@ -199,7 +199,7 @@ async function convertAll(run: Run, conversion: Conversion, options: MigrateOpti
 }
 
 function ambiguousBy(seen: ReadonlySet<0 | 1>, writesJson: boolean): MigrateOptions['ambiguous'] {
-  // 655075d had no such codec.
+  // Release 0.2 had no such codec.
   if (writesJson) return seen.has(0) || seen.size === 0 ? 'json' : undefined
   if (seen.size !== 1) return undefined
   return seen.has(0) ? 'json' : 'buffer'

@@ -1,0 +1,15 @@
+/** The commit of each release, by which it is checked out and its recording is found. Everything else names versions. */
+export const COMMITS = {
+  '0.1': '391b045',
+  '0.2': '655075d',
+  '1.0.0': '5a49678',
+} as const
+
+export type ReleaseVersion = keyof typeof COMMITS
+
+/** @throws Error if the commit is not that of a release */
+export function versionOf(commit: string): ReleaseVersion {
+  const version = (Object.keys(COMMITS) as ReleaseVersion[]).find((each) => COMMITS[each] === commit)
+  if (version === undefined) throw new Error(`${commit} has no version: add it to tests/releases/versions.ts`)
+  return version
+}
