@@ -106,16 +106,20 @@ begin
   declare
     recorder oid := to_regproc('mtaio.' || mtaio.recorder(target));
     members oid[] := mtaio.members(target);
+    -- The labels of each enum column, also through a domain.
+    labels jsonb := (
+      select jsonb_object_agg(attname, array(select enumlabel from pg_enum where enumtypid = base.oid order by oid))
+      from pg_attribute
+      join pg_type own on own.oid = atttypid
+      join pg_type base on base.oid = coalesce(nullif(own.typbasetype, 0), own.oid)
+      where attrelid = target and base.typtype = 'e');
   begin
     return jsonb_build_object(
       'relation', target::text,
       'kind', (select relkind from pg_class where oid = target),
       'parent', (select inhparent::regclass::text from pg_inherits where inhrelid = target limit 1),
       'columns', mtaio.spellings(target),
-      'labels', (select jsonb_object_agg(attname, labels) from (
-        select attname, array_agg(enumlabel order by enumsortorder) as labels
-        from pg_attribute join pg_type on pg_type.oid = atttypid join pg_enum on enumtypid in (atttypid, typbasetype)
-        where attrelid = target group by attname) enums),
+      'labels', labels,
       'followed', (select columns from mtaio.followed where relation = target::text),
       'untriggered', array(
         select oid::regclass::text from pg_class
@@ -127,9 +131,7 @@ begin
         array(select xmin from pg_inherits where inhrelid = any (members) order by inhrelid, inhseqno),
         array(select xmin from pg_trigger where tgrelid = any (members) and tgfoid = recorder order by tgrelid, tgname),
         array(select xmin from pg_attribute where attrelid = target and attnum > 0 order by attnum),
-        array(select pg_enum.xmin
-          from pg_attribute join pg_type on pg_type.oid = atttypid join pg_enum on enumtypid in (atttypid, typbasetype)
-          where attrelid = target order by pg_enum.oid),
+        labels,
         array(select xmin from pg_policy where polrelid = target order by oid),
         array(select xmin from mtaio.followed where relation = target::text)), 'UTF8')), 'hex'), 16));
   end $$;
