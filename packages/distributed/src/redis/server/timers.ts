@@ -1,17 +1,17 @@
 /** Pauses and deadlines for work that a caller awaits. Unlike the clock's own timers, these keep the process alive. */
 import type { Clock } from '@mtaio/core'
-import { keepAlive, release } from '../transport/keep-alive.js'
+import { PROCESS } from '../../front/keep-alive.js'
 
 export class Timers {
   constructor(private readonly clock: Required<Clock>) {}
 
   /** Keeps the process alive during work that mostly pauses. */
   async keptAlive<R>(run: () => Promise<R>): Promise<R> {
-    keepAlive()
+    PROCESS.hold()
     try {
       return await run()
     } finally {
-      release()
+      PROCESS.release()
     }
   }
 

@@ -1,8 +1,8 @@
 /** All commands that wait for a reply: one timer for their deadlines, and one write for each connection at the end of a tick. */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
+import { PROCESS } from '../../front/keep-alive.js'
 import { closedError } from './errors.js'
-import { keepAlive, release } from './keep-alive.js'
 import { PendingReply, type Server } from './pending-reply.js'
 import type { Command, Reply } from './reply.js'
 import type { RespConnection } from './resp-connection.js'
@@ -33,7 +33,7 @@ export class CommandTracker {
     pending.place = this.pending.push(pending) - 1
     pending.sequence = this.sequence++
     this.pendingBytes += pending.bytes
-    if (!options.background) keepAlive()
+    if (!options.background) PROCESS.hold()
     this.checkBy(Math.min(pending.checkAt, pending.slowAt, options.deadline))
     return pending
   }
@@ -89,7 +89,7 @@ export class CommandTracker {
       last.place = pending.place
     }
     this.pendingBytes -= pending.bytes
-    if (!pending.options.background) release()
+    if (!pending.options.background) PROCESS.release()
   }
 
   private checkBy(at: number): void {
