@@ -26,6 +26,9 @@ export const LARGE_RECORD = 32 * 1024
 const WAITING_TTL = 5000
 /** How often a write is sent again because its fence has let it pass other invalidations. */
 const MAX_REVIEWS = 5
+const ANSWERS: ReadonlySet<number> = new Set(Object.values(Answer))
+/** The length of an answer that is the number of a prefix's deletion. */
+const NUMBER_BYTES = 8
 
 export function planSettingsFor(server: RemoteServer, isAtomic: boolean, rules: PlanRules): PlanSettings {
   const { time, random } = server.deps
@@ -89,8 +92,16 @@ export async function applyTogether(
 /** The markers that follow so many answers; `undefined` if the reply is none to the plan. */
 export function markersIn(reply: Reply, answers: number, plan: Plan): Markers | undefined {
   if (!Array.isArray(reply) || reply.length !== answers + plan.markers.length) return undefined
-  const markerAt = (item: Reply) => decodeMarker(item instanceof Uint8Array ? item : null)
-  return new Map(plan.markers.map((key, i) => [key, markerAt(reply[answers + i]!)]))
+  const markers = reply.slice(answers)
+  if (!reply.slice(0, answers).every(isAnswer)) return undefined
+  if (!markers.every((item) => item === null || item instanceof Uint8Array)) return undefined
+  return new Map(plan.markers.map((key, i) => [key, decodeMarker(markers[i]!)]))
+}
+
+/** Whether a script can have given this answer for a step. */
+function isAnswer(item: Reply): boolean {
+  if (item instanceof Uint8Array) return item.length === NUMBER_BYTES || item.length >= VERSION_BYTES
+  return ANSWERS.has(Number(item))
 }
 
 /** @returns `undefined` if the write has to be sent again */
@@ -103,7 +114,7 @@ async function outcomeOf(
 ): Promise<WriteOutcome | undefined> {
   if (answer instanceof Uint8Array) {
     if (answer.length >= VERSION_BYTES) return { kind: 'newer', version: copyVersion(answer, 0) }
-    return { kind: 'done', number: answer.length === 8 ? Buffer.from(answer).readDoubleBE() : Number.NaN }
+    return { kind: 'done', number: Buffer.from(answer).readDoubleBE() }
   }
   switch (Number(answer)) {
     case Answer.done:

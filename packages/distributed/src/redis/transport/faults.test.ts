@@ -86,6 +86,27 @@ describe.runIf(requireRedis())('a cache', () => {
     }
   })
 
+  it.each([
+    ['a number for a marker', '*2\r\n:1\r\n:1\r\n'],
+    ['one byte for an answer', '*2\r\n$1\r\n0\r\n$-1\r\n'],
+    ['an unknown answer', '*2\r\n:77\r\n$-1\r\n'],
+    ['nil for an answer', '*2\r\n$-1\r\n$-1\r\n'],
+  ])('takes no reply with %s for a write', async (_, reply) => {
+    const server = createServer({ noDelay: true }, (socket) => {
+      socket.on('error', () => undefined)
+      socket.on('data', (data) => {
+        for (const command of data.toString('latin1').split(/^\*/m).slice(1)) {
+          socket.write(/TIME|SCAN/.test(command) ? '-NOPERM\r\n' : reply)
+        }
+      })
+    })
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+    closeAfterTest(() => server.close())
+    const cache = openCache([server.address() as AddressInfo], { operationTimeout: 1 })
+    cache.on('error', () => undefined)
+    await expect(cache.set('a', 1)).rejects.toThrow(CacheConnectionError)
+  })
+
   it('takes no damaged reply for a commit', async () => {
     const server = createServer({ noDelay: true }, (socket) => {
       socket.on('error', () => undefined)
