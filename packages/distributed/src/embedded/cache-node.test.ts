@@ -76,6 +76,12 @@ describe('CacheNode', () => {
     expect(nodeWith({})).not.toThrow()
   })
 
+  it('refuses a URL as its host, without quoting the password', () => {
+    const create = () => new CacheNode({ host: 'redis://app:hunter2@localhost' })
+    expect(create).toThrow(/not a URL/)
+    expect(create).not.toThrow(/hunter2/)
+  })
+
   it('stores values of any bytes and of many megabytes', async () => {
     const client = await connected(await started())
     const value = Buffer.alloc(

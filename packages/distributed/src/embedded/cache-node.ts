@@ -278,6 +278,8 @@ function checkOptions(options: CacheNodeOptions) {
   const tls = currentTlsOptions(options.tls)
   const bytes = parseBytes(maxMemory, 'maxMemory')
   if (typeof host !== 'string' || host === '') throw invalid('host', "a name or an address such as '127.0.0.1'", host)
+  // Later messages name the host, and a URL may have a password.
+  if (/[@/]/.test(host)) throw new CacheConfigError("host must be a name or an address such as '127.0.0.1', not a URL")
   const port = checkInteger(options.port === undefined ? 5000 : options.port, 'port', 0, 65535)
   const maxSize = options.maxSize === undefined ? undefined : checkInteger(options.maxSize, 'maxSize', 1)
   if (bytes < MIN_MEMORY) throw invalid('maxMemory', 'at least 1mb', maxMemory)

@@ -37,6 +37,17 @@ describe('a node URL', () => {
     expect(() => parseNodes(url)).toThrow(way)
     expect(() => parseNodes(url)).not.toThrow(/hunter2/)
   })
+
+  it.each([
+    [{ host: 'app:hunter2@h', port: 1 }],
+    [{ host: 'redis://app:hunter2@h', port: 1, unknown: true }],
+    [{ sentinels: [{ host: ':hunter2@h', port: 1 }], name: 'm' }],
+    [['h', 6379, 'hunter2']],
+    ['redis-cli -h h -a hunter2'],
+  ])('%j is refused without the password that is in the wrong place', (node) => {
+    expect(() => parseNodes(node)).toThrow(/is no (host|node)/)
+    expect(() => parseNodes(node)).not.toThrow(/hunter2/)
+  })
 })
 
 describe('nodes', () => {

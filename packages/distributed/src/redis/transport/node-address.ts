@@ -122,7 +122,7 @@ export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress
   if (isRedisClient(input)) return clientAddress(nameOf(input), input)
   if (isRecord(input) && 'client' in input) return clientAddress((input as NamedClient).id, input.client)
   if (isRecord(input) && 'host' in input) {
-    checkKnownOptions(input, ['host', 'port', ...SETTINGS], `the node ${input.host}`)
+    checkKnownOptions(input, ['host', 'port', ...SETTINGS], `the node ${hostOf(input.host)}`)
     return addressOf(input as NodeOptions, shared)
   }
   if (isRecord(input) && 'sentinels' in input) {
@@ -135,9 +135,10 @@ export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress
   throw new CacheConfigError(`${what} is no node: ${FORMS}`)
 }
 
+/** Leaves out what may be a password: before an `@`, after the port in an array, and in the options of a command line. */
 function withoutCredentials(input: unknown): unknown {
-  if (Array.isArray(input)) return input.map(withoutCredentials)
-  return typeof input === 'string' ? input.replace(/.*@/s, '…@') : input
+  if (Array.isArray(input)) return input.map((part, i) => (i < 2 ? withoutCredentials(part) : '…'))
+  return typeof input === 'string' ? input.replace(/^.*@/s, '…@').replace(/\s-.*/s, ' …') : input
 }
 
 /**
@@ -272,5 +273,5 @@ function hostOf(host: unknown): string {
       return new URL(`http://${bare.includes(':') ? `[${bare}]` : bare}`).hostname.replace(/\.$/, '')
     } catch {}
   }
-  throw new CacheConfigError(`${quoted(host)} is no host: ${FORMS}`)
+  throw new CacheConfigError(`${quoted(withoutCredentials(host))} is no host: ${FORMS}`)
 }
