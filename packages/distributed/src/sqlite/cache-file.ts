@@ -7,7 +7,7 @@ import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
 import { Database } from './database.js'
 import { asCacheError, fileError } from './errors.js'
-import { createFile, identityOf, inodeOf, LOG_SUFFIXES } from './file-system.js'
+import { createFile, identityOf, inodeOf, LOG_SUFFIXES, sizeOf } from './file-system.js'
 import type { Limits } from './limits.js'
 import { GUARD_SUFFIX, guarded } from './log-guard.js'
 import {
@@ -76,14 +76,15 @@ export class CacheFile {
   failure(cause: unknown): CacheError {
     const error = asCacheError(this.path, cause)
     if (LASTING_PROBLEMS.includes(error.code) && error !== this.#refusal?.error) {
-      const isStillAtPath = !this.hasMoved
+      // A file that was truncated reads as damaged, and `close` replaces it.
+      const isStillAtPath = !this.hasMoved && sizeOf(this.path) > 0
       this.close()
       if (isStillAtPath) this.#refusal = { error, stamp: stampOf(this.path) }
     }
     return error
   }
 
-  /** Whether the path leads to another file than the open one. This is a third of the cost of `closeIfReplaced`. */
+  /** Whether the path leads to another file than the open one. This is a quarter of the cost of `closeIfReplaced`. */
   get hasMoved(): boolean {
     return this.#open !== undefined && inodeOf(this.path) !== this.#open.inode
   }
@@ -91,12 +92,15 @@ export class CacheFile {
   /** If the file or its logs were deleted or replaced, other processes use new ones, and their changes would never be seen here. */
   closeIfReplaced(): void {
     if (this.#open === undefined) return
-    const { database, logs } = this.#open
-    const isFileGone = this.hasMoved
+    const { database, inode, logs } = this.#open
+    const stats = statSync(this.path, { throwIfNoEntry: false })
+    const isFileGone = stats?.ino !== inode
+    const isTruncated = stats?.size === 0
     const lostLogs = logs.filter((log) => inodeOf(log.path) !== log.inode)
-    if (!isFileGone && lostLogs.length === 0) return
-    if (!isFileGone && lostLogs.some((log) => existsSync(log.path))) {
-      // Another program has begun a second log of the same file. Each of the two lacks deletions of the other.
+    if (lostLogs.length === 0) this.#restoreGuard(inode)
+    if (!isFileGone && !isTruncated && lostLogs.length === 0) return
+    if (!isFileGone && (isTruncated || lostLogs.some((log) => existsSync(log.path)))) {
+      // The log refers to pages that are gone, or another program has begun a second log, and each lacks deletions of the other.
       this.discard()
       this.database()
       return
@@ -130,6 +134,16 @@ export class CacheFile {
       // The next process that opens the file meets the same trouble, and reports it.
     }
     this.#disconnect()
+  }
+
+  /** Without the guard, a file that is moved in would get the open logs. Cleaners of old files delete it, because it never changes. */
+  #restoreGuard(inode: number | undefined): void {
+    if (existsSync(this.realPath + GUARD_SUFFIX)) return
+    try {
+      guarded(this.realPath, (_, claimLogs) => claimLogs(inode))
+    } catch {
+      // Another process is restoring it, or the next check does.
+    }
   }
 
   #disconnect(): void {

@@ -1,7 +1,7 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** What operators do to a file that processes have open. */
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, renameSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { describe, expect, it } from 'vitest'
@@ -52,6 +52,22 @@ function removeLogs(path: string, suffixes = ['-wal', '-shm', '-guard']): void {
   for (const suffix of suffixes) rmSync(path + suffix, { force: true })
 }
 
+describe('a file that is truncated while it is open', () => {
+  it('starts empty for all processes', async () => {
+    const path = tempPath()
+    const first = openFile(path)
+    await first.setMany(numbered('first', 2000).map((key) => [key, key]))
+    await first.close()
+    const holders = await Promise.all([holder(path), holder(path)])
+    truncateSync(path)
+    for (const { ask } of holders) await ask("cache.increment('n')")
+    for (const { ask } of holders) {
+      expect(await ask("Promise.all(['first1', 'old1', 'n'].map((key) => cache.get(key, 0)))")).toEqual([0, 0, 2])
+    }
+    expectIntact(path, 1)
+  })
+})
+
 describe('a file that is moved over the open one', () => {
   it('is used by the next call of all processes', async () => {
     const path = tempPath()
@@ -62,6 +78,22 @@ describe('a file that is moved over the open one', () => {
       expect(await ask("Promise.all(['old1', 'warm1', 'n'].map((key) => cache.get(key, 0)))")).toEqual([0, 'warm1', 3])
     }
     expectIntact(path, 2001)
+  })
+
+  it.each(['a moment', 'a write'])('does not get the old log %s after the guard was deleted', async (delay) => {
+    const path = tempPath()
+    const cache = openFile(path)
+    await cache.set('old', 1)
+    const warm = openFile(`${path}.warm`)
+    await warm.set('warm', 2)
+    await warm.close()
+    removeLogs(path, ['-guard'])
+    if (delay === 'a write') await cache.set('old', 3)
+    renameSync(`${path}.warm`, path)
+    const next = delay === 'a write' ? openFile(path) : cache
+    await next.set('new', 4)
+    expect([await next.get('old'), await next.get('warm')]).toEqual([undefined, 2])
+    expectIntact(path, 2)
   })
 
   it.each(['frozen', 'killed'])('does not get the log of a process that is %s', async (state) => {
