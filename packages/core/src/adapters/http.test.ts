@@ -216,6 +216,20 @@ describe('WebCacheStorage', () => {
     expect(await web.match(`${url}/age`)).toBeDefined()
   })
 
+  it('counts the age of a response, and keeps none whose max-age cannot be read', async () => {
+    vi.useFakeTimers({ toFake: ['Date', 'performance'] })
+    const { web } = await open()
+    for (const control of ['max-age=50', 'max-age=soon', 's-maxage=']) {
+      await web.put(url, new Response('', { headers: { 'cache-control': control, age: '55' } }))
+      expect(await web.match(url), control).toBeUndefined()
+    }
+    await web.put(url, new Response('', { headers: { 'cache-control': 'max-age=60', age: '55' } }))
+    vi.advanceTimersByTime(4_999)
+    expect(await web.match(url)).toBeDefined()
+    vi.advanceTimersByTime(2)
+    expect(await web.match(url)).toBeUndefined()
+  })
+
   it('refuses what the standard refuses, and stores no body above the bound', async () => {
     const { web } = await open({ maxEntrySize: 3 })
     await expect(web.put(new Request(url, { method: 'POST' }), new Response())).rejects.toThrow(TypeError)

@@ -54,7 +54,7 @@ export class WebCache {
   }
 
   /**
-   * Stores a response for its `s-maxage` or `max-age`, else until its `Expires`, else forever.
+   * Stores a response for its `s-maxage` or `max-age` less its `Age`, else until its `Expires`, else forever.
    *
    * @throws TypeError for a request other than GET, a body that was read, status 206, `vary: *` and `Response.error()`
    */
@@ -178,7 +178,11 @@ export class WebCacheStorage {
 function freshnessOf(headers: Headers): number {
   const control = headers.get('cache-control') ?? ''
   const seconds = /\bs-maxage="?(-?\d+)/i.exec(control) ?? /\bmax-age="?(-?\d+)/i.exec(control)
-  if (seconds) return Number(seconds[1]) * 1000
+  // `Age` is the time that the response has already spent in other caches, such as a CDN.
+  const age = Number(/^\d+/.exec(headers.get('age') ?? '')?.[0] ?? 0)
+  if (seconds) return (Number(seconds[1]) - age) * 1000 || 0
+  // A lifetime that cannot be read makes a response stale.
+  if (/\b(s-maxage|max-age)\b/i.test(control)) return 0
   const expires = headers.get('expires')
   if (expires === null) return Number.POSITIVE_INFINITY
   // What is no date, such as `0` or `3600`, stands for the past (section 5.3). `Date.parse` would take it for a year.
