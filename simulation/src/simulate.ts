@@ -152,9 +152,7 @@ async function watchRejections(run: (rejections: unknown[]) => Promise<void>): P
 function scenarioOf(seed: number, name: string | undefined): Scenario {
   const exact = SCENARIOS.find((each) => each.name === name)
   if (exact !== undefined) return exact
-  const scenarios = SCENARIOS.filter((each) =>
-    name === undefined ? each.operations !== 'all' : each.name.startsWith(name),
-  )
+  const scenarios = SCENARIOS.filter((each) => each.name.startsWith(name ?? ''))
   if (scenarios.length === 0)
     throw new Error(`there is no scenario '${name}': ${SCENARIOS.map((each) => each.name).join(', ')}`)
   let left = new SeededRandom(seed ^ 0x5ca1ab1e).next() * scenarios.reduce((sum, { weight }) => sum + weight, 0)
