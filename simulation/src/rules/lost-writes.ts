@@ -54,7 +54,8 @@ class MissHistory {
   judge(read: Call): Violation | undefined {
     const standing = this.#stored.filter((call) => call.end < Number.POSITIVE_INFINITY && mustReflect(read, call))
     if (standing.length === 0) return undefined
-    const isLast = (change: Call): boolean => !standing.some((later) => later !== change && isOlder(change, later))
+    const isLast = (change: Call): boolean =>
+      mayHaveFailed(change) || !standing.some((later) => later !== change && isOlder(change, later))
     if (this.#changes.some((change) => this.#mayLeaveNothing(change, read) && isLast(change))) return undefined
     return broken('lost-write', `${describeCall(read)}: ${describeCall(standing.at(-1)!)} was there`)
   }
@@ -119,6 +120,11 @@ class MissHistory {
     }
     return this.#changes.every((other) => other === fill || beginningOf(other) > fill.end || isOverBefore(other))
   }
+}
+
+/** A forced load whose write fails deletes the key, later than its load. A caller that has left does not learn of that. */
+function mayHaveFailed({ error, isForced, load }: Call): boolean {
+  return error !== undefined || (isForced && load!.caller.error !== undefined)
 }
 
 /** Whether only a change can keep a loaded value from being stored. A page may have been made of a stale part. */
