@@ -83,7 +83,9 @@ export class HistoryRecorder {
   /** A call that fails now. A failed write may have taken effect, or may do so later. */
   fail(call: Call, error: unknown): void {
     call.error = error
-    call.isVoid = call.kind === 'read' || (error instanceof CacheTransactionError && WITHOUT_EFFECT.has(error.code))
+    // An `expire` that fails for any reason deletes its key.
+    const isRefused = error instanceof CacheTransactionError && WITHOUT_EFFECT.has(error.code) && !call.isExpiry
+    call.isVoid = call.kind === 'read' || isRefused
     if (call.isQueued && error instanceof CacheConnectionError) call.queued = this.#instant++
     this.stopClock(call)
     this.witness?.ended(call)
