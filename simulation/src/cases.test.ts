@@ -326,3 +326,17 @@ it.each(NODES)('an entry whose tag was invalidated does not come back on %s, whi
   await cluster.sleep(5)
   expect(await cluster.run(reader!.get('a'))).toBeUndefined()
 })
+
+it('a shared load counts as degraded if the nodes go down between its read and its lease', async () => {
+  const cluster = new Cluster()
+  const { cache } = cluster.client('c')
+  await cluster.run(cache.start())
+  for (const id of NODES) {
+    cluster.node(id).intercept = (command, execute) => {
+      if (command.includes('mtaio//loading:a')) for (const each of NODES) cluster.node(each).goDown()
+      return execute(command)
+    }
+  }
+  expect(await cluster.run(cache.getOrSet('a', () => 'loaded', { singleFlight: 'cluster' }))).toBe('loaded')
+  expect(cache.getStats().degraded).toBe(1)
+})

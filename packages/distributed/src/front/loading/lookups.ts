@@ -77,7 +77,10 @@ export class Lookups<T> {
 
   /** Like `readAgain`, but goes on without the store if the read fails. */
   findAgain(key: string, call: LoadCall<T>, moreTags?: readonly string[]): Promise<Found<T>> {
-    return this.readAgain(key, call, moreTags).catch((error: unknown) => this.withoutStore(key, call, error))
+    return this.readAgain(key, call, moreTags).catch((error: unknown) => {
+      this.reporter.degraded(error)
+      return this.withoutStore(key, call, error)
+    })
   }
 
   /** Asks a store that has not answered `find` again, for the rest of the call's timeout. Returns the stored value of a hit. */
