@@ -20,7 +20,10 @@ const ALLOWANCE = 10_000
 
 export function judge(calls: readonly Call[], profile: Profile, attack: Attack): Violation[] {
   const isOdd = (call: Call) => !(attack === 'corruption' && isRefusal(call))
-  const stale = [...staleReads(calls, { tombstoneLife: INVALIDATION_TTL }), ...lostWrites(calls)]
+  const stale = [
+    ...staleReads(calls, { tombstoneLife: INVALIDATION_TTL }),
+    ...lostWrites(calls, { hasLateWalks: true }),
+  ]
   // A network that changes data is like a node that lies, which no quorum detects. Records have a checksum, so no value is invented.
   const promise = attack === 'corruption' ? 'converging' : profile.promise
   return [

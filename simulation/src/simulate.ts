@@ -53,7 +53,7 @@ export async function simulate(options: SimulationOptions): Promise<SimulationRe
     scenarios: {} as Record<string, number>,
     broken: [] as BrokenHistory[],
   }
-  const start = (seed: number) => new SimulationRun(seed, scenarioOf(seed, options.scenario), { mutation })
+  const start = (seed: number) => new SimulationRun(seed, scenarioOf(seed, options), { mutation })
   const count = (run: SimulationRun) => {
     const { scenario, recorder, deployment, time, troubles, violations, seed } = run
     report.histories++
@@ -102,7 +102,7 @@ export async function replay(
   { scenario, mutation, shrink = false }: ReplayOptions = {},
 ): Promise<BrokenHistory & { readonly trace: readonly string[] }> {
   const runWithout = async (omitted: ReadonlySet<number>): Promise<SimulationRun> => {
-    const run = new SimulationRun(seed, scenarioOf(seed, scenario), { mutation, omitted, isTraced: true })
+    const run = new SimulationRun(seed, scenarioOf(seed, { scenario, mutation }), { mutation, omitted, isTraced: true })
     await watchRejections(async (rejections) => void (await runAlone(run, rejections)))
     return run
   }
@@ -149,10 +149,13 @@ async function watchRejections(run: (rejections: unknown[]) => Promise<void>): P
   }
 }
 
-function scenarioOf(seed: number, name: string | undefined): Scenario {
+function scenarioOf(seed: number, { scenario: name, mutation }: ReplayOptions): Scenario {
   const exact = SCENARIOS.find((each) => each.name === name)
   if (exact !== undefined) return exact
-  const scenarios = SCENARIOS.filter((each) => each.name.startsWith(name ?? ''))
+  // Mutations are bugs of replication, which plain calls among failing servers find soonest.
+  const isWanted = (each: Scenario): boolean =>
+    name === undefined ? mutation === undefined || each.operations !== 'all' : each.name.startsWith(name)
+  const scenarios = SCENARIOS.filter(isWanted)
   if (scenarios.length === 0)
     throw new Error(`there is no scenario '${name}': ${SCENARIOS.map((each) => each.name).join(', ')}`)
   let left = new SeededRandom(seed ^ 0x5ca1ab1e).next() * scenarios.reduce((sum, { weight }) => sum + weight, 0)

@@ -223,9 +223,14 @@ export class SimulationRun implements Members {
   }
 
   #judge(): Violation[] {
-    const { promise, isFull, faults, loadsApart, hasFormat1 } = this.scenario
+    const { promise, isFull, faults, loadsApart, hasFormat1, store } = this.scenario
     const { calls } = this.recorder
-    const tolerances = { skew: this.deployment.skew, tombstoneLife: INVALIDATION_TTL, mayDeclineLoads: hasFormat1 }
+    const tolerances = {
+      skew: this.deployment.skew,
+      tombstoneLife: INVALIDATION_TTL,
+      mayDeclineLoads: hasFormat1,
+      hasLateWalks: Number(store) > 1 && faults !== 'calm',
+    }
     const stale = staleReads(calls, tolerances)
     const isRegular = promise === 'regular'
     const mayMiss = faults === 'shards' || this.#mayHaveLostEntries

@@ -39,15 +39,14 @@ class MissHistory {
   readonly #stored: Call[]
   readonly #skew: number
 
-  constructor(calls: readonly Call[], { skew = 0, mayDeclineLoads = false }: Tolerances) {
+  constructor(calls: readonly Call[], { skew = 0, mayDeclineLoads = false, hasLateWalks = false }: Tolerances) {
     this.#skew = skew
     const tags = calls.flatMap((call) => (call.kind === 'invalidate' ? [] : call.tags))
     const mayHaveAnyTag = calls.some(mayInherit)
     const mayMatter = (call: Call): boolean => call.kind !== 'invalidate' || mayHaveAnyTag || hits(call, tags)
     this.#changes = calls.filter((call) => call.kind !== 'read' && mayMatter(call))
-    this.#stored = this.#changes.filter(
-      (call) => call.kind === 'write' || (!mayDeclineLoads && this.#isStoredFill(call)),
-    )
+    const keepsLoads = !mayDeclineLoads && !(hasLateWalks && calls.some(isWalk))
+    this.#stored = this.#changes.filter((call) => call.kind === 'write' || (keepsLoads && this.#isStoredFill(call)))
   }
 
   /** A miss is right before the first value, and after a change that may leave nothing and was not followed by a value. */
@@ -130,6 +129,10 @@ function mayHaveFailed({ error, isForced, load }: Call): boolean {
 /** Whether only a change can keep a loaded value from being stored. A page may have been made of a stale part. */
 function isPlainValue({ load }: Call): boolean {
   return load!.result === 'value' && !load!.mayBeDeclined && load!.parts.length === 0
+}
+
+function isWalk({ kind, prefix }: Call): boolean {
+  return kind === 'clear' && prefix !== '' && !prefix.endsWith('/')
 }
 
 function mayInherit({ load }: Call): boolean {

@@ -19,6 +19,8 @@ export interface Tolerances {
   readonly tombstoneLife?: number | undefined
   /** Whether changes of other keys may keep a loaded value from being stored, as in record format 1. @defaultValue false */
   readonly mayDeclineLoads?: boolean | undefined
+  /** Whether a replica may get a `deleteByPrefix` late, which then also removes what was loaded since. @defaultValue false */
+  readonly hasLateWalks?: boolean | undefined
 }
 
 /** Returns every read of a value that was out of date or never written. */
