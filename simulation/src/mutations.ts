@@ -11,6 +11,8 @@ export interface Mutation {
   readonly name: string
   /** What is wrong or missing. */
   readonly says: string
+  /** Where it is looked for, if few scenarios show it. */
+  readonly scenario?: string
   readonly node?: (node: SimulatedNode) => void
   readonly client?: (client: SimulatedClient) => void
   readonly settings?: Settings
@@ -95,6 +97,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'trust a restarted node',
     says: 'a node that has restarted from a snapshot is believed',
+    scenario: 'two copies, nodes restart from snapshots',
     node: (node) => {
       node.intercept = (command, execute) => (command[0] === 'INFO' ? 'server_name:mtaio' : execute(command))
     },
@@ -107,6 +110,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'read before hints',
     says: 'a node that is back is read before it has received what it missed',
+    scenario: 'defaults, one node fails',
     client: ({ set }) => {
       for (const replica of set.all) {
         const { missedWrites } = replica
@@ -120,6 +124,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'forget what nodes missed',
     says: 'there are no hints',
+    scenario: 'defaults, one node fails',
     client: ({ set }) => {
       for (const { missedWrites } of set.all) missedWrites.add = () => undefined
     },
@@ -127,6 +132,7 @@ export const MUTATIONS: readonly Mutation[] = [
   {
     name: 'take silence for success',
     says: 'a replica that does not answer in time counts as one that has stored',
+    scenario: 'one server',
     client: ({ set }) => {
       for (const replica of set.all) {
         const write = replica.write.bind(replica)

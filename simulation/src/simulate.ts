@@ -149,7 +149,7 @@ async function watchRejections(run: (rejections: unknown[]) => Promise<void>): P
   }
 }
 
-function scenarioOf(seed: number, { scenario: name, mutation }: ReplayOptions): Scenario {
+function scenarioOf(seed: number, { mutation, scenario: name = mutation?.scenario }: ReplayOptions): Scenario {
   const exact = SCENARIOS.find((each) => each.name === name)
   if (exact !== undefined) return exact
   // Mutations are bugs of replication, which plain calls among failing servers find soonest.
