@@ -1,5 +1,5 @@
 /**
- * `npm run simulate -- --seeds 20000`: runs simulated histories and checks them; see docs/replication.md. `--replay SEED` prints
+ * `npm run simulate -- --seeds 20000`: runs simulated histories and checks them; see README.md. `--replay SEED` prints
  * one in full, or with `--shrink` only what breaks the rule. `--mutations` tries every deliberate fault until it is found.
  *
  * Exits with 0 if every guarantee held, with 1 if one was broken or a mutation was not found, and with 2 for an invalid option.
