@@ -344,6 +344,8 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     const cache = open(proxy.port, { clock })
     // The first call looks at a sample of the keys, for older formats.
     await cache.start()
+    // Among so many other keys, only an entry that never expires is worth a walk.
+    await cache.set('immortal', 1, { ttl: Number.POSITIVE_INFINITY })
     steps = 0
     await cache.clear()
     for (let i = 0; i < 10; i++) await cache.get('k')
