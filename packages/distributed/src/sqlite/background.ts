@@ -43,9 +43,11 @@ export class Background {
     const { clock, housekeeping } = this.parts
     this.#isClosed = true
     this.#cancelTimer?.()
-    const end = clock.now() + (housekeeping.hasInvalidated ? CLOSING_TIME.afterInvalidation : CLOSING_TIME.usual)
+    const began = clock.now()
+    const hasTime = (): boolean =>
+      clock.now() - began < (housekeeping.hasInvalidated ? CLOSING_TIME.afterInvalidation : CLOSING_TIME.usual)
     try {
-      while (((await this.#step()) || (housekeeping.hasUnsavedUses && this.parts.file.isOpen)) && clock.now() < end);
+      while (((await this.#step()) || (housekeeping.hasUnsavedUses && this.parts.file.isOpen)) && hasTime());
     } catch {
       // Another process, or the next run, does the rest.
     }

@@ -254,6 +254,22 @@ it('clear and close give the room back, however short the time of a call is', as
   expect([readdirSync(dirname(path)), statSync(path).size < MB / 2]).toEqual([['cache.db'], true])
 })
 
+it.each<[string, (cache: SqliteCache, keys: string[]) => Promise<unknown>]>([
+  ['deleteMany', (cache, keys) => cache.deleteMany(keys)],
+  ['deleteByTag', (cache) => cache.deleteByTag('large')],
+])('close() frees the room of a few large values after %s', async (_, remove) => {
+  const [path, keys] = [tempPath(), numbered('k', 20)]
+  const writer = openFile(path)
+  for (const key of keys) await writer.set(key, randomBytes(MB / 2), { tags: ['large'] })
+  await writer.close()
+  // Every look at this clock takes 10 ms, as on a very slow disk.
+  let now = 0
+  const cache = openFile(path, { clock: { now: () => (now += 10) }, operationTimeout: 60 })
+  await remove(cache, keys)
+  await cache.close()
+  expect(statSync(path).size).toBeLessThan(MB / 2)
+})
+
 it('a reader that keeps the log from shrinking is reported once, and the log is freed when it ends', async () => {
   const [path, clock] = [tempPath(), new ManualClock()]
   const cache = openFile(path, { clock, maxBytes: MB })

@@ -48,6 +48,8 @@ export interface Chores {
 export class Housekeeping implements WriteHooks {
   /** Whether this process has removed entries in bulk, and so owes the disk their room. */
   hasInvalidated = false
+  /** Whether it has deleted anything. A few large values count as bulk once their pages turn out to be surplus. */
+  hasDeleted = false
   readonly #eviction = new Eviction()
   readonly #sweep = new ExpirySweep()
   /** `Database.storedBytes` when the transaction began, and when the size was last looked at. */
@@ -157,6 +159,7 @@ export class Housekeeping implements WriteHooks {
     const hasMoreExpired = this.#tidy(database, chores.database === database ? chores.expired : [], now)
     const surplus = surplusPages(database)
     if (surplus > 0) {
+      this.hasInvalidated ||= this.hasDeleted
       releasePages(database, Math.min(surplus + SPARE_PAGES, FREE_STEP_BYTES / PAGE_BYTES))
       // The file gets shorter with a checkpoint.
       if (surplusPages(database) <= 0) this.#log.shrinkAfterCommit()

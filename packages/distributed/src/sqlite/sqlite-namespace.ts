@@ -122,8 +122,9 @@ export class SqliteNamespace implements StoreNamespace<Found> {
   }
 
   remove(name: string, { deadline, timeout }: StoreCall): Promise<boolean> {
-    const { queue, backlog, now } = this.context
+    const { queue, backlog, housekeeping, now } = this.context
     const key = this.names.stored(name)
+    housekeeping.hasDeleted = true
     const run = (database: Database): boolean => {
       const found = findEntry(database, key, now(), HEAD_ONLY)
       deleteKey(database, key, now())
@@ -234,6 +235,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       deleted: steps.flatMap((each) => each.deleted),
     }
     progress?.tookEffect()
+    housekeeping.hasDeleted = true
     housekeeping.hasInvalidated ||= invalidation.kind === 'clear' || step.unfinished.length > 0
     // The remaining steps free the room, and what half of the call's time is not enough for is left to housekeeping.
     const end = listsKeys ? Number.POSITIVE_INFINITY : call.deadline - call.timeout / 2
