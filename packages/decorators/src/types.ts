@@ -30,8 +30,8 @@ export interface CallOptions<T = any, A extends any[] = any[], S = any> {
   keyThis?: ((self: S) => unknown) | undefined
   /** Tags of the result, by which `cache.deleteByTag` finds it. */
   tags?: ((...args: AndMore<A>) => readonly string[]) | undefined
-  /** Whether the call uses the cache. @defaultValue always */
-  when?: ((...args: AndMore<A>) => boolean | Promise<boolean>) | undefined
+  /** Whether the call uses the cache: it does if the result, or what that resolves to, is truthy. @defaultValue always */
+  when?: ((...args: AndMore<A>) => unknown) | undefined
   /** Time to live, or a function of the result that returns it; 0 does not store. @defaultValue the cache's `defaultTtl` */
   ttl?: Duration | ((result: T) => Duration | undefined) | undefined
   /** Whether a result is returned without being stored. `undefined` is never stored. @defaultValue never */
@@ -91,13 +91,6 @@ type MakesAsync<T, A extends any[]> = <P extends any[], R extends T | undefined 
 type Suiting<F, A extends any[]> =
   Takes<A, F> extends true ? (...args: ArgumentsOf<F>) => Promise<unknown> : (...args: A) => Promise<unknown>
 
-/** A decorator cannot change the type of a member, so its result `R` must describe the output `O` of the schema, too. */
-type Describing<R, O> = unknown extends O
-  ? unknown
-  : true extends Fits<O, R> | Keeps<O, R>
-    ? unknown
-    : { theSchemaReturns: O }
-
 /**
  * Signatures that no call matches. The compiler infers `A` from them where options decorate a method, under standard
  * decorators and `experimentalDecorators`, so that `key: (id) => id` needs no annotation.
@@ -107,22 +100,25 @@ interface InfersFromMethods<A extends any[]> {
   (target: never, name: never, descriptor: { value?: (...args: A) => unknown }): never
 }
 
-/** Decorates methods and getters that return a promise, with standard decorators or `experimentalDecorators`. */
-interface DecoratesMembers<T, A extends any[], S, O = unknown> {
+/**
+ * Decorates methods and getters that return a promise, with standard decorators or `experimentalDecorators`. A decorator cannot
+ * change the type of a member, so the output of a schema plays no part here.
+ */
+interface DecoratesMembers<T, A extends any[], S> {
   <This extends S, F extends ReturningPromise<T>>(
-    member: F & Suiting<F, A> & Describing<Awaited<ResultOf<F>>, O>,
+    member: F & Suiting<F, A>,
     context: ClassMethodDecoratorContext<This, NoInfer<F>> | ClassGetterDecoratorContext<This, ReturnType<F>>,
   ): F
   <This extends S, F extends ReturningPromise<T>>(
     target: This,
     name: string | symbol,
-    method: TypedPropertyDescriptor<F> & { value?: Suiting<F, A> } & Describing<Awaited<ResultOf<F>>, O>,
+    method: TypedPropertyDescriptor<F> & { value?: Suiting<F, A> },
   ): void
   <This extends S, V extends T | undefined>(
     target: This,
     name: string | symbol,
     getter: TypedPropertyDescriptor<Promise<V>>,
-  ): unknown extends Describing<V, O> ? void : Describing<V, O>
+  ): void
 }
 
 /** Whether calls return another type than `F` does: the output `O` of the option `schema`, or else what the cache reads, `V`. */
@@ -143,7 +139,7 @@ type Parsed<F, O, R = O | Extract<Awaited<ResultOf<F>>, undefined>> = Promising<
 export interface WithCache<T, A extends any[], S, O = unknown, V = unknown>
   extends InfersFromMethods<A>,
     MakesAsync<T, A>,
-    DecoratesMembers<T, A, S, O> {
+    DecoratesMembers<T, A, S> {
   // `Cached<F>` is never the result. It lets a function take the types of its parameters from the variable that it is assigned to.
   <F extends object>(
     fn: F,

@@ -13,7 +13,10 @@ import type { AnyFunction, CacheControls, CacheSource, CallOptions, Fixed, WithC
 export interface WithCacheOptions<T = any, A extends any[] = any[], S = any, O = unknown>
   extends CallOptions<T, A, S>,
     Omit<GetOrSetOptions, keyof CallOptions | 'signal' | 'force' | 'fingerprint' | 'allowUndefined' | 'schema'> {
-  /** Checks the function's result, and is applied to what the call returns. @defaultValue that of the cache's namespace */
+  /**
+   * Checks the function's result, and is applied to what the call returns. The type of a decorated method does not follow a
+   * schema that transforms. @defaultValue that of the cache's namespace
+   */
   schema?: StandardSchema<any, O> | GetOrSetOptions['schema']
   /** @deprecated Use `errorTtl`. */
   negativeTtl?: Duration | undefined
@@ -83,7 +86,7 @@ async function callOnceDecided(
   self: unknown,
   args: unknown[],
   loading: GetOrSetOptions | undefined,
-  isUsed: Promise<boolean>,
+  isUsed: Promise<unknown>,
 ): Promise<unknown> {
   let pinned: PinnedCall | undefined
   // The arguments may change while `when` decides.

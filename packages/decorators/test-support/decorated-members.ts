@@ -107,18 +107,22 @@ class Members {
   @cacheEvict(users, { tags: (user) => [user.team] })
   async inferredEvict(_user: User): Promise<void> {}
 
+  @withCache(anything, { when: (user) => user?.id, key: (user: any) => user.id })
+  async truthy(user?: User): Promise<number> {
+    return user ? 1 : 0
+  }
+
   @withCache(anything, { schema: checksUser })
   async checked(id: string): Promise<User> {
     return { id }
   }
 
-  // @ts-expect-error: calls would return a date
+  // Calls return a date, which no decorator can tell the compiler. Programs that do this have to go on compiling.
   @withCache(anything, { schema: makesDate })
   async transformed(): Promise<string> {
     return '2020-01-01'
   }
 
-  // @ts-expect-error: reads would return a date
   @withCache(anything, { schema: makesDate })
   get transformedGetter(): Promise<string> {
     return Promise.resolve('2020-01-01')
