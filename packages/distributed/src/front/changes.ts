@@ -91,7 +91,7 @@ export class Changes<T> {
       replaceEntry(draft, stale, stale?.expiresAt)
       return wasLive
     }
-    this.loads.breakKey(key)
+    this.loads.breakKey(key, false)
     return this.#update(key, { needsValue: true, removesOn: () => true, apply }, call)
   }
 
