@@ -69,6 +69,17 @@ export function testVerification(open: Open): void {
       expect(await mismatches()).toEqual([])
     })
 
+    it('finds a write between two hits while the first hit is still being checked, and reports it once', async () => {
+      const { cache, finish, mismatches } = await verified()
+      await cache.set('k', 'old')
+      const held = gate()
+      await cache.getOrSet('k', () => held.wait().then(() => 'old'))
+      await finish(held.reached)
+      for (let hit = 0; hit < 3; hit++) await cache.getOrSet('k', () => 'new')
+      held.open()
+      expect(await mismatches()).toMatchObject([{ key: 'k' }])
+    })
+
     it('compares values as a hit returns them', async () => {
       const { cache, mismatches } = await verified()
       const validate = (value: unknown) => ({ value: { id: (value as { id: number }).id } })

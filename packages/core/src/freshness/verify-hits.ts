@@ -71,6 +71,14 @@ interface Hit<T> {
   readonly options: CheckedLoading
 }
 
+/** The check of a hit, from the hit to its report. */
+interface Check {
+  /** Whether it has read the entry. From then on it cannot stand for later hits: the source may change before them. */
+  hasBegun: boolean
+  /** Resolves to whether the key was reported. Never rejects. */
+  ended?: Promise<boolean>
+}
+
 /**
  * Loads a share of the hits of `getOrSet` and `withCache` again in the background, in the cache and its namespaces, and reports
  * the entries that are stale. It never delays or fails a caller, and repairs nothing. At most 100 checks begin per second, each
@@ -103,8 +111,8 @@ export function verifyHits(
 
 class Verifier {
   isStopped = false
-  /** The checks under way, by namespace and key. */
-  readonly #checks = new Map<string, Promise<void>>()
+  /** The checks under way, by namespace and key. Of two checks of one key this has the later, which waits for the other. */
+  readonly #checks = new Map<string, Check>()
   #second = { began: -FOREVER, checks: 0 }
 
   constructor(
@@ -118,25 +126,32 @@ class Verifier {
     const id = `${namespace.path}:${key}`
     const now = namespace.clock.now()
     if (now - this.#second.began >= 1000) this.#second = { began: now, checks: 0 }
-    if (this.#checks.has(id) || Math.max(this.#checks.size, this.#second.checks) >= MAX_CHECKS) return
+    const earlier = this.#checks.get(id)
+    if (earlier?.hasBegun === false || Math.max(this.#checks.size, this.#second.checks) >= MAX_CHECKS) return
     this.#second.checks++
     probe(namespace).counts.mismatches ??= 0
-    const check = this.#check(hit).finally(() => this.#checks.delete(id))
+    const check: Check = { hasBegun: false }
+    check.ended = this.#check(hit, check, earlier).finally(() => {
+      if (this.#checks.get(id) === check) this.#checks.delete(id)
+    })
     this.#checks.set(id, check)
   }
 
   async flush(): Promise<void> {
     // The timers of checks keep no process alive.
-    const cancel = setWaitingTimer(systemClock, () => undefined, 2 * LOAD_TIMEOUT + PAUSE)
-    await Promise.all(this.#checks.values())
+    const cancel = setWaitingTimer(systemClock, () => undefined, 2 * (2 * LOAD_TIMEOUT + PAUSE))
+    await Promise.all(Array.from(this.#checks.values(), ({ ended }) => ended))
     cancel()
   }
 
-  /** Never rejects. */
-  async #check<T>(hit: Hit<T>): Promise<void> {
+  async #check<T>(hit: Hit<T>, check: Check, earlier: Check | undefined): Promise<boolean> {
+    if (earlier && (await earlier.ended)) return true
+    // Even a synchronous load must not run in the caller's turn.
+    await pause(hit, 0)
+    check.hasBegun = true
     // A source or a store that fails proves nothing, and the application's own calls report that.
     const mismatch = await this.#findMismatch(hit).catch(() => undefined)
-    if (!mismatch || this.isStopped) return
+    if (!mismatch || this.isStopped) return false
     const { counts } = probe(hit.namespace)
     counts.mismatches = (counts.mismatches ?? 0) + 1
     try {
@@ -144,19 +159,20 @@ class Verifier {
     } catch (error) {
       hit.namespace.reportError(error)
     }
+    return true
   }
 
   async #findMismatch<T>(hit: Hit<T>): Promise<Mismatch | undefined> {
     const { namespace, key } = hit
-    // Even a synchronous load must not run in the caller's turn.
-    const entry = await this.#entryAfter(0, hit)
+    const entry = await this.#entryOf(hit)
     const first = entry && (await loadAgain(hit))
     if (!first) return undefined
     const cached = await asHit(hit, entry.value)
     const suspects = differences(cached, first.value)
     if (suspects.length === 0) return undefined
 
-    const later = await this.#entryAfter(PAUSE, hit)
+    await pause(hit, PAUSE)
+    const later = await this.#entryOf(hit)
     const isStillThere = later?.endsAt === entry.endsAt && differences(entry.value, later.value).length === 0
     const second = isStillThere && (await loadAgain(hit))
     if (!second) return undefined
@@ -167,13 +183,16 @@ class Verifier {
     return { key, namespace: namespace.path || undefined, tags: [...entry.tags], paths }
   }
 
-  /** Waits, and returns the entry that the call would get then. */
-  async #entryAfter<T>(delay: number, { namespace, key, options }: Hit<T>): Promise<LiveEntry<T> | undefined> {
-    // After the `await` the check is in the caller's `AsyncLocalStorage` again, which its loader may need.
-    await new Promise<void>((resolve) => void namespace.clock.setTimer(resolve, delay))
+  /** Returns the entry that the call would get now. */
+  async #entryOf<T>({ namespace, key, options }: Hit<T>): Promise<LiveEntry<T> | undefined> {
     const entry = this.isStopped ? undefined : await probe(namespace).liveEntry(key)
     return entry && matchesFingerprint(options, entry.fingerprint) ? entry : undefined
   }
+}
+
+/** A promise, so that the check goes on in the caller's `AsyncLocalStorage`, which its loader may need. */
+function pause<T>({ namespace }: Hit<T>, delay: number): Promise<void> {
+  return new Promise((resolve) => void namespace.clock.setTimer(resolve, delay))
 }
 
 /**
