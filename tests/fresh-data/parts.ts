@@ -1,12 +1,74 @@
 /** Loads inside loads: stale parts, and `inheritTags`. */
 import type { Cache, LoadContext } from '@mtaio/core'
-import { withCache } from '@mtaio/decorators'
+import { cachePut, withCache } from '@mtaio/decorators'
 import { describe, expect, it } from 'vitest'
 import { errorsOf, gate, lazy, type Open, tagsOf, turn, until } from './fixture.js'
 
 const names = (prefix: string, count: number): string[] => Array.from({ length: count }, (_, n) => `${prefix}${n}`)
 
 export function testParts(open: Open): void {
+  describe('a page inherits the tags', () => {
+    it.each(['has', 'ttl'] as const)('of an entry that it asks about with %s', async (read) => {
+      const { cache, other } = await open({ inheritTags: true })
+      await other.set('banned', true, { tags: ['u'] })
+      await cache.getOrSet('page', () => cache[read]('banned'))
+      expect(await tagsOf(other, 'page')).toEqual(['u'])
+    })
+
+    it('of a part that is invalidated while its schema checks it', async () => {
+      const { cache, other } = await open({ inheritTags: true })
+      await cache.set('user', 'old', { tags: ['u'] })
+      const held = gate()
+      const validate = (value: unknown) => held.wait().then(() => ({ value }))
+      const schema = { '~standard': { version: 1 as const, validate } }
+      const page = cache.getOrSet('page', () => cache.getOrSet('user', () => 'new', { schema }))
+      await held.reached
+      await other.deleteByTag('u')
+      held.open()
+      expect([await page, await cache.has('page')]).toEqual(['old', false])
+    })
+
+    it.each([() => false, async () => false])('of a call that `when` keeps from the cache', async (when) => {
+      const { cache } = await open({ inheritTags: true })
+      const tags = (user?: { id: number }) => [`user:${user!.id}`]
+      const greet = withCache(cache, { namespace: 'greet', when, tags })(async (_user?: { id: number }) => 'hello')
+      await cache.getOrSet('page', async () => [await greet({ id: 7 }), await greet()])
+      expect(await tagsOf(cache, 'page')).toEqual(['user:7'])
+    })
+  })
+
+  describe('cachePut with inheritTags', () => {
+    const blog = async (options?: { tags: () => string[] }) => {
+      const { cache } = await open({ inheritTags: true })
+      const rows = { author: 'ada', names: { ada: 'Ada', bob: 'Bob' } as Record<string, string> }
+      const findUser = async (id: string) => rows.names[id]
+      const user = withCache(cache, { namespace: 'user', tags: (id: string) => [id] })(findUser)
+      const render = async (_id: number) => `by ${await user(rows.author)}`
+      const post = withCache(cache, { namespace: 'post' })(render)
+      const savePost = cachePut(cache, { namespace: 'post', key: (id: number) => id, ...options })(render)
+      return { cache, rows, user, post, savePost }
+    }
+
+    it.each([false, true])('leaves no page without the tags of its parts; it was cached: %s', async (wasCached) => {
+      const { cache, rows, post, savePost } = await blog()
+      if (wasCached) await post(1)
+      rows.author = 'bob'
+      await savePost(1)
+      rows.names.bob = 'Robert'
+      await cache.deleteByTag('bob')
+      expect(await post(1)).toBe('by Robert')
+    })
+
+    it('replaces a result without parts, and one whose tags it names', async () => {
+      const { cache, user, post, savePost } = await blog({ tags: () => ['named'] })
+      await post(1)
+      await savePost(1)
+      await cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (_id: string) => 'Countess')('ada')
+      expect(await tagsOf(cache, post.keyOf(1))).toEqual(['ada', 'named'])
+      expect(await cache.getEntry(user.keyOf('ada'))).toMatchObject({ value: 'Countess', tags: ['ada'] })
+    })
+  })
+
   describe.each([false, true])('a page that is built from a stale part, inheritTags: %s', (inheritTags) => {
     const site = async (stale: object) => {
       const clients = await open({ inheritTags })
@@ -152,10 +214,11 @@ export function testParts(open: Open): void {
       await cache.set('due', 1, { ttl: '1m', tags: ['old'] })
       const held = gate()
       let late: Promise<unknown> | undefined
+      const refreshed = new Promise((resolve) => cache.on('load', (key) => key === 'due' && resolve(key)))
       await cache.getOrSet('page', async () => {
         late = cache.getOrSet('late', () => held.wait().then(() => 1), { tags: ['late'] })
         await cache.getOrSet('due', ({ setTags }) => setTags(['new']) ?? 2, { ttl: '1h', refreshAhead: '10m' })
-        await until(async () => expect(await cache.ttl('due')).toBeGreaterThan(60))
+        await refreshed
         return 1
       })
       held.open()

@@ -17,6 +17,10 @@ const changes: Record<string, (cache: Cache) => Promise<unknown>> = {
   clear: (cache) => cache.clear(),
   set: (cache) => cache.set('user:7', 'uncommitted'),
   setMany: (cache) => cache.setMany({ 'user:7': 'uncommitted' }),
+  'a forced load': (cache) => cache.getOrSet('user:7', () => 'uncommitted', { force: true }),
+  'a forced load of nothing': (cache) =>
+    cache.getOrSet('user:7', () => undefined, { force: true, allowUndefined: true }),
+  'a forced batch': (cache) => cache.getOrSetMany(['user:7'], () => ({ 'user:7': 'uncommitted' }), { force: true }),
   'touch with an instant in the past': (cache) => cache.touch('user:7', { expiresAt: Date.now() - 60_000 }),
   'a transaction of the cache': (cache) => cache.transaction((txn) => txn.set('user:7', 'uncommitted')),
   cacheEvict: (cache) => cacheEvict(cache, { tags: () => ['u'] })(async () => 1)(),
@@ -56,7 +60,7 @@ export function testTransactions(open: Open): void {
       await aroundTransaction(cache, async () => {
         for (const key of ['live', 'stale', 'loading', 'absent']) {
           expect(await cache.getOrSet(key, async ({ stale }) => stale ?? 'own')).toBe('own')
-          expect(await cache.getOrSet(key, () => undefined, { allowUndefined: true, force: true })).toBeUndefined()
+          expect(await cache.getOrSet(key, () => undefined, { allowUndefined: true })).toBeUndefined()
           expect((await cache.getOrSetMany([key], () => ({ [key]: 'own' }))).get(key)).toBe('own')
           await expect(cache.getOrSet(key, () => Promise.reject(failure))).rejects.toBe(failure)
         }
@@ -98,6 +102,18 @@ export function testTransactions(open: Open): void {
       await expect(aroundTransaction(cache, () => lazy(transaction))).rejects.toBe(failure)
       expect(await cache.has(find.keyOf(7))).toBe(false)
       expect(await find(7)).toBe('Ada')
+    })
+
+    it('removes a result that was refreshed within it', async () => {
+      const { cache } = await open()
+      let row = 'Ada'
+      const find = withCache(cache, { namespace: 'user' })(async (_id: number) => row)
+      await find(7)
+      await aroundTransaction(cache, () => {
+        row = 'Grace'
+        return find.refresh(7)
+      })
+      expect(await find(7)).toBe('Grace')
     })
 
     it('applies nothing before the outermost one ends', async () => {

@@ -1,6 +1,6 @@
 /** How `cachePut` stores a result: as the functions that read it would have, with their tags, TTL and stale windows. */
 import type { Cache, CacheEntry, Duration, LoadingOptions } from '@mtaio/core'
-import { parseDuration, STALE_WINDOWS, type WithStaleWindows } from '@mtaio/core/engine'
+import { findNamespace, parseDuration, STALE_WINDOWS, type WithStaleWindows } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import { countVisibleArguments } from './call.js'
 import { type Decorated, identityOf, membersAt } from './decorated.js'
@@ -58,11 +58,15 @@ export async function storingOf(writer: Decorated, put: Put): Promise<Storing | 
   const [ownTtl, ...readerTtls] = ttls
   const ttl = ownTtl ?? shortestOf(readerTtls)
   const lifetime = lifetimeOf(readers)
-  const lacksTags = readerTags.includes(undefined)
+  // Only a load learns which tags a result inherits.
+  const mayHaveParts = findNamespace(put.cache)?.shared.inheritsTags === true
+  const lacksTags = mayHaveParts || readerTags.includes(undefined)
   if (readers.length > 0 && !lacksTags) return { ttl, ...lifetime, tags }
 
   const replaced = await entryOf(put)
   if (replaced === undefined) return lacksTags && ownTags === undefined ? undefined : { ttl, ...lifetime, tags }
+  // The old result was made of parts, and the new one may be made of others.
+  if (mayHaveParts && ownTags === undefined && replaced.tags.some((tag) => !tags.includes(tag))) return undefined
   const allTags = [...new Set([...tags, ...replaced.tags])]
   if (allTags.length > Math.max(MAX_TAGS, replaced.tags.length, tags.length)) return undefined
   if (readers.length > 0) return { ttl, ...lifetime, tags: allTags }

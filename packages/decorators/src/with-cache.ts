@@ -1,6 +1,6 @@
 /** `withCache`: keeps the results of a function, method or getter in a cache. */
 import type { Cache, Duration, GetOrSetOptions, Load, StandardSchema } from '@mtaio/core'
-import { checkLoading, isPromise, quoted, warn } from '@mtaio/core/engine'
+import { checkLoading, findNamespace, isPromise, quoted, scopes, tagsOf, warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { signalsOf, withSignal } from './call.js'
 import { decorator } from './decorate.js'
@@ -78,7 +78,7 @@ function call(decorated: Decorated, self: unknown, args: unknown[], loading?: Ge
   const isUsed = when === undefined || when(...args)
   if (isPromise(isUsed)) return callOnceDecided(decorated, self, args, loading, isUsed)
   const pinned = isUsed ? pin(decorated, self, args) : undefined
-  return pinned === undefined ? decorated.original.apply(self, args) : readOrRun(pinned, loading)
+  return pinned === undefined ? runUncached(decorated, self, args) : readOrRun(pinned, loading)
 }
 
 async function callOnceDecided(
@@ -97,7 +97,22 @@ async function callOnceDecided(
     if (await isUsed) throw error
   }
   if ((await isUsed) && pinned !== undefined) return readOrRun(pinned, loading)
-  return decorated.original.apply(self, pinned?.originalArguments() ?? args)
+  return runUncached(decorated, self, pinned?.originalArguments() ?? args)
+}
+
+/** The result is not cached, but a page that is built from it is. With `inheritTags` that page needs the call's tags. */
+function runUncached(decorated: Decorated, self: unknown, args: unknown[]): unknown {
+  const { tags } = decorated.options
+  const outer = tags !== undefined && scopes.inheritsTags ? scopes.load : undefined
+  if (outer?.target.shared.inheritsTags) {
+    try {
+      const namespace = findNamespace(decorated.cacheOf(self))
+      if (namespace) outer.usePart(namespace, tagsOf(tags?.(...args) ?? []))
+    } catch {
+      // `when` may be there to keep `tags` from arguments that it cannot take, such as a missing user.
+    }
+  }
+  return decorated.original.apply(self, args)
 }
 
 /** Every call goes through `getOrSet`, where the cache passes on tags, minds database transactions and verifies hits. */

@@ -40,7 +40,8 @@ export const LOADING_OPERATIONS = {
   },
   invalidate: (actor, step) =>
     actor.client.record([{ kind: 'delete', key: step.key }], () => cachedFunction(actor, step).invalidate(idOf(step))),
-  cachePut: put,
+  // With `inheritTags` the tags of the old entry decide what `cachePut` stores, and a history does not know them.
+  cachePut: (actor, step) => (actor.client.traits.inheritsTags ? evict : put)(actor, step),
   cacheEvict: evict,
 } satisfies Record<string, Operation>
 

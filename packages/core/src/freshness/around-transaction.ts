@@ -118,8 +118,8 @@ function apply(namespace: ScopedNamespace, handle: Invalidator, calls: Waiting['
  * Runs a function that holds a database transaction, and returns its result. Within it, for the cache and its namespaces:
  *
  * - `getOrSet` and `withCache` call the source. They read, share and store nothing.
- * - Invalidations wait, and `set` counts as a deletion. They are applied when the outermost `aroundTransaction` ends, whether
- *   the function has returned or thrown, and before the promise settles. A failure to apply them is an `'error'` event.
+ * - Invalidations wait, and `set` and `force` count as deletions. They are applied when the outermost `aroundTransaction` ends,
+ *   whether the function has returned or thrown, and before the promise settles. A failure to apply them is an `'error'` event.
  * - `increment`, `add`, `take` and plain reads such as `get` act at once.
  *
  * @throws CacheConfigError if the runtime has no `AsyncLocalStorage`

@@ -9,15 +9,23 @@ interface Inside extends Partial<CacheNamespace<unknown>> {
 
 /**
  * Returns what all handles of the cache's namespace share. It is found by a registered symbol and by its shape, so the cache may
- * be from the CommonJS build and the caller from the other.
+ * be from the CommonJS build and the caller from the other. Returns `undefined` for a cache of the user's own.
+ */
+export function findNamespace(cache: unknown): CacheNamespace<unknown> | undefined {
+  const { [Symbol.for('@mtaio/namespace')]: state, view } = Object(cache) as Record<string | symbol, Inside | undefined>
+  const inside = state?.loads ?? state ?? view
+  return typeof inside?.reportError === 'function' ? (inside as CacheNamespace<unknown>) : undefined
+}
+
+/**
+ * The same for a function that needs a cache of mtaio.
  *
  * @param caller - the name of the function, for the error
  * @throws CacheConfigError unless a cache of mtaio, a namespace of one, or its `sync`
  */
 export function namespaceOf(cache: unknown, caller: string): CacheNamespace<unknown> {
-  const { [Symbol.for('@mtaio/namespace')]: state, view } = Object(cache) as Record<string | symbol, Inside | undefined>
-  const inside = state?.loads ?? state ?? view
-  if (typeof inside?.reportError === 'function') return inside as CacheNamespace<unknown>
+  const namespace = findNamespace(cache)
+  if (namespace) return namespace
   // The argument is not quoted: it may be an address with a password.
   throw new CacheConfigError(`the first argument of ${caller} must be a cache of mtaio, or a namespace of one`)
 }

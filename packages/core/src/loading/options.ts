@@ -43,6 +43,8 @@ const DEFAULTS = {
 export type CheckedLoading = Readonly<typeof DEFAULTS> & {
   /** Set within a database transaction: the load is this caller's alone, and leaves the cache as it is. */
   readonly isPrivate?: true
+  /** Whether such a call had `force`. It was to replace the value, so like `set` it counts as a deletion. */
+  readonly wasForced?: boolean
 }
 
 const CHECKS: OptionChecks<CheckedLoading> = {

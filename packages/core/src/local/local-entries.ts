@@ -115,7 +115,8 @@ export class LocalEntries<T> implements LoadTarget<T> {
 
   /** Reads and presents a value. One that the schema refuses, or that has another fingerprint, counts as a miss. */
   use(key: string, schema = this.schema, fingerprint?: string): MaybePromise<T | undefined> {
-    const slot = this.slotOf(key)
+    // The entry may be gone by the time that a hook or schema has answered.
+    const slot = this.passTags(this.slotOf(key))
     const isOwn = matchesFingerprint({ fingerprint }, this.store.extraOf(slot)?.fingerprint)
     const count = (isUsable: boolean): T | undefined =>
       isUsable || slot === 0 ? this.read(key, true) : this.#miss(key, 0)

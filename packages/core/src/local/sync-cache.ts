@@ -97,11 +97,11 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   has(key: string): boolean {
-    return this.slotOf(key) !== 0
+    return this.passTags(this.slotOf(key)) !== 0
   }
 
   ttl(key: string): number | undefined {
-    const slot = this.slotOf(key)
+    const slot = this.passTags(this.slotOf(key))
     return slot === 0 ? undefined : this.secondsLeft(slot)
   }
 
@@ -270,7 +270,8 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   /** Returns the value that a call takes instead of loading one. */
-  cachedFor(key: string, { force, schema, fingerprint }: CheckedLoading): MaybePromise<T | undefined> {
+  cachedFor(key: string, { force, wasForced, schema, fingerprint }: CheckedLoading): MaybePromise<T | undefined> {
+    if (wasForced) this.delete(key)
     return force ? void this.check(key) : this.use(key, schema, fingerprint)
   }
 

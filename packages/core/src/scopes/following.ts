@@ -89,11 +89,19 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     return transaction !== undefined
   }
 
-  loadingOptions<O extends object>(namespace: ScopedNamespace, options: O): O {
+  loadingOptions<O extends { readonly force: boolean }>(namespace: ScopedNamespace, options: O): O {
     if (!this.transactionOver(namespace)) return options
     // With a fingerprint of its own the call shares no load, and finds no stale value.
     const fingerprint = `\0private ${this.#privateCalls++}`
-    return { ...options, fingerprint, isPrivate: true, force: true, staleIfError: 0, errorTtl: 0 }
+    return {
+      ...options,
+      fingerprint,
+      isPrivate: true,
+      wasForced: options.force,
+      force: true,
+      staleIfError: 0,
+      errorTtl: 0,
+    }
   }
 
   servedStale(): void {

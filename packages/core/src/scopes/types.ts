@@ -104,7 +104,7 @@ export interface Scopes {
   /** Leaves an invalidation of a local cache to that transaction. Returns `false` if there is none. */
   defer?(namespace: ScopedNamespace, call: DeferredCall, names: readonly string[]): boolean
   /** Returns the options that hold for a call that may load. Within a transaction it reads, shares and stores nothing. */
-  loadingOptions?<O extends object>(namespace: ScopedNamespace, options: O): O
+  loadingOptions?<O extends { readonly force: boolean }>(namespace: ScopedNamespace, options: O): O
   /** Makes scopes last beyond an `await` from now on. Returns `false` if the runtime cannot do that. */
   follow?(): boolean
   /** Counts the scope of a load, or without one that of a transaction, as open. */

@@ -214,7 +214,13 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   #read<R>(key: string, options: ReadOptions, take: (found: Lookup, call: StoreCall) => MaybePromise<R>): Promise<R> {
-    return this.#call((call) => this.#state.entries.read(key, options, call).then((found) => take(found, call)))
+    const { entries, reads } = this.#state
+    return this.#call((call) =>
+      entries.read(key, options, call).then((found) => {
+        reads.passTags(found)
+        return take(found, call)
+      }),
+    )
   }
 
   // Loading.
@@ -225,6 +231,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     try {
       this.#checkOpen()
       const [one, options] = [defaults.one(load), optionsInScope(loads, defaults.options(load, more))]
+      if (options.wasForced) void this.#deferred()?.defer('deleteMany', this.#distinct([key]))
       const kept = this.#near && loads.nearHit(key, options, this.#settings)
       if (kept === undefined || options.schema !== undefined)
         return loads.getOrSet(key, this.#loadCall(one, options), kept)
@@ -242,6 +249,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const distinct = this.#distinct(keys)
     const { loads } = this.#state
     const [many, options] = [defaults.many(load), optionsInScope(loads, defaults.options(load, more))]
+    if (options.wasForced) void this.#deferred()?.defer('deleteMany', distinct)
     return loads.getOrSetMany(distinct, this.#loadCall(many, options))
   }
 
