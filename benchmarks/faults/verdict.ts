@@ -22,7 +22,7 @@ export function judge(calls: readonly Call[], profile: Profile, attack: Attack):
   const isOdd = (call: Call) => !(attack === 'corruption' && isRefusal(call))
   const stale = [
     ...staleReads(calls, { tombstoneLife: INVALIDATION_TTL }),
-    ...lostWrites(calls, { hasLateWalks: true }),
+    ...lostWrites(calls, { mayDeclineLoads: true }),
   ]
   // A network that changes data is like a node that lies, which no quorum detects. Records have a checksum, so no value is invented.
   const promise = attack === 'corruption' ? 'converging' : profile.promise

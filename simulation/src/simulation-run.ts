@@ -228,7 +228,8 @@ export class SimulationRun implements Members {
     const tolerances = {
       skew: this.deployment.skew,
       tombstoneLife: INVALIDATION_TTL,
-      mayDeclineLoads: hasFormat1,
+      // A node that restarts during a load no longer knows whether the key has changed.
+      mayDeclineLoads: hasFormat1 || faults === 'loss' || faults === 'snapshot',
       hasLateWalks: Number(store) > 1 && faults !== 'calm',
     }
     const stale = staleReads(calls, tolerances)

@@ -17,7 +17,7 @@ export interface Tolerances {
   readonly skew?: number | undefined
   /** How long a deletion is remembered, ms. @defaultValue Infinity */
   readonly tombstoneLife?: number | undefined
-  /** Whether changes of other keys may keep a loaded value from being stored, as in record format 1. @defaultValue false */
+  /** Whether a loaded value may go unstored although its key has not changed, as in record format 1. @defaultValue false */
   readonly mayDeclineLoads?: boolean | undefined
   /** Whether a replica may get a `deleteByPrefix` late, which then also removes what was loaded since. @defaultValue false */
   readonly hasLateWalks?: boolean | undefined
