@@ -18,6 +18,8 @@ export function siteLink(from, href) {
 function pageOf(file) {
   const readme = /^packages\/([^/]+)(\/README\.md)?$/.exec(file)
   if (readme !== null) return `/packages/${readme[1]}`
+  const application = /^examples\/(\w+)\/README\.md$/.exec(file)
+  if (application !== null) return `/examples/${application[1]}`
   const example = /^examples\/([\w/-]+)\.ts$/.exec(file)
   if (example !== null) return `/examples/#${example[1].replace('/', '-')}`
   if (/^benchmarks(\/README\.md)?$/.test(file)) return '/benchmarks/'

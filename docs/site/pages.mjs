@@ -1,6 +1,6 @@
 /**
  * Writes the generated pages of the site: the API of each entry, from its docstrings; the examples; the READMEs
- * of the packages and of the benchmarks. They are not kept in the repository.
+ * of the packages, the example applications and the benchmarks. They are not kept in the repository.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -17,11 +17,13 @@ for (const folder of ['api', 'packages', 'examples', 'benchmarks']) {
 for (const name of packages) copy(`packages/${name}/README.md`, `packages/${name}.md`)
 copy('benchmarks/README.md', 'benchmarks/index.md')
 write('examples/index.md', examples())
+for (const name of ['orm', 'postgres']) copy(`examples/${name}/README.md`, `examples/${name}.md`)
 await writeApi(root, join(root, 'docs', 'api'), packages)
 
 /** A page of the repository elsewhere on the site, its links kept right. */
 function copy(from, to) {
-  const markdown = readFileSync(join(root, from), 'utf8')
+  // The site has no page for a source file beside a README, so such a link becomes its text.
+  const markdown = readFileSync(join(root, from), 'utf8').replace(/\[([^\]]+)\]\([\w-]+\.[jt]s\)/g, '$1')
   write(
     to,
     markdown.replace(/\]\(([^)\s]+)\)/g, (_, href) => `](${siteLink(from, href)})`),
