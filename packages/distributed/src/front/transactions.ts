@@ -16,6 +16,7 @@ import type { DeferredChanges } from './deferred-changes.js'
 import type { Entries } from './entries.js'
 import { entryOf, touched } from './lifetime.js'
 import type { NamespaceState } from './namespace-state.js'
+import type { Sharing } from './order/key-order.js'
 import { validateValues } from './validation.js'
 
 type Changes<T> = TransactionChanges<T, Lookup, EncodedValue>
@@ -88,8 +89,11 @@ function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, c
     breakLoads()
     return replaced
   }
+  // If commits of one key took a round trip each, the last ones of a crowd would time out, and so delete the key.
+  const sharedKeys = new Map<string, Sharing>()
+  for (const key of reads.keys()) sharedKeys.set(key, writes.has(key) ? 'compare-and-set' : 'read')
   const run = (): Promise<void> => apply(entries, changes, call).then(breakLoads)
-  return entries.run(entries.reserve(keys, { tags: [...tags] }), call, run, toDiscard)
+  return entries.run(entries.reserve(keys, { tags: [...tags], sharedKeys }), call, run, toDiscard)
 }
 
 /**

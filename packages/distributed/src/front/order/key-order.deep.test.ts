@@ -22,6 +22,20 @@ function gate() {
   return { open, opened }
 }
 
+/** Store calls that are made together count as one round trip. */
+function openCountingCache() {
+  let count = 0
+  let next: Promise<void> | undefined
+  const { cache } = openGatedCache(() => {
+    next ??= turnsOfTheLoop(5).then(() => {
+      count++
+      next = undefined
+    })
+    return next
+  })
+  return { cache, roundTrips: () => count }
+}
+
 describe('over a store that reorders its calls', () => {
   // biome-ignore format: a table
   const calls: ((cache: any, key: string, tag: string, value: number) => Promise<unknown>)[] = [
@@ -94,22 +108,53 @@ describe('queues stay short:', () => {
 
   it.each([
     ['deleteByTag', 't'],
+    ['expireByTag', 't'],
     ['deleteByPrefix', 'k'],
   ] as const)('writes that alternate with %s do not wait for each other', async (invalidate, name) => {
-    let roundTrips = 0
-    let next: Promise<void> | undefined
-    const { cache } = openGatedCache(() => {
-      next ??= turnsOfTheLoop(5).then(() => {
-        roundTrips++
-        next = undefined
-      })
-      return next
-    })
+    const { cache, roundTrips } = openCountingCache()
     await Promise.all(
       Array.from({ length: 200 }, (_, i) => [cache[invalidate](name), cache.set(`k${i}`, i, TAGGED)]).flat(),
     )
-    expect(roundTrips).toBeLessThan(40)
+    expect(roundTrips()).toBeLessThan(40)
     expect(await keysOf(cache)).toEqual(['k199'])
+  })
+
+  it('a write between deleteByTag and expireByTag stays as a stale value', async () => {
+    const { cache } = openGatedCache(({ subject }: any) => turnsOfTheLoop(subject.kind === 'delete-tags' ? 5 : 0))
+    await Promise.all([cache.deleteByTag('t'), cache.set('k', 'stale', TAGGED), cache.expireByTag('t')])
+    expect(await cache.getOrSet('k', () => 'new', { staleWhileRevalidate: '1h' })).toBe('stale')
+  })
+
+  it('of a crowd of transactions that change one key, one commits and the others learn of the conflict together', async () => {
+    const { cache, roundTrips } = openCountingCache()
+    await cache.set('stock', 100)
+    const buy = () => cache.transaction(async (txn) => txn.set('stock', ((await txn.get('stock')) as number) - 1))
+    const results = await Promise.allSettled(Array.from({ length: 100 }, buy))
+    expect(results.filter((each) => each.status === 'rejected' && each.reason.code === 'CONFLICT')).toHaveLength(99)
+    expect(roundTrips()).toBeLessThan(10)
+    expect(await cache.get('stock')).toBe(99)
+  })
+
+  it('transactions that only read a common key do not wait for each other', async () => {
+    const { cache, roundTrips } = openCountingCache()
+    await cache.set('rate', 2)
+    const copy = (i: number) => cache.transaction(async (txn) => txn.set(`k${i}`, await txn.get('rate')))
+    await Promise.all(Array.from({ length: 100 }, (_, i) => copy(i)))
+    expect(roundTrips()).toBeLessThan(10)
+    expect(await keysOf(cache)).toHaveLength(101)
+  })
+
+  it('a commit still comes between the calls for the keys that it has read', async () => {
+    const { cache } = openGatedCache(({ method }) => turnsOfTheLoop({ commit: 5, remove: 10 }[method] ?? 0))
+    await cache.setMany({ from: 1, to: 0 })
+    const [first, second] = [cache.transaction(), cache.transaction()]
+    await first.set('to', ((await first.get('from')) as number) + ((await first.get('to')) as number))
+    const calls = [first.commit(), cache.get('to'), cache.set('from', 2)]
+    expect(await Promise.all(calls)).toEqual([undefined, 1, undefined])
+    await second.set('to', await second.get('from'))
+    const deletion = cache.delete('from')
+    await expect(second.commit()).rejects.toMatchObject({ code: 'CONFLICT' })
+    await deletion
   })
 
   it('a slow tag invalidation holds up only the entries with its tag', async () => {

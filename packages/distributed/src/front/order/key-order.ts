@@ -9,8 +9,8 @@
  * to wait keeps its place, but nothing waits for a read that begins at once, so such a read may show a later change.
  *
  * A wait costs a round trip, so three things keep queues short. Calls of one kind that wait for the same key share a turn
- * (`../rounds.ts`). A write that a later deletion makes void stops waiting (`ChangeTurn.hurry`). And nothing waits for the end of a
- * long `deleteByPrefix` (`prefix-walk.ts`). A call whose turn does not come by its deadline fails as in an outage.
+ * (`../rounds.ts`, `Sharing`). A write that a later invalidation makes void stops waiting (`ChangeTurn.hurry`). And nothing waits for
+ * the end of a long `deleteByPrefix` (`prefix-walk.ts`). A call whose turn does not come by its deadline fails as in an outage.
  */
 import { withTimeout } from '@mtaio/core/engine'
 import { CacheTimeoutError } from '@mtaio/exceptions'
@@ -34,12 +34,20 @@ export interface Scope {
   readonly store: StoreNamespace
 }
 
+/**
+ * A use of a key that needs no order among its own kind, so that such calls run side by side in one turn. `'read'` changes nothing.
+ * `'compare-and-set'` replaces what was read before the turn, so the store lets one such call succeed and refuses the others.
+ */
+export type Sharing = 'read' | 'compare-and-set'
+
 /** What the order has to know of a change besides its keys. */
 export interface Footprint {
   /** The tags of the entries that the change stores or has read. */
   readonly tags?: readonly string[] | undefined
   /** True if the effect or the result depends on the stored entry, whose tags are not known. */
   readonly usesEntry?: boolean | undefined
+  /** For a commit: the keys that it has read. */
+  readonly sharedKeys?: ReadonlyMap<string, Sharing> | undefined
 }
 
 /** Cleans up after a change that has failed or never began. It runs before the next call for the same entries. */
@@ -84,8 +92,10 @@ export class ChangeTurn extends Turn {
   readAfterTags: ReadAfterInvalidations | undefined
   /** Set for a lone write: ends its wait for invalidations. If a later deletion removes the value, their order does not matter. */
   hurry: (() => void) | undefined
-  /** Set if the turn changes nothing, and only keeps the place of these reads. */
-  readers: Promise<unknown>[] | undefined
+  /** True if those invalidations are all `expireByTag`. A later one then makes the value stale, whatever their order. */
+  followsOnlyExpirations = false
+  /** Set if the turn does nothing itself, and only keeps the place of these calls. */
+  shared: { readonly by: Sharing; readonly calls: Promise<unknown>[] } | undefined
 
   constructor(
     readonly scope: Scope,
@@ -102,7 +112,8 @@ export class KeyOrder {
   readonly #changesByTag = new Lanes<ChangeTurn>()
   /** By namespace: the changes that depend on entries with unknown tags. */
   readonly #entryUsers = new Lanes<ChangeTurn>()
-  readonly #invalidationsByTag = new Lanes()
+  readonly #deletionsByTag = new Lanes()
+  readonly #expirationsByTag = new Lanes()
   /** `clear` and `deleteByPrefix`, by what the keys that they delete start with. */
   readonly #invalidationsByPrefix = new Lanes()
   readonly #tagInvalidations = new Map<string, TagInvalidations>()
@@ -142,7 +153,7 @@ export class KeyOrder {
     if (this.#changes.size === 0 && this.#invalidationsByPrefix.isEmpty && this.#walks.size === 0) return undefined
     const keys = [key]
     const latest = this.#changes.get(scope.keyPrefix + key)
-    const change = latest?.readers === undefined ? latest?.ended : latest.wait
+    const change = latest?.shared?.by === 'read' ? latest.wait : latest?.ended
     const invalidations = this.#invalidationsOf(scope, keys, NONE)
     return this.#thenWalks(scope, keys, allOf(change === undefined ? invalidations : [change, ...invalidations]))
   }
@@ -151,18 +162,25 @@ export class KeyOrder {
   #keepPlace(scope: Scope, key: string, read: Promise<unknown>): void {
     const latest = this.#changes.get(scope.keyPrefix + key)
     if (latest === undefined || latest.depth >= BUSY_DEPTH) return
-    if (latest.readers !== undefined) {
-      if (!latest.isSealed) latest.readers.push(read)
-      return
+    if (latest.shared?.by !== 'read' || !latest.isSealed) this.#share(scope, key, 'read', read, { usesEntry: true })
+  }
+
+  /** Adds a call to the key's latest turn if calls of its kind still gather there, or else to a new turn. Returns that turn. */
+  #share(scope: Scope, key: string, by: Sharing, call: Promise<unknown>, footprint: Footprint): ChangeTurn {
+    const latest = this.#changes.get(scope.keyPrefix + key)
+    if (latest?.shared?.by === by && !latest.isSealed) {
+      latest.shared.calls.push(call)
+      return latest
     }
-    const turn = this.reserve(scope, [key], { usesEntry: true })
-    const readers = [read]
-    turn.readers = readers
+    const turn = this.reserve(scope, [key], footprint)
+    const calls = [call]
+    turn.shared = { by, calls }
     void Promise.resolve(turn.wait).then(async () => {
       turn.isSealed = true
-      await Promise.allSettled(readers)
+      await Promise.allSettled(calls)
       this.#end(turn)
     })
+    return turn
   }
 
   // Changing keys.
@@ -171,7 +189,13 @@ export class KeyOrder {
   reserve(scope: Scope, keys: readonly string[], footprint: Footprint): ChangeTurn {
     const turn = new ChangeTurn(scope, keys)
     let earlier: Set<Promise<unknown>> | undefined
-    for (const fullKey of turn.fullKeys) {
+    for (const [index, fullKey] of turn.fullKeys.entries()) {
+      const sharing = footprint.sharedKeys?.get(keys[index]!)
+      if (sharing !== undefined) {
+        const { wait } = this.#share(scope, keys[index]!, sharing, turn.ended, {})
+        if (wait !== undefined) earlier = (earlier ?? new Set()).add(wait)
+        continue
+      }
       const previous = this.#changes.get(fullKey)
       this.#changes.set(fullKey, turn)
       if (previous === undefined) continue
@@ -180,8 +204,9 @@ export class KeyOrder {
     }
     turn.invalidations = this.#invalidationsOf(scope, keys, footprint.tags ?? NONE)
     let invalidated = allOf(turn.invalidations)
-    if (invalidated !== undefined && keys.length === 1 && !footprint.usesEntry) {
+    if (invalidated !== undefined && keys.length === 1 && !footprint.usesEntry && !footprint.sharedKeys?.size) {
       invalidated = Promise.race([invalidated, new Promise<void>((resolve) => (turn.hurry = resolve))])
+      turn.followsOnlyExpirations = this.#deletionsOf(scope, keys, footprint.tags ?? NONE).length === 0
     }
     if (invalidated !== undefined) earlier = (earlier ?? new Set()).add(invalidated)
     turn.wait = this.#thenWalks(scope, keys, earlier && allOf([...earlier]))
@@ -276,9 +301,10 @@ export class KeyOrder {
       this.#tagInvalidations.get(keyPrefix) ?? new TagInvalidations(() => this.#tagInvalidations.delete(keyPrefix))
     this.#tagInvalidations.set(keyPrefix, open)
     open.add(tags, turn)
+    const lanes = isDeletion ? this.#deletionsByTag : this.#expirationsByTag
     const waits = tags.flatMap((tag) => {
-      this.#invalidationsByTag.add(keyPrefix + tag, turn)
-      return this.#changesByTag.follow(keyPrefix + tag, isDeletion ? hurryVoidWrite : undefined) ?? NONE
+      lanes.add(keyPrefix + tag, turn)
+      return this.#changesByTag.follow(keyPrefix + tag, isDeletion ? hurryVoidWrite : hurryStaleWrite) ?? NONE
     })
     const uncertain = this.#entryUsers.follow(keyPrefix)
     if (uncertain !== undefined) {
@@ -298,12 +324,15 @@ export class KeyOrder {
   }
 
   /** Returns the ends of the open invalidations that name one of the keys or tags. */
-  #invalidationsOf(
-    { keyPrefix }: Scope,
-    keys: readonly string[],
-    tags: readonly string[],
-  ): readonly Promise<unknown>[] {
-    const [byPrefix, byTag] = [this.#invalidationsByPrefix, this.#invalidationsByTag]
+  #invalidationsOf(scope: Scope, keys: readonly string[], tags: readonly string[]): readonly Promise<unknown>[] {
+    const deletions = this.#deletionsOf(scope, keys, tags)
+    if (this.#expirationsByTag.isEmpty) return deletions
+    return [...deletions, ...tags.flatMap((tag) => this.#expirationsByTag.follow(scope.keyPrefix + tag) ?? NONE)]
+  }
+
+  /** The same without `expireByTag`. */
+  #deletionsOf({ keyPrefix }: Scope, keys: readonly string[], tags: readonly string[]): readonly Promise<unknown>[] {
+    const [byPrefix, byTag] = [this.#invalidationsByPrefix, this.#deletionsByTag]
     if (byPrefix.isEmpty && byTag.isEmpty) return NONE
     const prefixes = [...byPrefix.names()].filter((prefix) => keys.some((key) => (keyPrefix + key).startsWith(prefix)))
     return [
@@ -379,6 +408,11 @@ function prefixesOf({ keyPrefix }: Scope, invalidation: Invalidation): string[] 
 /** For a change that a deletion is about to follow. If another call follows already, that call may need the value. */
 function hurryVoidWrite(turn: ChangeTurn): void {
   if (!turn.isSealed) turn.hurry?.()
+}
+
+/** For a change that an `expireByTag` is about to follow. */
+function hurryStaleWrite(turn: ChangeTurn): void {
+  if (turn.followsOnlyExpirations) hurryVoidWrite(turn)
 }
 
 function allOf(waits: readonly Promise<unknown>[]): Promise<unknown> | undefined {
