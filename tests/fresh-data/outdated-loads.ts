@@ -38,6 +38,18 @@ export function testOutdatedLoads(open: Open): void {
       expect((await other.getEntry('k'))?.value).toBe('new')
     })
 
+    it('is stored although a transaction gives the old value a new lifetime', async () => {
+      const { cache, other } = await open()
+      const forced = gate()
+      await cache.set('k', 'old')
+      const loading = cache.getOrSet('k', () => forced.wait().then(() => 'new'), { force: true })
+      await forced.reached
+      await other.transaction((txn) => txn.touch('k', '1h'))
+      forced.open()
+      await loading
+      expect((await other.getEntry('k'))?.value).toBe('new')
+    })
+
     const invalidations: Record<string, (cache: Cache) => Promise<unknown>> = {
       'a tag of its call': (cache) => cache.deleteByTag('early'),
       'a tag that it names late': (cache) => cache.deleteByTag('late'),

@@ -77,8 +77,10 @@ function guardNamespace(space: StoreNamespace, deadlines: Deadlines): StoreNames
       deadlines.until('replace', call, () => space.replace(key, entry, found, call)),
     touch: (key, lifetime, found, call) =>
       deadlines.until('touch', call, () => space.touch(key, lifetime, found, call)),
-    commit: (reads, writes, call) =>
-      deadlines.until('commit', call, () => space.commit(reads, writes, call), deleteLater(writes.keys(), call)),
+    commit(reads, writes, call, touched) {
+      const commit = () => space.commit(reads, writes, call, touched)
+      return deadlines.until('commit', call, commit, deleteLater(writes.keys(), call))
+    },
     invalidate: (invalidation, call, progress) =>
       whileDeleting(invalidation, call, deadlines, (watched) => space.invalidate(watched, call, progress)),
     scan: (prefix, call) => guardScan(space.scan(prefix, call), deadlines, call.timeout),

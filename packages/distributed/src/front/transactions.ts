@@ -106,7 +106,7 @@ function mayBeLost(error: unknown): boolean {
 }
 
 async function apply<T>(entries: Entries<T>, { reads, writes }: Changes<T>, call: StoreCall): Promise<void> {
-  const { codec } = entries.client.options
+  const { codec, encryption } = entries.client.options
   const now = entries.now()
   const hasExpired = ([, { value, token }]: [string, { value: T | undefined; token: Lookup }]): boolean =>
     value !== undefined && token.entry!.expiresAt <= now
@@ -114,15 +114,17 @@ async function apply<T>(entries: Entries<T>, { reads, writes }: Changes<T>, call
   if (expired.length > 0) throw conflictError(expired.map(([key]) => key))
   const toEntry = async (key: string, write: TransactionWrite<T, EncodedValue>): Promise<StoredEntry | undefined> => {
     if (write.kind === 'delete') return undefined
-    const entry =
-      write.kind === 'set'
-        ? entryOf((await codec.compress(write.payload)) ?? write.payload, write.options, now)
-        : touched(entries.decrypt(key, reads.get(key)!.token.entry!), write.ttlMs, now)
-    return entries.encrypt(key, entry)
+    if (write.kind === 'set')
+      return entries.encrypt(key, entryOf((await codec.compress(write.payload)) ?? write.payload, write.options, now))
+    // The payload is not encrypted anew: a store may tell by its bytes that the value is the same.
+    const found = reads.get(key)!.token.entry!
+    const entry = touched(found, write.ttlMs, now)
+    return { ...entry, seal: encryption.reseal(entries.fullKeyOf(key), found, entry) }
   }
   const stored = await Promise.all([...writes].map(async ([key, write]) => [key, await toEntry(key, write)] as const))
   const lookups = new Map([...reads].map(([key, { token }]) => [key, token]))
-  const changed = await entries.store.commit(lookups, new Map(stored), call)
+  const touchedKeys = new Set([...writes].filter(([, { kind }]) => kind === 'touch').map(([key]) => key))
+  const changed = await entries.store.commit(lookups, new Map(stored), call, touchedKeys)
   if (changed !== undefined) throw conflictError(changed)
 }
 

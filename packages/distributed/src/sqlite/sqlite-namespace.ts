@@ -29,6 +29,7 @@ import {
   liveEntryIn,
   type NewRow,
   newRow,
+  type Origin,
   storeRow,
 } from './entry-rows.js'
 import { changeSince, fillRow, findUnchanged } from './fences.js'
@@ -150,8 +151,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       const current = findUnchanged(database, key, found, now, { isHeadEnough: false })
       const entry = current && liveEntryIn(current)
       if (current === undefined || entry === undefined) return false
-      const origin = { beganAt: null, lastWrite: current.valueVersion }
-      storeRow(database, newRow(this.names, key, { ...entry, ...lifetime }), now, origin)
+      storeRow(database, newRow(this.names, key, { ...entry, ...lifetime }), now, renewalOf(current))
       return true
     })
   }
@@ -175,12 +175,14 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     reads: ReadonlyMap<string, Found>,
     writes: ReadonlyMap<string, StoredEntry | undefined>,
     { deadline, timeout }: StoreCall,
+    touched?: ReadonlySet<string>,
   ): Promise<readonly string[] | undefined> {
     const { names } = this
     const { queue, limits, file } = this.context
     const rows = [...writes].map(([name, entry]) => {
       const key = names.stored(name)
-      return { key, row: entry && newRow(names, key, entry) }
+      const renewed = touched?.has(name) ? reads.get(name) : undefined
+      return { key, row: entry && newRow(names, key, entry), origin: renewed && renewalOf(renewed) }
     })
     const bytes = rows.reduce((sum, { row }) => sum + (row?.bytes ?? 0), 0)
     if (bytes > limits.write) {
@@ -191,9 +193,9 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       const now = this.context.now()
       const changed = [...reads].filter(([name, found]) => !findUnchanged(database, names.stored(name), found, now))
       if (changed.length > 0) return changed.map(([name]) => name)
-      for (const { key, row } of rows) {
+      for (const { key, row, origin } of rows) {
         if (row === undefined) deleteKey(database, key, now)
-        else storeRow(database, row, now)
+        else storeRow(database, row, now, origin)
       }
       return undefined
     }
@@ -319,4 +321,9 @@ export class SqliteNamespace implements StoreNamespace<Found> {
 function numberIn({ codec, compressed, seal, payload }: StoredEntry): number {
   const isPlain = codec === NUMBER && !compressed && seal === undefined && payload.length === 8
   return isPlain ? asBuffer(payload).readDoubleBE() : Number.NaN
+}
+
+/** A new lifetime is no write of the value, so loads under way are still stored. */
+function renewalOf({ valueVersion }: Found): Origin {
+  return { beganAt: null, lastWrite: valueVersion }
 }

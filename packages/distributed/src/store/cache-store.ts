@@ -152,12 +152,14 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
   /**
    * Applies all writes at once, `undefined` for a deletion, if every key that was read is still as it was found.
    *
+   * @param touched - the written keys that only get a new lifetime. As with `touch`, these writes should refuse no fill
    * @returns `undefined` if it did; else the keys that have changed, as far as they are known
    */
   commit(
     reads: ReadonlyMap<string, Found>,
     writes: ReadonlyMap<string, StoredEntry | undefined>,
     call: StoreCall,
+    touched?: ReadonlySet<string>,
   ): Promise<readonly string[] | undefined>
   invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void>
   /** The keys that start with `prefix`, in batches. It may name a key twice, and keys that hold no live entry. */

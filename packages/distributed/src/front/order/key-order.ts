@@ -134,6 +134,8 @@ export class KeyOrder {
     const run = (): Promise<Lookup> => readAfterTags?.(read, (end) => this.#limit(end, call), options.tags) ?? read()
     const found = admitted?.then(run) ?? run()
     if (wait !== undefined) this.#keepPlace(scope, key, found)
+    // `close` waits for the earlier changes, and would otherwise end the store just when this read's turn has come.
+    if (wait !== undefined || readAfterTags !== undefined) this.dependencies.track(found.catch(noop))
     return found
   }
 

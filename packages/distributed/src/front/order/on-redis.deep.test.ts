@@ -24,6 +24,13 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
     }
   })
 
+  it('end before close() does, also a read that waits for them', async () => {
+    const { cache } = await setUp()
+    await cache.set('tagged', 1, { tags: ['t'] })
+    const calls = [cache.set('k', 1), cache.get('k'), cache.deleteByTag('t'), cache.get('tagged'), cache.close()]
+    expect(await Promise.all(calls)).toEqual([undefined, 1, undefined, undefined, undefined])
+  })
+
   it('come after a long deleteByPrefix without waiting for its end', async () => {
     const { cache, other, redis } = await setUp()
     const keys = Array.from({ length: 60 }, (_, i) => `k${i}`)

@@ -8,7 +8,7 @@ import type { StoredEntry } from '../../store/cache-store.js'
 import { DELETION } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { Action, NO_MARKERS } from '../format/plan.js'
-import { versionAt } from '../format/version.js'
+import { successorOf, versionAt } from '../format/version.js'
 import { type Conflicts, decide, runExclusively } from '../replicas/decision.js'
 import { placementKey } from '../replicas/placement.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
@@ -37,6 +37,7 @@ export async function commit(
   reads: ReadonlyMap<string, Found>,
   writes: ReadonlyMap<string, StoredEntry | undefined>,
   call: Call,
+  touched?: ReadonlySet<string>,
 ): Promise<readonly string[] | undefined> {
   const { replicas, lastSeenTags } = context
   const place = placeOf(replicas, space, reads, writes)
@@ -58,10 +59,11 @@ export async function commit(
       // The write of a key checks the expected version itself, and recognizes its own record if it is sent twice.
       const checks = [...reads].map((read) => checkOf(read, writes.has(read[0])))
       const stores = [...writes].map(([name, entry = DELETION]): NamedWrite => {
-        return {
-          ...writeOf(replicas, space, space.keyOf(name), entry, version, { expected: reads.get(name)?.version }),
-          name,
-        }
+        const expected = reads.get(name)?.version
+        // A new lifetime gets the version of a renewal, which loads under way pass. A further attempt needs a newer version.
+        const isRenewal = attempt === 1 && expected !== undefined && touched?.has(name)
+        const own = isRenewal ? successorOf(expected, replicas.deps.random(), 'renewal') : version
+        return { ...writeOf(replicas, space, space.keyOf(name), entry, own, { expected }), name }
       })
       const steps = [...checks, ...stores]
       const conflicts = await decide(replicas, { place, writes: steps, deciders }, call)

@@ -91,8 +91,9 @@ export class RedisNamespace implements StoreNamespace<Found> {
     reads: ReadonlyMap<string, Found>,
     writes: ReadonlyMap<string, StoredEntry | undefined>,
     call: StoreCall,
+    touched?: ReadonlySet<string>,
   ): Promise<readonly string[] | undefined> {
-    return commit(this.context, this.space, reads, writes, callOf(this.#replicas, call))
+    return commit(this.context, this.space, reads, writes, callOf(this.#replicas, call), touched)
   }
 
   invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void> {
