@@ -1,5 +1,5 @@
 /**
- * Rendezvous hashing, highest random weight: the servers of a cluster in their order of preference for each key.
+ * Rendezvous hashing, highest random weight: independent servers in their order of preference for each key.
  *
  * Every server draws a number for the key, a hash of both. The highest holds the first copy, the second highest the second, and
  * so on. Clients that name the same servers therefore place alike: there is no ring and no table to agree upon.

@@ -1,5 +1,5 @@
 /**
- * The time that all clients of a cluster share, and the versions drawn from it.
+ * The time that all clients of the same servers share, and the versions drawn from it.
  *
  * The servers' clocks count, not this machine's: `TIME` of each server says how far it is ahead of this client's monotonic clock, and
  * all clients use the median of these. So a client whose date is wrong by an hour works like the others.

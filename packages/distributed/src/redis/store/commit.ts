@@ -149,7 +149,7 @@ function placeOf(
   writes: ReadonlyMap<string, unknown>,
 ): string {
   if (writes.size > MAX_WRITES) {
-    const text = `a transaction over a cluster writes at most ${MAX_WRITES} keys, not ${writes.size}`
+    const text = `a transaction on Redis writes at most ${MAX_WRITES} keys, not ${writes.size}`
     throw new CacheTransactionError(text, { code: 'TOO_LARGE' })
   }
   const keys = [...new Map([...reads.keys(), ...writes.keys()].map((key) => [placementKey(key), key])).values()]
