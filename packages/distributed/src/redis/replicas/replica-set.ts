@@ -3,6 +3,7 @@ import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../../store/cache-store.js'
 import { keptUntil, MIN_TTL } from '../format/envelope.js'
+import type { Version } from '../format/version.js'
 import type { Call } from '../server/call.js'
 import type { ClusterClock } from '../server/cluster-clock.js'
 import { KnownInvalidations } from '../server/fence.js'
@@ -46,6 +47,8 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
   readonly formats: Formats
 
   readonly known = new KnownInvalidations()
+  /** The newest version of this client's values whose write has failed. Such a write may still arrive. */
+  newestFailedWrite: Version | undefined
   /** How many copies were sent to replicas that lacked them. */
   repairs = 0
   isClosed = false

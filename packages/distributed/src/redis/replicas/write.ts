@@ -16,6 +16,7 @@ import {
   areSiblings,
   compareVersions,
   NO_VERSION,
+  newest,
   predecessorOf,
   successorOf,
   type Version,
@@ -256,6 +257,9 @@ class QuorumWrite implements WriteHandler {
     }
     if (isEnough) return this.#settle()
     this.#state = 'settled'
+    if (!isTombstone(this.write.envelope) && this.request.kind === 'set') {
+      replicas.newestFailedWrite = newest(replicas.newestFailedWrite, this.version)
+    }
     const { length } = this.#stored
     if (length > 0) for (const owner of this.#owners) this.#queueFor(owner)
     const text = `${length} of ${this.#needed} nodes have stored a write; it may take effect on all of them later`
@@ -309,11 +313,11 @@ export function queueMissed(
   const onArrived = (): void => {
     if (!replica.hasCopies) return
     void compareCopies(replicas, space, name).then(
-      ({ version: newest, copies }) => {
+      ({ version: found, copies }) => {
         // A copy that stays on a fallback would be found there when the replicas have evicted newer ones.
         const isOnOwner = ({ server, record }: (typeof copies)[number]): boolean =>
           !fallbacks.includes(server as Replica) && record !== undefined && compareVersions(record, version, 2) >= 0
-        if (compareVersions(newest, version) < 0 || !copies.some(isOnOwner)) return
+        if (compareVersions(found, version) < 0 || !copies.some(isOnOwner)) return
         for (const each of fallbacks) void each.storeOrQueue(() => removalOf(replicas, key, version))
       },
       () => undefined,

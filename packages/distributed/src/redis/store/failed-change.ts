@@ -23,9 +23,12 @@ export class FailedChange {
   readonly limit: () => Version
   /** ms on the machine's monotonic clock. */
   readonly #failedAt: number
+  /** A value of this client that no server can name, because it may still be on its way. */
+  readonly #inFlight: Version | undefined
 
   constructor(private readonly replicas: ReplicaSet) {
     this.#failedAt = replicas.time.clock.now()
+    this.#inFlight = replicas.newestFailedWrite
     // One more ms passes every counter.
     this.limit = versionOfFailure(replicas.time, MAX_LEAD + 1)
   }
@@ -35,6 +38,8 @@ export class FailedChange {
     const failedAt = Math.floor(time.timeAt(this.#failedAt))
     // A server would take the same writer for a repetition, and would not name what is newer.
     let version = makeVersion(failedAt, 0, Math.floor(random() * 2 ** 32))
+    // After an earlier failure this client's versions are ahead, so a write that arrives late would replace the change.
+    if (this.#inFlight !== undefined && timeOf(this.#inFlight) > failedAt) version = this.limit()
     for (let attempt = 1; ; attempt++) {
       const outcome = await replica.apply(make(version))
       if ('error' in outcome || attempt === MAX_ATTEMPTS) return outcome
