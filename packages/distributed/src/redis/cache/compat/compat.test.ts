@@ -120,11 +120,12 @@ describe('codec as an array', () => {
   })
 })
 
-it('maxValueBytes refuses a larger value, and keeps the one before', async () => {
+it('maxValueBytes refuses a larger value, and removes the one that it was to replace', async () => {
   const cache = open({ maxValueBytes: 10 })
   await cache.set('k', 'x'.repeat(10))
-  await expect(cache.set('k', 'y'.repeat(11))).rejects.toThrow('raise maxValueBytes')
   expect(await cache.get('k')).toBe('x'.repeat(10))
+  await expect(cache.set('k', 'y'.repeat(11))).rejects.toThrow('raise maxValueBytes')
+  expect(await cache.get('k')).toBeUndefined()
 })
 
 it('compression as an object compresses', async () => {
