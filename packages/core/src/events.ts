@@ -41,7 +41,7 @@ export class Emitter<Events extends { [name: string]: unknown[] }> {
     const listeners = this.#listeners.get(event)
     if (!listeners && event === 'error') {
       if (this.outer) this.outer.emit(event, ...args)
-      else reportFailure(args[0], 'a callback')
+      else reportFailure(args[0], 'a callback or background task')
     }
     // Those that are added on the way get the next event, and those that are removed get none.
     for (const listener of [...(listeners ?? [])]) {
