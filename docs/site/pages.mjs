@@ -22,8 +22,8 @@ await writeApi(root, join(root, 'docs', 'api'), packages)
 
 /** A page of the repository elsewhere on the site, its links kept right. */
 function copy(from, to) {
-  // The site has no page for a source file beside a README, so such a link becomes its text.
-  const markdown = readFileSync(join(root, from), 'utf8').replace(/\[([^\]]+)\]\([\w-]+\.[jt]s\)/g, '$1')
+  // The site has no page for source files, so a README's link to one becomes its text.
+  const markdown = readFileSync(join(root, from), 'utf8').replace(/\[([^\]]+)\]\([\w./-]+\.[jt]s\)/g, '$1')
   write(
     to,
     markdown.replace(/\]\(([^)\s]+)\)/g, (_, href) => `](${siteLink(from, href)})`),
