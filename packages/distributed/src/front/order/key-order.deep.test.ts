@@ -144,6 +144,16 @@ describe('queues stay short:', () => {
     expect(await keysOf(cache)).toHaveLength(101)
   })
 
+  it('transactions that read a key and transactions that change it do not take turns one by one', async () => {
+    const { cache, roundTrips } = openCountingCache()
+    await cache.set('stock', 100)
+    const copy = (i: number) =>
+      cache.transaction(async (txn) => txn.set(i % 2 ? 'stock' : `k${i}`, ((await txn.get('stock')) as number) - 1))
+    await Promise.allSettled(Array.from({ length: 100 }, (_, i) => copy(i)))
+    expect(roundTrips()).toBeLessThan(20)
+    expect(await cache.get('stock')).toBe(99)
+  })
+
   it('a commit still comes between the calls for the keys that it has read', async () => {
     const { cache } = openGatedCache(({ method }) => turnsOfTheLoop({ commit: 5, remove: 10 }[method] ?? 0))
     await cache.setMany({ from: 1, to: 0 })

@@ -170,9 +170,13 @@ export class KeyOrder {
   /** Adds a call to the key's latest turn if calls of its kind still gather there, or else to a new turn. Returns that turn. */
   #share(scope: Scope, key: string, by: Sharing, call: Promise<unknown>, footprint: Footprint): ChangeTurn {
     const latest = this.#changes.get(scope.keyPrefix + key)
-    if (latest?.shared?.by === by && !latest.isSealed) {
-      latest.shared.calls.push(call)
-      return latest
+    if (latest?.shared !== undefined && !latest.isSealed) {
+      // Commits that read a busy key and commits that change it would take turns one by one. The store decides between them, too.
+      const takesAll = latest.shared.by === 'compare-and-set' && latest.depth >= BUSY_DEPTH
+      if (latest.shared.by === by || takesAll) {
+        latest.shared.calls.push(call)
+        return latest
+      }
     }
     const turn = this.reserve(scope, [key], footprint)
     const calls = [call]
