@@ -6,7 +6,10 @@ import { splitAddress } from './announced-address.js'
 import { parseHoldings } from './slot-holdings.js'
 import { parseSlotMap, type SlotMap } from './slot-map.js'
 
-/** Refuses a server that knows no member of our Cluster. A server that knows no slots at all serves no key, and passes. */
+/**
+ * Refuses a server that knows no member of our Cluster. That includes one that knows no slots yet, because it may join another
+ * Cluster while the connection stays open.
+ */
 export function membershipCheck(address: string, knownMap: () => SlotMap): HandshakeStep {
   return {
     command: ['CLUSTER', 'SLOTS'],
@@ -14,7 +17,7 @@ export function membershipCheck(address: string, knownMap: () => SlotMap): Hands
       if (reply instanceof ReplyError && !/cluster support disabled/.test(reply.message))
         return errorOfReply(reply, address)
       const map = parseSlotMap(reply, splitAddress(address).host)
-      const isMember = map !== undefined && (map.masters.length === 0 || map.sharesMemberWith(knownMap()))
+      const isMember = map?.sharesMemberWith(knownMap())
       return isMember ? undefined : changedError(address, 'no longer belongs to this Redis Cluster')
     },
   }

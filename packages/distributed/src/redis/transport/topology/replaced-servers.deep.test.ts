@@ -4,7 +4,13 @@ import { describe, expect, it, vi } from 'vitest'
 import { FaultProxy } from '../../../../test-support/fault-proxy.js'
 import { openCache } from '../../../../test-support/open-cache.js'
 import { openTransport } from '../../../../test-support/open-transport.js'
-import { freePort, IN_MEMORY, requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
+import {
+  freePort,
+  IN_MEMORY,
+  requireRedis,
+  startRedisServer,
+  temporaryFolder,
+} from '../../../../test-support/redis-server.js'
 import {
   command,
   startOneShardCluster,
@@ -77,6 +83,21 @@ describe.runIf(requireRedis())('a Redis Cluster', () => {
     expect(textOf(await command(theirs.masters[0]!, 'GET', UPPER))).toBe('theirs')
   })
 
+  it('keeps no connection to an empty server at the address of a master, which may join another one', async () => {
+    const ours = await startRedisCluster({ masters: 2, replicas: false })
+    const { send } = openTransport(ours.url)
+    await send(['SET', UPPER, 'ours'])
+    const settings = ['--dir', temporaryFolder(), '--cluster-enabled', 'yes', '--cluster-port', `${await freePort()}`]
+    await ours.masters[1]!.kill()
+    const stranger = await startRedisServer({ port: ours.masters[1]!.port, args: [...IN_MEMORY, ...settings] })
+    await expect(send(['GET', UPPER])).rejects.toThrow()
+
+    await command(stranger, 'CLUSTER', 'ADDSLOTSRANGE', 0, 16383)
+    await until(async () => textOf(await command(stranger, 'CLUSTER', 'INFO')).includes('cluster_state:ok'))
+    await expect(send(['SET', UPPER, 'written'])).rejects.toThrow()
+    expect(await command(stranger, 'DBSIZE')).toBe(0)
+  })
+
   it('says who announced an address that is out of reach, and what to do', async () => {
     const cluster = await startRedisCluster({ masters: 2, replicas: false })
     const port = await freePort()
@@ -132,6 +153,18 @@ describe.runIf(requireRedis())('Sentinels', () => {
     for (const sentinel of group.sentinels)
       await command(sentinel, 'SENTINEL', 'MONITOR', group.name, HOST, next.port, 2)
     await vi.waitFor(async () => expect(await send(['GET', 'key'])).toBe('new'), SOON)
+  })
+
+  it('do not lead back to a former master when the only one that is up has lost its state', async () => {
+    const [group, former] = await Promise.all([startSentinels(), startRedisServer()])
+    await group.failover()
+    const { send } = openTransport(group.url)
+    await send(['SET', 'key', 'current'])
+    for (const sentinel of group.servers.slice(-2)) await sentinel.kill()
+    await command(group.sentinels[0]!, 'SENTINEL', 'REMOVE', group.name)
+    await command(group.sentinels[0]!, 'SENTINEL', 'MONITOR', group.name, HOST, former.port, 2)
+    await pause(SOME_POLLS)
+    expect(await send(['GET', 'key'])).toBe('current')
   })
 
   it('are not believed at a discovered address that has passed to another group', async () => {

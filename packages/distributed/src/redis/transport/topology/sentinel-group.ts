@@ -24,7 +24,10 @@ export interface MasterLocation {
   readonly epoch: number
   /** Whether a replica is about to take its place. What is written to the master from then on is lost. */
   readonly isBeingReplaced: boolean
-  /** Whether all Sentinels that know of each other have answered, and have named this server. */
+  /**
+   * Whether all Sentinels that know of each other have answered, and have named this server. They must be at least half of the
+   * former group, because one that has restarted from an old file knows no other, and agrees with itself.
+   */
   readonly isUnanimous: boolean
 }
 
@@ -68,6 +71,8 @@ export class SentinelGroup {
   private leader: Sentinel | undefined
   /** What was last agreed on, by which a discovered Sentinel is recognized. */
   private known: { readonly master: string; readonly ids: ReadonlySet<string> } | undefined
+  /** How many Sentinels there were, by the last report that was not outdated. */
+  private groupSize = 0
   private isClosed = false
 
   /** @param onEvent - called when a failover of the master begins or ends */
@@ -123,7 +128,10 @@ export class SentinelGroup {
     if (newest === undefined) throw this.unreachableError(errors)
     if (this.leader === leader) this.leader = newest.isBeingReplaced ? newest.from : undefined
     this.remember(newest.address, reports)
-    const isUnanimous = reports.every((report) => reports.length >= report.groupSize && isSameServer(report, newest))
+    const isUnanimous =
+      2 * reports.length >= this.groupSize &&
+      reports.every((report) => reports.length >= report.groupSize && isSameServer(report, newest))
+    if (newest.epoch >= knownEpoch) this.groupSize = newest.groupSize
     return { ...newest, isUnanimous }
   }
 
