@@ -46,7 +46,7 @@ describe('the values of format 0', () => {
     expect(value.self).toBe(value)
     expect(value.list[0]).toBe(value.list)
     expect(value.map.get('self')).toBe(value.map)
-    expect(value.replicas.has(value.replicas)).toBe(true)
+    expect(value.set.has(value.set)).toBe(true)
   })
 })
 
