@@ -10,7 +10,7 @@ import { parseStored } from '../schema.js'
 import { type LoadScope, scopes } from '../scope.js'
 import { cycleOf } from './cycles.js'
 import type { CheckedLoading } from './options.js'
-import type { Answer, Outcome } from './outcome.js'
+import type { Answer, LoadOutcome } from './outcome.js'
 import { isAbsence, matchesFingerprint } from './rules.js'
 import type { LoadRequest } from './run.js'
 import { type Caller, type Flight, SingleFlight } from './single-flight.js'
@@ -162,7 +162,7 @@ export class Loader<T, Found = undefined> {
       if (!newest) this.#flights.end(flight)
       return wait.reject(cycle)
     }
-    const outcome = new Promise<Outcome<T, Found>>((settle) => {
+    const outcome = new Promise<LoadOutcome<T, Found>>((settle) => {
       wait.caller = this.#flights.join(flight, settle, isRepeated)
     })
     this.#settleWhen(wait, outcome)
@@ -170,11 +170,11 @@ export class Loader<T, Found = undefined> {
   }
 
   /** Through a promise, so that a second load runs in the `AsyncLocalStorage` of its own caller. */
-  #settleWhen(wait: Wait<T, Found>, outcome: Promise<Outcome<T, Found>>): void {
+  #settleWhen(wait: Wait<T, Found>, outcome: Promise<LoadOutcome<T, Found>>): void {
     outcome.then((known) => this.#settle(wait, known)).catch(wait.reject)
   }
 
-  #settle(wait: Wait<T, Found>, outcome: Outcome<T, Found>): MaybePromise<void> {
+  #settle(wait: Wait<T, Found>, outcome: LoadOutcome<T, Found>): MaybePromise<void> {
     if (typeof outcome === 'function') return andThen(outcome(wait.request.found), (known) => this.#settle(wait, known))
     if (!('found' in outcome)) return this.#answer(wait, outcome)
     const target = this.#target

@@ -13,4 +13,7 @@ export interface LoadAgain<Found> {
 }
 
 /** An answer, the need to load again, or a function that finds out which of both applies to a caller that has found `found`. */
-export type Outcome<T, Found> = Answer<T> | LoadAgain<Found> | ((found: Found) => MaybePromise<Outcome<T, Found>>)
+export type LoadOutcome<T, Found> =
+  | Answer<T>
+  | LoadAgain<Found>
+  | ((found: Found) => MaybePromise<LoadOutcome<T, Found>>)

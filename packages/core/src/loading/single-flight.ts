@@ -15,7 +15,7 @@ import type { Load } from '../cache.js'
 import { isPromise } from '../checks.js'
 import { FOREVER } from '../duration.js'
 import { Fence } from '../fences.js'
-import type { Answer, LoadAgain, Outcome } from './outcome.js'
+import type { Answer, LoadAgain, LoadOutcome } from './outcome.js'
 import { isAbsence, isNotFound } from './rules.js'
 import { type LoadRequest, Run } from './run.js'
 import type { LoadTarget } from './target.js'
@@ -27,7 +27,7 @@ const REFRESH_PAUSE = 1000
 
 export interface Caller<T, Found> {
   /** Each has a promise of its own: a shared one would keep those who have left for as long as a load hangs. */
-  readonly settle: (outcome: Outcome<T, Found>) => void
+  readonly settle: (outcome: LoadOutcome<T, Found>) => void
   /** Its place among the callers of the flight, from 1. 0 for one that takes any value. */
   readonly number: number
   /** The position in the log of invalidated tags when it came. */

@@ -5,7 +5,7 @@ import type { Fence, Fences } from '../fences.js'
 import type { MaybePromise } from '../maybe-promise.js'
 import type { ScopedNamespace } from '../scope.js'
 import type { CheckedLoading } from './options.js'
-import type { Answer, Outcome } from './outcome.js'
+import type { Answer, LoadOutcome } from './outcome.js'
 
 /** How a loaded value is stored. Times in milliseconds. */
 export interface Storing {
@@ -78,7 +78,7 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
    * Returns the outcome for callers who joined a load that began with `begun`, if `fill` has not learned whether another process
    * invalidated it. @defaultValue the answer
    */
-  forJoiners?(answer: Answer<T>, begun: Found): Outcome<T, Found>
+  forJoiners?(answer: Answer<T>, begun: Found): LoadOutcome<T, Found>
   /** Returns the function to call for a load that starts now: `load` under a lease, for example. @defaultValue `load` */
   wrapLoad?(load: Load<T>, options: CheckedLoading, found: Found): Load<T>
   /** Called once for each load that has started, when it is over in any way and its value is stored. */

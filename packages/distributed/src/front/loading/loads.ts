@@ -11,9 +11,9 @@ import {
   Fences,
   type LiveEntry,
   Loader,
+  type LoadOutcome,
   type LoadTarget,
   type MaybePromise,
-  type Outcome,
   type Probe,
   parseValue,
   type Stale,
@@ -174,9 +174,9 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, Probe<T> {
   }
 
   /** The tags of a call were checked when it joined. One more read, for all callers, checks the other tags of the load. */
-  forJoiners(answer: Answer<T>, begun: Found<T>): Outcome<T, Found<T>> {
+  forJoiners(answer: Answer<T>, begun: Found<T>): LoadOutcome<T, Found<T>> {
     const { tags = [] } = answer
-    let checked: Promise<Outcome<T, Found<T>>> | undefined
+    let checked: Promise<LoadOutcome<T, Found<T>>> | undefined
     return ({ key, call }) => {
       if (tags.every((tag) => call.options.tags?.includes(tag))) return answer
       checked ??= this.#lookups

@@ -1,4 +1,5 @@
 /** The hash slots of a Redis Cluster: that of a key, those that a namespace uses, and a command for each. */
+import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import { SLOT_COUNT, slotOf } from '../format/slot.js'
@@ -14,7 +15,7 @@ const RETRY_SCAN_AFTER = 60_000
 
 export class Slots {
   /** ms on the monotonic clock. */
-  #scanAgainAt = Number.NEGATIVE_INFINITY
+  #scanAgainAt = LONG_AGO
 
   constructor(private readonly replicas: ReplicaSet) {}
 

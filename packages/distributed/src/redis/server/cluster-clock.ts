@@ -9,6 +9,7 @@
  */
 
 import type { Clock } from '@mtaio/core'
+import { LONG_AGO } from '@mtaio/core/engine'
 import { RESERVED_MS } from '../format/plan.js'
 import { counterOf, MAX_COUNTER, makeVersion, timeOf, type Version } from '../format/version.js'
 
@@ -37,7 +38,7 @@ export class ClusterClock {
   #time = 0
   #counter = 0
   /** No version is drawn with an earlier time, ms on the monotonic clock. */
-  #notBefore = Number.NEGATIVE_INFINITY
+  #notBefore = LONG_AGO
 
   /**
    * @param clock - the monotonic one: entries expire also while the event loop is blocked

@@ -6,6 +6,7 @@
  */
 
 import type { CancelTimer, Clock } from '@mtaio/core'
+import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { Script } from '../format/scripts.js'
 import { backoffDelay } from '../transport/backoff.js'
@@ -79,7 +80,7 @@ export class RemoteServer {
   #failures = 0
   #cancelProbe: CancelTimer | undefined
   #probes = 0
-  #pingedAt = Number.NEGATIVE_INFINITY
+  #pingedAt = LONG_AGO
   #answeredAt = Number.POSITIVE_INFINITY
   #upSince = 0
   #isClosed = false

@@ -1,6 +1,8 @@
 /** One connection to one node: commands are sent together at the end of a tick, and replies arrive in the same order. */
+
 import { connect as connectTcp, isIP, Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
+import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
 import { IS_WORKERD } from '../../front/workerd.js'
 import { connectionError, errorOfReply, isInterruptedScript, protocolError, SPEAKS_PLAIN } from './errors.js'
@@ -45,7 +47,7 @@ export class RespConnection {
   /** When the last bytes came, or the connection was ready. */
   receivedAt: number
   /** When the last bytes of a large reply came. */
-  largeReplyAt = Number.NEGATIVE_INFINITY
+  largeReplyAt = LONG_AGO
   /** Whether a `flush` is due at the end of the tick. */
   isFlushDue = false
   /** Why it is not open yet, where that is known. */

@@ -2,6 +2,7 @@
  * Stores a client's hits and misses on a server (`reports.ts`). The cache's calls trigger it instead of a timer, so an
  * idle client sends nothing.
  */
+import { LONG_AGO } from '@mtaio/core/engine'
 import type { ReplicaSet } from '../../replicas/replica-set.js'
 import { isTransient } from '../../transport/errors.js'
 import { textOf } from '../../transport/reply.js'
@@ -26,9 +27,9 @@ const MAX_DURATION = 2 * SLOW_INTERVAL
 
 export class HitReporter {
   /** ms on the monotonic clock. */
-  #dueAt = Number.NEGATIVE_INFINITY
+  #dueAt = LONG_AGO
   /** What has not been reported yet. */
-  #open = { since: Number.NEGATIVE_INFINITY, hits: 0, misses: 0 }
+  #open = { since: LONG_AGO, hits: 0, misses: 0 }
   readonly #seen = new WeakMap<Counts, Counts>()
 
   /** @param countsOf - returns the counters of all namespaces */

@@ -1,4 +1,5 @@
 /** The servers of a Redis Cluster, and which of them owns which slot. The slot map is read again after each redirect or failure. */
+import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { SLOT_COUNT } from '../../format/slot.js'
 import { changedError } from '../errors.js'
@@ -46,7 +47,7 @@ export class ClusterLayout {
   private readonly seeds: readonly ClusterServer[]
   /** The master that is reached by the given address, for as long as the Cluster has no other. */
   private onlyMaster: ClusterServer | undefined
-  private refreshedAt = Number.NEGATIVE_INFINITY
+  private refreshedAt = LONG_AGO
   private isRefreshing = false
   private isClosed = false
 

@@ -3,6 +3,7 @@
  * every master. One that cannot be reached is left out, and all end as soon as it serves a key: changes of that key would go
  * unreported.
  */
+import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { changedError } from '../errors.js'
 import type { NodeAddress } from '../node-address.js'
@@ -17,7 +18,7 @@ const MAP_CHECK_INTERVAL = 1000
 export class ClusterPushes {
   /** Of each that is open: its connections, by the addresses of their servers. */
   private readonly groups = new Set<ReadonlyMap<string, SideConnection>>()
-  private mapCheckedAt = Number.NEGATIVE_INFINITY
+  private mapCheckedAt = LONG_AGO
 
   /** @param checkMap - reads the slot map, and reports a change to the context */
   constructor(

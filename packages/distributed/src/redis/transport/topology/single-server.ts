@@ -1,6 +1,8 @@
 /** One address: a server, or a proxy or managed endpoint in front of several. After a failover the name leads to the successor. */
+
 import dns from 'node:dns'
 import { isIP } from 'node:net'
+import { LONG_AGO } from '@mtaio/core/engine'
 import { Endpoint } from '../endpoint.js'
 import { changedError } from '../errors.js'
 import type { NodeAddress } from '../node-address.js'
@@ -15,7 +17,7 @@ const LOOKUP_INTERVAL = 5000
 
 export class SingleServer implements Topology {
   readonly server: Endpoint
-  private lookedUpAt = Number.NEGATIVE_INFINITY
+  private lookedUpAt = LONG_AGO
 
   constructor(
     private readonly address: NodeAddress,
