@@ -38,7 +38,13 @@ describe.each(readReleases())('of $version', (release) => {
   })
 
   it('every environment variable is still read', () => {
-    expect(environmentVariables.filter((name) => !new RegExp(`[."]${name}\\b`).test(builtCode))).toEqual([])
+    // `mtaio node` builds the names of its variables from those of its flags, so it is asked with a value that it must refuse.
+    const isReadByNode = (name: string) => {
+      const options = { env: { ...process.env, [name]: 'no-such-value' }, encoding: 'utf8', timeout: 60_000 } as const
+      return spawnSync(process.execPath, [command, 'node', '--port', '0'], options).stderr.includes('no-such-value')
+    }
+    const isRead = (name: string) => new RegExp(`[."]${name}\\b`).test(builtCode) || isReadByNode(name)
+    expect(environmentVariables.filter((name) => !isRead(name))).toEqual([])
   })
 
   // The parser names the first flag that it does not know. If that is the last one, it knows the others; and nothing runs.
