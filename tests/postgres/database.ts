@@ -122,6 +122,6 @@ export function readName({ cache, db }: Following, database: Pick<Database, 'val
 }
 
 /** As `expect.poll`, with time for a busy machine. */
-export function eventually<T>(read: () => T) {
+export function eventually<T>(read: () => T): ReturnType<typeof expect.poll<T>> {
   return expect.poll(read, { timeout: 60_000, interval: 20 })
 }
