@@ -183,9 +183,11 @@ export class SimulationRun implements Members {
   #concludeWhenQuiet(): void {
     const { now } = this.time
     const living = this.#clients.map(({ name }) => name)
-    const isBusy = this.recorder.calls.some(({ client, startedAt, endedAt }) => {
+    const isBusy = this.recorder.calls.some(({ client, startedAt, endedAt, load }) => {
       const dueAt = startedAt + this.#workload.loadTime + 2 * HEALING
-      return living.includes(client) && Math.min(endedAt + 2 * MAX_STALENESS, dueAt) > now
+      // Closing a cache does not end a function that was called without it, as `when` of a decorator may decide.
+      const mayGoOn = living.includes(client) || load?.result === 'private'
+      return mayGoOn && Math.min(endedAt + 2 * MAX_STALENESS, dueAt) > now
     })
     if (isBusy) this.time.schedule(() => this.#concludeWhenQuiet(), 2 * MAX_STALENESS)
     else void this.#conclude()

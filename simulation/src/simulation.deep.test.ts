@@ -13,6 +13,12 @@ it('every guarantee holds in 300 histories', async () => {
   expect((await simulate({ seeds: 300 })).broken).toEqual([])
 }, 120_000)
 
+it('waits for a function that runs without the cache, though its client has closed the cache', async () => {
+  const { trace, violations } = await replay(13431)
+  expect(trace.join('\n')).toMatch(/c2 calls +withCache v3 .*takes: 33000.*client 1 closes its cache/s)
+  expect(violations).toEqual([])
+})
+
 it.each(MUTATIONS)(
   'finds the bug: $says',
   async (mutation) => {
