@@ -145,6 +145,17 @@ describe('loads', () => {
     expect(rulesOf(...load('a', 0, 3), call('delete', undefined, 1, 2), miss)).toEqual([])
   })
 
+  it('may give way to a forced call whose caller left before it loaded, but only to one of their time', () => {
+    const calls = [...load('a', 5000, 5003), call('read', undefined, 5006, 5007)]
+    const left = (start: number, isForced = true) =>
+      call('read', undefined, start, never, { isForced, isVoid: true, endedAt: start + 1 })
+    expect(rulesOf(...calls, left(4998))).toEqual([])
+    expect(rulesOf(...calls, left(5001))).toEqual([])
+    expect(rulesOf(...calls, left(5001, false))).toEqual(['lost-write'])
+    expect(rulesOf(...calls, left(0))).toEqual(['lost-write'])
+    expect(rulesOf(...calls, left(5004))).toEqual(['lost-write'])
+  })
+
   it('replace the old value if they are forced, unless they give way to a later forced load', () => {
     const calls = [call('write', 'old', 0, 1), ...load('new', 2, 4, { isForced: true }), call('read', 'old', 5, 6)]
     expect(rulesOf(...calls)).toEqual(['stale-read'])

@@ -16,7 +16,7 @@ const EXPIRY_MARGIN = 250
 export function lostWrites(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
   return keysIn(calls).flatMap((key) => {
     const own = callsOn(key, calls).filter(hasSaid)
-    const history = new MissHistory(own, tolerances)
+    const history = new MissHistory(callsOn(key, calls), tolerances)
     return own.flatMap((call) => (call.kind === 'read' && call.value === undefined && history.judge(call)) || [])
   })
 }
@@ -27,7 +27,7 @@ export function lostUpdates(calls: readonly Call[], tolerances: Tolerances = {})
   return atomic.flatMap((read, index) => {
     const rival = atomic.slice(0, index).find(({ key, value }) => key === read.key && value === read.value)
     if (rival === undefined) return []
-    const history = new MissHistory(callsOn(read.key!, calls).filter(hasSaid), tolerances)
+    const history = new MissHistory(callsOn(read.key!, calls), tolerances)
     if (history.mayRecur(rival, read)) return []
     return [broken('lost-update', `${describeCall(read)} and ${describeCall(rival)} have both replaced what they read`)]
   })
@@ -37,9 +37,13 @@ class MissHistory {
   readonly #changes: Call[]
   /** The changes that have certainly put a value there. */
   readonly #stored: Call[]
+  /** The forced calls that ended before their loads began. The store may still have refused other loads for them. */
+  readonly #abandoned: Call[]
   readonly #skew: number
 
-  constructor(calls: readonly Call[], { skew = 0, mayDeclineLoads = false, hasLateWalks = false }: Tolerances) {
+  constructor(all: readonly Call[], { skew = 0, mayDeclineLoads = false, hasLateWalks = false }: Tolerances) {
+    const calls = all.filter(hasSaid)
+    this.#abandoned = all.filter((call) => isAbandonedForce(call, all))
     this.#skew = skew
     const tags = calls.flatMap((call) => (call.kind === 'invalidate' ? [] : call.tags))
     const mayHaveAnyTag = calls.some(mayInherit)
@@ -112,6 +116,9 @@ class MissHistory {
   #isStoredFill(fill: Call): boolean {
     if (fill.kind !== 'fill' || fill.end === Number.POSITIVE_INFINITY || !isPlainValue(fill)) return false
     const { caller, namesTagsLate } = fill.load!
+    const mayRefuse = ({ start, endedAt }: Call): boolean =>
+      start < fill.end && endedAt + LONGEST_WAIT >= caller.startedAt
+    if (this.#abandoned.some(mayRefuse)) return false
     const isOverBefore = (other: Call): boolean => {
       if (other.kind === 'fill' && other.end > fill.end) return other.endedAt + LONGEST_WAIT < caller.startedAt
       const isRecent = other.endedAt + LATE_TAG_MARGIN + this.#skew > caller.startedAt
@@ -129,6 +136,10 @@ function mayHaveFailed({ error, isForced, load }: Call): boolean {
 /** Whether only a change can keep a loaded value from being stored. A page may have been made of a stale part. */
 function isPlainValue({ load }: Call): boolean {
   return load!.result === 'value' && !load!.mayBeDeclined && load!.parts.length === 0
+}
+
+function isAbandonedForce(call: Call, calls: readonly Call[]): boolean {
+  return call.kind === 'read' && call.isForced && !hasSaid(call) && !calls.some(({ load }) => load?.caller === call)
 }
 
 function isWalk({ kind, prefix }: Call): boolean {
