@@ -340,3 +340,19 @@ it('a shared load counts as degraded if the nodes go down between its read and i
   expect(await cluster.run(cache.getOrSet('a', () => 'loaded', { singleFlight: 'cluster' }))).toBe('loaded')
   expect(cache.getStats().degraded).toBe(1)
 })
+
+it('a deletion that a read began ahead of a `deleteByPrefix` does not remove what is written after that has ended', async () => {
+  const cluster = new Cluster()
+  const [one, other] = [cluster.client('one').cache, cluster.client('other').cache]
+  await cluster.run(Promise.all([one.get('b'), other.get('b')]))
+  for (let i = 0; i < 40; i++) {
+    const key = `key ${i}:`
+    const writer = i % 2 === 0 ? one : other
+    const written = one.deleteByPrefix(key).then(() => writer.set(key, 'new'))
+    // The read comes at various points of the walk.
+    await cluster.sleep(i / 4)
+    await cluster.run(Promise.all([one.get(key), written]))
+    await cluster.sleep(100)
+    expect(await cluster.run(writer.get(key)), key).toBe('new')
+  }
+})

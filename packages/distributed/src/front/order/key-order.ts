@@ -285,7 +285,8 @@ export class KeyOrder {
       if (walk !== undefined) this.#walks.delete(walk)
       turn.end()
     }
-    const begin = (): Promise<void> => scope.store.invalidate(invalidation, call, progress)
+    const begin = (): Promise<void> =>
+      scope.store.invalidate(invalidation, call, progress).finally(() => walk?.finish())
     return this.#runAfter(turn, wait, call, { begin, giveUp, onFailure: undefined, end })
   }
 

@@ -7,6 +7,7 @@ export class PrefixWalk {
   readonly #early = new Map<string, Promise<void>>()
   /** The walk's own deletions that are under way. */
   readonly #running = new Map<string, Promise<void>>()
+  #isOver = false
 
   /**
    * @param fullPrefix - the prefix with the names of the cache and the namespace
@@ -19,9 +20,20 @@ export class PrefixWalk {
 
   /** Resolves when the walk is done with the key. Never rejects: the store queues a deletion that fails. */
   deleteNow(key: string): Promise<void> {
-    const deletion = this.#early.get(key) ?? this.#running.get(key) ?? this.remove(key)
+    const known = this.#early.get(key) ?? this.#running.get(key)
+    if (known === undefined && this.#isOver) return Promise.resolve()
+    const deletion = known ?? this.remove(key)
     this.#early.set(key, deletion)
     return deletion.catch(() => undefined)
+  }
+
+  /**
+   * Begins no further deletion, and resolves when those under way have ended. The store does not wait for a deletion of a key that it
+   * has not met, which could otherwise remove what is written after the `deleteByPrefix`.
+   */
+  async finish(): Promise<void> {
+    this.#isOver = true
+    await Promise.allSettled([...this.#early.values(), ...this.#running.values()])
   }
 
   /** For the store: runs `remove`, unless the key is dealt with already. */
