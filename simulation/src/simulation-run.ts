@@ -233,6 +233,8 @@ export class SimulationRun implements Members {
       // A node that restarts during a load no longer knows whether the key has changed.
       mayDeclineLoads: hasFormat1 || faults === 'loss' || faults === 'snapshot',
       hasLateWalks: Number(store) > 1 && faults !== 'calm',
+      mayRestoreTombstones: faults === 'snapshot',
+      gapsSeen: this.deployment instanceof Servers ? this.deployment.gapsSeen : undefined,
     }
     const stale = staleReads(calls, tolerances)
     const isRegular = promise === 'regular'

@@ -4,6 +4,7 @@
  */
 import type { CancelTimer } from '@mtaio/core'
 import { CacheClosedError, CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { hasVersion, isGap } from '../../../packages/distributed/src/redis/format/envelope.js'
 import { errorOfReply } from '../../../packages/distributed/src/redis/transport/errors.js'
 import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
 import type {
@@ -41,6 +42,8 @@ const LONGEST = 10_000
 export class SimulatedNetwork {
   conditions = CALM
   readonly counts = { commands: 0, mishaps: 0 }
+  /** When a client has received a gap, the record that stands for a write which the node has missed. */
+  readonly gapsSeen: { client: string; at: number }[] = []
   readonly #cuts = new Map<string, Cut>()
 
   constructor(
@@ -87,6 +90,7 @@ export class SimulatedNetwork {
             connected.set(id, node.life)
             onConnected(id)
           }
+          if (hasGap(reply)) this.gapsSeen.push({ client, at: this.time.now })
           if (reply instanceof ReplyError) handler.onError(errorOfReply(reply, id), false)
           else handler.onReply(reply)
         }
@@ -201,4 +205,9 @@ export class SimulatedNetwork {
     const usual = isLong ? random.between(USUAL, conditions.longest) : random.between(0.1, USUAL)
     return Math.min(LONGEST, usual * node.slowness)
   }
+}
+
+function hasGap(reply: Reply): boolean {
+  if (Array.isArray(reply)) return reply.some(hasGap)
+  return reply instanceof Uint8Array && hasVersion(reply) && isGap(reply)
 }

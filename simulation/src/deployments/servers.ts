@@ -44,6 +44,10 @@ export class Servers implements Deployment {
     return this.#network.counts
   }
 
+  get gapsSeen(): SimulatedNetwork['gapsSeen'] {
+    return this.#network.gapsSeen
+  }
+
   start(name: string, settings: Settings): Member {
     const { time, random, mutation } = this
     const own = { ...settings, ...mutation?.settings }

@@ -41,6 +41,23 @@ describe('plain calls', () => {
     expect(rulesOf(...writes, call('read', undefined, 4, 5))).toEqual(['lost-write'])
   })
 
+  it('excuses a miss by a missed write only if the reader has heard of one, and a write was under way', () => {
+    const [first, read] = [call('write', 'a', 0, 1), call('read', undefined, 4, 6)]
+    const [during, before] = [call('write', 'b', 3, 5), call('write', 'b', 2, 3)]
+    const heardAt = (at: number) => ({ gapsSeen: [{ client: read.client, at }] })
+    expect(lostWrites([first, during, read], heardAt(5))).toHaveLength(0)
+    expect(lostWrites([first, during, read], heardAt(3))).toHaveLength(1)
+    expect(lostWrites([first, before, read], heardAt(5))).toHaveLength(1)
+  })
+
+  it('excuses a miss by a snapshot only if the key was once deleted', () => {
+    const deletion = call('delete', undefined, 0, 1)
+    const later = [call('write', 'a', 2, 3), call('read', undefined, 4, 5)]
+    expect(lostWrites([deletion, ...later], { mayRestoreTombstones: true })).toHaveLength(0)
+    expect(lostWrites(later, { mayRestoreTombstones: true })).toHaveLength(1)
+    expect(lostWrites([deletion, ...later])).toHaveLength(1)
+  })
+
   it('does not take a write of unknown outcome for one that overwrote', () => {
     expect(rulesOf(call('write', 'a', 0, 1), call('write', 'b', 2, never), call('read', 'a', 4, 5))).toEqual([])
     expect(rulesOf(call('write', 'b', 2, never), call('write', 'a', 3, 4), call('read', 'b', 5, 6))).toEqual([])

@@ -41,7 +41,11 @@ class MissHistory {
   readonly #abandoned: Call[]
   readonly #skew: number
 
-  constructor(all: readonly Call[], { skew = 0, mayDeclineLoads = false, hasLateWalks = false }: Tolerances) {
+  constructor(
+    all: readonly Call[],
+    private readonly tolerances: Tolerances,
+  ) {
+    const { skew = 0, mayDeclineLoads = false, hasLateWalks = false } = tolerances
     const calls = all.filter(hasSaid)
     this.#abandoned = all.filter((call) => isAbandonedForce(call, all))
     this.#skew = skew
@@ -56,9 +60,13 @@ class MissHistory {
   /** A miss is right before the first value, and after a change that may leave nothing and was not followed by a value. */
   judge(read: Call): Violation | undefined {
     const standing = this.#stored.filter((call) => call.end < Number.POSITIVE_INFINITY && mustReflect(read, call))
-    if (standing.length === 0) return undefined
+    if (standing.length === 0 || this.#hasMetMissedWrite(read)) return undefined
+    const mayBeRestored = (change: Call): boolean =>
+      this.tolerances.mayRestoreTombstones === true && (change.kind === 'delete' || isWalk(change))
     const isLast = (change: Call): boolean =>
-      mayHaveFailed(change) || !standing.some((later) => later !== change && isOlder(change, later))
+      mayHaveFailed(change) ||
+      mayBeRestored(change) ||
+      !standing.some((later) => later !== change && isOlder(change, later))
     if (this.#changes.some((change) => this.#mayLeaveNothing(change, read) && isLast(change))) return undefined
     return broken('lost-write', `${describeCall(read)}: ${describeCall(standing.at(-1)!)} was there`)
   }
@@ -69,6 +77,17 @@ class MissHistory {
     if (one.value === undefined) return this.#changes.some(mayBeAbsent)
     // A write that is under way may be tried again.
     return this.#changes.some(({ value, end }) => value === one.value && end > Math.min(one.start, other.start))
+  }
+
+  /** One replica may say that it has missed a write, after the others have answered with the value that this write replaces. */
+  #hasMetMissedWrite(read: Call): boolean {
+    const { gapsSeen = [] } = this.tolerances
+    const sawGap = gapsSeen.some(
+      ({ client, at }) => client === read.client && at >= read.startedAt && at <= read.endedAt,
+    )
+    return (
+      sawGap && this.#changes.some(({ kind, start, end }) => kind === 'write' && start < read.end && end > read.start)
+    )
   }
 
   #mayLeaveNothing(change: Call, read: Call): boolean {

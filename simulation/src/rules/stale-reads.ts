@@ -21,6 +21,10 @@ export interface Tolerances {
   readonly mayDeclineLoads?: boolean | undefined
   /** Whether a replica may get a `deleteByPrefix` late, which then also removes what was loaded since. @defaultValue false */
   readonly hasLateWalks?: boolean | undefined
+  /** Whether a replica may restart from a snapshot, and so with the tombstone of a key that was written since. @defaultValue false */
+  readonly mayRestoreTombstones?: boolean | undefined
+  /** When a replica has told a client that it has missed a write. @defaultValue none */
+  readonly gapsSeen?: readonly { readonly client: string; readonly at: number }[] | undefined
 }
 
 /** Returns every read of a value that was out of date or never written. */
