@@ -191,9 +191,12 @@ async function transaction({ client, sleep }: Actor, step: Step): Promise<void> 
   }
 }
 
-/** A commit that finds too few replicas applies nothing, and says so. Unlike other changes it does not remove the old values. */
+/**
+ * A commit that finds too few replicas, for its lock or for the read before that, applies nothing. Unlike other changes it does not
+ * remove the old values.
+ */
 function commitFailureOf(error: unknown): unknown {
-  const isRefused = error instanceof CacheQuorumError && error.message.endsWith('nothing was applied')
+  const isRefused = error instanceof CacheQuorumError && /nothing was applied$|answered a read/.test(error.message)
   return isRefused ? new CacheTransactionError(error.message, { keys: [], code: 'CONFLICT' }) : error
 }
 
