@@ -290,6 +290,27 @@ it('a conditional write is not sent twice: the second answer would be wrong', as
   expect(writes).toBe(1)
 })
 
+it.each([
+  ['knows the format', true],
+  ['has never reached a server', false],
+])(
+  'in format 1, the failed write of a client that %s removes a value from just after a clear',
+  async (_, isStarted) => {
+    const cluster = new Cluster()
+    for (const id of NODES) cluster.node(id).execute(['SET', 'mtaio#//format', 'mixed 1'])
+    const [one, other] = ['one', 'other'].map((name) => cluster.client(name).cache)
+    if (isStarted) await cluster.run(other!.get('b'))
+    await cluster.run(one!.clear())
+    await cluster.run(one!.set('a', 'old'))
+    await cluster.sleep(100)
+    for (const id of NODES) cluster.node(id).goDown()
+    await expect(cluster.run(other!.set('a', 'new'))).rejects.toThrow()
+    for (const id of NODES) cluster.node(id).comeBack()
+    await cluster.sleep(30_000)
+    expect(await cluster.run(one!.get('a'))).toBeUndefined()
+  },
+)
+
 it('a write that arrives late does not bring back what was deleted, though loaded values have replaced the deletion', async () => {
   const cluster = new Cluster()
   const late: (() => unknown)[] = []

@@ -1,6 +1,7 @@
 /** One history: its clients, calls and faults, all drawn from a seed, from the first call to the verdict of the checkers. */
 import { type Mismatch, verifyHits } from '@mtaio/core'
 import { INVALIDATION_TTL } from '../../packages/distributed/src/redis/format/marker.js'
+import { AHEAD } from '../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
 import { MAX_STALENESS } from '../../packages/distributed/src/store/cache-store.js'
 import { COUNTER, KEYS } from './calls/keys.js'
 import { manyOf } from './calls/loading-operations.js'
@@ -229,6 +230,8 @@ export class SimulationRun implements Members {
     const { calls } = this.recorder
     const tolerances = {
       skew: this.deployment.skew,
+      // In format 1 a `deleteByPrefix` puts versions ahead, so they no longer tell what was written after it.
+      lateWalkReach: hasFormat1 ? AHEAD : 0,
       tombstoneLife: INVALIDATION_TTL,
       // A node that restarts during a load no longer knows whether the key has changed.
       mayDeclineLoads: hasFormat1 || faults === 'loss' || faults === 'snapshot',

@@ -16,7 +16,7 @@ const EXPIRY_MARGIN = 250
 export function lostWrites(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
   return keysIn(calls).flatMap((key) => {
     const own = callsOn(key, calls).filter(hasSaid)
-    const history = new MissHistory(callsOn(key, calls), tolerances)
+    const history = new MissHistory(doubtAfterWalks(callsOn(key, calls), tolerances), tolerances)
     return own.flatMap((call) => (call.kind === 'read' && call.value === undefined && history.judge(call)) || [])
   })
 }
@@ -145,6 +145,16 @@ class MissHistory {
     }
     return this.#changes.every((other) => other === fill || beginningOf(other) > fill.end || isOverBefore(other))
   }
+}
+
+/** A write that a late `deleteByPrefix` may remove counts as one whose outcome is unknown. */
+function doubtAfterWalks(calls: readonly Call[], { hasLateWalks, lateWalkReach = 0 }: Tolerances): readonly Call[] {
+  if (!hasLateWalks || lateWalkReach === 0) return calls
+  const walks = calls.filter(hasSaid).filter(isWalk)
+  const isInReach = ({ kind, client, start, startedAt }: Call): boolean =>
+    kind === 'write' &&
+    walks.some((walk) => walk.client !== client && walk.end < start && startedAt <= walk.endedAt + lateWalkReach)
+  return calls.map((call) => (isInReach(call) ? { ...call, end: Number.POSITIVE_INFINITY } : call))
 }
 
 /** A forced load whose write fails deletes the key, later than its load. A caller that has left does not learn of that. */

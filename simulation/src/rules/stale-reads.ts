@@ -15,6 +15,8 @@ export const LONGEST_WAIT = 2000
 export interface Tolerances {
   /** By how much clocks may disagree at most, ms: what lives for a time may end earlier or later by so much. @defaultValue 0 */
   readonly skew?: number | undefined
+  /** For how long after its end a late `deleteByPrefix` may remove the writes of other clients, ms. @defaultValue 0 */
+  readonly lateWalkReach?: number | undefined
   /** How long a deletion is remembered, ms. @defaultValue Infinity */
   readonly tombstoneLife?: number | undefined
   /** Whether a loaded value may go unstored although its key has not changed, as in record format 1. @defaultValue false */

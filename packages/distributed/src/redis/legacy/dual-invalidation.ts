@@ -6,6 +6,7 @@ import type { Version } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Bookkeeping } from '../server/bookkeeping.js'
 import type { Call } from '../server/call.js'
+import { MAX_LEAD } from '../server/cluster-clock.js'
 import type {
   Cause,
   DeferredInvalidation,
@@ -33,6 +34,10 @@ export class DualInvalidation implements InvalidationFormat {
     private readonly agreed: AgreedState,
     private readonly log: InvalidationLog,
   ) {}
+
+  get maxLead(): number {
+    return this.agreed.hasFormat1 ? AHEAD : MAX_LEAD
+  }
 
   async invalidate(
     { space, subjects, isExpiry }: InvalidationRequest,

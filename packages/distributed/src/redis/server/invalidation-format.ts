@@ -9,6 +9,7 @@ import type { Step } from '../format/plan.js'
 import type { Version } from '../format/version.js'
 import type { Bookkeeping } from './bookkeeping.js'
 import type { Call } from './call.js'
+import { MAX_LEAD } from './cluster-clock.js'
 
 /** What is invalidated in a namespace. */
 export type Subject = { readonly kind: 'tag'; readonly tag: string } | { readonly kind: 'clear' }
@@ -34,6 +35,8 @@ export interface DeferredInvalidation {
 }
 
 export interface InvalidationFormat {
+  /** How far an invalidation can put versions ahead of the shared time, ms. */
+  readonly maxLead: number
   /** @param writeMarkers - is given the version that the markers must have, if the format prescribes one */
   invalidate(
     request: InvalidationRequest,
@@ -54,6 +57,7 @@ export interface InvalidationFormat {
 
 /** Format 2 needs nothing besides its markers. */
 export const MARKERS_ONLY: InvalidationFormat = {
+  maxLead: MAX_LEAD,
   invalidate: (_request, _call, writeMarkers) => writeMarkers(),
   fenceLoads: (_space, _call, logPrefix) => logPrefix(),
   defer: () => ({ blockedReads: (marker) => ({ marker: marker() }), writeAfterMarker: () => undefined }),

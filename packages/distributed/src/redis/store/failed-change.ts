@@ -2,7 +2,7 @@
  * Chooses the version of a deletion or invalidation that has failed and is delivered later. The change has to remove all that was
  * stored before the failure, and should leave what others have stored since.
  *
- * Versions alone do not tell the two apart: after a `clear`, a client's versions are ahead by up to `MAX_LEAD`. So the change is sent
+ * Versions alone do not tell the two apart: after a `clear`, a client's versions are ahead by up to `maxLead`. So the change is sent
  * with the time of the failure first. If the server has something newer within that lead, the change is sent again, past everything
  * but a version that is known to have been drawn after the failure.
  */
@@ -10,7 +10,6 @@ import type { CacheError } from '@mtaio/exceptions'
 import { compareVersions, isOfItsTime, MAX_COUNTER, makeVersion, timeOf, type Version } from '../format/version.js'
 import { deletionOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { MAX_LEAD } from '../server/cluster-clock.js'
 import type { Failure, Write, WriteOutcome } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
@@ -23,14 +22,17 @@ export class FailedChange {
   readonly limit: () => Version
   /** ms on the machine's monotonic clock. */
   readonly #failedAt: number
+  /** How far versions could be ahead in the format that was known at the failure, ms. */
+  readonly #lead: number
   /** A value of this client that no server can name, because it may still be on its way. */
   readonly #inFlight: Version | undefined
 
   constructor(private readonly replicas: ReplicaSet) {
     this.#failedAt = replicas.time.clock.now()
     this.#inFlight = replicas.newestFailedWrite
+    this.#lead = replicas.formats.current.invalidations.maxLead
     // One more ms passes every counter.
-    this.limit = versionOfFailure(replicas.time, MAX_LEAD + 1)
+    this.limit = versionOfFailure(replicas.time, this.#lead + 1)
   }
 
   async sendTo(replica: Replica, make: (version: Version) => Write): Promise<WriteOutcome | Failure> {
@@ -59,7 +61,10 @@ export class FailedChange {
 
   /** @param newer - of the key's record, or the newest that a tag's marker has stamped, which hides the other records with the tag */
   #versionAgainst(newer: Version, failedAt: number): Version {
-    const limit = this.limit()
+    // A client that had reached no server before the failure may have found an older format since.
+    const { maxLead } = this.replicas.formats.current.invalidations
+    const limit =
+      maxLead > this.#lead ? makeVersion(failedAt + maxLead + 1, 1, this.replicas.time.writer) : this.limit()
     const isLater = timeOf(newer) > failedAt && isOfItsTime(newer)
     if (!isLater || compareVersions(newer, limit) > 0) return limit
     return makeVersion(timeOf(newer) - 1, MAX_COUNTER, this.replicas.time.writer)
