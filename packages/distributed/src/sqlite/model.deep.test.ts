@@ -111,8 +111,8 @@ it('reads, fills and replacements are those of the model, whatever is awaited', 
     let unawaited: Promise<unknown>[] = []
     let lastClient = 0
     for (const [index, { kind, space, key, tags, ttl, staleFor, isAwaited, ...step }] of all.entries()) {
-      // Only the calls of one client have an order.
-      if (step.client !== lastClient || kind === 'wait') await Promise.all(unawaited.splice(0))
+      // Only the changes of one client have an order. The front lets a read wait for them, and the store need not.
+      if (step.client !== lastClient || kind === 'wait' || kind === 'read') await Promise.all(unawaited.splice(0))
       lastClient = step.client
       const root = new StoreClient(storeOf(caches[step.client]))
       const client = root.in(...SPACES[space]!)
@@ -144,8 +144,6 @@ it('reads, fills and replacements are those of the model, whatever is awaited', 
         const expected = model.find(space, key, now)
         const text = lookup.entry && Buffer.from(lookup.entry.payload).toString()
         expect([text, lookup.staleSince]).toEqual([expected.entry?.text, expected.staleSince])
-        // A read of another key does not wait for these, and so comes before them.
-        if (unawaited.length > 0) continue
         const since = { written: false, filled: false, invalidated: false, tags: new Set<string>() }
         const wasLive = expected.staleSince === undefined
         model.reads.push({ space, key, lookup, entry: expected.entry, wasLive, time: now, since, client: step.client })
