@@ -8,5 +8,9 @@ export default {
   cacheMaxMemorySize: 0,
   images: { customCacheHandler: true },
   experimental: { useCache: true },
-  turbopack: { root: path('../../..') },
+  turbopack: {
+    root: path('../../..'),
+    // In the workspace, Turbopack would follow the `paths` of core's tsconfig.json into the sources. Published packages have none.
+    resolveAlias: { '#runtime': '../../../packages/core/dist/runtime-edge.js' },
+  },
 }
