@@ -142,7 +142,7 @@ function guardFeed(feed: ChangeFeed, deadlines: Deadlines, timeout: number): Cha
     throw new CacheConfigError(`store.watch() must return a ChangeFeed: its result lacks ${missing.join(', ')}`)
   }
   return {
-    verify: () => deadlines.within('verify', timeout, () => feed.verify()).catch(() => undefined),
+    verify: (isRoutine) => deadlines.within('verify', timeout, () => feed.verify(isRoutine)).catch(() => undefined),
     close: () => feed.close(),
   }
 }

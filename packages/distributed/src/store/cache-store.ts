@@ -197,9 +197,10 @@ export interface ChangeFeed {
    * Subscribes, or checks that no change is missing; called twice a second while the near cache is read. Before it resolves it reports
    * the changes that were complete when it was called, and calls `onVerified`. Never rejects.
    *
+   * @param isRoutine - nobody waits for this check, so it may be left out while the last one still holds
    * @returns why the store cannot report changes, if it cannot
    */
-  verify(): Promise<Error | undefined>
+  verify(isRoutine?: boolean): Promise<Error | undefined>
   close(): void
 }
 

@@ -100,7 +100,7 @@ export class NearCache implements ChangeListener, NearDependencies {
     const beat = (): void => {
       const isNeeded = this.idle++ < MAX_IDLE_CHECKS || this.clock.now() < this.#outageEntriesUntil
       this.#cancelBeat = isNeeded ? this.clock.setTimer(beat, VERIFY_INTERVAL) : undefined
-      void this.#feed.verify()
+      void this.#feed.verify(true)
     }
     beat()
   }

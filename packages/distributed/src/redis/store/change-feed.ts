@@ -16,7 +16,7 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
   ) {}
 
   /** Verifies all subscriptions. It first adds and closes subscriptions if servers were added or removed. */
-  async verify(): Promise<Error | undefined> {
+  async verify(isRoutine = false): Promise<Error | undefined> {
     const { replicas } = this
     const servers = replicas.all
     const before = this.#subscriptions
@@ -25,7 +25,7 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
     )
     for (const [replica, subscription] of before) if (!this.#subscriptions.has(replica)) subscription.close()
     const subscriptions = [...this.#subscriptions.values()]
-    const verified = subscriptions.map((subscription) => subscription.verify())
+    const verified = subscriptions.map((subscription) => subscription.verify(isRoutine))
     // Servers that are down are not waited for.
     await Promise.all(verified.filter((_, i) => servers[i]!.isUp))
     return subscriptions.find(({ refusal }) => refusal !== undefined)?.refusal

@@ -24,7 +24,7 @@ const LISTENERS_TTL = 10_000
 /** How often their key is renewed, ms. The checks in between only read it. */
 const RENEW_LISTENERS_EVERY = 4000
 /**
- * Without client tracking a check takes two commands, and some services bill each. So it waits until the last check is about to run
+ * Without client tracking a check takes two commands, and some services bill each. So a routine check waits until the last check is about to run
  * out, ms. A near cache asks twice a second, which makes one check in 1.5 s.
  */
 const CHECK_MARGIN = 750
@@ -64,9 +64,9 @@ export class Subscription {
   ) {}
 
   /** Subscribes, or checks that no report is missing. Resolves when that is known, or the connection was given up. */
-  async verify(): Promise<void> {
+  async verify(isRoutine: boolean): Promise<void> {
     const wasTracking = this.#trackingRefusal === undefined
-    if (!wasTracking && this.completeUntil - this.replicas.time.clock.now() > CHECK_MARGIN) return
+    if (isRoutine && !wasTracking && this.completeUntil - this.replicas.time.clock.now() > CHECK_MARGIN) return
     await this.#check()
     if (wasTracking && this.#trackingRefusal !== undefined) await this.#check()
   }

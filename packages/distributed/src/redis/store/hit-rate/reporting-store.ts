@@ -23,9 +23,9 @@ export class ReportingStore extends RedisStore {
   override watch(listener: ChangeListener): ChangeFeed {
     const feed = super.watch(listener)
     return {
-      verify: () => {
+      verify: (isRoutine) => {
         this.#reporter.onCall(this.clock.now())
-        return feed.verify()
+        return feed.verify(isRoutine)
       },
       close: () => feed.close(),
     }
