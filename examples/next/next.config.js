@@ -10,6 +10,6 @@ export default {
   // Next.js keeps nothing in memory beside the cache.
   cacheMaxMemorySize: 0,
   images: { customCacheHandler: true },
-  // Where this example finds the packages of mtaio. An application that has installed them needs no root.
-  turbopack: { root: path('../..') },
+  // Where this example finds the packages of mtaio. An application that has installed them needs no `turbopack` settings.
+  turbopack: { root: path('../..'), resolveAlias: { '#runtime': '../../packages/core/dist/runtime-edge.js' } },
 }
