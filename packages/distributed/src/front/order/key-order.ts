@@ -12,7 +12,7 @@
  * (`../rounds.ts`, `Sharing`). A write that a later invalidation makes void stops waiting (`ChangeTurn.hurry`). And nothing waits for
  * the end of a long `deleteByPrefix` (`prefix-walk.ts`). A call whose turn does not come by its deadline fails as in an outage.
  */
-import { withTimeout } from '@mtaio/core/engine'
+import { KeyMap, withTimeout } from '@mtaio/core/engine'
 import { CacheTimeoutError } from '@mtaio/exceptions'
 import type {
   CacheStore,
@@ -108,7 +108,7 @@ export class ChangeTurn extends Turn {
 
 export class KeyOrder {
   /** The latest open change of each key. All names here start with the `keyPrefix` of their namespace. */
-  readonly #changes = new Map<string, ChangeTurn>()
+  readonly #changes = new KeyMap<ChangeTurn>()
   readonly #changesByTag = new Lanes<ChangeTurn>()
   /** By namespace: the changes that depend on entries with unknown tags. */
   readonly #entryUsers = new Lanes<ChangeTurn>()
@@ -325,9 +325,10 @@ export class KeyOrder {
 
   /** Returns the open changes of all keys that start with one of the prefixes. O(open changes). */
   #changesWith(prefixes: readonly string[]): ChangeTurn[] {
-    const turns = new Set<ChangeTurn>()
-    for (const [key, turn] of this.#changes) if (prefixes.some((prefix) => key.startsWith(prefix))) turns.add(turn)
-    return [...turns]
+    const isNamed = (key: string): boolean => prefixes.some((prefix) => key.startsWith(prefix))
+    return [...new Set(this.#changes.values())].filter((turn) =>
+      turn.fullKeys.some((key) => isNamed(key) && this.#changes.get(key) === turn),
+    )
   }
 
   /** Returns the ends of the open invalidations that name one of the keys or tags. */
