@@ -28,8 +28,15 @@ class DeferringClient extends RecordedClient {
     starts: readonly CallStart[],
     run: (calls: readonly Call[]) => Promise<unknown>,
   ): Promise<void> {
-    await run([])
-    this.deferred.push(...starts.map((start) => (start.kind === 'write' ? deletionOf(start) : start)))
+    const changes = starts.map((start) => (start.kind === 'write' ? deletionOf(start) : start))
+    await run([]).catch((error: unknown) => {
+      // The transaction ends here. This change may have been collected before its caller left, and the earlier ones were.
+      for (const start of [...this.deferred, ...changes]) {
+        this.recorder.fail(this.begin({ ...start, isOrdered: false, budgets: WALK_BUDGETS }), error)
+      }
+      throw error
+    })
+    this.deferred.push(...changes)
   }
 }
 

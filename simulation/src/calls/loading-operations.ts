@@ -1,5 +1,6 @@
 /** The calls that may load, and the decorators: how each is made, and what the history records of it. */
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
+import { findNamespace } from '@mtaio/core/engine'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { scopes } from '../../../packages/core/src/scope.js'
 import type { Call } from '../recording/call.js'
@@ -143,7 +144,9 @@ function put(actor: Actor, step: Step): Promise<void> {
   const hasRow = step.load.outcome !== 'no row'
   const value = valueFor(step, key)
   const storing = { ...cached, ttl: ttl ?? cached.ttl, tags: [...(cached.tags ?? []), ...tags] }
-  const write = { ...writeOf(key, value, storing), staleFor: staleWindowOf(cached) }
+  // `cachePut` can give stale windows only to the caches of mtaio, and the reference is none.
+  const staleFor = findNamespace(client.cache) === undefined ? 0 : staleWindowOf(cached)
+  const write = { ...writeOf(key, value, storing), staleFor }
   // A writer takes the options of the readers that its process has wrapped.
   cachedFunction(actor, step)
   const save = cachePut(client.cache, { ...addressOf(step), ttl, tags: () => tags })

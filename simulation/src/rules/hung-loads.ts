@@ -24,7 +24,8 @@ export function hungLoads(calls: readonly Call[], tolerances: Tolerances = {}): 
 }
 
 function hasNoFreshValue(read: Call, calls: readonly Call[], tolerances: Tolerances): boolean {
-  if (read.error instanceof CacheLoadError) return true
+  // A batch fails for all its keys when one of them times out.
+  if (read.error instanceof CacheLoadError) return (read.error.key ?? read.key) === read.key
   const mayBeStale = read.staleFor > 0 && hasSaid(read)
   return mayBeStale && new ValueHistory(read.key!, calls, tolerances).judge({ ...read, staleFor: 0 }) !== undefined
 }
