@@ -1,5 +1,5 @@
 /** Fills the blocks of docs/performance.md, from `<!-- results: NAME -->` to `<!-- end -->`, with the stored results. */
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { type FailoverResults, failoverTable } from '../failover/results.js'
 import { type FaultResults, faultTable } from '../faults/results.js'
 import { type FileResults, fileTable } from '../file/results.js'
@@ -21,10 +21,9 @@ const CPU_TABLE_SIZE = 2000
 export function generatedFiles(root: URL): Record<string, string> {
   const read = (path: string): string => readFileSync(new URL(path, root), 'utf8')
   const results = <R>(name: string): Saved<R> => JSON.parse(read(`benchmarks/results/${name}.json`))
-  const isMeasured = existsSync(new URL('benchmarks/results/postgres.json', root))
   const blocks: Record<string, readonly string[]> = {
     ...blocksOf(results),
-    postgres: isMeasured ? postgresBlock(results('postgres')) : ['`npm run bench -- postgres` prints the results.'],
+    postgres: postgresBlock(results('postgres')),
   }
   const page = read('docs/performance.md').replace(
     /(<!-- results: (\S+) -->\n)[\s\S]*?(<!-- end -->)/g,
