@@ -24,6 +24,15 @@ interface Round<S> {
   readonly call: StoreCall
   readonly turn: ChangeTurn
   readonly results: Promise<StepResults>
+  readonly chain: Chain<S>
+}
+
+/** How a round is linked to the other rounds that wait for its key. */
+interface Chain<S> {
+  /** The round whose turn comes right after this one's. */
+  next: Round<S> | undefined
+  /** Set once an earlier round has taken this one's steps along. */
+  earlyResults: (() => Promise<StepResults>) | undefined
 }
 
 /** A round ends with the deadline of its first call. A later call joins only if that costs it at most this fraction of its timeout. */
@@ -41,47 +50,74 @@ export class Rounds<S extends Step> {
 
   /** Calls `onResult` with the step's result when its round has ended. */
   run<V, R>(key: string, step: S, call: StoreCall, onResult: (value: V) => R): Promise<R> {
-    // The validation may fail before the round looks at it.
-    step.validation?.catch(() => undefined)
-    const round = this.#join(key, step, call) ?? this.#open(key, step, call)
-    const index = round.steps.length - 1
-    return round.results.then((results) => {
-      const result = results[index]!
-      if (result.status === 'rejected') throw result.reason
-      return onResult(result.value as V)
-    })
+    const round = this.#gatheringAt(key)
+    const joined = round !== undefined && this.#join(round, step, call)
+    return lastResultOf(joined ? round : this.#open(key, step, call), onResult)
   }
 
-  #join(key: string, step: S, call: StoreCall): Round<S> | undefined {
-    const round = this.#gathering.size === 0 ? undefined : this.#gathering.get(key)
-    if (round === undefined) return undefined
-    const { timeout, consistency, deadline } = round.call
-    const isAlike = timeout === call.timeout && consistency === call.consistency
-    if (!isAlike || call.deadline - deadline > timeout * MAX_LOST_FRACTION) return undefined
-    if (!this.entries.join(round.turn, step)) return undefined
+  /** Like `run`, but only in a round that is still gathering and has a step that passes the test. Otherwise returns `undefined`. */
+  runAfter<V, R>(
+    test: (earlier: S) => boolean,
+    key: string,
+    step: S,
+    call: StoreCall,
+    onResult: (value: V) => R,
+  ): Promise<R> | undefined {
+    const round = this.#gatheringAt(key)
+    return round?.steps.some(test) && this.#join(round, step, call) ? lastResultOf(round, onResult) : undefined
+  }
+
+  #gatheringAt(key: string): Round<S> | undefined {
+    return this.#gathering.size === 0 ? undefined : this.#gathering.get(key)
+  }
+
+  #join(round: Round<S>, step: S, call: StoreCall): boolean {
+    if (!hasLimitsFor(round, call) || !this.entries.join(round.turn, step)) return false
     round.steps.push(step)
-    return round
+    return true
   }
 
   #open(key: string, first: S, call: StoreCall): Round<S> {
     const steps = [first]
+    const chain: Chain<S> = { next: undefined, earlyResults: undefined }
     let isGathering = true
     const close = (): void => {
       isGathering = false
-      if (this.#gathering.size !== 0 && this.#gathering.get(key)?.steps === steps) this.#gathering.delete(key)
+      if (this.#gatheringAt(key)?.steps === steps) this.#gathering.delete(key)
     }
     const begin = (): Promise<StepResults> => {
       close()
-      return steps.some(isValidating) ? this.#applyValid(key, steps, call) : this.apply(key, steps, call)
+      if (chain.earlyResults !== undefined) return chain.earlyResults()
+      return chain.next === undefined ? this.#apply(key, steps, call) : this.#applyWithVoidWrites(key, round)
     }
     const turn = this.entries.reserve([key], first)
     const results = this.entries.run(turn, call, begin, (error) => {
       close()
       return steps.some((step) => step.removesOn?.(error)) ? turn.keys : []
     })
-    const round = { steps, call, turn, results }
-    if (isGathering) this.#gathering.set(key, round)
+    const round = { steps, call, turn, results, chain }
+    if (!isGathering) return round
+    const previous = this.#gatheringAt(key)
+    if (previous?.turn.depth === turn.depth - 1) previous.chain.next = round
+    this.#gathering.set(key, round)
     return round
+  }
+
+  /** Takes along the rounds that come next and that an invalidation has made void. They would otherwise take a round trip each. */
+  #applyWithVoidWrites(key: string, first: Round<S>): Promise<StepResults> {
+    const steps = [...first.steps]
+    for (let round = first.chain.next; round !== undefined && canGoWith(first, round); round = round.chain.next) {
+      const start = steps.length
+      for (const step of round.steps) steps.push(step)
+      const end = steps.length
+      round.chain.earlyResults = async () => (await results).slice(start, end)
+    }
+    const results = this.#apply(key, steps, first.call)
+    return results
+  }
+
+  #apply(key: string, steps: readonly S[], call: StoreCall): Promise<StepResults> {
+    return steps.some(isValidating) ? this.#applyValid(key, steps, call) : this.apply(key, steps, call)
   }
 
   async #applyValid(key: string, steps: readonly S[], call: StoreCall): Promise<StepResults> {
@@ -94,6 +130,27 @@ export class Rounds<S extends Step> {
     let next = 0
     return checks.map((check) => (check.status === 'rejected' ? check : results[next++]!))
   }
+}
+
+/** Calls `onResult` with the result of the step that has just entered the round. */
+function lastResultOf<V, R>({ steps, results }: Round<Step>, onResult: (value: V) => R): Promise<R> {
+  const index = steps.length - 1
+  // The validation may fail before the round looks at it.
+  steps[index]!.validation?.catch(() => undefined)
+  return results.then((all) => {
+    const result = all[index]!
+    if (result.status === 'rejected') throw result.reason
+    return onResult(result.value as V)
+  })
+}
+
+function hasLimitsFor({ call: first }: Round<Step>, { timeout, consistency, deadline }: StoreCall): boolean {
+  const isAlike = timeout === first.timeout && consistency === first.consistency
+  return isAlike && deadline - first.deadline <= timeout * MAX_LOST_FRACTION
+}
+
+function canGoWith(first: Round<Step>, { turn, steps, call }: Round<Step>): boolean {
+  return turn.isVoid && hasLimitsFor(first, call) && !steps.some(isValidating)
 }
 
 function isValidating({ validation }: Step): boolean {

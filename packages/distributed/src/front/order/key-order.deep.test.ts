@@ -55,7 +55,7 @@ describe('over a store that reorders its calls', () => {
   ]
   const keys = ['a1', 'a2', 'b1']
 
-  it.each([1, 2, 3, 4])('changes that are not awaited end as in a local cache: seed %i', async (seed) => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])('changes that are not awaited end as in a local cache: seed %i', async (seed) => {
     let state = seed
     const random = (bound: number) => {
       state = (Math.imul(state, 1103515245) + 12345) >>> 0
@@ -63,10 +63,12 @@ describe('over a store that reorders its calls', () => {
     }
     const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
     const local = new TTLCache()
+    // The later seeds make many writes of one key, so that calls share rounds.
+    const isHot = seed > 4
     for (let burst = 0; burst < 60; burst++) {
       const steps = Array.from({ length: 2 + random(6) }, () => ({
-        call: calls[random(calls.length)]!,
-        key: keys[random(keys.length)]!,
+        call: calls[isHot && random(3) === 0 ? random(2) : random(calls.length)]!,
+        key: keys[isHot ? 0 : random(keys.length)]!,
         tag: `t${random(2)}`,
         value: random(1000),
       }))
@@ -117,6 +119,44 @@ describe('queues stay short:', () => {
     )
     expect(roundTrips()).toBeLessThan(40)
     expect(await keysOf(cache)).toEqual(['k199'])
+  })
+
+  it.each([
+    ['increment', (cache: any) => cache.increment('k'), (i: number) => i + 1, 200],
+    ['take', (cache: any) => cache.take('k'), (i: number) => i, undefined],
+    ['touch', (cache: any) => cache.touch('k', 60), () => true, 199],
+    ['add', (cache: any) => cache.add('k', -1), () => false, 199],
+    ['expire', (cache: any) => cache.expire('k'), () => true, undefined],
+  ])('writes of one key that alternate with %s share their round trips', async (_, change, answerAfter, last) => {
+    const { cache, roundTrips } = openCountingCache()
+    const values = Array.from({ length: 200 }, (_, i) => i)
+    const pairs = await Promise.all(values.map((i) => Promise.all([cache.set('k', i), change(cache)])))
+    expect(pairs.map(([, answer]) => answer)).toEqual(values.map(answerAfter))
+    expect(roundTrips()).toBeLessThan(10)
+    expect(await cache.get('k')).toBe(last)
+  })
+
+  it.each([
+    ['deleteByTag', 'loaded'],
+    ['expireByTag', 199],
+    ['clear', 'loaded'],
+  ] as const)('writes of one key that alternate with %s share their round trips', async (invalidate, stale) => {
+    const { cache, roundTrips } = openCountingCache()
+    const pair = (i: number) => [
+      cache.set('k', -1, TAGGED),
+      cache.set('k', i, TAGGED),
+      invalidate === 'clear' ? cache.clear() : cache[invalidate]('t'),
+    ]
+    await Promise.all(Array.from({ length: 200 }, (_, i) => pair(i)).flat())
+    expect(roundTrips()).toBeLessThan(40)
+    expect(await cache.get('k')).toBeUndefined()
+    expect(await cache.getOrSet('k', () => 'loaded', { staleWhileRevalidate: '1h' })).toBe(stale)
+  })
+
+  it('an add after a deletion still asks the store, which another client may have written meanwhile', async () => {
+    const { cache, calls } = openGatedCache()
+    await Promise.all([cache.set('lock', 1), cache.delete('lock'), cache.add('lock', 2)])
+    expect(calls.map(({ method }) => method)).toEqual(['write', 'remove', 'read', 'replace'])
   })
 
   it('a write between deleteByTag and expireByTag stays as a stale value', async () => {
@@ -241,6 +281,19 @@ describe('a change that fails', () => {
     await expect(cache.set('d', 'x'.repeat(2 ** 21))).rejects.toThrow(CacheValueError)
     const writes = await Promise.allSettled(['one', 'two', 'x'.repeat(2 ** 21)].map((value) => cache.set('e', value)))
     expect(writes.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected'])
+    expect(await keysOf(cache)).toEqual([])
+  })
+
+  it('fails the calls of its round that rest on a refused value, and no earlier ones', async () => {
+    const { cache } = openGatedCache(undefined, { maxBytes: '1mb' })
+    const results = await Promise.allSettled([
+      cache.set('k', 1),
+      cache.set('k', 2),
+      cache.take('k'),
+      cache.add('k', 'x'.repeat(2 ** 21)),
+      cache.touch('k', 60),
+    ])
+    expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'fulfilled', 'rejected', 'rejected'])
     expect(await keysOf(cache)).toEqual([])
   })
 

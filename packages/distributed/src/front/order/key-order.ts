@@ -8,9 +8,10 @@
  * whatever it is given. Invalidations do not wait for each other, because their order makes no difference. A read that has
  * to wait keeps its place, but nothing waits for a read that begins at once, so such a read may show a later change.
  *
- * A wait costs a round trip, so three things keep queues short. Calls of one kind that wait for the same key share a turn
- * (`../rounds.ts`, `Sharing`). A write that a later invalidation makes void stops waiting (`ChangeTurn.hurry`). And nothing waits for
- * the end of a long `deleteByPrefix` (`prefix-walk.ts`). A call whose turn does not come by its deadline fails as in an outage.
+ * A wait costs a round trip, so three things keep queues short. Calls that wait for the same key share a turn if they are of one kind,
+ * or follow a `set` (`../rounds.ts`, `Sharing`). A write that a later invalidation makes void stops waiting (`ChangeTurn.hurry`). And
+ * nothing waits for the end of a long `deleteByPrefix` (`prefix-walk.ts`). A call whose turn does not come by its deadline fails as in
+ * an outage.
  */
 import { KeyMap, withTimeout } from '@mtaio/core/engine'
 import { CacheTimeoutError } from '@mtaio/exceptions'
@@ -90,8 +91,10 @@ export class ChangeTurn extends Turn {
   invalidations: readonly Promise<unknown>[] = NONE
   /** Set if the turn depends on stored entries that earlier tag invalidations may concern. */
   readAfterTags: ReadAfterInvalidations | undefined
-  /** Set for a lone write: ends its wait for invalidations. If a later deletion removes the value, their order does not matter. */
+  /** Set for writes with the same tags: ends their wait for invalidations. If a later deletion removes the value, their order does not matter. */
   hurry: (() => void) | undefined
+  /** True once `hurry` has been called. The turn then waits only for the previous turn of its key. */
+  isVoid = false
   /** True if those invalidations are all `expireByTag`. A later one then makes the value stale, whatever their order. */
   followsOnlyExpirations = false
   /** Set if the turn does nothing itself, and only keeps the place of these calls. */
@@ -100,6 +103,8 @@ export class ChangeTurn extends Turn {
   constructor(
     readonly scope: Scope,
     readonly keys: readonly string[],
+    /** Those of its first change. */
+    readonly tags: readonly string[],
   ) {
     super()
     this.fullKeys = keys.map((key) => scope.keyPrefix + key)
@@ -193,7 +198,7 @@ export class KeyOrder {
 
   /** Gives a change its place in the order. `run` has to follow, at once or later. @param keys - each key once */
   reserve(scope: Scope, keys: readonly string[], footprint: Footprint): ChangeTurn {
-    const turn = new ChangeTurn(scope, keys)
+    const turn = new ChangeTurn(scope, keys, footprint.tags ?? NONE)
     let earlier: Set<Promise<unknown>> | undefined
     for (const [index, fullKey] of turn.fullKeys.entries()) {
       const sharing = footprint.sharedKeys?.get(keys[index]!)
@@ -208,11 +213,11 @@ export class KeyOrder {
       earlier = (earlier ?? new Set()).add(previous.follow())
       turn.depth = Math.max(turn.depth, previous.depth + 1)
     }
-    turn.invalidations = this.#invalidationsOf(scope, keys, footprint.tags ?? NONE)
+    turn.invalidations = this.#invalidationsOf(scope, keys, turn.tags)
     let invalidated = allOf(turn.invalidations)
     if (invalidated !== undefined && keys.length === 1 && !footprint.usesEntry && !footprint.sharedKeys?.size) {
       invalidated = Promise.race([invalidated, new Promise<void>((resolve) => (turn.hurry = resolve))])
-      turn.followsOnlyExpirations = this.#deletionsOf(scope, keys, footprint.tags ?? NONE).length === 0
+      turn.followsOnlyExpirations = this.#deletionsOf(scope, keys, turn.tags).length === 0
     }
     if (invalidated !== undefined) earlier = (earlier ?? new Set()).add(invalidated)
     turn.wait = this.#thenWalks(scope, keys, earlier && allOf([...earlier]))
@@ -223,9 +228,11 @@ export class KeyOrder {
   /** Lets another change of the same key share a turn that has not begun. Returns `false` if that would break the order. */
   join(turn: ChangeTurn, footprint: Footprint): boolean {
     if (turn.isSealed) return false
-    const invalidations = this.#invalidationsOf(turn.scope, turn.keys, footprint.tags ?? NONE)
+    const { tags = NONE, usesEntry } = footprint
+    const invalidations = this.#invalidationsOf(turn.scope, turn.keys, tags)
     if (!invalidations.every((each) => turn.invalidations.includes(each))) return false
-    turn.hurry = undefined
+    const hasSameTags = tags.length === turn.tags.length && tags.every((tag, index) => tag === turn.tags[index])
+    if (usesEntry || !hasSameTags) turn.hurry = undefined
     this.#enter(turn, footprint)
     return true
   }
@@ -415,7 +422,9 @@ function prefixesOf({ keyPrefix }: Scope, invalidation: Invalidation): string[] 
 
 /** For a change that a deletion is about to follow. If another call follows already, that call may need the value. */
 function hurryVoidWrite(turn: ChangeTurn): void {
-  if (!turn.isSealed) turn.hurry?.()
+  if (turn.isSealed || turn.hurry === undefined) return
+  turn.isVoid = true
+  turn.hurry()
 }
 
 /** For a change that an `expireByTag` is about to follow. */
