@@ -66,6 +66,12 @@ it.runIf(requireRedis() && findProgram('curl'))('the shop stays current in memor
   expect(steps().length).toBeGreaterThan(10)
   for (const { command, output } of steps()) expect(await run(command), command).toBe(output)
 
+  const put = (port: string, id: number, price: number) => run(`curl -X PUT localhost:${port}/price/${id}/${price}`)
+  for (let price = 50; price >= 4; price--) {
+    expect(await Promise.all([put('3001', 1, price + 14), put('3002', 2, price)])).toEqual(['saved\n', 'saved\n'])
+    expect(await run('curl localhost:3001/cart/1,2')).toContain(`Teapot ${price + 14}, Cup ${price} `)
+  }
+
   // The page ends by promising that the shop outlives its cache.
   await redis.stop()
   expect(await run('curl localhost:3002/cart/1,2')).toMatch(/^Teapot 18, Cup 4 /)
