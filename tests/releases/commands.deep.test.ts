@@ -48,6 +48,8 @@ describe.runIf(requireRedis())('with clients of format 1', () => {
     const node = new (await oldBuild('0.2')).distributed.CacheNode({ port: 0 })
     await node.start()
     onTestFinished(() => node.stop())
-    expect((await formatsOf({ MTAIO_URL: node.address })).message).toContain(`${node.address} runs an earlier release`)
+    expect((await formatsOf({ MTAIO_URL: node.address })).message).toContain(
+      `${node.address} runs mtaio node 0.1 or 0.2`,
+    )
   })
 })

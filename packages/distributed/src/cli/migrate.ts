@@ -1,4 +1,4 @@
-/** `mtaio migrate`: converts what earlier releases have stored. */
+/** `mtaio migrate`: converts what 0.1 and 0.2 have stored. */
 import { CacheConfigError, CacheError } from '@mtaio/exceptions'
 import { type MigrateOptions, migrateNodes } from '../redis/legacy/migrate/migrate.js'
 import type { MigrationProgress, MigrationReport } from '../redis/legacy/migrate/run.js'
@@ -9,9 +9,9 @@ import { type Command, describeError, EXIT, numberOf, parseOptions, print, print
 import { formatCount } from './units.js'
 
 export const migrate: Command = {
-  help: `mtaio migrate                 converts all that earlier releases have stored in a cache. Safe beside running applications,
+  help: `mtaio migrate                 converts all that 0.1 and 0.2 have stored in a cache. Safe beside running applications,
                               and to interrupt and repeat. Exits with 2 if old clients, entries or a full server are in the way
-  --force                     does not wait for clients of the earlier release to show themselves (up to 65 s)
+  --force                     does not wait for clients of those releases to show themselves (up to 65 s)
   --discard                   removes the entries that cannot be converted, and lets a full server evict
   --ambiguous json|buffer     what entries are that may be JSON of release 0.1 or a Buffer of 0.2
   --codec-id ID               the id that the application's codec had with release 0.1, if not 15

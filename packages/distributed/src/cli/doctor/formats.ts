@@ -48,18 +48,15 @@ export function judgeFormats(
   const share = `${old} of ${formatCount(sampled, 'sampled record')}`
   const consequence = 'all clients write format 1, in which an evicted timestamp brings deleted entries back'
   if (oldNodes.length > 0) {
-    const message = `${oldNodes.join(', ')} runs an earlier release of mtaio node, so ${consequence}`
+    const message = `${oldNodes.join(', ')} runs mtaio node 0.1 or 0.2, so ${consequence}`
     return warning(message, 'upgrade the nodes and all clients, then run mtaio migrate')
   }
   if (hasOldClients) {
-    return warning(
-      `clients of an earlier release are running, so ${consequence}`,
-      'upgrade them, then run mtaio migrate',
-    )
+    return warning(`clients of 0.1 or 0.2 are running, so ${consequence}`, 'upgrade them, then run mtaio migrate')
   }
   if (state === 'mixed') {
     return warning(
-      `an earlier release has used this cache (${share} are in its format), so ${consequence}`,
+      `release 0.1 or 0.2 has used this cache (${share} are in its format), so ${consequence}`,
       'mtaio migrate',
     )
   }

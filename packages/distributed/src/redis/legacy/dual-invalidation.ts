@@ -94,7 +94,7 @@ export class DualInvalidation implements InvalidationFormat {
     const { reply } = await bookkeeping.get(presenceKeyOf(deps.root))
     if (reply instanceof Uint8Array || this.agreed.state === 'mixed') await formats.refreshNow(deadline)
     if (this.agreed.state !== 'mixed') return undefined
-    const text = 'clients of the earlier release publish no changes: upgrade them, and run mtaio migrate'
+    const text = 'clients of 0.1 and 0.2 publish no changes: upgrade them, and run mtaio migrate'
     return new CacheConfigError(text, { code: 'NEAR_REFUSED' })
   }
 }

@@ -33,7 +33,7 @@ export interface MigrateOptions {
   /** Stops it. What is converted stays so, and the next run goes on. */
   signal?: AbortSignal | undefined
   /**
-   * Does not wait for clients of the earlier release to show themselves, nor compare the list of servers with that of other clients.
+   * Does not wait for clients of 0.1 or 0.2 to show themselves, nor compare the list of servers with that of other clients.
    * Only for when you know that none is running. @defaultValue false
    */
   force?: boolean | undefined
@@ -65,7 +65,7 @@ const ADVICE: Readonly<Record<Obstacle, string>> = {
 }
 
 /**
- * Converts all that earlier releases have stored in a cache and its namespaces, and ends the costs of a mixed key space.
+ * Converts all that 0.1 and 0.2 have stored in a cache and its namespaces, and ends the costs of a mixed key space.
  *
  * Entries keep their values, TTLs and tags, and what was invalidated stays gone. It is safe beside running applications of this
  * release, and safe to interrupt and to repeat. It needs all servers, and looks at each of their keys a few times.
@@ -73,7 +73,7 @@ const ADVICE: Readonly<Record<Obstacle, string>> = {
  * @example
  * const { converted } = await migrate(cache, { onProgress: ({ phase, scanned }) => console.log(phase, scanned) })
  *
- * @throws CacheConfigError `'OLD_CLIENTS'` or `'OLD_NODES'` while the earlier release is in use, `'SERVER_FULL'` before a server
+ * @throws CacheConfigError `'OLD_CLIENTS'` or `'OLD_NODES'` while 0.1 or 0.2 is in use, `'SERVER_FULL'` before a server
  * would evict entries, `'OTHER_NODES'` if servers are missing
  * from the list; CacheSerializationError `'UNCONVERTIBLE'` that says what some entries need; CacheConnectionError; the signal's reason.
  * Nothing is lost in any of these cases

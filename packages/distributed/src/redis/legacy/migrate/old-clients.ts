@@ -50,7 +50,7 @@ export async function checkServers(run: Run, isForced: boolean): Promise<void> {
   })
   const old = all.find((replica) => formats.detection.oldServers.has(replica))
   if (old !== undefined) {
-    const text = `${old.id} is an embedded node of the earlier release, which cannot hold today's format: upgrade it first`
+    const text = `${old.id} is an embedded node of 0.1 or 0.2, which cannot hold today's format: upgrade it first`
     throw new CacheConfigError(text, { node: old.id, code: 'OLD_NODES' })
   }
   for (const key of isForced ? [] : [nodeListKeyOf(parts.root), presenceKeyOf(parts.root)]) {
@@ -129,7 +129,7 @@ async function refuseQuietClients(run: Run, replica: Replica, keyAge: number): P
   )
   if (quiet.length === 0) return
   const addresses = quiet.slice(0, MAX_EXAMPLES).map(({ address }) => address)
-  const text = `${replica.id} has idle connections that may be clients of the earlier release (${quiet.length}, such as from ${addresses.join(', ')}), and those could not read what a migration writes: upgrade or stop them first, or use \`force\` if they are something else`
+  const text = `${replica.id} has idle connections that may be clients of 0.1 or 0.2 (${quiet.length}, such as from ${addresses.join(', ')}), and those could not read what a migration writes: upgrade or stop them first, or use \`force\` if they are something else`
   throw new CacheConfigError(text, { node: replica.id, code: 'OLD_CLIENTS' })
 }
 
@@ -153,6 +153,6 @@ function connectionOf(line: string): Connection {
 }
 
 function stillRunning({ id }: Replica): CacheConfigError {
-  const text = `a client of the earlier release is using this cache on ${id}, and cannot read what a migration writes: upgrade or stop all of them first, or use \`force\``
+  const text = `a client of 0.1 or 0.2 is using this cache on ${id}, and cannot read what a migration writes: upgrade or stop all of them first, or use \`force\``
   return new CacheConfigError(text, { node: id, code: 'OLD_CLIENTS' })
 }

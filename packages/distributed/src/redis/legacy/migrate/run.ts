@@ -141,6 +141,6 @@ export class Run {
 
 export function oldClientHasReturned(): CacheConfigError {
   const text =
-    'a client of the earlier release has used this cache during its migration, which has stopped and has lost nothing: upgrade or stop that client, and migrate again'
+    'a client of 0.1 or 0.2 has used this cache during its migration, which has stopped and has lost nothing: upgrade or stop that client, and migrate again'
   return new CacheConfigError(text, { code: 'OLD_CLIENTS' })
 }
