@@ -1,5 +1,5 @@
 /**
- * `npm run demo`: an application reads through a cluster of three cache servers. One of them is killed, and comes back empty.
+ * `npm run demo`: an application reads through three independent cache servers. One of them is killed, and comes back empty.
  * Each answer is compared with the database. Prints a line a second.
  */
 import { spawn } from 'node:child_process'

@@ -212,9 +212,9 @@ export interface CacheStats {
   readonly misses: number
   /** `hits / (hits + misses)`, 0 before the first read. */
   readonly hitRate: number
-  /** Entries stored now; `NaN` in a cluster. */
+  /** Entries stored now; `NaN` on Redis and in a file. */
   readonly items: number
-  /** Their total weight; `NaN` in a cluster. */
+  /** Their total weight; `NaN` on Redis and in a file. */
   readonly weight: number
   readonly sets: number
   readonly deletes: number

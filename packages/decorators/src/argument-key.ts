@@ -67,7 +67,7 @@ export function encodeList(values: readonly unknown[], names: ClassNames, encodi
       copies.length = 0
       text = values.map(new Encoder(names, encoding).encode).join()
     }
-    // In a cluster, the first `{…}` of a key decides on its nodes: unless it is empty, all results for one `{"deep":true}`
+    // On Redis, the first `{…}` of a key decides on its servers: unless it is empty, all results for one `{"deep":true}`
     // would be on the same.
     return text.includes('{') ? `({}${text})` : `(${text})`
   } catch (error) {

@@ -1,5 +1,5 @@
 /**
- * `@mtaio/core/next`: the cache of a Next.js 16 application. Servers over one cluster share pages, data and revalidations.
+ * `@mtaio/core/next`: the cache of a Next.js 16 application. Servers with a shared cache share pages, data and revalidations.
  *
  * Next.js also bundles the handlers into middleware and edge routes, so nothing here imports a module of Node. Calls run
  * detached from the request: during a prerender, Next.js takes any `Date.now()` or random number for a use by the page.
@@ -196,7 +196,7 @@ export function createUseCacheHandler(cache: Cache, options: NextHandlerOptions 
   const writes = new PendingWrites()
 
   // Keys are hashed because they hold the arguments of the function: whole texts, secrets, and objects, whose `{…}`
-  // would decide on a cluster's node.
+  // would be a hash tag on Redis.
   const read = async (key: string, softTags: string[]): Promise<UseCacheEntry | undefined> => {
     await writes.of(key)
     const found = await results.get(await digestOf(key), softTags)

@@ -1,4 +1,4 @@
-/** `@mtaio/core/rate-limit`: stores for `express-rate-limit` and `@nestjs/throttler`. Servers that share a cluster share their limits. */
+/** `@mtaio/core/rate-limit`: stores for `express-rate-limit` and `@nestjs/throttler`. Servers that share a cache share their limits. */
 import type { Cache } from '../cache.js'
 import { checkFunction, valid } from '../checks.js'
 import { digestOf } from './digest.js'

@@ -112,7 +112,7 @@ export const LOAD_DURATION = {
 
 type Reading = [value: number, attributes: Readonly<Record<string, string>>]
 
-/** Returns what a measure says of these caches now: nothing of a closed one, nor where a number is not known, as a cluster's entries. */
+/** Returns what a measure says of these caches now: nothing of a closed one, nor where a number is not known, as the entries on Redis. */
 export function readingsOf(
   caches: Iterable<[name: string, cache: MeasuredCache]>,
   { read, attribute = '' }: Measure,

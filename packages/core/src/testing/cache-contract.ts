@@ -38,7 +38,7 @@ export interface CacheContractSubject {
 }
 
 export interface ContractSupport {
-  /** `getStats()` counts items, weight and expirations. `false` for a cluster: items and weight are `NaN`. */
+  /** `getStats()` counts items, weight and expirations. `false` for a shared cache: items and weight are `NaN`. */
   readonly exactItems?: boolean
   /** Time moves by `advance` only, so that deadlines can be tested to the millisecond. */
   readonly exactTime?: boolean

@@ -168,7 +168,7 @@ function urlOf({ origin, path }: UndiciKey): Resource {
   return resourceOf(origin + path)
 }
 
-/** Names the responses to one method. A `{…}` in a path would decide on a cluster's node. */
+/** Names the responses to one method. A `{…}` in a path would be a hash tag on Redis. */
 function targetOf({ method, origin, path }: UndiciKey): Resource {
   return resourceOf(`${method} ${origin}${path.replaceAll('{', '%7B')}`)
 }

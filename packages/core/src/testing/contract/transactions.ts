@@ -1,4 +1,4 @@
-/** Contract: all or nothing. The keys share the tag `{t}`, which a cluster needs to keep them together. */
+/** Contract: all or nothing. The keys share the hash tag `{t}`, which keeps them on one of several servers. */
 import { CacheConfigError, CacheTransactionError } from '@mtaio/exceptions'
 import type { Cache } from '../../cache.js'
 import { equal, refuses, rejects, valuesOf } from './assert.js'
