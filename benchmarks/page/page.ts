@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { type FailoverResults, failoverTable } from '../failover/results.js'
 import { type FaultResults, faultTable } from '../faults/results.js'
 import { type FileResults, fileTable } from '../file/results.js'
+import { type MemoizedResults, memoizedTable } from '../local/memoized-results.js'
 import type { Results as LocalResults } from '../local/results.js'
 import type { Environment, Saved } from '../measure/result-file.js'
 import { type EstimateResults, estimateSummary, estimateTable } from '../memory-estimate/results.js'
@@ -38,6 +39,7 @@ export function generatedFiles(root: URL): Record<string, string> {
 /** The paragraphs of each block. */
 function blocksOf(results: <R>(name: string) => Saved<R>): Record<string, readonly string[]> {
   const local = results<LocalResults>('local-node20')
+  const memoized = results<MemoizedResults>('memoized')
   const estimates = results<EstimateResults>('memory-estimate')
   const file = results<FileResults>('file')
   const redis = results<RedisResults>('redis')
@@ -48,7 +50,8 @@ function blocksOf(results: <R>(name: string) => Saved<R>): Record<string, readon
   const { server, cluster, near, ...replicas } = redis.suites as Required<RedisResults['suites']>
   const redisSource = sourceOf(redis.environment)
   return {
-    local: [localTable(local), `\`npm run bench -- local\`: Node ${local.node.replace('v', '')}; ${local.machine}.`],
+    local: [localTable(local), localSourceOf('local', local)],
+    memoized: [memoizedTable(memoized), localSourceOf('local/memoized', memoized)],
     'memory-estimate': [estimateSummary(estimates), estimateTable(estimates), sourceOf(estimates.environment)],
     file: [fileTable(file.scattered)],
     'file-counted': [fileTable(file.counted)],
@@ -72,6 +75,10 @@ function blocksOf(results: <R>(name: string) => Saved<R>): Record<string, readon
 
 function postgresBlock(results: Saved<PostgresResults>): string[] {
   return [...postgresParagraphs(results), sourceOf(results.environment)]
+}
+
+function localSourceOf(name: string, { node, machine }: Pick<LocalResults, 'node' | 'machine'>): string {
+  return `\`npm run bench -- ${name}\`: Node ${node.replace('v', '')}; ${machine}.`
 }
 
 function sourceOf({ command, versions, machine, load }: Environment): string {
