@@ -21,7 +21,8 @@ interface Options {
 const FULL = { tags: [100_000, 1_000_000], withoutTtl: 100_000 }
 const QUICK = { tags: [20_000], withoutTtl: 5000 }
 const TTL_SECONDS = 3600
-const SWEEP_LIMIT_MS = 300_000
+/** A sweep that began during the writes leaves some markers to the next one, and rests four times as long as it took. */
+const SWEEP_LIMIT_MS = 900_000
 const WORKER = new URL('worker.js', import.meta.url)
 
 const options = benchmarkCommand('tags', 'Measures the memory of entries that have a tag each.')
