@@ -131,7 +131,7 @@ describe('queues stay short:', () => {
     const { cache, roundTrips } = openCountingCache()
     const values = Array.from({ length: 200 }, (_, i) => i)
     const pairs = await Promise.all(values.map((i) => Promise.all([cache.set('k', i), change(cache)])))
-    expect(pairs.map(([, answer]) => answer)).toEqual(values.map(answerAfter))
+    expect(pairs.map(([, answer]) => answer)).toEqual(values.map((i) => answerAfter(i)))
     expect(roundTrips()).toBeLessThan(10)
     expect(await cache.get('k')).toBe(last)
   })
