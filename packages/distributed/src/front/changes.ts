@@ -7,7 +7,7 @@ import { entryOf, expired, expiryAfter, touched } from './lifetime.js'
 import type { Reporter } from './reporter.js'
 import { Rounds, type Step, type StepResults } from './rounds.js'
 import { type KeyDraft, liveEntryOf, replaceEntry, type Update, Updates } from './updates.js'
-import type { NewValue, Writes } from './writes.js'
+import type { NewValue } from './writes.js'
 
 interface Increment extends Step {
   readonly by: number
@@ -25,7 +25,6 @@ export class Changes<T> {
     private readonly entries: Entries<T>,
     private readonly reporter: Reporter<T>,
     private readonly loads: Fences,
-    private readonly writes: Pick<Writes<T>, 'afterSet'>,
   ) {
     this.#updates = new Updates(entries)
     this.#updateRounds = new Rounds(entries, (key, updates, call) => this.#updates.apply(key, updates, call))
@@ -98,15 +97,10 @@ export class Changes<T> {
 
   /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */
   increment(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
-    const increment = { by, ttlMs, usesEntry: true }
-    const report = (counter: Counter): Counter => {
+    return this.#incrementRounds.run(key, { by, ttlMs, usesEntry: true }, call, (counter: Counter) => {
       this.#stored(key, counter.value as T)
       return counter
-    }
-    return (
-      this.writes.afterSet(key, this.#addition(key, increment), call, report) ??
-      this.#incrementRounds.run(key, increment, call, report)
-    )
+    })
   }
 
   #stored(key: string, value: T): void {
@@ -116,9 +110,7 @@ export class Changes<T> {
 
   #update<R>(key: string, update: Update<R>, call: StoreCall): Promise<R> {
     this.entries.checkKey(key)
-    const step = { ...update, usesEntry: true }
-    const pass = (result: R): R => result
-    return this.writes.afterSet(key, step, call, pass) ?? this.#updateRounds.run(key, step, call, pass)
+    return this.#updateRounds.run(key, { ...update, usesEntry: true }, call, (result: R) => result)
   }
 
   /** The store adds where it can. The other increments are applied here, as for tagged and encrypted numbers. */
@@ -148,6 +140,6 @@ export class Changes<T> {
       replaceEntry(draft, entry)
       return { value, expiresAt: entry.expiresAt }
     }
-    return { needsValue: true, usesEntry: true, apply }
+    return { needsValue: true, apply }
   }
 }

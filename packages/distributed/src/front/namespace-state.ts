@@ -35,7 +35,7 @@ export class NamespaceState<T> {
     this.reads = new Reads(this.entries, this.reporter)
     this.loads = new Loads(this.entries, this.reads, this.reporter)
     this.writes = new Writes(this.entries, this.reporter, this.loads.fences)
-    this.changes = new Changes(this.entries, this.reporter, this.loads.fences, this.writes)
+    this.changes = new Changes(this.entries, this.reporter, this.loads.fences)
   }
 
   /** Returns the child namespace of this name, and counts one more user of the child. */

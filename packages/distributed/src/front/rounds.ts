@@ -1,6 +1,8 @@
 /**
  * Combines the calls of one kind that wait for the same key. While one round is with the store, the next calls gather and then
  * share one turn. So 300 changes of a key at once cost two rounds, and not 300 round trips.
+ *
+ * Kinds do not mix: a store may send a `set` again after a lost answer, which must not repeat an `add` or an `increment`.
  */
 import { withTimeout } from '@mtaio/core/engine'
 import { CacheTimeoutError } from '@mtaio/exceptions'
@@ -50,31 +52,26 @@ export class Rounds<S extends Step> {
 
   /** Calls `onResult` with the step's result when its round has ended. */
   run<V, R>(key: string, step: S, call: StoreCall, onResult: (value: V) => R): Promise<R> {
-    const round = this.#gatheringAt(key)
-    const joined = round !== undefined && this.#join(round, step, call)
-    return lastResultOf(joined ? round : this.#open(key, step, call), onResult)
-  }
-
-  /** Like `run`, but only in a round that is still gathering and has a step that passes the test. Otherwise returns `undefined`. */
-  runAfter<V, R>(
-    test: (earlier: S) => boolean,
-    key: string,
-    step: S,
-    call: StoreCall,
-    onResult: (value: V) => R,
-  ): Promise<R> | undefined {
-    const round = this.#gatheringAt(key)
-    return round?.steps.some(test) && this.#join(round, step, call) ? lastResultOf(round, onResult) : undefined
+    // The validation may fail before the round looks at it.
+    step.validation?.catch(() => undefined)
+    const round = this.#join(key, step, call) ?? this.#open(key, step, call)
+    const index = round.steps.length - 1
+    return round.results.then((results) => {
+      const result = results[index]!
+      if (result.status === 'rejected') throw result.reason
+      return onResult(result.value as V)
+    })
   }
 
   #gatheringAt(key: string): Round<S> | undefined {
     return this.#gathering.size === 0 ? undefined : this.#gathering.get(key)
   }
 
-  #join(round: Round<S>, step: S, call: StoreCall): boolean {
-    if (!hasLimitsFor(round, call) || !this.entries.join(round.turn, step)) return false
+  #join(key: string, step: S, call: StoreCall): Round<S> | undefined {
+    const round = this.#gatheringAt(key)
+    if (round === undefined || !hasLimitsFor(round, call) || !this.entries.join(round.turn, step)) return undefined
     round.steps.push(step)
-    return true
+    return round
   }
 
   #open(key: string, first: S, call: StoreCall): Round<S> {
@@ -98,6 +95,7 @@ export class Rounds<S extends Step> {
     const round = { steps, call, turn, results, chain }
     if (!isGathering) return round
     const previous = this.#gatheringAt(key)
+    // Any other turn of the key in between, such as a read's, would have added to the depth.
     if (previous?.turn.depth === turn.depth - 1) previous.chain.next = round
     this.#gathering.set(key, round)
     return round
@@ -130,18 +128,6 @@ export class Rounds<S extends Step> {
     let next = 0
     return checks.map((check) => (check.status === 'rejected' ? check : results[next++]!))
   }
-}
-
-/** Calls `onResult` with the result of the step that has just entered the round. */
-function lastResultOf<V, R>({ steps, results }: Round<Step>, onResult: (value: V) => R): Promise<R> {
-  const index = steps.length - 1
-  // The validation may fail before the round looks at it.
-  steps[index]!.validation?.catch(() => undefined)
-  return results.then((all) => {
-    const result = all[index]!
-    if (result.status === 'rejected') throw result.reason
-    return onResult(result.value as V)
-  })
 }
 
 function hasLimitsFor({ call: first }: Round<Step>, { timeout, consistency, deadline }: StoreCall): boolean {

@@ -43,7 +43,13 @@ export class Updates<T> {
       const found = await store.read(key, { withValue, purpose: 'change', tags }, call)
       const draft = this.#draftOf(key, found, withValue)
       const results: PromiseSettledResult<unknown>[] = []
-      for (const update of updates) results.push(await applyUpdate(update, draft))
+      for (const update of updates) {
+        try {
+          results.push(fulfilled(await update.apply(draft)))
+        } catch (reason) {
+          results.push({ status: 'rejected', reason })
+        }
+      }
       if (await this.#store(key, draft, found, call)) return results
     } while (client.store.clock.now() < call.deadline)
     const text = `'${key}' was changed by others again and again: try it again`
@@ -68,14 +74,6 @@ export class Updates<T> {
     if (changed === 'nothing') return true
     if (changed === 'lifetime') return entries.touch(key, entry!, found, call)
     return entries.store.replace(key, entry && entries.encrypt(key, entry), found, call)
-  }
-}
-
-export async function applyUpdate(update: Update<unknown>, draft: KeyDraft): Promise<PromiseSettledResult<unknown>> {
-  try {
-    return fulfilled(await update.apply(draft))
-  } catch (reason) {
-    return { status: 'rejected', reason }
   }
 }
 

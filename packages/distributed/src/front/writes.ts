@@ -4,10 +4,8 @@ import { CacheConnectionError, CacheQuorumError } from '@mtaio/exceptions'
 import type { EncodedValue, StoreCall } from '../store/cache-store.js'
 import { Batch, inBatch, WINDOW_SIZE, windowsOf } from './batch.js'
 import type { Entries } from './entries.js'
-import { entryOf } from './lifetime.js'
 import type { Reporter } from './reporter.js'
 import { fulfilled, Rounds, type Step, type StepResults } from './rounds.js'
-import { applyUpdate, type KeyDraft, liveEntryOf, replaceEntry, type Update } from './updates.js'
 
 /** A value that is ready to be stored. */
 export interface NewValue<T> {
@@ -21,11 +19,8 @@ interface Write<T> extends Step {
   readonly next: NewValue<T> | undefined
 }
 
-/** An update only ever comes after a `set` of its round (`afterSet`). */
-type WriteStep<T> = Write<T> | Update<unknown>
-
 export class Writes<T> {
-  readonly #rounds: Rounds<WriteStep<T>>
+  readonly #rounds: Rounds<Write<T>>
 
   /** @param loads - a write breaks them at once: a store that cannot be reached cannot tell a load that it is out of date */
   constructor(
@@ -33,7 +28,7 @@ export class Writes<T> {
     private readonly reporter: Reporter<T>,
     private readonly loads: Fences,
   ) {
-    this.#rounds = new Rounds(entries, (key, steps, call) => this.#apply(key, steps, call))
+    this.#rounds = new Rounds(entries, (key, writes, call) => this.#apply(key, writes, call))
   }
 
   /** @param validation - an asynchronous schema's check of the value */
@@ -70,14 +65,6 @@ export class Writes<T> {
 
   deleteMany(keys: readonly string[], call: StoreCall): Promise<Map<string, boolean>> {
     return this.#writeMany('deleteMany', keys, () => writeOf(undefined), call)
-  }
-
-  /**
-   * Lets an update share the round of a `set` that still waits. That `set` decides what the key holds, so the update needs no round
-   * trip of its own. Returns `undefined` if there is no such round.
-   */
-  afterSet<V, R>(key: string, update: Update<V>, call: StoreCall, onResult: (value: V) => R): Promise<R> | undefined {
-    return this.#rounds.runAfter(isCertainSet, key, update, call, onResult)
   }
 
   /** For values that cannot be encoded. The caller has replaced the old values at their source, so those go before the call fails. */
@@ -131,48 +118,28 @@ export class Writes<T> {
     return new Map(keys.map((key) => [key, results.get(key) === true]))
   }
 
-  /** The result of a write says whether the key had a value before that write; a `set` does not use it. */
-  #apply(key: string, steps: readonly WriteStep<T>[], call: StoreCall): Promise<StepResults> {
-    if (steps.length > 1) return this.#applySeveral(key, steps, call)
-    return this.#store(key, (steps[0] as Write<T>).next, call).then((wasThere) => [fulfilled(wasThere === true)])
+  /**
+   * Applies the writes of a round. Only the last one has to be stored, and only a deletion at the start has to ask the store what
+   * the key held. Each result says whether the key had a value before that write; a `set` does not use it.
+   */
+  #apply(key: string, writes: readonly Write<T>[], call: StoreCall): Promise<StepResults> {
+    if (writes.length > 1) return this.#applySeveral(key, writes, call)
+    return this.#store(key, writes[0]!.next, call).then((wasThere) => [fulfilled(wasThere === true)])
   }
 
-  /** Only what the last step leaves has to be stored, and only a deletion at the start has to ask the store what the key held. */
-  async #applySeveral(key: string, steps: readonly WriteStep<T>[], call: StoreCall): Promise<StepResults> {
-    const wasThere = isDeletion(steps[0]!) && (await this.#store(key, undefined, call))
-    if (steps.every(isDeletion)) return steps.map((_, index) => fulfilled(index === 0 && wasThere))
-    const draft: KeyDraft = { entry: undefined, staleSince: undefined, changed: 'nothing' }
-    const results: PromiseSettledResult<unknown>[] = []
-    let lastValueAt = 0
-    for (const [index, step] of steps.entries()) {
-      const before = draft.entry?.payload
-      results.push('apply' in step ? await applyUpdate(step, draft) : fulfilled(this.#applyWrite(step, draft)))
-      if (draft.entry?.payload !== before) lastValueAt = index
-    }
-    if (wasThere) results[0] = fulfilled(true)
+  async #applySeveral(key: string, writes: readonly Write<T>[], call: StoreCall): Promise<StepResults> {
+    const wasThere = writes[0]!.next === undefined && (await this.#store(key, undefined, call))
+    const results = writes.map((_, index) => fulfilled(index === 0 ? wasThere : writes[index - 1]!.next !== undefined))
+    if (writes.every(({ next }) => next === undefined)) return results
     try {
-      await this.#storeDraft(key, draft, call)
+      await this.#store(key, writes.at(-1)!.next, call)
       return results
     } catch (reason) {
       if (reason instanceof CacheConnectionError) throw reason
-      // The store has refused the last value, which is no failure of the calls before it.
+      // The store has refused the last value, which is no failure of the other calls.
       await this.entries.discard([key], call, reason)
-      return results.fill({ status: 'rejected', reason }, lastValueAt)
+      return [...results.slice(0, -1), { status: 'rejected', reason }]
     }
-  }
-
-  /** Returns whether the draft had a value. */
-  #applyWrite({ next }: Write<T>, draft: KeyDraft): boolean {
-    const wasThere = liveEntryOf(draft) !== undefined
-    replaceEntry(draft, next && entryOf(next.encoded, next.options, this.entries.now()))
-    return wasThere
-  }
-
-  async #storeDraft(key: string, { entry }: KeyDraft, call: StoreCall): Promise<unknown> {
-    const { entries } = this
-    if (entry === undefined) return entries.store.remove(key, call)
-    const compressed = entry.compressed ? undefined : await entries.client.options.codec.compress(entry)
-    return entries.store.write(key, entries.encrypt(key, { ...entry, ...compressed }), call)
   }
 
   /** Resolves with `true` only for a deletion that found a live value. */
@@ -196,15 +163,6 @@ export class Writes<T> {
 function writeOf<T>(given: NewValue<T> | undefined, validation?: Promise<unknown>): Write<T> {
   const next = given !== undefined && given.options.ttlMs > 0 ? given : undefined
   return { next, tags: next?.options.tags, usesEntry: next === undefined, validation, removesOn: leavesOldValue }
-}
-
-function isDeletion(step: WriteStep<unknown>): boolean {
-  return 'next' in step && step.next === undefined
-}
-
-/** A `set` that a schema is still checking may drop out of its round. */
-function isCertainSet(step: WriteStep<unknown>): boolean {
-  return 'next' in step && step.next !== undefined && step.validation === undefined
 }
 
 /** After a `CacheQuorumError` some replicas have the write, and the store passes it on to the others. */

@@ -14,6 +14,14 @@ async function keysOf(cache: { keys(): AsyncIterable<string> }) {
   return keys
 }
 
+function randomBelow(seed: number) {
+  let state = seed
+  return (bound: number) => {
+    state = (Math.imul(state, 1103515245) + 12345) >>> 0
+    return (state >>> 16) % bound
+  }
+}
+
 function gate() {
   let open!: () => void
   const opened = new Promise<void>((resolve) => {
@@ -56,11 +64,7 @@ describe('over a store that reorders its calls', () => {
   const keys = ['a1', 'a2', 'b1']
 
   it.each([1, 2, 3, 4, 5, 6, 7, 8])('changes that are not awaited end as in a local cache: seed %i', async (seed) => {
-    let state = seed
-    const random = (bound: number) => {
-      state = (Math.imul(state, 1103515245) + 12345) >>> 0
-      return (state >>> 16) % bound
-    }
+    const random = randomBelow(seed)
     const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
     const local = new TTLCache()
     // The later seeds make many writes of one key, so that calls share rounds.
@@ -78,6 +82,27 @@ describe('over a store that reorders its calls', () => {
       }
       const story = steps.map(({ call, key, tag }) => `${call} ${key} ${tag}`).join('\n')
       expect(await run(cache), story).toEqual(await run(local))
+    }
+  })
+
+  it.each([1, 2])('writes that invalidations make void leave what a local cache has: seed %i', async (seed) => {
+    const random = randomBelow(seed)
+    const { cache } = openGatedCache(() => turnsOfTheLoop(random(4)))
+    const local = new TTLCache()
+    const failing = () => Promise.reject(new Error('down'))
+    for (let burst = 0; burst < 60; burst++) {
+      const steps = Array.from({ length: 4 + random(12) }, (_, index) => ({
+        name: index % 2 === 0 ? 'set' : ['set', 'deleteByTag', 'expireByTag', 'expireByTag'][random(4)]!,
+        tag: random(8) === 0 ? 'u' : 't',
+      }))
+      const run = async (each: any) => {
+        await each.delete('k')
+        await Promise.all(
+          steps.map(({ name, tag }, i) => (name === 'set' ? each.set('k', i, { tags: [tag] }) : each[name](tag))),
+        )
+        return [await each.get('k'), await each.getOrSet('k', failing, { staleIfError: '1h' }).catch(() => 'gone')]
+      }
+      expect(await run(cache), JSON.stringify(steps)).toEqual(await run(local))
     }
   })
 
@@ -122,21 +147,6 @@ describe('queues stay short:', () => {
   })
 
   it.each([
-    ['increment', (cache: any) => cache.increment('k'), (i: number) => i + 1, 200],
-    ['take', (cache: any) => cache.take('k'), (i: number) => i, undefined],
-    ['touch', (cache: any) => cache.touch('k', 60), () => true, 199],
-    ['add', (cache: any) => cache.add('k', -1), () => false, 199],
-    ['expire', (cache: any) => cache.expire('k'), () => true, undefined],
-  ])('writes of one key that alternate with %s share their round trips', async (_, change, answerAfter, last) => {
-    const { cache, roundTrips } = openCountingCache()
-    const values = Array.from({ length: 200 }, (_, i) => i)
-    const pairs = await Promise.all(values.map((i) => Promise.all([cache.set('k', i), change(cache)])))
-    expect(pairs.map(([, answer]) => answer)).toEqual(values.map((i) => answerAfter(i)))
-    expect(roundTrips()).toBeLessThan(10)
-    expect(await cache.get('k')).toBe(last)
-  })
-
-  it.each([
     ['deleteByTag', 'loaded'],
     ['expireByTag', 199],
     ['clear', 'loaded'],
@@ -153,10 +163,10 @@ describe('queues stay short:', () => {
     expect(await cache.getOrSet('k', () => 'loaded', { staleWhileRevalidate: '1h' })).toBe(stale)
   })
 
-  it('an add after a deletion still asks the store, which another client may have written meanwhile', async () => {
+  it('but take and add do not become part of a waiting set, which a store may send twice', async () => {
     const { cache, calls } = openGatedCache()
-    await Promise.all([cache.set('lock', 1), cache.delete('lock'), cache.add('lock', 2)])
-    expect(calls.map(({ method }) => method)).toEqual(['write', 'remove', 'read', 'replace'])
+    await Promise.all([cache.set('k', 1), cache.set('k', 2), cache.take('k'), cache.add('k', 3)])
+    expect(calls.map(({ method }) => method)).toEqual(['write', 'write', 'read', 'replace'])
   })
 
   it('a write between deleteByTag and expireByTag stays as a stale value', async () => {
@@ -281,19 +291,6 @@ describe('a change that fails', () => {
     await expect(cache.set('d', 'x'.repeat(2 ** 21))).rejects.toThrow(CacheValueError)
     const writes = await Promise.allSettled(['one', 'two', 'x'.repeat(2 ** 21)].map((value) => cache.set('e', value)))
     expect(writes.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected'])
-    expect(await keysOf(cache)).toEqual([])
-  })
-
-  it('fails the calls of its round that rest on a refused value, and no earlier ones', async () => {
-    const { cache } = openGatedCache(undefined, { maxBytes: '1mb' })
-    const results = await Promise.allSettled([
-      cache.set('k', 1),
-      cache.set('k', 2),
-      cache.take('k'),
-      cache.add('k', 'x'.repeat(2 ** 21)),
-      cache.touch('k', 60),
-    ])
-    expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'fulfilled', 'rejected', 'rejected'])
     expect(await keysOf(cache)).toEqual([])
   })
 

@@ -8,10 +8,9 @@
  * whatever it is given. Invalidations do not wait for each other, because their order makes no difference. A read that has
  * to wait keeps its place, but nothing waits for a read that begins at once, so such a read may show a later change.
  *
- * A wait costs a round trip, so three things keep queues short. Calls that wait for the same key share a turn if they are of one kind,
- * or follow a `set` (`../rounds.ts`, `Sharing`). A write that a later invalidation makes void stops waiting (`ChangeTurn.hurry`). And
- * nothing waits for the end of a long `deleteByPrefix` (`prefix-walk.ts`). A call whose turn does not come by its deadline fails as in
- * an outage.
+ * A wait costs a round trip, so three things keep queues short. Calls of one kind that wait for the same key share a turn
+ * (`../rounds.ts`, `Sharing`). A write that a later invalidation makes void stops waiting (`ChangeTurn.hurry`). And nothing waits for
+ * the end of a long `deleteByPrefix` (`prefix-walk.ts`). A call whose turn does not come by its deadline fails as in an outage.
  */
 import { KeyMap, withTimeout } from '@mtaio/core/engine'
 import { CacheTimeoutError } from '@mtaio/exceptions'
