@@ -55,6 +55,8 @@ export class FaultProxy {
   accepted = 0
   /** Each piece of data arrives so many ms later, in either direction. */
   delay = 0
+  /** A new connection passes nothing on for so many ms, as when its handshake is slow. */
+  firstDelay = 0
   /** What all connections share in each direction, in equal parts. */
   bytesPerSecond = Number.POSITIVE_INFINITY
   /** What new connections lose. */
@@ -142,7 +144,7 @@ export class FaultProxy {
   private forward(line: Line, direction: Direction, rewrite: (data: Buffer) => Uint8Array): void {
     const [from, to] = direction === 'requests' ? [line.client, line.server] : [line.server, line.client]
     // Bytes keep their order, also where the delay becomes shorter.
-    let earlier: Promise<unknown> = Promise.resolve()
+    let earlier: Promise<unknown> = this.firstDelay > 0 ? sleep(this.firstDelay) : Promise.resolve()
     const later = (act: () => unknown): void => {
       const delay = this.delayOf(line, direction)
       const arrival = delay > 0 ? sleep(delay) : undefined

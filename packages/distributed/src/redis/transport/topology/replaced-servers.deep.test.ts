@@ -1,4 +1,6 @@
 /** Servers that are slow to connect to, out of reach, set up anew, or whose addresses have passed to strangers. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { describe, expect, it, vi } from 'vitest'
 import { FaultProxy } from '../../../../test-support/fault-proxy.js'
@@ -53,10 +55,19 @@ describe.runIf(requireRedis())('a slow start of a connection', () => {
 
   it('keeps a connection whose handshake takes over a second', async () => {
     const proxy = await FaultProxy.open((await startRedisServer()).port)
-    proxy.delay = 650
     const { send } = openTransport(`redis://${HOST}:${proxy.port}/1`)
-    expect(await send(['SET', 'key', 'value'], { within: 30_000 })).toBe('OK')
-    expect(proxy.accepted).toBeLessThanOrEqual(4)
+    await send(['SET', 'key', 'value'])
+    proxy.firstDelay = 1500
+    const before = proxy.accepted
+    proxy.reset()
+    // Only a waiting call gives a connection up, after a quarter of its time. So the calls are short, and never pause.
+    const calls: Promise<unknown>[] = []
+    for (const end = Date.now() + 5000; Date.now() < end; await pause(50)) {
+      calls.push(send(['GET', 'key'], { within: 2000 }).catch(() => 'failed'))
+    }
+    expect((await Promise.all(calls)).at(-1)).toBe('value')
+    // The first attempt is given up after one second. The second has two seconds, also once the first has opened.
+    expect(proxy.accepted - before).toBeLessThanOrEqual(2)
   })
 })
 
@@ -164,6 +175,26 @@ describe.runIf(requireRedis())('Sentinels', () => {
     await command(group.sentinels[0]!, 'SENTINEL', 'REMOVE', group.name)
     await command(group.sentinels[0]!, 'SENTINEL', 'MONITOR', group.name, HOST, former.port, 2)
     await pause(SOME_POLLS)
+    expect(await send(['GET', 'key'])).toBe('current')
+  })
+
+  it.each(['dead', 'a replica'])('do not lead back to a master that is %s when all restart', async (state) => {
+    const group = await startSentinels()
+    await group.failover()
+    const { send } = openTransport(group.url)
+    await send(['SET', 'key', 'current'])
+    await Promise.all(group.servers.slice(-3).map((sentinel) => sentinel.kill()))
+    // As a replica of a server that is not there, it gives the Sentinels no way to the working master.
+    await (state === 'dead' ? group.master.kill() : command(group.master, 'REPLICAOF', HOST, await freePort()))
+    for (const { port } of group.sentinels) {
+      const file = join(temporaryFolder(), 'sentinel.conf')
+      writeFileSync(file, `sentinel monitor ${group.name} ${HOST} ${group.master.port} 2\n`)
+      await startRedisServer({ port, args: [file, '--sentinel'] })
+    }
+    for (const end = Date.now() + SOME_POLLS; Date.now() < end; await pause(100)) {
+      expect(await send(['GET', 'key'])).toBe('current')
+    }
+    await command(group.replica, 'CLIENT', 'KILL', 'TYPE', 'normal')
     expect(await send(['GET', 'key'])).toBe('current')
   })
 

@@ -5,6 +5,9 @@
  * In a planned failover the old master stays up, and acknowledges writes for ten seconds after the replica has stopped copying
  * them. Clients that move at `+switch-master` still lose the writes of about a second, and deleted entries come back. So commands
  * are held back from the moment that a Sentinel begins to choose the replica until it has promoted one.
+ *
+ * Only a failover raises the epoch. If Sentinels name another server without that, they were set up anew, or have restarted from a
+ * configuration that names a former master. The known master is then left only for a server that confirms its role.
  */
 import type { CancelTimer } from '@mtaio/core'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
@@ -121,18 +124,16 @@ export class SentinelMaster implements Topology, Route {
     try {
       this.obstacle ??= 'its Sentinels have not named the master yet'
       // A master that is known goes on to serve while all Sentinels are down.
-      const found = await this.group.locate(this.epoch).catch((error: CacheError) => {
+      let found = await this.group.locate(this.epoch).catch((error: CacheError) => {
         if (this.master === undefined) throw error
         return undefined
       })
+      if (found && this.contradictsMaster(found) && !(await this.isBelievable(found, isOutdated))) found = undefined
       if (isOutdated()) return
       if (this.isWaitingFor(found)) return this.pollAfter(POLL_INTERVAL_IN_FAILOVER)
       if (found) this.follow(found)
-      if (!this.isConfirmed) await this.checkRole(this.master!)
+      await this.open(isOutdated)
       if (isOutdated()) return
-      this.isOpen = this.isConfirmed = true
-      this.retry.succeeded()
-      for (const pending of this.held.take()) this.master!.dispatch(pending)
     } catch (error) {
       if (isOutdated()) return
       this.retry.failed(error as CacheError, this.context.tracker.clock.now())
@@ -141,6 +142,50 @@ export class SentinelMaster implements Topology, Route {
     this.isSearching = false
     this.obstacle = undefined
     this.pollAfter(POLL_INTERVAL)
+  }
+
+  /** Lets commands go to the master. @throws CacheError unless it confirms its role */
+  private async open(isOutdated: () => boolean): Promise<void> {
+    const master = this.master!
+    if (!this.isConfirmed) {
+      const origin = master.connectionCount === 0 ? `; ${master.address.announcement}` : ''
+      this.obstacle = `its master ${master.name} does not answer${origin}`
+      await this.checkRole(master)
+    }
+    if (isOutdated()) return
+    this.isOpen = this.isConfirmed = true
+    this.retry.succeeded()
+    for (const pending of this.held.take()) master.dispatch(pending)
+  }
+
+  /** Whether the Sentinels name another server than the known master, although they know of no later failover. */
+  private contradictsMaster({ address, runId, epoch }: MasterLocation): boolean {
+    if (this.master === undefined || epoch > this.epoch) return false
+    return address !== this.master.name && (runId === undefined || runId !== this.runId)
+  }
+
+  /** Whether the server that contradicting Sentinels name is to replace the known master. */
+  private async isBelievable(found: MasterLocation, isOutdated: () => boolean): Promise<boolean> {
+    // With the same epoch commands stay held: it may be a failover, because the epoch is always 0 if ACLs hide it.
+    if (found.epoch < this.epoch) {
+      if (!isOutdated()) await this.open(isOutdated).catch(() => undefined)
+      if (this.isConfirmed && !found.isUnanimous) return false
+    }
+    if (isOutdated()) return false
+    const candidate = new Endpoint(this.addressOf(found), this.context.tracker)
+    try {
+      await this.checkRole(candidate)
+      return true
+    } catch {
+      return false
+    } finally {
+      candidate.close()
+    }
+  }
+
+  private addressOf({ address }: MasterLocation): NodeAddress {
+    const announcement = `the Sentinels of ${this.sentinels.name} have announced that address: if the server is up, write one that this machine can reach into their \`sentinel monitor\` lines and the replicas' \`replica-announce-ip\``
+    return { ...announcedAddress(address, this.address), announcement }
   }
 
   private pollAfter(delay: number): void {
@@ -157,7 +202,8 @@ export class SentinelMaster implements Topology, Route {
     return true
   }
 
-  private follow({ address, runId, epoch, isUnanimous }: MasterLocation): void {
+  private follow(found: MasterLocation): void {
+    const { address, runId, epoch, isUnanimous } = found
     // An older epoch comes from a Sentinel that has missed a failover. If all agree on it, they were set up anew.
     if (epoch < this.epoch && this.isConfirmed && !isUnanimous) return
     // Sentinels may spell the address of one server differently.
@@ -167,18 +213,13 @@ export class SentinelMaster implements Topology, Route {
     if (isSameServer) return
     if (old?.name !== address || runId !== undefined) this.runId = runId
     if (old?.name === address) return
-    const announcement = `the Sentinels of ${this.sentinels.name} have announced that address: if the server is up, write one that this machine can reach into their \`sentinel monitor\` lines and the replicas' \`replica-announce-ip\``
-    const master: Endpoint = new Endpoint(
-      { ...announcedAddress(address, this.address), announcement },
-      this.context.tracker,
-      {
-        onConnected: () => {
-          this.current.connectionCount++
-          this.context.onConnected()
-        },
-        onDisconnected: (reason) => this.doubtMaster(reason),
+    const master: Endpoint = new Endpoint(this.addressOf(found), this.context.tracker, {
+      onConnected: () => {
+        this.current.connectionCount++
+        this.context.onConnected()
       },
-    )
+      onDisconnected: (reason) => this.doubtMaster(reason),
+    })
     this.master = master
     const reason = changedError(this.context.node, `has a new master, ${address}`)
     this.doubtMaster(reason)
@@ -194,8 +235,6 @@ export class SentinelMaster implements Topology, Route {
   /** @throws CacheError unless the server is a master, or does not say */
   private async checkRole(master: Endpoint): Promise<void> {
     const { tracker } = this.context
-    const origin = master.connectionCount === 0 ? `; ${master.address.announcement}` : ''
-    this.obstacle = `its master ${master.name} does not answer${origin}`
     const reply = await tracker.request(master, ['ROLE'], tracker.within(ROLE_TIMEOUT)).catch((error: CacheError) => {
       if (!isForbidden(error)) throw error
     })
