@@ -6,6 +6,7 @@
  *   stored.json    what it stores on servers and in a dump
  *   cache.db       what it stores in an SQLite file
  *   scripts.json   its Lua scripts
+ *   postgres.sql   what its `postgresSetup` returns for the tables `users` and `posts`
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -67,6 +68,8 @@ export interface Release {
   readonly stored: RecordedData & { sha256: string }
   /** Not recorded for 0.2, whose digests 1.0.0 has, too. */
   readonly scripts: RecordedScripts | undefined
+  /** Releases before 1.1.0 did not follow PostgreSQL. */
+  readonly postgresSetup: string | undefined
 }
 
 export const releasesFolder = fileURLToPath(new URL('.', import.meta.url))
@@ -78,7 +81,16 @@ export function readReleases(): Release[] {
     const folder = join(releasesFolder, commit)
     const read = (name: string): any => JSON.parse(readFileSync(join(folder, name), 'utf8'))
     const scripts = existsSync(join(folder, 'scripts.json')) ? read('scripts.json') : undefined
-    return { version: versionOf(commit), folder, api: read('api.json'), stored: read('stored.json'), scripts }
+    const sqlFile = join(folder, 'postgres.sql')
+    const postgresSetup = existsSync(sqlFile) ? readFileSync(sqlFile, 'utf8') : undefined
+    return {
+      version: versionOf(commit),
+      folder,
+      api: read('api.json'),
+      stored: read('stored.json'),
+      scripts,
+      postgresSetup,
+    }
   })
 }
 

@@ -3,6 +3,7 @@ export const COMMITS = {
   '0.1': '391b045',
   '0.2': '655075d',
   '1.0.0': '5a49678',
+  '1.1.0': '852f5be',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS

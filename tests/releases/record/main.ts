@@ -9,6 +9,7 @@ import { versionOf } from '../versions.js'
 import { recordCommand } from './command.js'
 import { recordDeclarations } from './declarations.js'
 import { recordErrors } from './errors.js'
+import { recordPostgresSetup } from './postgres-setup.js'
 import { recordScripts } from './scripts.js'
 import { recordStoredData } from './stored-data.js'
 
@@ -28,6 +29,7 @@ async function record(revision: string | undefined): Promise<void> {
     const stored = await recordStoredData(release, folder)
     write('stored.json', { sha256: checksumOf(stored), ...stored })
     write('scripts.json', await recordScripts(release))
+    writeFileSync(join(folder, 'postgres.sql'), await recordPostgresSetup(release))
     const api: RecordedApi = {
       ...(await recordErrors(release)),
       ...(await recordCommand(release)),

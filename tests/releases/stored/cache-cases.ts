@@ -23,6 +23,18 @@ const ARGUMENTS = [
   ['a key that is replaced by its digest '.repeat(20)],
 ]
 
+/**
+ * Without a `namespace`, a result belongs to the source of its function. The recorder and the tests have different compilers,
+ * so these are kept as text that neither rewrites.
+ */
+const WITHOUT_NAMESPACE = `
+  async function findPost(id) { return next() }
+  class Users {
+    tenant = 'acme'
+    async find(id) { return next() }
+  }
+  return { findPost, Users }`
+
 /** Calls memoized functions whose bodies return `prefix` and the number of the call. */
 async function callMemoized(cache: any, load: Load, prefix: string): Promise<string[]> {
   const { withCache } = await load('@mtaio/decorators')
@@ -33,17 +45,10 @@ async function callMemoized(cache: any, load: Load, prefix: string): Promise<str
   const byId = withCache(cache, { namespace: 'by-id', key: (user: { id: number }) => user.id, tags: () => ['users'] })(
     async (_user: unknown) => next(),
   )
-  const named = withCache(cache)(async function findPost(_id: string) {
-    return next()
-  })
-  class Users {
-    readonly tenant = 'acme'
-    async find(_id: string): Promise<string> {
-      return next()
-    }
-  }
+  const { findPost, Users } = new Function('next', WITHOUT_NAMESPACE)(next)
+  const named = withCache(cache)(findPost)
   const find = Object.getOwnPropertyDescriptor(Users.prototype, 'find')!
-  const decorate = withCache(cache, { keyThis: (self: Users) => self.tenant })
+  const decorate = withCache(cache, { keyThis: (self: { tenant: string }) => self.tenant })
   Object.defineProperty(Users.prototype, 'find', decorate(Users.prototype, 'find', find) ?? find)
 
   const results: string[] = []

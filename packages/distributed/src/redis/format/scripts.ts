@@ -404,7 +404,7 @@ saveMarkers()
 return isAllDone and DONE or withMarkers(answers)
 `,
   sha1: '9095b263c66c935ce3b025dba0bd65ec6366855f',
-  released: ['699d537e71b6e0b691f0f1b69705233c6e922ffb'],
+  released: ['9095b263c66c935ce3b025dba0bd65ec6366855f', '699d537e71b6e0b691f0f1b69705233c6e922ffb'],
 }
 
 /**

@@ -1,0 +1,10 @@
+/** Has a release write its SQL for PostgreSQL, as users have it in their migrations. */
+import type { OldBuild } from '../old-build.js'
+
+/** The tables of the blog in `tests/postgres/database.ts`, so that its tests can run the recording. */
+const TABLES = { users: ['id'], posts: ['id', 'author_id'] }
+
+export async function recordPostgresSetup({ load }: OldBuild): Promise<string> {
+  const { postgresSetup } = await load('@mtaio/core/postgres')
+  return postgresSetup(TABLES)
+}
