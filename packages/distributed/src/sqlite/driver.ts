@@ -36,6 +36,11 @@ type BetterSqlite = new (path: string, options: object) => NativeDatabase<{ read
 const PEER = 'better-sqlite3'
 /** Later versions end the process with a segmentation fault on Node 20. */
 const LAST_PEER_FOR_NODE_20 = 12
+/**
+ * Earlier versions bring an SQLite that can damage a file which several processes write to. The range in package.json allows them,
+ * because npm would otherwise refuse to install this package beside one, also for programs that use no file.
+ */
+const FIRST_SAFE_PEER = '12.8.0'
 
 let loaded: Driver | undefined
 
@@ -83,15 +88,21 @@ function requirePeer(): BetterSqlite {
   for (const origin of origins) {
     try {
       const load = createRequire(origin)
-      const { version } = load(`${PEER}/package.json`) as { version: string }
-      const isTooNew = Number.parseInt(version, 10) > LAST_PEER_FOR_NODE_20 && process.versions.node.startsWith('20.')
-      if (isTooNew) throw new Error(`version ${version} does not run on Node 20`)
+      checkPeerVersion((load(`${PEER}/package.json`) as { version: string }).version)
       return load(PEER) as BetterSqlite
     } catch (error) {
       failure ??= error
     }
   }
   throw failure
+}
+
+function checkPeerVersion(version: string): void {
+  if (version.localeCompare(FIRST_SAFE_PEER, 'en', { numeric: true }) < 0) {
+    throw new Error(`version ${version} can damage a file that processes share, which is fixed in ${FIRST_SAFE_PEER}`)
+  }
+  const isTooNew = Number.parseInt(version, 10) > LAST_PEER_FOR_NODE_20 && process.versions.node.startsWith('20.')
+  if (isTooNew) throw new Error(`version ${version} does not run on Node 20`)
 }
 
 function connectionOf<Extras>(

@@ -97,14 +97,16 @@ describe('on Node 20', () => {
     expect(stdout).toMatch(/^false\nCacheConfigError NO_SQLITE .*Node 22\.13.*npm install better-sqlite3@12/)
   })
 
-  it('a version that would crash the process is not loaded', async () => {
+  it.each([
+    ['13.0.0', /NO_SQLITE .*13\.0\.0 does not run/],
+    ['11.10.0', /NO_SQLITE .*npm install better-sqlite3@12.*11\.10\.0 can damage .* 12\.8\.0/],
+    ['12.7.1', /NO_SQLITE .*12\.7\.1 can damage/],
+  ])('version %s, which would do harm, is not loaded', async (version, message) => {
     const folder = tempFolder()
     const peer = join(folder, 'node_modules/better-sqlite3')
     mkdirSync(peer, { recursive: true })
-    writeFileSync(join(peer, 'package.json'), '{ "version": "13.0.0" }')
+    writeFileSync(join(peer, 'package.json'), JSON.stringify({ version }))
     writeFileSync(join(peer, 'index.js'), 'process.abort()')
-    expect((await runBundle('node@20', 'esm', WITHOUT_A_FILE, folder)).stdout).toMatch(
-      /NO_SQLITE .*13\.0\.0 does not run/,
-    )
+    expect((await runBundle('node@20', 'esm', WITHOUT_A_FILE, folder)).stdout).toMatch(message)
   })
 })
