@@ -38,6 +38,12 @@ export function identityOf(path: string): string | undefined {
   return stats && `${stats.ino} ${stats.birthtimeNs}`
 }
 
+/** Whether this file shows that times of birth are real. If the system has none, Node reports the time of the last change instead. */
+export function hasBirthTime(path: string): boolean {
+  const stats = statOf(path)
+  return stats !== undefined && stats.birthtimeNs !== stats.ctimeNs
+}
+
 /** How much this user can still write to the disk of a folder; `Infinity` if the file system does not say. */
 export function freeBytesIn(folder: string): number {
   try {

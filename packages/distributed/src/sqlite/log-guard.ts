@@ -6,11 +6,15 @@
  *
  * So the file `-guard` records which database the logs were made for. It is a small database itself, because SQLite's lock on it ends
  * with a process that is killed: only the holder of that lock opens the cache file, or removes its logs.
+ *
+ * A database is known by its inode and its time of birth. Once no process has it open, `tar x` or `rm` and `cp` often give the next
+ * file the same inode. The time has a table of its own, because release 1.1.0 shares the guard and knows only the table `owner`.
  */
 import { rmSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { type Connection, loadDriver } from './driver.js'
 import { asCacheError, fileError } from './errors.js'
-import { createFileLike, identityOf, inodeOf, LOG_SUFFIXES, statOf } from './file-system.js'
+import { createFileLike, hasBirthTime, identityOf, inodeOf, LOG_SUFFIXES, statOf } from './file-system.js'
 
 /** The inode of the database, and the identities of its logs. */
 type Owner = [file: string, ...logs: string[]]
@@ -32,14 +36,17 @@ export function guarded<R>(realPath: string, body: (inode: Inode, claimLogs: (op
   try {
     const inode = inodeOf(realPath)
     owner = ownerIn(guard)
-    if (owner !== undefined && owner[0] !== String(inode)) {
+    const birth = owner && birthIn(guard, owner)
+    if (owner !== undefined && (owner[0] !== String(inode) || isReborn(realPath, birth))) {
       for (const log of ownedLogs(realPath, owner)) rmSync(log, { force: true })
     }
     return body(inode, (opened) => {
       const current: Owner = [String(opened), ...LOG_SUFFIXES.map((suffix) => identityOf(realPath + suffix) ?? '')]
-      if (current.join() === owner?.join()) return
+      if (current.join() === owner?.join() && birth === identityOf(realPath)) return
       guard.exec('CREATE TABLE IF NOT EXISTS owner (file TEXT, wal TEXT, shm TEXT); DELETE FROM owner')
       guard.prepare('INSERT INTO owner VALUES (?, ?, ?)').run(...current)
+      guard.exec('CREATE TABLE IF NOT EXISTS birth (owner TEXT, identity TEXT); DELETE FROM birth')
+      guard.prepare('INSERT INTO birth VALUES (?, ?)').run(current.join(), identityOf(realPath) ?? '')
       guard.exec('COMMIT')
       owner = current
     })
@@ -72,6 +79,18 @@ function lock(guardPath: string, realPath: string): Connection {
 function ownerIn(guard: Connection): Owner | undefined {
   if (guard.prepare('SELECT 1 FROM sqlite_schema').get() === undefined) return undefined
   return guard.prepare('SELECT file, wal, shm FROM owner').get<Owner>()
+}
+
+/** The identity that the owner's database had; `undefined` if release 1.1.0 has recorded that owner. */
+function birthIn(guard: Connection, owner: Owner): string | undefined {
+  if (guard.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'birth'").get() === undefined) return undefined
+  return guard.prepare('SELECT identity FROM birth WHERE owner = ?').get<[string]>(owner.join())?.[0]
+}
+
+/** Whether another file has taken the inode of the recorded one. In doubt it has not, because the logs may be in use. */
+function isReborn(realPath: string, recorded: string | undefined): boolean {
+  if (recorded === undefined || recorded === identityOf(realPath)) return false
+  return [realPath, `${realPath}-wal`, dirname(realPath)].some(hasBirthTime)
 }
 
 /** The paths of the recorded logs that still exist. Other logs came with the database, as in a copy of the whole folder. */

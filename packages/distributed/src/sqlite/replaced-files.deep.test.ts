@@ -1,7 +1,20 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** What operators do to a file that processes have open. */
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, renameSync, rmSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  copyFileSync,
+  cpSync,
+  existsSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { describe, expect, it } from 'vitest'
@@ -133,6 +146,33 @@ describe('a file that is moved over the open one', () => {
     expect(readdirSync(dirname(path))).toEqual(['cache.db'])
     expectIntact(path, 2000)
   })
+})
+
+it('a file that gets the inode of one whose process was killed does not get its log', async () => {
+  const [path, warmPath] = [tempPath(), tempPath()]
+  await moveWarmFileTo(warmPath)
+  await (await holder(path)).kill()
+  // This is what `tar x` does. Most file systems reuse the inode; the guard is told so for the others, and for a busy machine.
+  const former = statSync(path).ino
+  rmSync(path)
+  copyFileSync(warmPath, path)
+  const guard = openRaw(`${path}-guard`)
+  const { ino } = statSync(path)
+  guard.exec(
+    `UPDATE owner SET file = '${ino}'; UPDATE birth SET owner = '${ino}' || substr(owner, ${`${former}`.length + 1})`,
+  )
+  guard.close()
+  const cache = openFile(path)
+  expect([await cache.get('old1'), await cache.get('warm1')]).toEqual([undefined, 'warm1'])
+  expectIntact(path, 2000)
+})
+
+it('the log of a killed process is kept although the file was touched', async () => {
+  const path = tempPath()
+  await (await holder(path)).kill()
+  chmodSync(path, 0o660)
+  utimesSync(path, new Date(), new Date())
+  expect(await openFile(path).has('old499')).toBe(true)
 })
 
 describe('when the logs are deleted', () => {
