@@ -138,9 +138,9 @@ export const MUTATIONS: readonly Mutation[] = [
         const write = replica.write.bind(replica)
         replica.write = (handler) => {
           const onWriteError = handler.onWriteError.bind(handler)
-          handler.onWriteError = (from, error) => {
+          handler.onWriteError = (from, error, mayHaveRun) => {
             if (error instanceof CacheTimeoutError) handler.onOutcome(from, { kind: 'done' })
-            else onWriteError(from, error)
+            else onWriteError(from, error, mayHaveRun)
           }
           write(handler)
         }

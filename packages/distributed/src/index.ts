@@ -70,6 +70,7 @@ export {
   type Lookup,
   MAX_STALENESS,
   type ReadOptions,
+  type RemoveOptions,
   type SlidingExpiry,
   type StoreCall,
   type StoredEntry,

@@ -1,11 +1,13 @@
 /** `@mtaio/core/express-session`: a session store for `express-session`. */
 import { callbackify } from 'node:util'
-import { CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
+import { CacheQuorumError } from '@mtaio/exceptions'
 import { type SessionData, Store } from 'express-session'
 import type { Cache, Duration, LoadContext } from '../cache.js'
 import { valid } from '../checks.js'
 import { parseDuration } from '../duration.js'
 import { TTLCache } from '../local/ttl-cache.js'
+import { forOriginals } from '../originals.js'
+import { isConflict } from '../transaction.js'
 import { lifetime, listOf, namespaceFor } from './namespace.js'
 import { PendingWrites } from './pending-writes.js'
 
@@ -46,7 +48,7 @@ export class SessionStore extends Store {
 
   constructor(cache: Cache, options: SessionStoreOptions = {}) {
     super()
-    this.#sessions = namespaceFor<string>(cache, 'session', options, ['ttl', 'disableTouch'])
+    this.#sessions = forOriginals(namespaceFor<string>(cache, 'session', options, ['ttl', 'disableTouch']))
     const { ttl, disableTouch = false } = options
     this.#ttlMs = parseDuration(ttl ?? '1d', 'ttl')
     this.#disableTouch = valid(typeof disableTouch === 'boolean', 'disableTouch', 'true or false', disableTouch)
@@ -172,7 +174,7 @@ async function updateIfPresent(
       { retries: MAX_RETRIES },
     )
   } catch (error) {
-    if (!(error instanceof CacheQuorumError || error instanceof CacheTransactionError)) throw error
+    if (!(error instanceof CacheQuorumError || isConflict(error))) throw error
     // A transaction needs a majority of the replicas. A load needs one, and is not stored over a deletion either. It is
     // the second choice because it gives way to any concurrent write, and does not say so.
     const load = async ({ noStore }: LoadContext<string>): Promise<string> => {

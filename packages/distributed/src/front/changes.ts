@@ -1,6 +1,5 @@
 /** The calls that change one key depending on what it holds, with their statistics and events. Arguments have been checked. */
 import { type Fences, sumOf } from '@mtaio/core/engine'
-import { CacheConnectionError } from '@mtaio/exceptions'
 import type { Counter, StoreCall } from '../store/cache-store.js'
 import type { Entries } from './entries.js'
 import { entryOf, expired, expiryAfter, touched } from './lifetime.js'
@@ -73,9 +72,7 @@ export class Changes<T> {
       return value
     }
     this.loads.breakKey(key)
-    // A value that this client cannot decode is left for a client that can.
-    const removesOn = (error: unknown): boolean => error instanceof CacheConnectionError
-    const value = await this.#update(key, { needsValue: true, removesOn, apply }, call)
+    const value = await this.#update(key, { needsValue: true, kind: 'commit', apply }, call)
     this.reporter.count(key, value)
     if (value !== undefined) this.reporter.deleted(key)
     return value
@@ -92,7 +89,7 @@ export class Changes<T> {
       return wasLive
     }
     this.loads.breakKey(key, false)
-    return this.#update(key, { needsValue: true, removesOn: () => true, apply }, call)
+    return this.#update(key, { needsValue: true, kind: 'copy', apply }, call)
   }
 
   /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */

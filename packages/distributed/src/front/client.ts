@@ -24,6 +24,8 @@ export interface CallSettings {
   /** ms */
   readonly timeout?: number | undefined
   readonly consistency?: StoreCall['consistency']
+  /** Set by `forOriginals`, and not by `cache.with`. */
+  readonly isOriginal?: boolean | undefined
 }
 
 /** A call that can go on without the store waits for the store only this fraction of its timeout. */
@@ -95,19 +97,19 @@ export class Client {
   }
 
   /** Returns the limits of a call that begins now. @throws the signal's reason if the signal has aborted */
-  call({ signal, timeout = this.options.operationTimeout, consistency }: CallSettings): StoreCall {
+  call({ signal, timeout = this.options.operationTimeout, consistency, isOriginal }: CallSettings): StoreCall {
     signal?.throwIfAborted()
     this.#requestGuard?.check()
-    return { deadline: this.store.clock.now() + timeout, timeout, isOptional: false, consistency, signal }
+    return { deadline: this.store.clock.now() + timeout, timeout, isOptional: false, consistency, signal, isOriginal }
   }
 
   /** The same for a caller that can go on without the store. @param fraction - of the call's timeout */
   optionalCall(settings: CallSettings, fraction = OPTIONAL_TIMEOUT_FRACTION): StoreCall {
     const timeout = (settings.timeout ?? this.options.operationTimeout) * fraction
-    const { signal, consistency } = settings
+    const { signal, consistency, isOriginal } = settings
     signal?.throwIfAborted()
     this.#requestGuard?.check()
-    return { deadline: this.store.clock.now() + timeout, timeout, isOptional: true, consistency, signal }
+    return { deadline: this.store.clock.now() + timeout, timeout, isOptional: true, consistency, signal, isOriginal }
   }
 
   /** Ends the wait for `result` when the signal aborts. @param timeout - for the whole call, even one of many steps, ms */

@@ -3,7 +3,7 @@
  * and the near cache drops what this client changes. No statistics, events or loads.
  */
 import { checkKey, type MaybePromise } from '@mtaio/core/engine'
-import { CacheConnectionError, CacheKeyError } from '@mtaio/exceptions'
+import { CacheKeyError } from '@mtaio/exceptions'
 import { NUMBER } from '../codec/encoded.js'
 import { isWellFormed } from '../codec/utf8.js'
 import type {
@@ -16,6 +16,7 @@ import type {
   StoredEntry,
   StoreNamespace,
 } from '../store/cache-store.js'
+import { cleanUpCall, deleteOldValues } from './clean-up.js'
 import type { Client } from './client.js'
 import { type EntryOptions, entryOf } from './lifetime.js'
 import type { NearNamespace } from './near/near-namespace.js'
@@ -128,7 +129,7 @@ export class Entries<T> implements Scope {
 
   /** Calls `change` in its turn. If the change fails or never begins, the keys that `toDiscard` names are deleted in the same turn. */
   run<R>(turn: ChangeTurn, call: StoreCall, change: () => Promise<R>, toDiscard?: KeysToDiscard): Promise<R> {
-    const giveUp = toDiscard && ((error: unknown) => this.discard(toDiscard(error), call, error))
+    const giveUp = toDiscard && ((error: unknown) => deleteOldValues(this.store, toDiscard(error), call, error))
     const result = this.client.order.run(turn, call, change, giveUp)
     return this.near === undefined ? result : result.finally(() => this.#dropNear(turn.keys))
   }
@@ -172,20 +173,11 @@ export class Entries<T> implements Scope {
     return near === undefined ? result : result.finally(() => near.drop(key))
   }
 
-  /**
-   * Deletes the old values after a change has failed, because its caller has replaced them at their source. To be called within the
-   * change's turn. Never rejects: a store that cannot be reached queues the deletions.
-   */
-  async discard(keys: readonly string[], failed: StoreCall, error: unknown): Promise<void> {
-    const call = this.#callAfter(failed, error)
-    await Promise.allSettled(keys.map(async (key) => this.store.remove(key, call)))
-  }
-
   async invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
     const { near, order } = this.client
     near?.invalidate(this.path, invalidation)
     // The store has to hear of an invalidation even if the call's time is over, so that it can queue the invalidation.
-    const queue = (error: unknown): Promise<void> => this.store.invalidate(invalidation, this.#callAfter(call, error))
+    const queue = (): Promise<void> => this.store.invalidate(invalidation, cleanUpCall(call))
     try {
       await this.client.track(order.invalidate(this, invalidation, call, queue))
     } finally {
@@ -196,12 +188,6 @@ export class Entries<T> implements Scope {
   #dropNear(keys: readonly string[]): void {
     const { near } = this
     if (near !== undefined) for (const key of keys) near.drop(key)
-  }
-
-  /** The limits for cleaning up after a failed call. If the store could not be reached, the caller does not wait for it again. */
-  #callAfter(failed: StoreCall, error: unknown): StoreCall {
-    const deadline = error instanceof CacheConnectionError ? this.client.store.clock.now() : failed.deadline
-    return { ...failed, deadline, isOptional: true, signal: undefined }
   }
 }
 

@@ -128,8 +128,14 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       signal: signal ?? before.signal,
       timeout: timeout === undefined ? before.timeout : checkTimeout(timeout, 'timeout'),
       consistency: consistency ?? before.consistency,
+      isOriginal: before.isOriginal,
     }
     return new Front({ ...this.#dependencies, settings, origin: this })
+  }
+
+  /** Returns a view through which a failed write deletes nothing. Core's `forOriginals` calls it. */
+  [Symbol.for('@mtaio/originals')](): Front<T> {
+    return new Front({ ...this.#dependencies, settings: { ...this.#settings, isOriginal: true }, origin: this })
   }
 
   // Reading.

@@ -62,8 +62,9 @@ function missingMethods(object: unknown, needed: readonly string[], optional: re
 }
 
 function guardNamespace(space: StoreNamespace, deadlines: Deadlines): StoreNamespace {
-  /** A write that lands after the cache has given it up may replace a later one, so its keys are deleted once more. */
+  /** A write that lands after the cache has given it up may replace a later one, so its keys are deleted once more. Originals stay. */
   const deleteLater = (keys: Iterable<string>, call: StoreCall) => async (): Promise<void> => {
+    if (call.isOriginal) return
     await Promise.allSettled([...keys].map(async (key) => space.remove(key, deadlines.renewed(call))))
   }
   const guarded: StoreNamespace = {
@@ -72,7 +73,7 @@ function guardNamespace(space: StoreNamespace, deadlines: Deadlines): StoreNames
       deadlines.until('write', call, () => space.write(key, entry, call), deleteLater([key], call)),
     fill: (key, entry, found, call) => deadlines.until('fill', call, () => space.fill(key, entry, found, call)),
     hasChanged: (key, earlier, later) => space.hasChanged(key, earlier, later),
-    remove: (key, call) => deadlines.until('remove', call, () => space.remove(key, call)),
+    remove: (key, call, options) => deadlines.until('remove', call, () => space.remove(key, call, options)),
     replace: (key, entry, found, call) =>
       deadlines.until('replace', call, () => space.replace(key, entry, found, call)),
     touch: (key, lifetime, found, call) =>

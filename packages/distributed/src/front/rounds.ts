@@ -7,6 +7,7 @@
 import { withTimeout } from '@mtaio/core/engine'
 import { CacheTimeoutError } from '@mtaio/exceptions'
 import type { StoreCall } from '../store/cache-store.js'
+import { type ChangeKind, outdatesOldValue } from './clean-up.js'
 import type { Entries } from './entries.js'
 import type { ChangeTurn, Footprint } from './order/key-order.js'
 
@@ -14,8 +15,8 @@ import type { ChangeTurn, Footprint } from './order/key-order.js'
 export interface Step extends Footprint {
   /** An asynchronous check of the call's value. The call has its place in the order meanwhile, and drops out if this rejects. */
   readonly validation?: Promise<unknown> | undefined
-  /** Returns true if the old value must go even though the call has failed with this error. */
-  readonly removesOn?: ((error: unknown) => boolean) | undefined
+  /** Decides whether the old value is deleted if the call fails. @defaultValue `'original'` */
+  readonly kind?: ChangeKind | undefined
 }
 
 /** The results of a round's steps, in their order. */
@@ -90,7 +91,7 @@ export class Rounds<S extends Step> {
     const turn = this.entries.reserve([key], first)
     const results = this.entries.run(turn, call, begin, (error) => {
       close()
-      return steps.some((step) => step.removesOn?.(error)) ? turn.keys : []
+      return steps.some(({ kind = 'original' }) => outdatesOldValue(kind, call, error)) ? turn.keys : []
     })
     const round = { steps, call, turn, results, chain }
     if (!isGathering) return round

@@ -9,8 +9,8 @@ import {
   type TransactionChanges,
   type TransactionWrite,
 } from '@mtaio/core/engine'
-import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
+import { outdatesOldValue } from './clean-up.js'
 import type { CallSettings } from './client.js'
 import type { DeferredChanges } from './deferred-changes.js'
 import type { Entries } from './entries.js'
@@ -85,7 +85,7 @@ function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, c
     for (const key of replaced) loads.fences.breakKey(key)
   }
   const toDiscard = (error: unknown): string[] => {
-    if (!mayBeLost(error)) return []
+    if (!outdatesOldValue('commit', call, error)) return []
     breakLoads()
     return replaced
   }
@@ -94,15 +94,6 @@ function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, c
   for (const key of reads.keys()) sharedKeys.set(key, writes.has(key) ? 'compare-and-set' : 'read')
   const run = (): Promise<void> => apply(entries, changes, call).then(breakLoads)
   return entries.run(entries.reserve(keys, { tags: [...tags], sharedKeys }), call, run, toDiscard)
-}
-
-/**
- * True if the commit may not have reached the store. The values that it replaces must not stay then. A commit that the store has
- * refused, as for a conflict or for lack of a majority, changes nothing.
- */
-function mayBeLost(error: unknown): boolean {
-  if (error instanceof CacheTransactionError) return error.code === 'UNKNOWN_OUTCOME'
-  return error instanceof CacheConnectionError && !(error instanceof CacheQuorumError)
 }
 
 async function apply<T>(entries: Entries<T>, { reads, writes }: Changes<T>, call: StoreCall): Promise<void> {

@@ -1,8 +1,9 @@
 /** `set` and `delete`, for one key and for many, with their statistics and events. Arguments have been checked. */
 import type { CheckedSetOptions, Fences } from '@mtaio/core/engine'
-import { CacheConnectionError, CacheQuorumError } from '@mtaio/exceptions'
+import { CacheConnectionError } from '@mtaio/exceptions'
 import type { EncodedValue, StoreCall } from '../store/cache-store.js'
 import { Batch, inBatch, WINDOW_SIZE, windowsOf } from './batch.js'
+import { type ChangeKind, deleteOldValues, outdatesOldValue } from './clean-up.js'
 import type { Entries } from './entries.js'
 import type { Reporter } from './reporter.js'
 import { fulfilled, Rounds, type Step, type StepResults } from './rounds.js'
@@ -17,6 +18,7 @@ export interface NewValue<T> {
 interface Write<T> extends Step {
   /** `undefined` for a deletion. */
   readonly next: NewValue<T> | undefined
+  readonly kind: ChangeKind
 }
 
 export class Writes<T> {
@@ -69,7 +71,7 @@ export class Writes<T> {
 
   /** For values that cannot be encoded. The caller has replaced the old values at their source, so those go before the call fails. */
   async refuse(keys: readonly string[], call: StoreCall, error: unknown): Promise<never> {
-    await this.deleteMany(keys, call).catch(() => undefined)
+    if (outdatesOldValue('copy', call, error)) await this.deleteMany(keys, call).catch(() => undefined)
     throw error
   }
 
@@ -98,10 +100,10 @@ export class Writes<T> {
       return entries.reserve(window, { tags, usesEntry: writes.some((write) => write.usesEntry) })
     })
     const writeOne = async (key: string): Promise<boolean> => {
-      const { next, validation } = writeFor(key)
+      const { next, validation, kind } = writeFor(key)
       if (validation !== undefined) await validation
       const wasThere = await this.#store(key, next, batch.call).catch(async (error: unknown) => {
-        if (leavesOldValue(error)) await entries.discard([key], batch.call, error)
+        if (outdatesOldValue(kind, call, error)) await deleteOldValues(entries.store, [key], batch.call, error)
         throw error
       })
       return report(key, wasThere === true)
@@ -137,7 +139,7 @@ export class Writes<T> {
     } catch (reason) {
       if (reason instanceof CacheConnectionError) throw reason
       // The store has refused the last value, which is no failure of the other calls.
-      await this.entries.discard([key], call, reason)
+      if (outdatesOldValue('copy', call, reason)) await deleteOldValues(this.entries.store, [key], call, reason)
       return [...results.slice(0, -1), { status: 'rejected', reason }]
     }
   }
@@ -162,10 +164,5 @@ export class Writes<T> {
 /** A value whose lifetime is over already deletes its key. */
 function writeOf<T>(given: NewValue<T> | undefined, validation?: Promise<unknown>): Write<T> {
   const next = given !== undefined && given.options.ttlMs > 0 ? given : undefined
-  return { next, tags: next?.options.tags, usesEntry: next === undefined, validation, removesOn: leavesOldValue }
-}
-
-/** After a `CacheQuorumError` some replicas have the write, and the store passes it on to the others. */
-function leavesOldValue(error: unknown): boolean {
-  return !(error instanceof CacheQuorumError)
+  return { next, tags: next?.options.tags, usesEntry: next === undefined, validation, kind: next ? 'copy' : 'deletion' }
 }

@@ -66,6 +66,13 @@ export interface StoreCall {
   readonly consistency: 'one' | 'quorum' | 'all' | undefined
   /** Ends a walk over all keys. The front stops waiting for other calls by itself. */
   readonly signal: AbortSignal | undefined
+  /** The value has no source from which it could be loaded again, such as a session. A write that fails must leave the old value. */
+  readonly isOriginal?: boolean | undefined
+}
+
+export interface RemoveOptions {
+  /** The store has just refused a write, and may be full. If the key is absent, the store need not keep a trace of the deletion. */
+  readonly ifPresent?: boolean | undefined
 }
 
 export interface ReadOptions {
@@ -137,7 +144,7 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
   /** Whether two reads of a key show that it was filled in between, or that a fill would be refused. If in doubt, `false`. */
   hasChanged(key: string, earlier: Found, later: Found): boolean
   /** Deletes a key; returns whether it held a live entry. */
-  remove(key: string, call: StoreCall): Promise<boolean>
+  remove(key: string, call: StoreCall, options?: RemoveOptions): Promise<boolean>
   /** Stores an entry, or deletes the key for `undefined`, if it is still as it was found. Of concurrent calls one returns `true`. */
   replace(key: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean>
   /** Gives the live entry that was found another lifetime; returns `false` if the key has changed since. */

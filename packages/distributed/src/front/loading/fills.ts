@@ -6,7 +6,8 @@
 import type { Fence, Storing } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { EncodedValue, Lookup, StoreCall } from '../../store/cache-store.js'
-import type { Entries } from '../entries.js'
+import { outdatesOldValue } from '../clean-up.js'
+import type { Entries, KeysToDiscard } from '../entries.js'
 import { type EntryOptions, entryOf } from '../lifetime.js'
 import type { Reporter } from '../reporter.js'
 import { checkReadable } from '../validation.js'
@@ -61,7 +62,8 @@ export class Fills<T> {
     const { client } = entries
     const lookup = found?.lookup
     const isForced = found?.call.options.force
-    if (found === undefined || (lookup === undefined && !isForced)) return entries.near?.drop(key)
+    if (found === undefined || found.call.settings.isOriginal) return entries.near?.drop(key)
+    if (lookup === undefined && !isForced) return entries.near?.drop(key)
     const call = client.optionalCall({})
     const removal: Promise<unknown> = lookup ? this.#removeFound(found, lookup, call) : entries.remove(key, call)
     found.removal = client.track(removal).catch((error: unknown) => this.reporter.degraded(error))
@@ -140,6 +142,6 @@ function optionsOf({ ttl, slidingMs, tags, fingerprint, staleFor, refreshAhead }
 }
 
 /** A forced load is a change like `set`: if its write fails, the old value is deleted, at once or from the store's queue. */
-function toDiscard<T>({ key, call }: Found<T>): (() => string[]) | undefined {
-  return call.options.force ? () => [key] : undefined
+function toDiscard<T>({ key, call }: Found<T>): KeysToDiscard | undefined {
+  return call.options.force ? (error) => (outdatesOldValue('copy', call.settings, error) ? [key] : []) : undefined
 }

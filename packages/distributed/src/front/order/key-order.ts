@@ -23,6 +23,7 @@ import type {
   StoreCall,
   StoreNamespace,
 } from '../../store/cache-store.js'
+import { markRefused } from '../../store/outcome.js'
 import { PrefixWalk } from './prefix-walk.js'
 import { type ReadAfterInvalidations, TagInvalidations } from './tag-invalidations.js'
 import { Lanes, Turn } from './turn.js'
@@ -408,7 +409,8 @@ export class KeyOrder {
 
   #limit(wait: Promise<unknown>, { deadline }: StoreCall): Promise<unknown> {
     const { clock } = this.dependencies.store
-    const late = (): Error => new CacheTimeoutError('the call has waited too long for earlier calls of this client')
+    const late = (): Error =>
+      markRefused(new CacheTimeoutError('the call has waited too long for earlier calls of this client'))
     return withTimeout(clock, wait, Math.max(1, deadline - clock.now()), late)
   }
 }

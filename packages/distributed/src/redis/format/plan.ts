@@ -51,6 +51,8 @@ export const Flag = {
   /** The record is stored also if a marker has invalidated it already: it still has to replace the older one. */
   REPLACES_ANYWAY: 8,
   MOVED: 16,
+  /** A full server that refuses the record keeps the older one. The scripts of earlier releases ignore this flag. */
+  KEEPS_OLDER: 32,
 } as const
 
 /** What a script answers for a step, unless it is the 14 bytes of a newer version or the 8 of a prefix's number. */

@@ -212,14 +212,14 @@ end
  * `withExpiration` is the function of that name in `marker.ts`, which has the reasons.
  *
  * A full server (`noeviction`) refuses a script's first write if that may need memory, and allows all later ones. So what has to
- * work there, such as a deletion, begins with a DEL where it is refused. A single value that is refused deletes the older one, as
- * other replicas may have the new one, and takes its place if it is no longer.
+ * work there, such as a deletion, begins with a DEL where it is refused. A single value that is refused takes the place of the
+ * older one if it is no longer. Otherwise it deletes the older one, as other replicas may have the new one, unless it has `KEEPS_OLDER`.
  */
 export const APPLY: VersionedScript = {
   text: `${HEAD}${STORE_PLAINLY}${MARKERS}
 local STORE, CHECK, REMOVE, PATCH, CLAIM, DELETE, EXPIRE, LOG_PREFIX, MARK_PREFIX, CHECK_RUN, BEGIN_SWEEP, END_SWEEP =
   1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12
-local EXPECTS, IS_FENCED, RESTAMPS, REPLACES_ANYWAY, MOVED = 1, 2, 4, 8, 16
+local EXPECTS, IS_FENCED, RESTAMPS, REPLACES_ANYWAY, MOVED, KEEPS_OLDER = 1, 2, 4, 8, 16, 32
 local steps, written, isFull = #argv - 1, {}, false
 
 local function failed(reply) return type(reply) == 'table' and reply.err end
@@ -267,8 +267,9 @@ local function store(i, envelope, ttl, stamps, flags)
   if not refusal then return end
   if steps == 1 and isAtomic == 0 then
     local old = try('GET', key)
-    call('DEL', key)
-    if type(old) == 'string' and #old >= #record then return set(call, key, record, ttl) end
+    local fits = type(old) == 'string' and #old >= #record
+    if fits or band(flags, KEEPS_OLDER) == 0 then call('DEL', key) end
+    if fits then return set(call, key, record, ttl) end
   end
   error(refusal)
 end
@@ -403,7 +404,7 @@ if isAtomic == 1 and isAllDone then runSteps(true) end
 saveMarkers()
 return isAllDone and DONE or withMarkers(answers)
 `,
-  sha1: '9095b263c66c935ce3b025dba0bd65ec6366855f',
+  sha1: 'a5dccfddf8838189c4cb39239e58cbe2a1ffd5bc',
   released: ['9095b263c66c935ce3b025dba0bd65ec6366855f', '699d537e71b6e0b691f0f1b69705233c6e922ffb'],
 }
 

@@ -31,7 +31,6 @@ interface Shared {
 export class SingleLayout implements Layout {
   readonly kind = 'single'
   readonly maxWritesPerScript = MAX_KEYS
-  readonly catchesUpBeforeAnyRead = true
   readonly deletedMarkerRemark = undefined
   readonly #shared = new WeakMap<KeySpace, Shared>()
 

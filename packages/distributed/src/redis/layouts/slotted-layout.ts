@@ -35,7 +35,6 @@ export class SlottedLayout implements Layout {
   readonly kind = 'slotted'
   readonly maxWritesPerScript = 1
   /** A shard that is down must not hold back the reads of the others. */
-  readonly catchesUpBeforeAnyRead = false
   readonly deletedMarkerRemark =
     'In a Redis Cluster it looks the same if the server has evicted the marker of the namespace.'
   readonly #slots: Slots

@@ -4,6 +4,7 @@
  */
 
 import { type CacheError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
+import { markRefused } from '../../store/outcome.js'
 import { NO_VERSION } from '../format/version.js'
 import type { Call } from '../server/call.js'
 import type { Applied, Write, WriteOutcome } from '../server/format.js'
@@ -42,7 +43,7 @@ export async function decide(replicas: ReplicaSet, request: DecisionRequest, cal
     // The records of an attempt whose answer was lost may have been replaced since.
     if (conflicts === undefined || !isUncertain) return conflicts
   } catch (error) {
-    if (!isUncertain) throw error
+    if (!isUncertain) throw markRefused(error as Error)
     cause = error
   }
   const text =
@@ -114,7 +115,7 @@ export async function runExclusively<R>(
         continue
       }
       const text = `a transaction needs ${majority} of the ${copies} replicas of its keys, and ${locked.length} can be reached: nothing was applied`
-      throw new CacheQuorumError(text, { required: majority, acknowledged: locked.length, causes: errors })
+      throw markRefused(new CacheQuorumError(text, { required: majority, acknowledged: locked.length, causes: errors }))
     }
     const isChanged = conflicts.slice(0, -1).some(({ kind }) => kind !== 'done')
     if (isChanged || call.deadline - replicas.deps.clock.now() <= 2 * LOCK_PAUSE) return conflicts

@@ -8,6 +8,7 @@
  */
 
 import type { CacheError, CacheSerializationError } from '@mtaio/exceptions'
+import { markRefused } from '../../store/outcome.js'
 import {
   decodeHead,
   FORMAT,
@@ -223,9 +224,9 @@ class QuorumRead implements Fetch {
     if (pause !== undefined) return this.#again(this.#rounds + 1, pause)
     if (isEnough) return this.#judge(true)
     this.#state = 'over'
-    this.reject(
-      tooFew(this.replicas, `${answers} of ${quorums.read} replicas answered a read`, quorums.read, answers, errors),
-    )
+    const text = `${answers} of ${quorums.read} replicas answered a read`
+    // A change that fails in its read has changed nothing.
+    this.reject(markRefused(tooFew(this.replicas, text, quorums.read, answers, errors)))
   }
 
   /** Leaves the rest to a new read, which no late answer to this one reaches. */

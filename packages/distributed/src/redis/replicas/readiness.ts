@@ -5,6 +5,7 @@
 
 import type { Clock } from '@mtaio/core'
 import { CacheConfigError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { markRefused } from '../../store/outcome.js'
 import { type Call, RETRY_PAUSES, SAME_DEADLINE } from '../server/call.js'
 import type { Replica } from '../server/replica.js'
 import { readServerList, writeServerList } from '../server/server-list.js'
@@ -103,10 +104,10 @@ export class Readiness {
       if (this.#areDownFor(maxWaitWhileDown)) {
         // A caller that tries again at once would otherwise keep the event loop from reading the answers to pings.
         await replicas.timers.pause(0)
-        throw unreachable(replicas, new Map(replicas.all.map(({ id, failure }) => [id, failure!])))
+        throw markRefused(unreachable(replicas, new Map(replicas.all.map(({ id, failure }) => [id, failure!]))))
       }
       if (this.#isReady) return
-      if (replicas.isClosed || clock.now() >= deadline) throw unreachable(replicas, errors)
+      if (replicas.isClosed || clock.now() >= deadline) throw markRefused(unreachable(replicas, errors))
       // The attempt ends a little early, so that the call fails with the errors of the servers.
       errors = await this.#prepareAll(deadline - Math.min(RETRY_PAUSES.base, (deadline - clock.now()) / 2))
       const left = deadline - clock.now()

@@ -10,6 +10,7 @@
  */
 
 import type { CacheError } from '@mtaio/exceptions'
+import { markRefused } from '../../store/outcome.js'
 import { isTombstone } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import {
@@ -93,6 +94,8 @@ class QuorumWrite implements WriteHandler {
   #passed: readonly Replica[] | undefined
   #isPartial = false
   #isImmortal = false
+  /** Whether a replica that has failed may have stored the record, or may still get it. */
+  #mayHaveRun = false
   /** `'settled'`: the caller has its answer, and the write is queued for replicas that fail later. `'replaced'`: the write was refused or is sent anew. */
   #state: 'open' | 'settled' | 'replaced' = 'open'
   /** Whether a loaded value is sent again with another version. */
@@ -142,8 +145,9 @@ class QuorumWrite implements WriteHandler {
     else this.#checkExhausted()
   }
 
-  onWriteError(replica: Replica, error: CacheError): void {
+  onWriteError(replica: Replica, error: CacheError, mayHaveRun: boolean): void {
     this.#pending.splice(this.#pending.indexOf(replica), 1)
+    this.#mayHaveRun ||= mayHaveRun
     // The replica may have stored the record all the same.
     if (this.#state === 'replaced') return this.#takeBack(replica)
     if (this.#state === 'settled') return this.#queueFor(replica)
@@ -257,13 +261,16 @@ class QuorumWrite implements WriteHandler {
     }
     if (isEnough) return this.#settle()
     this.#state = 'settled'
-    if (!isTombstone(this.write.envelope) && this.request.kind === 'set') {
+    const { length } = this.#stored
+    // Some replica has the record of a `'copy'` already, and may have that of an earlier attempt.
+    const isRefused = length === 0 && !this.#mayHaveRun && this.#attempt === 1 && this.request.kind !== 'copy'
+    if (!isRefused && !isTombstone(this.write.envelope) && this.request.kind === 'set') {
       replicas.newestFailedWrite = newest(replicas.newestFailedWrite, this.version)
     }
-    const { length } = this.#stored
     if (length > 0) for (const owner of this.#owners) this.#queueFor(owner)
     const text = `${length} of ${this.#needed} nodes have stored a write; it may take effect on all of them later`
-    reject(tooFew(replicas, text, this.#needed, length, this.#errors))
+    const error = tooFew(replicas, text, this.#needed, length, this.#errors)
+    reject(isRefused ? markRefused(error) : error)
   }
 
   #settle(): void {

@@ -84,7 +84,7 @@ export async function applyTogether(
   if (again.length === 0) return { outcomes: outcomes as WriteOutcome[] }
   if (options.isAtomic) return applyTogether(server, writes, options, rules, mayMove, reviews + 1)
   const second = await applyTogether(server, again, options, rules, mayMove, reviews + 1)
-  if (second.error !== undefined) return second
+  if (second.error !== undefined) return again.length < writes.length ? { ...second, mayHaveRun: true } : second
   let next = 0
   return { outcomes: outcomes.map((outcome) => outcome ?? second.outcomes[next++]!) }
 }

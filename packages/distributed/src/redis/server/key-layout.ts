@@ -9,8 +9,6 @@ export interface KeyLayout {
   /** Only for `../legacy`, which chooses a layout of its own by it. */
   readonly kind: 'single' | 'slotted'
   readonly maxWritesPerScript: number
-  /** True if the only copy of the data is not read at all while it lacks some writes. If false, only the keys concerned wait. */
-  readonly catchesUpBeforeAnyRead: boolean
   /** What `explain` adds if the marker of a namespace is gone, where a `clear` would have that effect. */
   readonly deletedMarkerRemark: string | undefined
 

@@ -10,7 +10,7 @@ import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { Script } from '../format/scripts.js'
 import { backoffDelay } from '../transport/backoff.js'
-import { isTransient, isWriteRefusal } from '../transport/errors.js'
+import { isTransient, isWriteRefusal, lacksRoom } from '../transport/errors.js'
 import type { Command } from '../transport/reply.js'
 import type { Answer, ReplyHandler, SendOptions, Transport } from '../transport/transport.js'
 import { Announcer } from './announcer.js'
@@ -183,7 +183,7 @@ export class RemoteServer {
       },
       onError: (error, mayHaveRun) => {
         ended()
-        if (error.code !== 'NOSCRIPT') this.#failed(error, mayHaveRun, isDecisive)
+        if (error.code !== 'NOSCRIPT') this.#failed(error, mayHaveRun, isDecisive, clock.now() - sentAt)
         handler.onError(error, mayHaveRun)
       },
       onShortValues: handler.onShortValues,
@@ -232,15 +232,20 @@ export class RemoteServer {
     this.missedWrites.deliver()
   }
 
-  #failed(error: CacheError, mayHaveRun: boolean, isDecisive: boolean): void {
+  /** @param took - how long the command has waited, ms */
+  #failed(error: CacheError, mayHaveRun: boolean, isDecisive: boolean, took: number): void {
+    const isTimeout = error instanceof CacheTimeoutError
     this.errors++
-    if (error instanceof CacheTimeoutError) this.timeouts++
+    if (isTimeout) this.timeouts++
+    // Such a server serves reads. One that cannot save refuses even PING, and would otherwise never count as up again.
+    if (lacksRoom(error)) return this.#answered(this.deps.clock.now(), took, true)
     if (!isTransient(error) || isWriteRefusal(error) || error.code === 'CONGESTED') return
-    if (!isDecisive) return this.#pingIfDue()
+    // A command that had little time, because of its own timeout or a long wait for its turn, says nothing about the server.
+    if (!isDecisive || (isTimeout && took < SILENCE)) return this.#pingIfDue()
     // Nothing was sent: no connection could be opened.
     if (!mayHaveRun || ++this.#failures >= MAX_UNANSWERED) {
       // A timeout says what became of its own command.
-      this.#down(error instanceof CacheTimeoutError ? undefined : error)
+      this.#down(isTimeout ? undefined : error)
     }
   }
 

@@ -55,11 +55,13 @@ it('sends many reads to a node without work before the tick ends, and the others
 })
 
 it('counts a Redis Cluster as down when no master answers, and not without the master of some key', () => {
-  const { replica, sent } = setUp(true)
+  const { nodes, replica, sent } = setUp(true)
   const isUpAfterTimeouts = (...command: string[]) => {
     for (let i = 0; i < 10; i++) {
-      void replica.request(command, { deadline: 1000 })
-      sent.pop()!.onError(new CacheTimeoutError('no answer'), true)
+      void replica.request(command, { deadline: nodes.clock.now() + 1000 })
+      const request = sent.pop()!
+      nodes.clock.advance(1000)
+      request.onError(new CacheTimeoutError('no answer'), true)
     }
     return replica.isUp
   }

@@ -3,7 +3,7 @@
 import type { CacheError } from '@mtaio/exceptions'
 import { NO_TAGS, VERSION_AT } from '../format/envelope.js'
 import { copyVersion } from '../format/version.js'
-import { isTransient } from '../transport/errors.js'
+import { cannotSave, isTransient } from '../transport/errors.js'
 import { Batcher } from './batcher.js'
 import type { Deliver, Fetch } from './fetch.js'
 import type { Failure, RecordFormat, Write, WriteOutcome } from './format.js'
@@ -18,7 +18,7 @@ export interface WriteHandler {
   readonly deadline: number
   readonly isBackground?: boolean
   onOutcome(replica: Replica, outcome: WriteOutcome): void
-  onWriteError(replica: Replica, error: CacheError): void
+  onWriteError(replica: Replica, error: CacheError, mayHaveRun: boolean): void
   /** The server takes unusually long, or has just been found to be down; an answer may still come. */
   onSlow(replica: Replica): void
 }
@@ -73,10 +73,10 @@ export class Replica extends RemoteServer {
   refusalOf(key: string | undefined, markers: readonly string[], more = NO_TAGS): CacheError | undefined {
     const { missedWrites } = this
     if (missedWrites.size === 0) return undefined
-    // The only server gets all that it has missed before it is read again, unless it is up and refuses some of it.
-    const waitsForAll = !this.hasCopies && this.layout.catchesUpBeforeAnyRead && missedWrites.failure === undefined
-    if (!waitsForAll && !missedWrites.concern(key, markers) && !missedWrites.concern(undefined, more)) return undefined
-    if (this.isUp || !this.hasCopies) missedWrites.deliver()
+    if (!missedWrites.concern(key, markers) && !missedWrites.concern(undefined, more)) return undefined
+    // A server that cannot save would refuse the whole queue again for each read. Pings find out when that has ended.
+    const isInVain = missedWrites.failure !== undefined && cannotSave(missedWrites.failure)
+    if (!isInVain && (this.isUp || !this.hasCopies)) missedWrites.deliver()
     return (
       (this.isUp ? missedWrites.failure : this.failure) ??
       this.catchingUp('has yet to receive deletions that it missed')
@@ -106,7 +106,7 @@ export class Replica extends RemoteServer {
         deadline: deadline ?? this.deps.clock.now() + BACKGROUND_TIMEOUT,
         isBackground: deadline === undefined,
         onOutcome: (_, outcome) => resolve(outcome),
-        onWriteError: (_, error) => resolve({ error, mayHaveRun: true }),
+        onWriteError: (_, error, mayHaveRun) => resolve({ error, mayHaveRun }),
         onSlow: () => {
           if (!this.isUp && this.hasCopies) resolve({ error: this.failure!, mayHaveRun: true })
         },
@@ -184,10 +184,10 @@ export class Replica extends RemoteServer {
       return
     }
     // One of the records may be the cause, such as a large one on a server that is full.
-    const triesEach = handlers.length > 1 && error.code !== 'NOPERM' && !isTransient(error)
+    const triesEach = handlers.length > 1 && error.code !== 'NOPERM' && !cannotSave(error) && !isTransient(error)
     for (const handler of handlers) {
       if (triesEach) void this.#sendWrites([handler])
-      else handler.onWriteError(this, error)
+      else handler.onWriteError(this, error, applied.mayHaveRun)
     }
   }
 }

@@ -17,12 +17,12 @@ export interface RedisContext {
   readonly lastSeenTags: LastSeenTags
 }
 
-export function callOf(replicas: ReplicaSet, { deadline, isOptional, consistency }: StoreCall): Call {
-  const { quorums, operationTimeout } = replicas.deps
+export function callOf(replicas: ReplicaSet, { deadline, timeout, isOptional, consistency }: StoreCall): Call {
+  const { quorums } = replicas.deps
   return {
     deadline,
     quorums: consistency === undefined ? quorums : quorumsFor(quorums, consistency),
-    maxWaitWhileDown: isOptional ? 0 : operationTimeout,
+    maxWaitWhileDown: isOptional ? 0 : timeout,
   }
 }
 

@@ -48,6 +48,11 @@ export async function removeEntry(
   }
 }
 
+/** Whether a read has found anything but a tombstone. */
+export function holdsValue({ record, error }: Found): boolean {
+  return error !== undefined || record?.isTombstone === false
+}
+
 /** Returns `false` if another client has deleted the entry first. */
 async function deleteLive(
   replicas: ReplicaSet,

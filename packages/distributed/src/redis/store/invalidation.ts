@@ -13,7 +13,7 @@ import type { ClearProgress } from '../server/layout.js'
 import { versionOfFailure } from '../server/version-of-failure.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
 import { FailedChange } from './failed-change.js'
-import { isOutage } from './outage-queue.js'
+import { isDeliverableLater } from './outage-queue.js'
 
 /** The tags that are invalidated in one step. Each step gets the timeout of a call. */
 const TAGS_PER_STEP = 4096
@@ -42,7 +42,7 @@ export async function invalidateTags(
       const subjects = some.map((tag): Subject => ({ kind: 'tag', tag }))
       await invalidateWhenReady(replicas, { space, subjects, isExpiry }, step, writeMarkers)
     } catch (error) {
-      if (isOutage(error)) {
+      if (isDeliverableLater(error)) {
         queueTags(context, space, tags.slice(from), isExpiry)
         throw error
       }
@@ -64,7 +64,7 @@ export async function clear(context: RedisContext, space: KeySpace, storeCall: S
   try {
     await invalidateWhenReady(replicas, { space, subjects: [CLEAR], isExpiry: false }, call, writeMarkers)
   } catch (error) {
-    if (isOutage(error)) queueClear(context, space, progress)
+    if (isDeliverableLater(error)) queueClear(context, space, progress)
     throw error
   }
   if (mayLeaveImmortals) sweeper.request(space)

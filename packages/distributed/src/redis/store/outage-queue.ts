@@ -3,29 +3,24 @@
  * Reads that it concerns skip a server until the server has it.
  */
 
-import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
+import { CacheConnectionError, type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import { KeySpace } from '../format/keys.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { ClearProgress } from '../server/layout.js'
 import type { Replica } from '../server/replica.js'
-import { isTransient } from '../transport/errors.js'
+import { cannotSave, isTransient } from '../transport/errors.js'
 import { FailedChange } from './failed-change.js'
 
-/** True if a call has failed because the servers are unreachable, and not because they refuse it. */
-export function isOutage(error: unknown): boolean {
+/** True if a deletion has failed because the servers are unreachable, or take no writes for the time being. */
+export function isDeliverableLater(error: unknown): boolean {
   // After a quorum error some servers have stored the change, and it is already queued for the others.
-  return isTransient(error) && !(error instanceof CacheQuorumError)
+  if (error instanceof CacheQuorumError) return false
+  return isTransient(error) || (error instanceof CacheConnectionError && cannotSave(error))
 }
 
-/** Queues a deletion that has failed, if the cause is an outage. */
-export function queueDeletion(
-  replicas: ReplicaSet,
-  space: KeySpace,
-  name: string,
-
-  error: unknown,
-): void {
-  if (isOutage(error)) {
+/** Queues a deletion that has failed, if it can be delivered later. */
+export function queueDeletion(replicas: ReplicaSet, space: KeySpace, name: string, error: unknown): void {
+  if (isDeliverableLater(error)) {
     const key = space.keyOf(name)
     const change = new FailedChange(replicas)
     for (const replica of replicas.routing.routeOf(name).owners) {

@@ -22,7 +22,7 @@ import type { Replica } from '../server/replica.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
 import { removeEntry } from './deletion.js'
 import { FailedChange } from './failed-change.js'
-import { isOutage } from './outage-queue.js'
+import { isDeliverableLater } from './outage-queue.js'
 
 export async function deleteByPrefix(
   context: RedisContext,
@@ -57,7 +57,7 @@ export async function deleteByPrefix(
       await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
     }
   } catch (error) {
-    if (isOutage(error)) for (const replica of replicas.all) onMissed(replica)
+    if (isDeliverableLater(error)) for (const replica of replicas.all) onMissed(replica)
     throw error
   }
 }

@@ -7,6 +7,7 @@ import type {
   InvalidationProgress,
   Lifetime,
   ReadOptions,
+  RemoveOptions,
   StoreCall,
   StoredEntry,
   StoreNamespace,
@@ -18,7 +19,7 @@ import { scan } from '../replicas/walk.js'
 import type { Found } from '../server/found.js'
 import { commit } from './commit.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
-import { removeEntry } from './deletion.js'
+import { holdsValue, removeEntry } from './deletion.js'
 import { replace, touch } from './derived-writes.js'
 import { fill, readForForcedLoad } from './fills.js'
 import { clear, invalidateTags } from './invalidation.js'
@@ -53,7 +54,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
 
   async write(name: string, entry: StoredEntry, call: StoreCall): Promise<void> {
     this.#noteWrite(name, entry)
-    await overwrite(this.#replicas, this.space, name, entry, callOf(this.#replicas, call))
+    await overwrite(this.#replicas, this.space, name, entry, callOf(this.#replicas, call), call.isOriginal)
   }
 
   watchLoad(name: string, found: Found): () => void {
@@ -66,8 +67,9 @@ export class RedisNamespace implements StoreNamespace<Found> {
     return fill(this.context, this.space, name, entry, found, callOf(this.#replicas, call))
   }
 
-  remove(name: string, call: StoreCall): Promise<boolean> {
-    return removeEntry(this.context, this.space, name, callOf(this.#replicas, call))
+  remove(name: string, call: StoreCall, options?: RemoveOptions): Promise<boolean> {
+    const isWanted = options?.ifPresent ? holdsValue : undefined
+    return removeEntry(this.context, this.space, name, callOf(this.#replicas, call), isWanted)
   }
 
   async replace(name: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean> {

@@ -11,7 +11,8 @@ import { type WriteResult, writeRecord } from '../replicas/write.js'
 import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 
-const REPLACES_ANYWAY = { flags: Flag.REPLACES_ANYWAY }
+const AS_COPY = { flags: Flag.REPLACES_ANYWAY }
+const AS_ORIGINAL = { flags: Flag.REPLACES_ANYWAY | Flag.KEEPS_OLDER }
 
 /** @param watched - for a loaded value: the tags that fence it besides its own */
 export function writeOf(
@@ -51,15 +52,17 @@ export async function spreadDecided(
   await writeRecord(replicas, { kind: 'copy', space, name, version, make: () => copy }, call)
 }
 
-/** Stores an entry or a tombstone, whatever the key holds. */
+/** Stores an entry or a tombstone, whatever the key holds. @param isOriginal - a full server that refuses the entry keeps the old one */
 export function overwrite(
   replicas: ReplicaSet,
   space: KeySpace,
   name: string,
   entry: StoredEntry,
   call: Call,
+  isOriginal = false,
 ): Promise<WriteResult> {
   const key = space.keyOf(name)
-  const make = (version: Version): Write => writeOf(replicas, space, key, entry, version, REPLACES_ANYWAY)
+  const conditions = isOriginal ? AS_ORIGINAL : AS_COPY
+  const make = (version: Version): Write => writeOf(replicas, space, key, entry, version, conditions)
   return writeRecord(replicas, { kind: 'set', space, name, version: replicas.time.nextVersion(), make }, call)
 }

@@ -49,6 +49,16 @@ export function isWriteRefusal({ code }: CacheError): boolean {
   return code === 'READONLY' || code === 'NOREPLICAS'
 }
 
+/** Whether the node refuses writes because its memory or its disk is full. It serves reads, and an operator has to make room. */
+export function lacksRoom(error: CacheError): boolean {
+  return error.code === 'OOM' || cannotSave(error)
+}
+
+/** Whether the node cannot save to disk. It then refuses all writes, even deletions, and PING. */
+export function cannotSave({ code }: CacheError): boolean {
+  return code === 'MISCONF'
+}
+
 /**
  * Whether a script was stopped halfway. In a slot that is being migrated, a key that the script has deleted counts as moved,
  * and the script cannot use it again.

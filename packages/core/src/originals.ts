@@ -1,0 +1,13 @@
+/**
+ * A shared cache takes its values for copies, which can be loaded again, and so deletes a key whose write has failed. Originals such
+ * as sessions have no source, and must outlast a failed write.
+ */
+import type { Cache } from './cache.js'
+
+/** The method by which a shared cache returns a view for originals. Registered, because each CommonJS entry has a copy of this module. */
+export const FOR_ORIGINALS: unique symbol = Symbol.for('@mtaio/originals')
+
+/** Returns a view of the cache through which a failed write deletes nothing. A local cache needs none, because its writes do not fail. */
+export function forOriginals<T>(cache: Cache<T> & { [FOR_ORIGINALS]?(): Cache<T> }): Cache<T> {
+  return cache[FOR_ORIGINALS]?.() ?? cache
+}
