@@ -5,6 +5,7 @@ import { ManualClock } from '@mtaio/core/testing'
 import { createCache } from '@mtaio/distributed'
 import { Registry } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { outlived, testEndedTransactions } from './ended-transactions.js'
 import { type Clients, errorsOf, type Open, tagsOf, turn } from './fixture.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
@@ -31,10 +32,24 @@ describe.each([{}, { codec: 'msgpack' as const }])('in memory, with %o', (codec)
   testOutdatedLoads(open)
   testParts(open)
   testTransactions(open)
+  testEndedTransactions(open)
   testVerification(open)
 })
 
 describe('TTLCache', () => {
+  it('stores values again in the scope of a transaction that failed a minute ago', async () => {
+    const clock = new ManualClock()
+    const cache = new TTLCache({ clock })
+    const [early, late] = await Promise.all(
+      ['early', 'late'].map((key) => outlived(cache, 'rollback', () => cache.set(key, 1))),
+    )
+    clock.advance(59_000)
+    await early!()
+    clock.advance(1000)
+    await late!()
+    expect([await cache.has('early'), await cache.has('late')]).toEqual([false, true])
+  })
+
   it('stores more than 1,000 tags that a call names itself', async () => {
     const cache = new TTLCache({ inheritTags: true })
     await cache.getOrSet('k', () => 1, { tags: Array.from({ length: 1500 }, (_, n) => `${n}`) })

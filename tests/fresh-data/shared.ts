@@ -1,6 +1,7 @@
 /** All cases, and those that only shared caches have. */
 import type { SharedCache, SharedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { testEndedTransactions } from './ended-transactions.js'
 import { errorsOf, gate, type Open, tagsOf, until } from './fixture.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
@@ -21,6 +22,7 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
   testOutdatedLoads(open)
   testParts(open)
   testTransactions(open)
+  testEndedTransactions(open)
   testVerification(open)
 
   describe('a value that the codec refuses removes the old one', () => {

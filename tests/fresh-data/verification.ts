@@ -1,5 +1,5 @@
 /** `verifyHits`. */
-import { type Cache, type Mismatch, verifyHits } from '@mtaio/core'
+import { aroundTransaction, type Cache, type Mismatch, verifyHits } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
 import { errorsOf, gate, type Open, type Options } from './fixture.js'
@@ -47,15 +47,36 @@ export function testVerification(open: Open): void {
     it('asks the source for the parts of a page, too, and changes none of them', async () => {
       const { cache, mismatches } = await verified()
       let name = 'old'
-      const render = async () => {
-        await cache.set('note', name)
-        return cache.getOrSet('user', () => name)
-      }
+      const render = () => cache.getOrSet('user', () => name)
       await cache.getOrSet('page', render)
       name = 'new'
       await cache.getOrSet('page', render)
       expect(await mismatches()).toMatchObject([{ key: 'page' }])
-      expect([await cache.get('user'), await cache.get('note')]).toEqual(['old', 'old'])
+      expect(await cache.get('user')).toBe('old')
+    })
+
+    it("never drops another request's change that a queue runs within a check", async () => {
+      const { cache, mismatches } = await verified()
+      await cache.setMany([
+        ['k', 1],
+        ['deleted', 'old'],
+        ['tagged', 'old', { tags: ['t'] }],
+        ['set', 'old'],
+        ['forced', 'old'],
+        ['committed', 'old'],
+      ])
+      const changes = async () => {
+        await cache.delete('deleted')
+        await cache.deleteByTag('t')
+        await cache.set('set', 'new')
+        await cache.getOrSet('forced', () => 'new', { force: true })
+        await aroundTransaction(cache, () => cache.delete('committed'))
+      }
+      // As p-queue does: the next task begins in the scope of the one that has ended.
+      await cache.getOrSet('k', () => changes().then(() => 1))
+      await mismatches()
+      const values = await cache.getMany(['deleted', 'tagged', 'set', 'forced', 'committed'])
+      expect([...values.values()]).toEqual([undefined, undefined, 'new', 'new', undefined])
     })
 
     it('gives no alarm for an invalidation that is still to come', async () => {

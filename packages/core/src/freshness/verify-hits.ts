@@ -16,8 +16,7 @@ import type { CacheNamespace, HitListener, LiveEntry, Probe } from '../loading/t
 import { probeOf } from '../local/inside.js'
 import type { LocalEntries } from '../local/local-entries.js'
 import { parseStored } from '../schema.js'
-import { scopes } from '../scope.js'
-import { TransactionScope } from './around-transaction.js'
+import { type CheckScope, scopes } from '../scope.js'
 import { differences, overlap } from './differences.js'
 import { isWithin, namespaceOf } from './namespaces.js'
 
@@ -198,13 +197,16 @@ function pause<T>({ namespace }: Hit<T>, delay: number): Promise<void> {
 /**
  * Returns what a hit would return if the key were loaded now; `undefined` if the load has withheld its value by `noStore()`.
  *
- * The load runs as in a transaction that never ends: the cached calls inside it ask the source too, and it changes no entry.
+ * The cached calls inside the load ask the source too, and store nothing. Writes and invalidations act as they always do, because
+ * a queue may run those of another request in this scope.
  */
 async function loadAgain<T>(hit: Hit<T>): Promise<{ readonly value: unknown } | undefined> {
   const { namespace, key, load, options } = hit
   const run = new Run<T, undefined>(namespace, { key, options, found: undefined, stale: undefined })
-  const scope = new TransactionScope({ shared: namespace.shared, path: '' })
+  const check: CheckScope = { shared: namespace.shared }
   run.isBackground = true
+  scopes.checks = (scopes.checks ?? 0) + 1
+  scopes.open?.()
   let cancel = (): void => undefined
   try {
     const loaded = await new Promise<T>((resolve, reject) => {
@@ -213,7 +215,7 @@ async function loadAgain<T>(hit: Hit<T>): Promise<{ readonly value: unknown } | 
         reject(run.controller.signal.reason)
       }
       cancel = namespace.clock.setTimer(giveUp, Math.min(options.timeout, LOAD_TIMEOUT))
-      Promise.resolve(scope.run(() => run.call(load))).then(resolve, reject)
+      Promise.resolve(scopes.run({ ...scopes.current, check }, () => run.call(load))).then(resolve, reject)
     })
     if (!run.isStored) return undefined
     return { value: loaded === undefined ? loaded : await asHit(hit, await probe(namespace).asStored(key, loaded)) }
@@ -223,7 +225,9 @@ async function loadAgain<T>(hit: Hit<T>): Promise<{ readonly value: unknown } | 
   } finally {
     cancel()
     run.leaveScope()
-    scope.discard()
+    check.shared = undefined
+    scopes.checks--
+    scopes.close?.()
   }
 }
 

@@ -31,8 +31,8 @@ export function batched<T>(loadMany: LoadMany<T>, maxBatchSize = FOREVER): Load<
   return async (context) => {
     const { key } = context
     const scope = scopes.current
-    // A transaction shares no call with other callers: it sees rows that they must not.
-    if (open?.scope?.transaction !== scope?.transaction) open = undefined
+    // A transaction shares no call with other callers: it sees rows that they must not. A check must not see cached parts.
+    if (open?.scope?.transaction !== scope?.transaction || open?.scope?.check !== scope?.check) open = undefined
     // A second load of a key needs a call of its own, or one of both would not get the TTL and tags of its entry.
     if (!open || open.contexts.has(key) || open.contexts.size >= maxBatchSize) open = openBatch(scope)
     const [run, first] = [scope?.load?.run, open.scope?.load?.run]

@@ -86,7 +86,8 @@ export class Run<T, Found> implements Storing, ScopedRun {
     if (!this.isBackground) this.outer = current?.load
     this.scope.run = this
     scopes.open?.(this)
-    return scopes.run({ load: this.scope, transaction: current?.transaction }, () => started(load(context)))
+    const scope = { load: this.scope, transaction: current?.transaction, check: current?.check }
+    return scopes.run(scope, () => started(load(context)))
   }
 
   addTags(tags: Iterable<string> | undefined): void {

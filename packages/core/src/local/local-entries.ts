@@ -226,7 +226,8 @@ export class LocalEntries<T> implements LoadTarget<T> {
 
   delete(key: string): boolean {
     this.check(key)
-    if (scopes.defer?.(this.view, 'deleteMany', [key])) return this.slotOf(key) !== 0
+    const isLiveInTransaction = scopes.transactions > 0 && this.slotOf(key) !== 0
+    if (scopes.defer?.(this.view, 'deleteMany', [key])) return isLiveInTransaction
     const wasLive = this.remove(key)
     this.shared.settle()
     return wasLive

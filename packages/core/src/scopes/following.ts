@@ -16,7 +16,7 @@ import type {
   Scopes,
 } from './types.js'
 
-/** What is needed of an `AsyncLocalStorage`. */
+/** The methods of `AsyncLocalStorage` that scopes use. */
 export interface Storage {
   run<R>(scope: Scope, call: () => R): R
   getStore(): Scope | undefined
@@ -24,21 +24,23 @@ export interface Storage {
 }
 
 export interface ScopeRuntime {
-  /** `undefined` if the runtime turns out to have none. */
+  /** The class `AsyncLocalStorage`, or `undefined` if the runtime has none. */
   readonly Storage: (new () => Storage) | undefined
   /** Whether a storage in use slows down every `await`. */
   readonly isCostly: boolean
   emitWarning(text: string): void
 }
 
-/** So many tags of one entry work in every store. */
+/** Redis takes 1,000 tags per entry. Inherited tags have that limit in every cache, so that a page behaves the same in all. */
 const MAX_TAGS = 1000
 
 class FollowingScopes extends SynchronousScopes implements Scopes {
+  checks = 0
   readonly #runtime: ScopeRuntime
   #storage: Storage | undefined
+  /** How many scopes are open. */
   #open = 0
-  /** How many stale values went to callers that seemed to be in no load. */
+  /** How many stale values were served to callers that seemed to be in no load. */
   #untraced = 0
   #privateCalls = 0
   #hasWarned = false
@@ -79,7 +81,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     if (parts.untracedBefore !== undefined && parts.untracedBefore < this.#untraced) parts.isStale = true
   }
 
-  transactionOver(namespace: ScopedNamespace): ScopedTransaction | undefined {
+  transactionOver(namespace: NamespaceName): ScopedTransaction | undefined {
     return this.transactions === 0 ? undefined : this.current?.transaction?.over(namespace)
   }
 
@@ -90,7 +92,9 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   }
 
   loadingOptions<O extends { readonly force: boolean }>(namespace: ScopedNamespace, options: O): O {
-    if (!this.transactionOver(namespace)) return options
+    // A check leaves forced loads alone, like all other changes: a queue may run those of other requests in its scope.
+    const isInCheck = this.checks > 0 && !options.force && this.current?.check?.shared === namespace.shared
+    if (!isInCheck && !this.transactionOver(namespace)) return options
     // With a fingerprint of its own the call shares no load, and finds no stale value.
     const fingerprint = `\0private ${this.#privateCalls++}`
     return {
@@ -128,10 +132,10 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   }
 }
 
-/** Returns the one object of the process, also if that loads both the ESM and the CommonJS build. */
+/** Returns the scopes of the process. The ESM and the CommonJS build share one object, because a process may load both. */
 export function followingScopes(runtime: ScopeRuntime): Scopes {
-  // The number changes with the shapes in `types.ts`.
-  const name = Symbol.for('@mtaio/scopes/1')
+  // Raise the number when an interface in `types.ts` changes, so that two releases in one process do not share the object.
+  const name = Symbol.for('@mtaio/scopes/2')
   const registry = globalThis as { [name]?: Scopes }
   registry[name] ??= new FollowingScopes(runtime)
   return registry[name]

@@ -1,6 +1,8 @@
-/** What a call can learn of the load and of the database transaction that it is made in. */
+/** The types of scopes. A scope tells a cache call which load, database transaction and `verifyHits` check it is made in. */
+import type { Clock } from '../clock.js'
+import type { MaybePromise } from '../maybe-promise.js'
 
-/** What tells a namespace from all others. */
+/** Identifies a namespace among those of all caches in the process. */
 export interface NamespaceName {
   /** The same object for all namespaces of one cache. */
   readonly shared: object
@@ -9,45 +11,52 @@ export interface NamespaceName {
 }
 
 export interface ScopedNamespace extends NamespaceName {
-  /** Emits an `'error'` event, for a failure that no caller gets. */
+  /** Emits an `'error'` event, for a failure that no caller receives. */
   reportError(error: unknown): void
 }
 
-/** What a load has learned from the cached calls inside it. */
+/** What a load has learned about its parts, which are the cached calls that its loader makes. */
 export interface Parts {
-  /** Their tags, with `inheritTags`. */
+  /** The tags of the parts. They are collected only with `inheritTags`. */
   tags?: Set<string>
-  /** Whether one of them returned a stale value, or a value that was built from one. */
+  /** Whether a part returned a stale value, or a value that was built from a stale one. */
   isStale?: boolean
-  /** Set if the load's scope ends at its first `await`: see `FollowingScopes.close`. */
+  /**
+   * How many stale values had been served outside of any known load when this load began. It is set only if the process had no
+   * `AsyncLocalStorage` then: see `FollowingScopes.close`.
+   */
   untracedBefore?: number
 }
 
-/** A load, as the calls inside it see it. */
+/** A running load, as the cache calls in its loader see it. */
 export interface ScopedRun {
-  readonly target: ScopedNamespace & { readonly shared: { readonly inheritsTags: boolean } }
+  readonly target: ScopedNamespace & {
+    readonly shared: { readonly inheritsTags: boolean }
+    readonly clock: Required<Clock>
+  }
   readonly key: string
   readonly tags: readonly string[] | undefined
+  /** Whether `cache.sync` has started the load. */
   readonly isSync: boolean
-  /** The load that has started this one and waits for it. */
+  /** The load that has started this load and waits for its value. */
   readonly outer: LoadScope | undefined
-  /** The keys that are loaded by the same call. Their loads share `parts`. */
+  /** The keys that the same call of `loadMany` loads. The loads of these keys share one `parts` object. */
   together: ReadonlyMap<string, unknown> | undefined
   parts: Parts
   addTags(tags: Iterable<string> | undefined): void
-  /** Takes note of a cached call that has ended inside the load. @param from - the namespace that was called */
+  /** Records that the loader has used a part. @param from - the namespace of the part */
   usePart(from: NamespaceName, tags: readonly string[] | undefined, isStale?: boolean): void
 }
 
-/** The load that a call was made in, until that load is over. */
+/** Points to the load that a call is made in. `run` is cleared when the load ends, because a scope can outlive its load. */
 export interface LoadScope {
   run: ScopedRun | undefined
 }
 
-/** The calls that a transaction keeps for its end. Each takes keys, tags or prefixes. */
+/** The invalidations that a transaction holds back until it ends. All but `clear` take keys, tags or prefixes. */
 export type DeferredCall = 'expire' | 'expireByTag' | 'deleteMany' | 'deleteByTag' | 'deleteByPrefix' | 'clear'
 
-/** A handle of a namespace that makes those calls. */
+/** A handle of a namespace, through which a transaction applies the invalidations that it has held back. */
 export interface Invalidator {
   expire(key: string): unknown
   expireByTag(tags: readonly string[]): unknown
@@ -58,24 +67,39 @@ export interface Invalidator {
   close(): unknown
 }
 
-/** A database transaction, as the calls inside it see it. */
+/** A database transaction, as the cache calls inside it see it. */
 export interface ScopedTransaction {
-  /** Returns the innermost open transaction that concerns the namespace: this one, or one around it. */
-  over(namespace: ScopedNamespace): ScopedTransaction | undefined
-  /** The same for any namespace. */
+  /**
+   * Returns the innermost transaction that covers the namespace and is open or has just failed. That is this transaction, or one
+   * around it.
+   */
+  over(namespace: NamespaceName): ScopedTransaction | undefined
+  /** The innermost transaction that is still open, whichever namespace it covers. */
   readonly innermostOpen: ScopedTransaction | undefined
   /**
-   * Keeps an invalidation for the end of the transaction.
+   * Holds an invalidation back until the transaction ends. If no transaction is open any more, the invalidation is applied at
+   * once. Never rejects: a failure becomes an `'error'` event.
    *
-   * @param open - returns a handle of the namespace that outlives the caller's, and has none of its settings. A local
-   *   cache needs none.
+   * @param open - returns a handle of the namespace that outlives the caller's handle, and has none of its settings. A local
+   *   cache does not pass this.
    */
-  defer(namespace: ScopedNamespace, call: DeferredCall, names: Iterable<string>, open?: () => Invalidator): void
+  defer(
+    namespace: ScopedNamespace,
+    call: DeferredCall,
+    names: Iterable<string>,
+    open?: () => Invalidator,
+  ): MaybePromise<unknown>
+}
+
+/** Points to the cache whose hit `verifyHits` is checking. `shared` is cleared when the check's load ends. */
+export interface CheckScope {
+  shared: NamespaceName['shared'] | undefined
 }
 
 export interface Scope {
-  readonly load: LoadScope | undefined
-  readonly transaction: ScopedTransaction | undefined
+  readonly load?: LoadScope | undefined
+  readonly transaction?: ScopedTransaction | undefined
+  readonly check?: CheckScope | undefined
 }
 
 /** Watches over the tags that a database invalidates. `postgres/guard.ts` implements it. */
@@ -90,31 +114,34 @@ export interface TagGuard {
 export interface Scopes {
   /** Set once a cache follows a database. */
   tagGuard?: TagGuard
-  /** Whether any cache has `inheritTags`. Hits ask for their scope only then. */
+  /** Whether any cache of the process has `inheritTags`. If none has, hits skip looking up their scope. */
   inheritsTags: boolean
-  /** How many transactions are open. Changes ask for their scope only while there is one. */
+  /** How many transactions are open or have just failed. While there are none, writes skip looking up their scope. */
   transactions: number
+  /** How many loads of `verifyHits` are running. */
+  checks?: number
+  /** The caller's scope. */
   readonly current: Scope | undefined
   /** The load that the caller is in. */
   readonly load: ScopedRun | undefined
-  /** Makes a call in a scope. */
+  /** Calls a function in the given scope. */
   run<R>(scope: Scope | undefined, call: () => R): R
-  /** Returns the caller's transaction, if it concerns the namespace. */
-  transactionOver?(namespace: ScopedNamespace): ScopedTransaction | undefined
-  /** Leaves an invalidation of a local cache to that transaction. Returns `false` if there is none. */
+  /** Returns the caller's transaction, if that transaction covers the namespace. */
+  transactionOver?(namespace: NamespaceName): ScopedTransaction | undefined
+  /** Hands an invalidation of a local cache to the caller's transaction. Returns `false` if the caller is in none. */
   defer?(namespace: ScopedNamespace, call: DeferredCall, names: readonly string[]): boolean
-  /** Returns the options that hold for a call that may load. Within a transaction it reads, shares and stores nothing. */
+  /** Returns the options for a `getOrSet` in the caller's scope. In a transaction or a check it reads, shares and stores nothing. */
   loadingOptions?<O extends { readonly force: boolean }>(namespace: ScopedNamespace, options: O): O
-  /** Makes scopes last beyond an `await` from now on. Returns `false` if the runtime cannot do that. */
+  /** Makes scopes last beyond an `await` from now on. Returns `false` if the runtime has no `AsyncLocalStorage`. */
   follow?(): boolean
-  /** Counts the scope of a load, or without one that of a transaction, as open. */
+  /** Begins the scope of a load, or without `run` any other scope. Scopes are tracked only while at least one is open. */
   open?(run?: ScopedRun): void
-  /** Ends that. A load then has the tags of its parts. */
+  /** Closes the scope that `open` began. A load receives the tags of its parts here. */
   close?(run?: ScopedRun): void
-  /** Takes note of a stale value for a caller that seems to be in no load. */
+  /** Records that a stale value was served to a caller that seems to be in no load. */
   servedStale?(): void
-  /** Gives a load the tags of a cached call inside it, if its cache has `inheritTags`. */
+  /** Collects the tags of a part for the load that uses the part, if the load's cache has `inheritTags`. */
   inherit?(run: ScopedRun, from: NamespaceName, tags: readonly string[] | undefined): void
-  /** Whether a load has inherited too many tags to be stored, which this reports. */
+  /** Whether a load has inherited too many tags to be stored. If so, this emits an `'error'` event. */
   hasTooManyTags?(run: ScopedRun): boolean
 }

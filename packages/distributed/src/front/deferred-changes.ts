@@ -18,7 +18,7 @@ export class DeferredChanges<T> implements DeferrableWrites<T> {
   ) {}
 
   async defer(call: DeferredCall, names: Iterable<string>): Promise<void> {
-    this.transaction.defer(this.state.loads, call, names, this.open)
+    await this.transaction.defer(this.state.loads, call, names, this.open)
   }
 
   /** The value may be rolled back, so only the old one is removed. */
@@ -44,12 +44,8 @@ export class DeferredChanges<T> implements DeferrableWrites<T> {
   }
 
   async deleteMany(keys: readonly string[]): Promise<Map<string, boolean>> {
-    await this.defer('deleteMany', keys)
-    const found = new Map<string, boolean>()
-    for (const window of windowsOf(keys)) {
-      const areLive = await Promise.all(window.map((key) => this.#isLive(key)))
-      for (const [index, key] of window.entries()) found.set(key, areLive[index] === true)
-    }
+    // The reads come first, because after a rollback the deletion is applied at once.
+    const [found] = await Promise.all([this.#areLive(keys), this.defer('deleteMany', keys)])
     return found
   }
 
@@ -59,8 +55,17 @@ export class DeferredChanges<T> implements DeferrableWrites<T> {
 
   async #deferKey(call: DeferredCall, key: string): Promise<boolean> {
     this.state.entries.checkKey(key)
-    await this.defer(call, [key])
-    return this.#isLive(key)
+    const [isLive] = await Promise.all([this.#isLive(key), this.defer(call, [key])])
+    return isLive
+  }
+
+  async #areLive(keys: readonly string[]): Promise<Map<string, boolean>> {
+    const found = new Map<string, boolean>()
+    for (const window of windowsOf(keys)) {
+      const areLive = await Promise.all(window.map((key) => this.#isLive(key)))
+      for (const [index, key] of window.entries()) found.set(key, areLive[index] === true)
+    }
+    return found
   }
 
   /** A store that does not answer must not fail the transaction. */

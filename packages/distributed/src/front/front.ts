@@ -237,7 +237,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     try {
       this.#checkOpen()
       const [one, options] = [defaults.one(load), optionsInScope(loads, defaults.options(load, more))]
-      if (options.wasForced) void this.#deferred()?.defer('deleteMany', this.#distinct([key]))
+      if (options.wasForced) {
+        const keys = this.#distinct([key])
+        return this.#withDeletion(keys, loads.getOrSet(key, this.#loadCall(one, options), undefined))
+      }
       const kept = this.#near && loads.nearHit(key, options, this.#settings)
       if (kept === undefined || options.schema !== undefined)
         return loads.getOrSet(key, this.#loadCall(one, options), kept)
@@ -255,8 +258,14 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const distinct = this.#distinct(keys)
     const { loads } = this.#state
     const [many, options] = [defaults.many(load), optionsInScope(loads, defaults.options(load, more))]
-    if (options.wasForced) void this.#deferred()?.defer('deleteMany', distinct)
-    return loads.getOrSetMany(distinct, this.#loadCall(many, options))
+    const values = loads.getOrSetMany(distinct, this.#loadCall(many, options))
+    return options.wasForced ? this.#withDeletion(distinct, values) : values
+  }
+
+  /** Within a database transaction, a forced load stores nothing and deletes the old values. */
+  async #withDeletion<R>(keys: readonly string[], loading: Promise<R>): Promise<R> {
+    await Promise.allSettled([loading, this.#deferred()?.defer('deleteMany', keys)])
+    return loading
   }
 
   /** The signal and the timeout of `cache.with` apply to the load, too. */
