@@ -45,3 +45,4 @@ export * from './transaction.js'
 
 /** With a type of its own: older settings of TypeScript do not resolve `#runtime`. */
 export const runDetached: <R>(start: () => R) => R = runtime.runDetached
+export { awaitedRefreshes } from './loading/awaited-refreshes.js'

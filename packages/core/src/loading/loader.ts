@@ -1,5 +1,6 @@
 /** One caller of `getOrSet` that found no value: which load it waits for, for how long, and what it gets instead. */
 import { CacheLoadError } from '@mtaio/exceptions'
+import { currentHeartbeat } from '#runtime'
 import type { Load } from '../cache.js'
 import { isPromise, quoted } from '../checks.js'
 import { setWaitingTimer, withTimeout } from '../clock.js'
@@ -104,7 +105,7 @@ export class Loader<T, Found = undefined> {
     const answer = new Promise<T>((resolve, reject) => {
       wait = { load, request, flight: this.#flights.flightOf(request), caller: undefined, outer, resolve, reject }
     })
-    if (handle || cycle || signal || timeout < FOREVER || softTimeout < FOREVER) {
+    if (currentHeartbeat() || handle || cycle || signal || timeout < FOREVER || softTimeout < FOREVER) {
       return this.#waitOrLeave(wait, answer, handle, cycle)
     }
     this.#join(wait, false)
@@ -124,6 +125,7 @@ export class Loader<T, Found = undefined> {
     const timeout = cycle ? Math.min(options.timeout, CYCLE_TIMEOUT) : options.timeout
     const began = signal ? clock.now() : 0
     const forget = handle?.keep(() => handle.isClosed && wait.reject(closedError()))
+    const stopWatching = currentHeartbeat()?.listen(() => this.#takeOverIfLost(wait))
     this.#join(wait, false, cycle)
     const timedOut = (): CacheLoadError => {
       wait.flight.isOverdue = true
@@ -135,6 +137,7 @@ export class Loader<T, Found = undefined> {
     } finally {
       cancel?.()
       forget?.()
+      stopWatching?.()
       const { flight } = wait
       const wasWaiting = flight.callers.delete(wait.caller!)
       wait.hasLeft = true
@@ -156,7 +159,7 @@ export class Loader<T, Found = undefined> {
     const newest = flight.runs.at(-1)
     // No caller times a load in the background. It is overdue when it has outlived the stale value, or a `timeout`.
     const isHung = newest?.isBackground && (request.stale === undefined || newest.isOverdueFor(request.options))
-    const isOverdue = flight.isOverdue || flight.isAbandoned || isHung
+    const isOverdue = flight.isOverdue || flight.isAbandoned || isHung || newest?.heartbeat?.hasStopped
     if (cycle && (!newest || flight.isOverdue)) {
       // Here it would run forever.
       if (!newest) this.#flights.end(flight)
@@ -167,6 +170,12 @@ export class Loader<T, Found = undefined> {
     })
     this.#settleWhen(wait, outcome)
     if (!newest || isOverdue) void this.#flights.start(flight, wait.load, request, false)
+  }
+
+  /** Starts the caller's own load if the one that it waits for has ended with its request. */
+  #takeOverIfLost({ flight, caller, load, request }: Wait<T, Found>): void {
+    const isLost = flight.callers.has(caller!) && flight.runs.at(-1)?.heartbeat?.hasStopped
+    if (isLost) void this.#flights.start(flight, load, request, false)
   }
 
   /** Through a promise, so that a second load runs in the `AsyncLocalStorage` of its own caller. */
@@ -213,8 +222,11 @@ export class Loader<T, Found = undefined> {
     const take = (value: T): void => {
       for (const run of wait.flight.runs) run.isBackground = true
       wait.resolve(value)
+      if (wait.flight.callers.has(wait.caller!)) this.#flights.passToWaitUntil(wait.flight, wait.request.options)
     }
-    this.#staleOr(undefined, wait.request, wait.outer).then(take, () => undefined)
+    this.#staleOr(undefined, wait.request, wait.outer)
+      .then(take)
+      .catch(() => undefined)
   }
 
   /** Returns the stale value where the options allow it, else throws `error`. */

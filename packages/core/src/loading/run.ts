@@ -1,5 +1,6 @@
 /** One call of a load function: the context that it gets, and how its value is stored. */
 import { CacheConfigError } from '@mtaio/exceptions'
+import { currentHeartbeat } from '#runtime'
 import type { Duration, LoadContext, SetOptions } from '../cache.js'
 import { quoted, tagsOf } from '../checks.js'
 import { parseDurationOrZero } from '../duration.js'
@@ -44,6 +45,8 @@ export class Run<T, Found> implements Storing, ScopedRun {
   outer: LoadScope | undefined
   together: ReadonlyMap<string, unknown> | undefined
   parts: Parts = {}
+  /** In a Worker: the heartbeat of the request that runs this load. */
+  readonly heartbeat = currentHeartbeat()
   readonly #startedAt: number
   #controller: AbortController | undefined
 
@@ -68,8 +71,9 @@ export class Run<T, Found> implements Storing, ScopedRun {
     return (this.target.clock.now() - this.#startedAt) / 1000
   }
 
-  /** Whether it has taken longer than its own `timeout`, or than that of a later call. */
+  /** Whether it has taken longer than its own `timeout`, or than that of a later call, or has ended with its request. */
   isOverdueFor({ timeout }: CheckedLoading): boolean {
+    if (this.heartbeat?.hasStopped) return true
     const limit = Math.min(timeout, this.request.options.timeout)
     return this.target.clock.now() - this.#startedAt >= limit
   }
@@ -77,6 +81,14 @@ export class Run<T, Found> implements Storing, ScopedRun {
   get controller(): AbortController {
     this.#controller ??= new AbortController()
     return this.#controller
+  }
+
+  abort(reason?: unknown): void {
+    try {
+      this.controller.abort(reason)
+    } catch {
+      // Older versions of workerd let only the request that made a signal abort it. The load's value is ignored all the same.
+    }
   }
 
   /** Calls the load function in a scope of its own, which lasts until `leaveScope`. */

@@ -7,6 +7,7 @@
  * - A hung load blocks no key forever. Once it is overdue, the next caller starts a second load beside it. The first answer
  *   goes to all callers, and the other load is aborted. When the second one is overdue, too, the next caller replaces it: at
  *   most two run for one key.
+ * - In Cloudflare Workers a load ends with its request. A waiting caller then starts the second load (`runtime/heartbeat.ts`).
  * - Only a store knows what other processes have invalidated. It tells when it refuses the value. If it was given none, those who
  *   joined ask it about the load's tags before they take the outcome.
  * - A failure goes to all callers, and is remembered for `errorTtl`.
@@ -15,6 +16,7 @@ import type { Load } from '../cache.js'
 import { isPromise } from '../checks.js'
 import { FOREVER } from '../duration.js'
 import { Fence } from '../fences.js'
+import type { CheckedLoading } from './options.js'
 import type { Answer, LoadAgain, LoadOutcome } from './outcome.js'
 import { isAbsence, isNotFound } from './rules.js'
 import { type LoadRequest, Run } from './run.js'
@@ -51,6 +53,8 @@ export class Flight<T, Found> extends Fence {
   /** What the latest load has failed with, and until when callers get that, ms. */
   failure!: Answer<T> & { readonly error: unknown }
   errorUntil = -FOREVER
+  /** The promise that `waitUntil` was given last. It resolves when the flight has an outcome, and never rejects. */
+  awaited: Promise<void> | undefined
 }
 
 export class SingleFlight<T, Found> {
@@ -112,11 +116,12 @@ export class SingleFlight<T, Found> {
     const { runs } = flight
     const run = new Run(target, request, flight.arrivals)
     run.isBackground = isBackground
-    if (runs.length > 1) runs.pop()!.controller.abort()
+    if (runs.length > 1) runs.pop()!.abort()
     runs.push(run)
+    const releaseHeartbeat = run.heartbeat?.hold()
     try {
       // Throws where it was taken off its context, or the request is over: then the load has failed.
-      if (isBackground) options.waitUntil?.(this.#whenOver(flight))
+      if (isBackground) this.passToWaitUntil(flight, options)
       const loading = run.call(target.wrapLoad?.(load, options, found) ?? load)
       flight.isOverdue = flight.isAbandoned = false
       const value = await loading
@@ -135,15 +140,23 @@ export class SingleFlight<T, Found> {
       if (runs.includes(run)) this.#failed(flight, run, error)
     } finally {
       run.leaveScope()
+      releaseHeartbeat?.()
       target.loadEnded?.(found)
     }
+  }
+
+  /** Asks the runtime to let a load end that no caller waits for. Throws what `waitUntil` throws. */
+  passToWaitUntil(flight: Flight<T, Found>, options: CheckedLoading): void {
+    if (!options.waitUntil) return
+    flight.awaited = new Promise((resolve) => this.join(flight, () => resolve(), true))
+    options.waitUntil(flight.awaited)
   }
 
   /** Forgets a flight. Loads of it that have not answered are aborted, and store nothing. */
   end(flight: Flight<T, Found>, reason?: unknown): void {
     flight.isBroken = true
     this.#target.fences.close(flight)
-    for (const { controller } of flight.runs.splice(0)) controller.abort(reason)
+    for (const run of flight.runs.splice(0)) run.abort(reason)
   }
 
   /** Aborts all loads; their callers get `error`. */
@@ -153,11 +166,6 @@ export class SingleFlight<T, Found> {
       this.end(fence, error)
       for (const { settle } of fence.callers) settle({ error })
     }
-  }
-
-  /** Resolves when the flight has an outcome. Never rejects. */
-  #whenOver(flight: Flight<T, Found>): Promise<void> {
-    return new Promise((resolve) => this.join(flight, () => resolve(), true))
   }
 
   /**

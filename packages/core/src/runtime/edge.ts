@@ -1,9 +1,12 @@
 /** The same as `other.ts` for Cloudflare Workers and Vercel's edge runtime, which may have an `AsyncLocalStorage`. */
 import { followingScopes, type ScopeRuntime } from '../scopes/following.js'
 import type { Scopes } from '../scopes/types.js'
+import { Heartbeat } from './heartbeat.js'
 import { emitWarning } from './other.js'
 
 export { emitWarning, policyNamed, runDetached } from './other.js'
+
+export const currentHeartbeat = Heartbeat.current
 
 interface Hooks {
   readonly AsyncLocalStorage?: ScopeRuntime['Storage']

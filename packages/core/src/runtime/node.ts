@@ -2,6 +2,7 @@
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { followingScopes } from '../scopes/following.js'
 import type { Scopes } from '../scopes/types.js'
+import type { Heartbeat } from './heartbeat.js'
 
 const outside = new AsyncResource('mtaio')
 // It still works, and `jest --detectOpenHandles` does not report it.
@@ -9,6 +10,9 @@ outside.emitDestroy()
 
 /** Runs `start` outside of any request's `AsyncLocalStorage`, so that timers do not keep its contents alive. */
 export const runDetached = <R>(start: () => R): R => outside.runInAsyncScope(start)
+
+/** Only the loads of Cloudflare Workers end with their request. */
+export const currentHeartbeat = (): Heartbeat | undefined => undefined
 
 export const emitWarning = (text: string): void => globalThis.process.emitWarning(text, 'MTAIOWarning')
 

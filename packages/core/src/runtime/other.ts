@@ -2,12 +2,16 @@
 import { lru, type PolicyFactory } from '@mtaio/policies'
 import { SynchronousScopes } from '../scopes/synchronous.js'
 import type { Scopes } from '../scopes/types.js'
+import type { Heartbeat } from './heartbeat.js'
 
 export const scopes: Scopes = /* @__PURE__ */ new SynchronousScopes()
 
 export function runDetached<R>(start: () => R): R {
   return start()
 }
+
+/** Only the loads of Cloudflare Workers end with their request. */
+export const currentHeartbeat = (): Heartbeat | undefined => undefined
 
 export const emitWarning = (text: string): void => console.warn(text)
 

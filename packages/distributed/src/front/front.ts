@@ -583,10 +583,16 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     this.#checkOpen()
   }
 
-  /** Ends this handle of a namespace. For the cache itself: ends all handles, and closes the store once the changes under way are stored. */
+  /**
+   * Ends this handle of a namespace. For the cache itself: ends all handles, and closes the store once the changes under way are
+   * stored. Refreshes that were passed to `waitUntil` end first, within their `timeout` and at most 30 seconds.
+   */
   async close(): Promise<void> {
     const { handle } = this.#dependencies
     if (handle !== undefined) return handle.close()
+    // The cache stays open meanwhile, because a refresh may use it.
+    const refreshes = this.#state.awaitedRefreshes()
+    if (refreshes.length > 0) await Promise.allSettled(refreshes)
     const closed = this.#client.close()
     this.#state.abortLoads()
     await closed

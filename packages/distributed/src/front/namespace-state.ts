@@ -1,5 +1,5 @@
 /** What all handles of one namespace share, and how long that state is kept. */
-import { closedError } from '@mtaio/core/engine'
+import { awaitedRefreshes, closedError } from '@mtaio/core/engine'
 import { Changes } from './changes.js'
 import type { Client } from './client.js'
 import { Entries } from './entries.js'
@@ -64,6 +64,11 @@ export class NamespaceState<T> {
   *withDescendants(): Generator<NamespaceState<unknown>> {
     yield this as NamespaceState<unknown>
     for (const child of this.#children.values()) yield* child.withDescendants()
+  }
+
+  /** Returns a promise for each refresh that was passed to `waitUntil`, in this namespace and within it. */
+  awaitedRefreshes(): Promise<void>[] {
+    return [...this.withDescendants()].flatMap(({ loads }) => awaitedRefreshes(loads))
   }
 
   abortLoads(): void {

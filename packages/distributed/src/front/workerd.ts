@@ -6,16 +6,22 @@ import { CacheConfigError } from '@mtaio/exceptions'
 
 export const IS_WORKERD = 'WebSocketPair' in globalThis
 
+interface Socket {
+  readonly readyState: number
+}
+
+declare const WebSocketPair: new () => { readonly 0: Socket }
+
 /** Remembers the request that has used a cache first. */
 export class RequestGuard {
-  /** workerd ties a signal to its request, too, and throws if another request reads it. */
-  #signal: AbortSignal | undefined
+  /** workerd has no name for a request, but throws if one request reads the socket of another. This socket connects to nothing. */
+  #socket: Socket | undefined
 
   /** @throws CacheConfigError in any other request */
   check(): void {
-    this.#signal ??= new AbortController().signal
+    this.#socket ??= new WebSocketPair()[0]
     try {
-      this.#signal.throwIfAborted()
+      void this.#socket.readyState
     } catch (cause) {
       const text =
         'in Cloudflare Workers, connections belong to the request that opened them: create the cache in each request, or keep it in a Durable Object'
