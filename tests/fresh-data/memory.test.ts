@@ -7,6 +7,7 @@ import { Registry } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { outlived, testEndedTransactions } from './ended-transactions.js'
 import { type Clients, errorsOf, type Open, tagsOf, turn } from './fixture.js'
+import { testOriginals } from './originals.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
 import { testTransactions } from './transactions.js'
@@ -34,6 +35,7 @@ describe.each([{}, { codec: 'msgpack' as const }])('in memory, with %o', (codec)
   testTransactions(open)
   testEndedTransactions(open)
   testVerification(open)
+  testOriginals(open)
 })
 
 describe('TTLCache', () => {

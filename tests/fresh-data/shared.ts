@@ -3,6 +3,7 @@ import type { SharedCache, SharedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { testEndedTransactions } from './ended-transactions.js'
 import { errorsOf, gate, type Open, tagsOf, until } from './fixture.js'
+import { testOriginals } from './originals.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
 import { testTransactions } from './transactions.js'
@@ -24,6 +25,7 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
   testTransactions(open)
   testEndedTransactions(open)
   testVerification(open)
+  testOriginals(open)
 
   describe('a value that the codec refuses removes the old one', () => {
     it.each([{ force: true }, { ttl: '1h', refreshAhead: '10m' }])('with %o', async (options) => {

@@ -1,6 +1,7 @@
 /** `@mtaio/core/rate-limit`: stores for `express-rate-limit` and `@nestjs/throttler`. Servers that share a cache share their limits. */
 import type { Cache } from '../cache.js'
 import { checkFunction, valid } from '../checks.js'
+import { forOriginals } from '../originals.js'
 import { digestOf } from './digest.js'
 import { isOutage } from './failures.js'
 import { lifetime, namespaceFor } from './namespace.js'
@@ -28,7 +29,7 @@ export class RateLimitStore {
   #windowMs = 60_000
 
   constructor(cache: Cache, options: RateLimitStoreOptions = {}) {
-    this.#counts = namespaceFor<number>(cache, 'rate-limit', options, ['prefix'])
+    this.#counts = forOriginals(namespaceFor<number>(cache, 'rate-limit', options, ['prefix']))
     this.prefix = options.prefix ?? 'rl:'
     valid(typeof this.prefix === 'string', 'prefix', 'a string', this.prefix)
   }
@@ -108,7 +109,7 @@ export class NestThrottlerStorage {
   readonly #onError: ((error: unknown) => void) | undefined
 
   constructor(cache: Cache, options: NestThrottlerOptions = {}) {
-    this.#counts = namespaceFor<number>(cache, 'throttler', options, ['onError'])
+    this.#counts = forOriginals(namespaceFor<number>(cache, 'throttler', options, ['onError']))
     this.#onError = checkFunction(options.onError, 'onError')
   }
 

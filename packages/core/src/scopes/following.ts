@@ -37,6 +37,8 @@ const MAX_TAGS = 1000
 class FollowingScopes extends SynchronousScopes implements Scopes {
   checks = 0
   readonly #runtime: ScopeRuntime
+  /** The paths of the namespaces that ignore transactions, by cache. */
+  readonly #outsideTransactions = new WeakMap<object, Set<string>>()
   #storage: Storage | undefined
   /** How many scopes are open. */
   #open = 0
@@ -82,7 +84,12 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   }
 
   transactionOver(namespace: NamespaceName): ScopedTransaction | undefined {
-    return this.transactions === 0 ? undefined : this.current?.transaction?.over(namespace)
+    const transaction = this.transactions === 0 ? undefined : this.current?.transaction?.over(namespace)
+    return transaction && this.#outsideTransactions.get(namespace.shared)?.has(namespace.path) ? undefined : transaction
+  }
+
+  ignoreTransactions({ shared, path }: NamespaceName): void {
+    this.#outsideTransactions.set(shared, (this.#outsideTransactions.get(shared) ?? new Set<string>()).add(path))
   }
 
   defer(namespace: ScopedNamespace, call: DeferredCall, names: readonly string[]): boolean {

@@ -128,6 +128,8 @@ export interface Scopes {
   run<R>(scope: Scope | undefined, call: () => R): R
   /** Returns the caller's transaction, if that transaction covers the namespace. */
   transactionOver?(namespace: NamespaceName): ScopedTransaction | undefined
+  /** Keeps a namespace out of all transactions, because its values do not come from the database. */
+  ignoreTransactions?(namespace: NamespaceName): void
   /** Hands an invalidation of a local cache to the caller's transaction. Returns `false` if the caller is in none. */
   defer?(namespace: ScopedNamespace, call: DeferredCall, names: readonly string[]): boolean
   /** Returns the options for a `getOrSet` in the caller's scope. In a transaction or a check it reads, shares and stores nothing. */

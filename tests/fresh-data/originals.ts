@@ -1,0 +1,49 @@
+/** Sessions and rate limits within `aroundTransaction`. */
+import { promisify } from 'node:util'
+import { aroundTransaction } from '@mtaio/core'
+import { SessionStore } from '@mtaio/core/express-session'
+import { NestThrottlerStorage, RateLimitStore } from '@mtaio/core/rate-limit'
+import { describe, expect, it } from 'vitest'
+import type { Open } from './fixture.js'
+
+export function testOriginals(open: Open): void {
+  describe.each(['commits', 'rolls back'])('within a transaction that %s', (outcome) => {
+    const openWithTransaction = async () => {
+      const { cache } = await open()
+      const rollback = new Error('rolled back')
+      const inTransaction = (body: () => Promise<unknown>) =>
+        aroundTransaction(cache, () => body().then(() => outcome === 'commits' || Promise.reject(rollback))).catch(
+          (error) => expect(error).toBe(rollback),
+        )
+      return { cache, inTransaction }
+    }
+
+    it('sessions are created, changed and destroyed at once', async () => {
+      const { cache, inTransaction } = await openWithTransaction()
+      const store = new SessionStore(cache)
+      const get = promisify(store.get.bind(store))
+      const set = promisify(store.set.bind(store)) as (id: string, session: object) => Promise<void>
+      for (const id of ['changed', 'destroyed']) await set(id, { cookie: {}, user: 'Ada' })
+      await inTransaction(async () => {
+        await set('created', { cookie: {}, user: 'Grace' })
+        await set('changed', Object.assign(await get('changed'), { cart: 1 }))
+        await promisify(store.destroy.bind(store))('destroyed')
+        expect(await get('destroyed')).toBeNull()
+      })
+      expect([await get('created'), await get('changed')]).toMatchObject([{ user: 'Grace' }, { user: 'Ada', cart: 1 }])
+    })
+
+    it('a rate limit is reset at once, and a blocked client stays blocked', async () => {
+      const { cache, inTransaction } = await openWithTransaction()
+      const [limits, throttler] = [new RateLimitStore(cache), new NestThrottlerStorage(cache)]
+      const request = () => throttler.increment('client', 60_000, 1, 600_000, 'default')
+      await Promise.all([limits.increment('client'), request()])
+      await inTransaction(async () => {
+        await limits.resetKey('client')
+        await limits.increment('client')
+        await request()
+      })
+      expect([await limits.get('client'), await request()]).toMatchObject([{ totalHits: 1 }, { isBlocked: true }])
+    })
+  })
+}
