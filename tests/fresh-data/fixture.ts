@@ -1,6 +1,6 @@
 /** What the cases of this folder need of a kind of cache, and the helpers that they share. */
 import type { Cache, CacheError, LoadingOptions, LoadMany } from '@mtaio/core'
-import { vi } from 'vitest'
+import { onTestFinished, vi } from 'vitest'
 
 export interface Options {
   inheritTags?: boolean
@@ -46,6 +46,16 @@ export function errorsOf(cache: Cache): CacheError[] {
   const errors: CacheError[] = []
   cache.on('error', (error) => errors.push(error as CacheError))
   return errors
+}
+
+/** Collects the matching process warnings until the test ends. */
+export function warningsOf(pattern: RegExp): string[] {
+  const warnings: string[] = []
+  const spy = vi.spyOn(process, 'emitWarning').mockImplementation((text) => {
+    if (pattern.test(`${text}`)) warnings.push(`${text}`)
+  })
+  onTestFinished(() => spy.mockRestore())
+  return warnings
 }
 
 /** A query as ORMs build them: it begins when it is awaited. */

@@ -6,7 +6,7 @@ import { createCache } from '@mtaio/distributed'
 import { Registry } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { outlived, testEndedTransactions } from './ended-transactions.js'
-import { type Clients, errorsOf, type Open, tagsOf, turn } from './fixture.js'
+import { type Clients, errorsOf, type Open, tagsOf, turn, warningsOf } from './fixture.js'
 import { testOriginals } from './originals.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
@@ -50,6 +50,20 @@ describe('TTLCache', () => {
     clock.advance(1000)
     await late!()
     expect([await cache.has('early'), await cache.has('late')]).toEqual([false, true])
+  })
+
+  it('lets 10,000 checks wait with a share of 1, begins 100 per second, and warns of the next hit', async () => {
+    const clock = new ManualClock()
+    const cache = new TTLCache({ clock, maxSize: 20_000 })
+    const warnings = warningsOf(/verifyHits/)
+    onTestFinished(verifyHits(cache, { share: 1 }))
+    let loads = 0
+    for (let key = 0; key <= 10_100; key++) {
+      cache.sync.set(`${key}`, 1)
+      cache.sync.getOrSet(`${key}`, () => Math.sign(++loads))
+    }
+    for (let ms = 0; ms < 1500; ms += 100) await timeOf(clock).pass(100)
+    expect([loads, warnings]).toEqual([200, [expect.stringContaining("the hit of '10100'")]])
   })
 
   it('stores more than 1,000 tags that a call names itself', async () => {

@@ -1,8 +1,8 @@
 /** `verifyHits`. */
-import { aroundTransaction, type Cache, type Mismatch, verifyHits } from '@mtaio/core'
+import { aroundTransaction, type Mismatch, verifyHits } from '@mtaio/core'
 import { withCache } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
-import { errorsOf, gate, type Open, type Options } from './fixture.js'
+import { errorsOf, gate, type Open, type Options, until, warningsOf } from './fixture.js'
 
 export function testVerification(open: Open): void {
   const verified = async (options?: Options) => {
@@ -137,18 +137,41 @@ export function testVerification(open: Open): void {
       expect([errors, cache.getStats().loadFailures]).toEqual([[thrown], 0])
     })
 
-    it('checks at most 100 hits at a time, and none after its end', async () => {
-      const { cache, stop, mismatches } = await verified()
-      const keys = Array.from({ length: 150 }, (_, n) => `key ${n}`)
+    const keys = Array.from({ length: 150 }, (_, n) => `key ${n}`)
+
+    it('with a share of 1 checks all of 150 hits, 100 at a time, and none after its end', async () => {
+      const { cache, finish, stop, mismatches } = await verified()
+      await cache.setMany(keys.map((key) => [key, 'old']))
+      const held = gate()
+      const load = vi.fn(({ key }: { key: string }) => held.wait().then(() => (key === 'key 149' ? 'new' : 'old')))
+      for (const key of keys) await cache.getOrSet(key, load)
+      const found = mismatches()
+      await finish(until(() => expect(load).toHaveBeenCalledTimes(100)))
+      held.open()
+      expect(await found).toMatchObject([{ key: 'key 149' }])
+      stop()
+      await cache.getOrSet('key 0', load)
+      await mismatches()
+      expect(load).toHaveBeenCalledTimes(151)
+    })
+
+    it('with a smaller share skips the hits beyond 100 at a time', async () => {
+      const { cache, finish } = await open()
+      const stop = verifyHits(cache, { share: 1 - 1e-12 })
       await cache.setMany(keys.map((key) => [key, 1]))
       const load = vi.fn((missing: readonly string[]) => missing.map((key) => [key, 1] as const))
-      const read = (from: Cache) => from.getOrSetMany(keys, load)
-      await read(cache)
-      await mismatches()
-      stop()
-      await read(cache)
-      await mismatches()
+      await cache.getOrSetMany(keys, load)
+      await finish(stop.flush())
       expect(load.mock.calls.flatMap(([missing]) => missing)).toHaveLength(100)
+    })
+
+    it('with a share of 1 warns once of hits that it could not check', async () => {
+      const { cache, mismatches } = await verified()
+      const warnings = warningsOf(/verifyHits/)
+      await cache.setMany({ a: 1, b: 1 })
+      for (const key of ['a', 'b']) await cache.getOrSet(key, () => Promise.reject(new Error('released')))
+      await mismatches()
+      expect(warnings).toEqual([expect.stringMatching(/could not check .* failed with 'released'/)])
     })
   })
 }

@@ -5,10 +5,11 @@
  * fields differ in every load. So an entry that differs is looked at again after a pause. It is reported only if it is still
  * there, and only for the fields in which two loads agree with each other and not with the entry.
  */
+import { CacheClosedError } from '@mtaio/exceptions'
+import { emitWarning } from '#runtime'
 import type { Cache, Load, SyncCache } from '../cache.js'
 import { checkFunction, checkOptions, numberOf, type OptionChecks, quoted, valid, warn } from '../checks.js'
 import { setWaitingTimer, systemClock } from '../clock.js'
-import { FOREVER } from '../duration.js'
 import type { CheckedLoading } from '../loading/options.js'
 import { isNotFound, matchesFingerprint } from '../loading/rules.js'
 import { Run } from '../loading/run.js'
@@ -17,6 +18,7 @@ import { probeOf } from '../local/inside.js'
 import type { LocalEntries } from '../local/local-entries.js'
 import { parseStored } from '../schema.js'
 import { type CheckScope, scopes } from '../scope.js'
+import { CheckQueue } from './check-queue.js'
 import { differences, overlap } from './differences.js'
 import { isWithin, namespaceOf } from './namespaces.js'
 
@@ -40,12 +42,12 @@ export interface VerifyHitsOptions {
 /** Ends the verification, with the checks under way. */
 export interface StopVerifying {
   (): void
-  /** Resolves when the checks under way have ended: for the end of a test. */
+  /** Resolves when the checks under way have ended, and those that wait for their turn: for the end of a test. */
   flush(): Promise<void>
 }
 
-/** At most so many checks begin in a second, and so many are under way. */
-const MAX_CHECKS = 100
+/** With `share: 1`, up to 10,000 checks wait for their turn. Each holds its loader, and with it a request. */
+const MAX_WAITING_CHECKS = 10_000
 /** The time that a write has between its commit and its invalidation, ms. With it a prototype had no false alarm in 632 checks. */
 const PAUSE = 300
 /** A load without a `timeout` is given up after this time, ms. */
@@ -81,7 +83,8 @@ interface Check {
 /**
  * Loads a share of the hits of `getOrSet` and `withCache` again in the background, in the cache and its namespaces, and reports
  * the entries that are stale. It never delays or fails a caller, and repairs nothing. At most 100 checks begin per second, each
- * with one or two loads. `getStats().mismatches` counts the reports.
+ * with one or two loads. With `share: 1` further checks wait for their turn, and a process warning tells of a hit that could not
+ * be checked. `getStats().mismatches` counts the reports.
  *
  * @returns the function that ends it
  * @throws CacheConfigError that names an invalid option
@@ -112,35 +115,48 @@ class Verifier {
   isStopped = false
   /** The checks under way, by namespace and key. Of two checks of one key this has the later, which waits for the other. */
   readonly #checks = new Map<string, Check>()
-  #second = { began: -FOREVER, checks: 0 }
+  readonly #queue: CheckQueue
+  #hasWarnedOfSkip = false
 
   constructor(
     private readonly root: CacheNamespace<unknown>,
     private readonly options: typeof DEFAULTS,
-  ) {}
+  ) {
+    this.#queue = new CheckQueue(root.clock)
+  }
 
   sample<T>(hit: Hit<T>): void {
     const { namespace, key } = hit
     if (Math.random() >= this.options.share || !isWithin(namespace, this.root)) return
     const id = `${namespace.path}:${key}`
-    const now = namespace.clock.now()
-    if (now - this.#second.began >= 1000) this.#second = { began: now, checks: 0 }
     const earlier = this.#checks.get(id)
-    if (earlier?.hasBegun === false || Math.max(this.#checks.size, this.#second.checks) >= MAX_CHECKS) return
-    this.#second.checks++
+    if (earlier?.hasBegun === false) return
+    const mayWait = this.options.share === 1 && this.#queue.length < MAX_WAITING_CHECKS
+    if (!mayWait && !this.#queue.hasRoom) return this.#skip(hit, `${MAX_WAITING_CHECKS} checks were waiting`)
     probe(namespace).counts.mismatches ??= 0
     const check: Check = { hasBegun: false }
-    check.ended = this.#check(hit, check, earlier).finally(() => {
-      if (this.#checks.get(id) === check) this.#checks.delete(id)
-    })
+    check.ended = this.#queue
+      .run(() => this.#check(hit, check, earlier))
+      .finally(() => {
+        if (this.#checks.get(id) === check) this.#checks.delete(id)
+      })
     this.#checks.set(id, check)
   }
 
   async flush(): Promise<void> {
     // The timers of checks keep no process alive.
     const cancel = setWaitingTimer(systemClock, () => undefined, 2 * (2 * LOAD_TIMEOUT + PAUSE))
-    await Promise.all(Array.from(this.#checks.values(), ({ ended }) => ended))
+    await this.#queue.drain(Promise.all(Array.from(this.#checks.values(), ({ ended }) => ended)))
     cancel()
+  }
+
+  /** A test that uses `share: 1` takes silence to mean that every hit was right. */
+  #skip<T>({ key }: Hit<T>, reason: string): undefined {
+    if (this.options.share < 1 || this.isStopped || this.#hasWarnedOfSkip) return
+    this.#hasWarnedOfSkip = true
+    emitWarning(
+      `verifyHits could not check the hit of ${quoted(key)}, because ${reason}. Further skipped hits are not shown`,
+    )
   }
 
   async #check<T>(hit: Hit<T>, check: Check, earlier: Check | undefined): Promise<boolean> {
@@ -148,8 +164,14 @@ class Verifier {
     // Even a synchronous load must not run in the caller's turn.
     await pause(hit, 0)
     check.hasBegun = true
-    // A source or a store that fails proves nothing, and the application's own calls report that.
-    const mismatch = await this.#findMismatch(hit).catch(() => undefined)
+    // A source or a store that fails proves nothing about the entry.
+    const mismatch = await this.#findMismatch(hit).catch((error: unknown) => {
+      if (error instanceof CacheClosedError) return undefined
+      return this.#skip(
+        hit,
+        `its loader or the cache failed with ${quoted((error as Partial<Error> | undefined)?.message ?? error)}`,
+      )
+    })
     if (!mismatch || this.isStopped) return false
     const { counts } = probe(hit.namespace)
     counts.mismatches = (counts.mismatches ?? 0) + 1
