@@ -6,7 +6,7 @@ import { createCache } from '@mtaio/distributed'
 import { Registry } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { outlived, testEndedTransactions } from './ended-transactions.js'
-import { type Clients, errorsOf, type Open, tagsOf, turn, warningsOf } from './fixture.js'
+import { type Clients, errorsOf, gate, type Open, tagsOf, turn, warningsOf } from './fixture.js'
 import { testOriginals } from './originals.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
@@ -64,6 +64,22 @@ describe('TTLCache', () => {
     }
     for (let ms = 0; ms < 1500; ms += 100) await timeOf(clock).pass(100)
     expect([loads, warnings]).toEqual([200, [expect.stringContaining("the hit of '10100'")]])
+  })
+
+  it('warns once of a load that has waited for five seconds inside a transaction', async () => {
+    const clock = new ManualClock()
+    const cache = new TTLCache({ clock })
+    const warnings = warningsOf(/deadlock/)
+    const held = gate()
+    await aroundTransaction(cache, () => cache.getOrSet('quick', () => 1))
+    const load = (key: string) => cache.getOrSet(key, () => held.wait().then(() => 1))
+    const loads = [load('outside'), ...['a', 'b'].map((key) => aroundTransaction(cache, () => load(key)))]
+    clock.advance(4999)
+    expect(warnings).toEqual([])
+    clock.advance(1)
+    expect(warnings).toEqual([expect.stringMatching(/^loading 'a' .* the transaction's connection$/)])
+    held.open()
+    await Promise.all(loads)
   })
 
   it('stores more than 1,000 tags that a call names itself', async () => {

@@ -2,7 +2,7 @@
 import type { Cache, LoadContext } from '@mtaio/core'
 import { cachePut, withCache } from '@mtaio/decorators'
 import { describe, expect, it } from 'vitest'
-import { errorsOf, gate, lazy, type Open, tagsOf, turn, until } from './fixture.js'
+import { errorsOf, gate, lazy, type Open, tagsOf, turn, until, warningsOf } from './fixture.js'
 
 const names = (prefix: string, count: number): string[] => Array.from({ length: count }, (_, n) => `${prefix}${n}`)
 
@@ -207,6 +207,19 @@ export function testParts(open: Open): void {
       await shop().getOrSet('page', () => shop().getOrSet('user', () => 1, user))
       await shop().getOrSet('foreign', () => cache.getOrSet('user', () => 1, user))
       expect([await tagsOf(shop(), 'page'), await tagsOf(shop(), 'foreign')]).toEqual([['u'], []])
+    })
+
+    it('no other namespace, and warns once for each pair of namespaces', async () => {
+      const { cache } = await open({ inheritTags: true })
+      const warnings = warningsOf(/cannot inherit/)
+      const part = (name: string) => cache.namespace(name).getOrSet('k', () => 1, user)
+      for (const key of ['one', 'two']) {
+        await cache.namespace('pages').getOrSet(key, async () => (await part('users')) + (await part('posts')))
+      }
+      expect(warnings).toEqual([
+        expect.stringContaining("in the namespace 'pages' uses a tagged entry of the namespace 'users'"),
+        expect.stringContaining("in the namespace 'pages' uses a tagged entry of the namespace 'posts'"),
+      ])
     })
 
     it('no background refresh, and no call that ends after it', async () => {

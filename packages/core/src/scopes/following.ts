@@ -33,6 +33,10 @@ export interface ScopeRuntime {
 
 /** Redis takes 1,000 tags per entry. Inherited tags have that limit in every cache, so that a page behaves the same in all. */
 const MAX_TAGS = 1000
+/** A load inside a transaction that takes this long may be in a deadlock of the connection pool, ms. */
+const SLOW_LOAD = 5000
+/** With a namespace per tenant there is a pair for each tenant, and 100 warnings say enough. */
+const MAX_WARNED_PAIRS = 100
 
 class FollowingScopes extends SynchronousScopes implements Scopes {
   checks = 0
@@ -45,7 +49,10 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   /** How many stale values were served to callers that seemed to be in no load. */
   #untraced = 0
   #privateCalls = 0
-  #hasWarned = false
+  /** The pairs of paths for which a warning has said that tags cannot pass, by the cache of the outer load. */
+  readonly #warnedPairs = new WeakMap<object, Set<string>>()
+  /** The caches for which a warning has named a slow load in a transaction. */
+  readonly #warnedOfSlowLoad = new WeakSet<object>()
 
   constructor(runtime: ScopeRuntime) {
     super()
@@ -70,13 +77,18 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
 
   open(run?: ScopedRun): void {
     this.#open++
-    if (run && !this.#storage) run.parts.untracedBefore = this.#untraced
+    if (!run) return
+    if (!this.#storage) run.parts.untracedBefore = this.#untraced
+    if (this.transactions > 0 && !run.isBackground && this.current?.transaction?.innermostOpen) {
+      run.cancelWarning = run.target.clock.setTimer(() => this.#warnOfSlowLoad(run), SLOW_LOAD)
+    }
   }
 
   close(run?: ScopedRun): void {
     // The next `run` enables the storage again.
     if (--this.#open === 0 && this.#runtime.isCostly) this.#storage?.disable()
     if (!run) return
+    run.cancelWarning?.()
     const { parts } = run
     run.addTags(parts.tags)
     // The process began to follow scopes during this load. Any stale value since then may have gone to the load, unnoticed.
@@ -124,11 +136,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     if (from.shared === target.shared && from.path === target.path) {
       parts.tags ??= new Set()
       for (const tag of tags) parts.tags.add(tag)
-    } else if (!this.#hasWarned) {
-      this.#hasWarned = true
-      const text = `loading '${key}' uses a tagged entry of another cache or namespace, whose tags it cannot inherit`
-      this.#runtime.emitWarning(`${text}: keep a page and its parts in one namespace`)
-    }
+    } else this.#warnOfForeignPart(key, target, from)
   }
 
   hasTooManyTags({ target, key, tags = [], parts }: ScopedRun): boolean {
@@ -137,6 +145,29 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     target.reportError(new CacheValueError(`${text}. Give the parts fewer tags, such as one per table`, { key }))
     return true
   }
+
+  #warnOfForeignPart(key: string, page: NamespaceName, part: NamespaceName): void {
+    const source = part.shared === page.shared ? nameOf(part) : 'another cache'
+    const warned = this.#warnedPairs.get(page.shared) ?? new Set<string>()
+    const pair = `${page.path}:${part.path}:${source}`
+    if (warned.has(pair) || warned.size >= MAX_WARNED_PAIRS) return
+    this.#warnedPairs.set(page.shared, warned.add(pair))
+    const text = `loading '${key}' in ${nameOf(page)} uses a tagged entry of ${source}, whose tags it cannot inherit`
+    this.#runtime.emitWarning(`${text}: keep a page and its parts in one namespace`)
+  }
+
+  #warnOfSlowLoad({ target, key }: ScopedRun): void {
+    if (this.#warnedOfSlowLoad.has(target.shared)) return
+    this.#warnedOfSlowLoad.add(target.shared)
+    this.#runtime.emitWarning(
+      `loading '${key}' inside aroundTransaction has taken ${SLOW_LOAD / 1000} seconds. This is a deadlock if the loader waits ` +
+        "for a connection of a pool whose connections are all held by transactions: let it use the transaction's connection",
+    )
+  }
+}
+
+function nameOf({ path }: NamespaceName): string {
+  return path === '' ? 'the root namespace' : `the namespace '${path}'`
 }
 
 /** Returns the scopes of the process. The ESM and the CommonJS build share one object, because a process may load both. */

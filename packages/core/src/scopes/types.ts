@@ -1,5 +1,5 @@
 /** The types of scopes. A scope tells a cache call which load, database transaction and `verifyHits` check it is made in. */
-import type { Clock } from '../clock.js'
+import type { CancelTimer, Clock } from '../clock.js'
 import type { MaybePromise } from '../maybe-promise.js'
 
 /** Identifies a namespace among those of all caches in the process. */
@@ -38,6 +38,10 @@ export interface ScopedRun {
   readonly tags: readonly string[] | undefined
   /** Whether `cache.sync` has started the load. */
   readonly isSync: boolean
+  /** Whether no caller waits for the load. */
+  readonly isBackground: boolean
+  /** Cancels the warning about a slow load inside a transaction. */
+  cancelWarning?: CancelTimer
   /** The load that has started this load and waits for its value. */
   readonly outer: LoadScope | undefined
   /** The keys that the same call of `loadMany` loads. The loads of these keys share one `parts` object. */
