@@ -130,6 +130,21 @@ describe.runIf(requireRedis()).each(Object.entries(REFUSING))('%s', (_, start) =
   })
 })
 
+it.runIf(requireRedis())('a full one of two independent servers gets no keys, and loses its older values', async () => {
+  const [full, free] = [await startRedisServer(), await startRedisServer()]
+  const cache = openCache([full, free], PATIENT)
+  await cache.with({ consistency: 'all' }).set('outdated', 'old')
+  await fillMemory(full)
+  for (const key of numbered(20)) {
+    await cache.set(key, LONG)
+    await cache.increment(`n${key}`)
+  }
+  await cache.set('outdated', LONG)
+  await cache.with({ consistency: 'all' }).getMany([...numbered(20), 'outdated'])
+  expect(await keysOn(full, 'mtaio:[a-z]*')).toEqual([])
+  expect(await openCache([full, free], PATIENT).get('outdated')).toBe(LONG)
+})
+
 describe.runIf(requireRedis())('a server that stalls', () => {
   it('keeps the sessions whose save has timed out, and loses the copies', async () => {
     const server = await startRedisServer()

@@ -9,6 +9,7 @@ import { CacheConfigError } from '@mtaio/exceptions'
 
 export * from '@mtaio/exceptions'
 export { MAX_STALENESS } from './store/cache-store.js'
+export { markRefused } from './store/outcome.js'
 
 function unavailable(): CacheConfigError {
   const text =

@@ -77,3 +77,4 @@ export {
   type StoreNamespace,
 } from './store/cache-store.js'
 export type { EntryState, InvalidatedBy, KeyReport, ReplicaReport, ReportOptions } from './store/key-report.js'
+export { markRefused } from './store/outcome.js'

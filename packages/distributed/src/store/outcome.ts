@@ -20,7 +20,7 @@ export function markRefused<E extends Error>(error: E): E {
   return Object.defineProperty(error, REFUSED, { value: true })
 }
 
-/** A connection error without a mark counts as unknown, as do all those of a store that a user has written. */
+/** A connection error without a mark counts as unknown, so a store that marks nothing is safe. */
 export function outcomeOf(error: unknown): FailedOutcome {
   if (!(error instanceof CacheError) || REFUSED in error) return 'refused'
   if (error.code === 'UNKNOWN_OUTCOME') return 'unknown'

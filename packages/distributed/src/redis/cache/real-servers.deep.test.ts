@@ -692,7 +692,7 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       await expect(cache.with({ signal: controller.signal }).getOrSet('k', load)).rejects.toBe('left')
     })
 
-    it('is not waited for by loads, nor by any call once it has been away for longer than one takes', async () => {
+    it('is not waited for by loads, nor by any call once it has been away for longer than its timeout', async () => {
       const other = await startRedisServer()
       const [cache, late] = [open(other.port, { operationTimeout: '1h' }), open(other.port, { operationTimeout: '1h' })]
       await cache.set('k', 'cached')
@@ -701,8 +701,18 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
       expect(await cache.getOrSet('k', () => 'source')).toBe('source')
       expect(await late.getOrSet('k', () => 'source')).toBe('source')
       const impatient = open(await freePort(), { operationTimeout: 0.5 })
-      await expect(impatient.with({ timeout: '1h' }).get('k')).rejects.toMatchObject({ code: 'ECONNREFUSED' })
-      await expect(impatient.with({ timeout: '1h' }).set('k', 1)).rejects.toMatchObject({ code: 'ECONNREFUSED' })
+      await expect(impatient.get('k')).rejects.toThrow()
+      await expect(impatient.set('k', 1)).rejects.toThrow()
+      const ends: string[] = []
+      await Promise.all([
+        impatient
+          .with({ timeout: 3 })
+          .get('k')
+          .catch(() => ends.push('long timeout')),
+        sleep(100).then(() => ends.push('pause')),
+        impatient.get('k').catch(({ code }) => ends.push(code)),
+      ])
+      expect(ends).toEqual(['ECONNREFUSED', 'pause', 'long timeout'])
     })
 
     it('is found again by a caller that tries without a pause', async () => {

@@ -14,7 +14,7 @@ import { compareCopies } from './read.js'
 import { copyOf } from './read-repair.js'
 import type { ReplicaSet } from './replica-set.js'
 import { firstAnswer } from './retry.js'
-import { queueMissed } from './write.js'
+import { newsAfter, queueMissed } from './write.js'
 
 interface Caller {
   readonly request: IncrementRequest
@@ -113,8 +113,8 @@ export class Counters {
     const { version, payload, expiresAt } = record
     replicas.time.observe(version)
     const copyTo = async (replica: Replica): Promise<void> => {
-      const isMissed = !replica.isUp || (await replica.store(() => copyOf(replicas, request, record))) !== undefined
-      if (isMissed) queueMissed(replicas, replica, request, version, [], false)
+      const error = replica.isUp ? await replica.store(() => copyOf(replicas, request, record)) : replica.failure
+      if (error !== undefined) queueMissed(replicas, replica, request, version, [], newsAfter(error))
     }
     for (const replica of replicas.routing.routeOf(request.name).owners) if (replica !== from) void copyTo(replica)
     return { value: new DataView(payload.buffer, payload.byteOffset).getFloat64(0), expiresAt }

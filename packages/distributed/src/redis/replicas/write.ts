@@ -25,6 +25,7 @@ import {
 import type { Call } from '../server/call.js'
 import type { Write, WriteOutcome } from '../server/format.js'
 import { preferUp, type Replica, type WriteHandler } from '../server/replica.js'
+import { lacksRoom } from '../transport/errors.js'
 import { tooFew } from './failures.js'
 import { compareCopies } from './read.js'
 import { deletionOf, gapOf, removalOf } from './removal.js'
@@ -150,7 +151,7 @@ class QuorumWrite implements WriteHandler {
     this.#mayHaveRun ||= mayHaveRun
     // The replica may have stored the record all the same.
     if (this.#state === 'replaced') return this.#takeBack(replica)
-    if (this.#state === 'settled') return this.#queueFor(replica)
+    if (this.#state === 'settled') return this.#queueFor(replica, error)
     this.#errors = new Map(this.#errors).set(replica.id, error)
     this.#sendNext()
     this.#checkExhausted()
@@ -286,21 +287,23 @@ class QuorumWrite implements WriteHandler {
   }
 
   /** Tells an owner of the key that it has missed this write. */
-  #queueFor(replica: Replica): void {
+  #queueFor(replica: Replica, error = this.#errors.get(replica.id)): void {
     if (!this.#owners.includes(replica) || this.#stored.includes(replica)) return
     const { replicas, request, version } = this
     if (request.isForAllServers) return request.queue?.(replica, version)
     const { key, envelope, expected } = this.write
     const fallbacks = this.#targets.filter((each) => !this.#owners.includes(each))
-    queueMissed(
-      replicas,
-      replica,
-      { space: request.space, name: request.name, key },
-      version,
-      fallbacks,
-      isTombstone(envelope) && !expected,
-    )
+    const news = isTombstone(envelope) && !expected ? 'deletion' : newsAfter(error)
+    queueMissed(replicas, replica, { space: request.space, name: request.name, key }, version, fallbacks, news)
   }
+}
+
+/** How a replica learns of a write that it has missed: by a tombstone, by a gap, or by losing its older record. */
+type News = 'deletion' | 'gap' | 'removal'
+
+/** Returns the news of a value that a replica has not stored. A full server would grow by a gap for each value that it refuses. */
+export function newsAfter(error: CacheError | undefined): News {
+  return error !== undefined && lacksRoom(error) ? 'removal' : 'gap'
 }
 
 /**
@@ -315,7 +318,7 @@ export function queueMissed(
   { space, name, key }: { readonly space: KeySpace; readonly name: string; readonly key: string },
   version: Version,
   fallbacks: readonly Replica[],
-  isDeletion: boolean,
+  news: News,
 ): void {
   const onArrived = (): void => {
     if (!replica.hasCopies) return
@@ -330,10 +333,11 @@ export function queueMissed(
       () => undefined,
     )
   }
-  replica.queue(
-    () => (isDeletion ? deletionOf(replicas, key, version) : gapOf(replicas, key, predecessorOf(version))),
-    onArrived,
-  )
+  const make = (): Write => {
+    if (news === 'deletion') return deletionOf(replicas, key, version)
+    return (news === 'gap' ? gapOf : removalOf)(replicas, key, predecessorOf(version))
+  }
+  replica.queue(make, onArrived)
 }
 
 export function compareInBackground(replicas: ReplicaSet, space: KeySpace, name: string): void {

@@ -94,7 +94,9 @@ const WRITES: Batching<PendingWrite> = {
   areAlike: ({ write: a }, { write: b }) =>
     a.envelope[0] === b.envelope[0] &&
     a.envelope.length >= LARGE_RECORD === b.envelope.length >= LARGE_RECORD &&
-    a.action > Action.expire === b.action > Action.expire,
+    a.action > Action.expire === b.action > Action.expire &&
+    // After a script's first DEL, a full server would let all its values in.
+    (a.action === Action.remove) === (b.action === Action.remove),
   bytesOf: ({ write }) => write.envelope.length,
   markersOf: ({ write }) => write.markers.tags.length + write.markers.watched.length,
 }

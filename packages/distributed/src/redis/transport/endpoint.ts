@@ -39,6 +39,8 @@ const REPLACED = new Set(['READONLY', 'MASTERDOWN', 'LOADING', 'CLUSTERDOWN'])
 const RENEW_AFTER = 250
 /** Bytes per ms. A server is silent while it receives a large command, also over a slow line. */
 const SLOW_LINE = 2000
+/** How long a connection is silent at least before it is replaced, ms. A call with a very short timeout must not cost the others theirs. */
+const MIN_SILENCE = 50
 /** How long a connection is silent at least before a command in the background is sent over another one, ms. */
 const MIN_BACKGROUND_SILENCE = 500
 /** When a replaced connection is closed, ms after the last deadline of its commands. */
@@ -142,7 +144,7 @@ export class Endpoint implements Server {
     }
     const { isOpen, openedAt, receivedAt, waitingSince } = connection
     // What runs in the background may have little time, and is no reason to doubt a connection that others use.
-    const maxSilence = Math.max(quarter, 3 * this.latency, options.background ? MIN_BACKGROUND_SILENCE : 0)
+    const maxSilence = Math.max(quarter, 3 * this.latency, options.background ? MIN_BACKGROUND_SILENCE : MIN_SILENCE)
     const silentUntil = isOpen
       ? Math.max(receivedAt, waitingSince) + maxSilence + bytesToSend / SLOW_LINE
       : openedAt + this.timeToOpen(connection)
