@@ -4,7 +4,7 @@
  * with the class that the method is called on.
  */
 import type { Cache, Duration } from '@mtaio/core'
-import { isPromise, ORIGIN_MARK, quoted, warn } from '@mtaio/core/engine'
+import { isLocal, isPromise, ORIGIN_MARK, quoted, warn } from '@mtaio/core/engine'
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import { argumentKey, ClassNames, type Encoding, encodeList, HiddenStateError } from './argument-key.js'
 import { countVisibleArguments, unwrapped, withoutSignals } from './call.js'
@@ -157,7 +157,7 @@ export class Decorated {
 
   /** Returns the end of the fingerprint. Within one process names are unique, and a `namespace` is meant to be shared. */
   #originIn(cache: Cache, inNamespace: readonly object[]): string {
-    if (this.options.namespace !== undefined || 'sync' in cache) return ''
+    if (this.options.namespace !== undefined || isLocal(cache)) return ''
     const home = inNamespace.find((named) => named !== this.original) ?? unwrapped(this.original)
     let origin = this.#origins.get(home)
     if (origin === undefined) {
@@ -175,7 +175,7 @@ export class Decorated {
 
   /** Warns once, if other processes share the cache. */
   warnOfMinifiedName(cache: Cache, consequence: string): void {
-    if ('sync' in cache) return
+    if (isLocal(cache)) return
     const text = `the keys of ${this.original.name}() have a name that looks minified`
     warn(consequence, `${text}: ${consequence}. Pass \`namespace\`, or have the bundler keep names`)
   }
@@ -211,7 +211,7 @@ export class Decorated {
     }
     // Instances that were made without their constructor, such as entities of an ORM, are first seen here.
     this.declareIn(self)
-    if (this.#owner === undefined && (namespace !== undefined || !('sync' in cache))) {
+    if (this.#owner === undefined && (namespace !== undefined || !isLocal(cache))) {
       throw new CacheConfigError(
         `which class declares ${String(member)}() is not known, as other decorators replace it: put them below`,
       )

@@ -1,16 +1,12 @@
 /** Where adapters keep what they know about invalidations. */
 import type { Cache } from '../cache.js'
+import { isLocal } from '../description.js'
 import { TTLCache } from '../local/ttl-cache.js'
 
 const MAX_LOCAL_RECORDS = 10_000
 
 /** By the `sync` of a local cache, so that all adapters over that cache share their records. */
 const companions = new WeakMap<object, Cache>()
-
-/** Returns whether a cache lives in this process alone, and is lost with it. */
-export function isLocal(cache: Cache): cache is Cache & { sync: object } {
-  return 'sync' in cache
-}
 
 /**
  * Returns a namespace for records that must be shared by all who share `cache`. For a local cache it lies beside that

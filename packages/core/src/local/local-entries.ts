@@ -87,7 +87,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
       // The coarse time decides where the deadline is far ahead of it. Every 4,096th hit takes the exact one, for code that never
       // lets the event loop turn.
       const isFar = !isExact && deadline > this.#coarse[1]! && (hits & 0xfff) !== 0 && !isFake()
-      if (isFar || deadline > this.clock.now()) {
+      if ((isFar || deadline > this.clock.now()) && !(scopes.lag && this.#withheldFor(slot) !== undefined)) {
         counts.hits = hits
         store.policy.onHit(slot)
         const value = store.pairs[2 * slot + 1] as T
@@ -116,7 +116,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
   /** Reads and presents a value. One that the schema refuses, or that has another fingerprint, counts as a miss. */
   use(key: string, schema = this.schema, fingerprint?: string): MaybePromise<T | undefined> {
     // The entry may be gone by the time that a hook or schema has answered.
-    const slot = this.passTags(this.slotOf(key))
+    const slot = this.readSlot(key)
     const isOwn = matchesFingerprint({ fingerprint }, this.store.extraOf(slot)?.fingerprint)
     const count = (isUsable: boolean): T | undefined =>
       isUsable || slot === 0 ? this.read(key, true) : this.#miss(key, 0)
@@ -137,7 +137,13 @@ export class LocalEntries<T> implements LoadTarget<T> {
   /** Returns a live value as it is stored. */
   stored(key: string): T | undefined {
     // Slot 0 is that of absent keys, and holds nothing.
-    return this.store.valueOf(this.passTags(this.slotOf(key)))
+    return this.store.valueOf(this.readSlot(key))
+  }
+
+  /** Returns the slot of an entry that may be served, 0 if there is none. The load that the caller is in gets the entry's tags. */
+  readSlot(key: string): number {
+    const slot = this.slotOf(key)
+    return this.#withheldFor(slot) === undefined ? this.passTags(slot) : 0
   }
 
   /** Gives the tags of an entry that was read to the load that the caller is in. Returns the slot. */
@@ -277,7 +283,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
     const { store } = this
     const slot = this.space.find(key)
     const now = slot && this.clock.now()
-    const age = now - store.deadlines[slot]!
+    const age = Math.max(now - store.deadlines[slot]!, this.#withheldFor(slot) ?? -FOREVER)
     const isKept = store.staleUntil(slot) > now && (age >= 0 || isForced)
     return isKept ? { value: store.valueOf(slot), age, fingerprint: store.extraOf(slot)?.fingerprint } : undefined
   }
@@ -319,6 +325,11 @@ export class LocalEntries<T> implements LoadTarget<T> {
   /** Emits an event, after those of the entries that have left. */
   report<E extends keyof CacheEvents<T>>(event: E, ...args: CacheEvents<T>[E]): void {
     this.shared.settle(() => this.tell(event, ...args))
+  }
+
+  /** For how long an entry has counted as stale because the follower of its database lags, ms. */
+  #withheldFor(slot: number): number | undefined {
+    return scopes.lag?.ageOf(this, this.store.tagsOf(slot))
   }
 
   #hit(key: string, value: T, slot: number): void {

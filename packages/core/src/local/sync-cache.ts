@@ -82,7 +82,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   entryOf(key: string): MaybePromise<CacheEntry<T> | undefined> {
-    const slot = this.passTags(this.slotOf(key))
+    const slot = this.readSlot(key)
     if (slot === 0) return undefined
     const entry = { value: this.store.valueOf(slot), ttl: this.secondsLeft(slot), tags: [...this.store.tagsOf(slot)] }
     const staleFor = this.store.extraOf(slot)?.staleFor
@@ -97,11 +97,11 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   has(key: string): boolean {
-    return this.passTags(this.slotOf(key)) !== 0
+    return this.readSlot(key) !== 0
   }
 
   ttl(key: string): number | undefined {
-    const slot = this.passTags(this.slotOf(key))
+    const slot = this.readSlot(key)
     return slot === 0 ? undefined : this.secondsLeft(slot)
   }
 

@@ -25,6 +25,7 @@ import type {
 } from '../cache.js'
 import { checkFound, isPromise, showAsJson } from '../checks.js'
 import { RenamedCalls } from '../compat/cache-aliases.js'
+import type { CacheDescription } from '../description.js'
 import { valuesOf } from '../loading/batches.js'
 import { DefaultLoading } from '../loading/defaults.js'
 import { type CheckedLoading, optionsInScope } from '../loading/options.js'
@@ -310,6 +311,11 @@ function withRegisteredMembers(): typeof TTLNamespace {
   Object.defineProperty(TTLNamespace.prototype, Symbol.for('@mtaio/namespace'), {
     get(this: TTLNamespace<unknown>): object {
       return this.sync.view
+    },
+  })
+  Object.defineProperty(TTLNamespace.prototype, Symbol.for('@mtaio/description'), {
+    get(this: TTLNamespace<unknown>): CacheDescription {
+      return { isLocal: true, isClosed: this.sync.isClosed || this.sync.shared.isClosed, hasNearCache: false }
     },
   })
   return TTLNamespace

@@ -8,25 +8,26 @@
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { Cache } from '../cache.js'
 import { isRecord, isText } from '../checks.js'
+import { describeCache } from '../description.js'
 import { hashString } from '../key-index.js'
 
 /** All changes that `snapshot` sees have been invalidated. */
 export interface Cursor {
   readonly source: string
   readonly snapshot: string
-  /** Of the catalog, by table. */
+  /** The fingerprint of each table's catalog entries. */
   readonly fingerprints: Readonly<Record<string, string>>
   /** How long before the cursor was stored its poll began, ms. */
   readonly took: number
 }
 
 export interface AgedCursor extends Cursor {
-  /** How long ago it was stored, ms. */
+  /** How long ago the cursor was stored, ms. */
   readonly age: number
 }
 
 interface StoredCursor extends Cursor {
-  /** The follower that has stored it. */
+  /** The id of the follower that has stored the cursor. */
   readonly by: string
 }
 
@@ -37,6 +38,10 @@ export interface CursorStore {
   advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void>
   /** Returns the cursor if another process has stored it. */
   foreign(scope: string): Promise<AgedCursor | undefined>
+  /** Names the cursor of `scope` as the one that covers these tables. */
+  announce(scope: string, tables: readonly string[]): Promise<void>
+  /** Returns for each table the cursor that was announced last, unless that is the cursor of `scope`. */
+  announced(scope: string, tables: readonly string[]): Promise<(AgedCursor | undefined)[]>
   /** Resolves when this process reads nothing that other processes have invalidated. */
   catchUp(): Promise<void>
   close(): Promise<void>
@@ -51,6 +56,12 @@ export class LocalCursorStore implements CursorStore {
   }
 
   async foreign(): Promise<undefined> {}
+
+  async announce(): Promise<void> {}
+
+  async announced(): Promise<[]> {
+    return []
+  }
 
   async catchUp(): Promise<void> {}
 
@@ -81,7 +92,7 @@ export class SharedCursorStore implements CursorStore {
    * A counter that has gone backwards shows this. A transaction would not: it only conflicts with newer records.
    */
   async advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void> {
-    const key = keyOf(scope)
+    const key = keyOf('cursor', scope)
     const count = (): Promise<number> => this.#cursors.increment('steps', 1, { ttl: CURSOR_TTL })
     const store = (cursor: Cursor): Promise<void> =>
       this.#cursors.set(key, JSON.stringify({ ...cursor, by: this.#id }), CURSOR_TTL)
@@ -91,14 +102,29 @@ export class SharedCursorStore implements CursorStore {
   }
 
   async foreign(scope: string): Promise<AgedCursor | undefined> {
-    const cursor = await this.#read(keyOf(scope))
+    const cursor = await this.#read(keyOf('cursor', scope))
     return cursor?.by === this.#id ? undefined : cursor
+  }
+
+  announce(scope: string, tables: readonly string[]): Promise<void> {
+    const key = keyOf('cursor', scope)
+    return this.#cursors.setMany(
+      tables.map((table) => [keyOf('table', table), key] as const),
+      CURSOR_TTL,
+    )
+  }
+
+  announced(scope: string, tables: readonly string[]): Promise<(AgedCursor | undefined)[]> {
+    const cursorOf = async (table: string): Promise<AgedCursor | undefined> => {
+      const key = (await this.#cursors.getEntry(keyOf('table', table)).catch(ignoreUnreadable))?.value
+      return isText(key) && key !== keyOf('cursor', scope) ? this.#read(key) : undefined
+    }
+    return Promise.all(tables.map(cursorOf))
   }
 
   /** `start` resolves when the near cache has heard of all changes that were complete when it was called. */
   async catchUp(): Promise<void> {
-    const { near } = this.#cache.getStats() as { near?: object }
-    if (near === undefined) return
+    if (!describeCache(this.#cache)?.hasNearCache) return
     await this.#cache.start().catch((error: unknown) => {
       // A near cache that the server refuses serves nothing.
       if (Object(error).code !== 'NEAR_REFUSED') throw error
@@ -119,8 +145,8 @@ export class SharedCursorStore implements CursorStore {
 }
 
 /** Scopes that collide only cost loads: a cursor names its source, and has a fingerprint for each table that it covers. */
-function keyOf(scope: string): string {
-  return `cursor:${(hashString(scope, 1) >>> 0).toString(36)}`
+function keyOf(kind: 'cursor' | 'table', scope: string): string {
+  return `${kind}:${(hashString(scope, 1) >>> 0).toString(36)}`
 }
 
 /** The cursor was stored with another codec or encryption key. */

@@ -2,11 +2,14 @@
 import { CacheClosedError, CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
 import type { Cache, Duration } from '../cache.js'
 import { checkKnownOptions, invalid, isRecord, neededFunction, quoted, valid } from '../checks.js'
+import { systemClock } from '../clock.js'
+import { describeCache } from '../description.js'
 import { FOREVER, parseDuration } from '../duration.js'
 import { namespaceOf } from '../freshness/namespaces.js'
 import type { TableState } from './catalog.js'
 import { LocalCursorStore, SharedCursorStore } from './cursor.js'
 import { Invalidator } from './invalidator.js'
+import { LoadLimit } from './load-limit.js'
 import { Poller, type PostgresStats, type Timing } from './poller.js'
 import { type PostgresQuery, Queries } from './queries.js'
 import { type ColumnValue, keyOf } from './spelling.js'
@@ -20,7 +23,7 @@ export interface PostgresOptions<Tables extends PostgresTables = PostgresTables>
   query: PostgresQuery
   /** Time between polls. A change is invalidated about this long after its commit at the latest. @defaultValue '100ms' */
   interval?: Duration | undefined
-  /** When no poll has succeeded for this long, followed entries count as expired. At least three intervals. @defaultValue 5 seconds, or three intervals if that is longer */
+  /** When no poll has succeeded for this long, followed entries count as stale in this process. At least three intervals. @defaultValue 5 seconds, or three intervals if that is longer */
   maxLag?: Duration | undefined
 }
 
@@ -60,6 +63,8 @@ const DEFAULT_MAX_LAG = 5000
 const MIN_LAG_INTERVALS = 3
 /** A short `maxLag` must not keep a busy server from ever answering in time, ms. */
 const MIN_QUERY_TIMEOUT = 5000
+/** A poll that waits for longer than this, or for a fifth of `maxLag`, limits the followed loads, ms. */
+const MAX_POLL_WAIT = 500
 /** Half of the tags that an entry can have. */
 const MAX_VALUES = 500
 
@@ -79,20 +84,22 @@ export async function followPostgres<const Tables extends PostgresTables>(
   options: PostgresOptions<Tables>,
 ): Promise<PostgresFollower<Tables>> {
   const namespace = namespaceOf(cache, 'followPostgres')
-  if (!(Symbol.asyncIterator in cache)) throw new CacheConfigError('followPostgres takes the cache, not its sync')
+  const description = describeCache(cache)
+  if (description === undefined) throw new CacheConfigError('followPostgres takes the cache, not its sync')
   checkKnownOptions(options, ['tables', 'query', 'interval', 'maxLag'], 'followPostgres')
   const tables = checkTables(options.tables)
   const timing = checkTiming(options)
   const timeout = Math.max(timing.maxLag, MIN_QUERY_TIMEOUT)
+  const loadLimit = new LoadLimit(systemClock, Math.min(timing.maxLag / 5, MAX_POLL_WAIT))
   const dependencies = {
     cache,
     namespace,
     tables,
-    queries: new Queries(neededFunction(options.query, 'query'), tables, timeout),
-    cursors: 'sync' in cache ? new LocalCursorStore() : new SharedCursorStore(cache),
+    queries: new Queries(neededFunction(options.query, 'query'), tables, timeout, loadLimit),
+    cursors: description.isLocal ? new LocalCursorStore() : new SharedCursorStore(cache),
   }
   const invalidator = await Invalidator.open(dependencies)
-  const poller = new Poller(invalidator, dependencies, timing)
+  const poller = new Poller(invalidator, dependencies, timing, loadLimit)
   await poller.start()
 
   const checkOpen = (): void => {

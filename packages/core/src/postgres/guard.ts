@@ -1,22 +1,36 @@
 /**
- * Knows which follower invalidates which tags in which namespace, for all caches of the process. Caches ask it through `scopes.tagGuard`,
- * so that no entry is stored under a tag that nobody invalidates.
+ * Knows which follower invalidates which tags in which namespace, for all caches of the process. Caches ask it through `scopes.tagGuard`
+ * and `scopes.lag`, so that no entry is stored under a tag that nobody invalidates, or served while its follower lags.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
+import type { Load } from '../cache.js'
 import { quoted } from '../checks.js'
-import { type NamespaceName, scopes, type TagGuard } from '../scope.js'
+import type { LoadRequest } from '../loading/run.js'
+import type { LoadTarget } from '../loading/target.js'
+import { type Lag, type NamespaceName, type ScopedNamespace, scopes, type TagGuard } from '../scope.js'
+import { LimitedLoads } from './limited-loads.js'
+import type { LoadLimit } from './load-limit.js'
 import { tableTag, tableTagIn } from './tags.js'
 
 /** A follower, as far as the guard needs it. */
 export interface Guarded {
-  /** Whether it hears of each change of the table at present. */
-  isCurrent(table: string): boolean
-  /** Expires the followed entries if they may be out of date. */
+  readonly loadLimit: LoadLimit
+  /** Whether the triggers of the table record each of its changes. */
+  isRecorded(table: string): boolean
+  /** Compares the lag with `maxLag` now, without waiting for the follower's timer. */
   checkLag(): void
+  /** By how many ms the lag exceeds `maxLag`. */
+  excessLag(): number
 }
 
-interface Registration {
-  readonly path: string
+/** What a follower can tell the guard. */
+export interface GuardHandle {
+  /** While a follower lags, the entries of its tables count as stale in this process. */
+  setLagging(isLagging: boolean): void
+  unregister(): void
+}
+
+interface Registration extends NamespaceName {
   /** Names of tables by their tags. */
   readonly tables: ReadonlyMap<string, string>
   readonly follower: Guarded
@@ -28,24 +42,63 @@ interface FollowedCache {
   readonly everFollowed: Map<string, Set<string>>
 }
 
-class FollowedTags implements TagGuard {
+class FollowedTags implements TagGuard, Lag {
   readonly #caches = new WeakMap<object, FollowedCache>()
   /** The tags of all tables that any cache follows. The application's own tags may look alike, and are not judged. */
   readonly #tableTags = new Set<string>()
+  readonly #lagging = new Set<Registration>()
+  readonly #limitedLoads = new LimitedLoads()
 
-  register({ shared, path }: NamespaceName, names: readonly string[], follower: Guarded): () => void {
+  register({ shared, path }: NamespaceName, names: readonly string[], follower: Guarded): GuardHandle {
     const cache = this.#caches.get(shared) ?? { registrations: new Set(), everFollowed: new Map() }
     this.#caches.set(shared, cache)
     const tables = new Map(names.map((name) => [tableTag(name), name]))
     for (const tag of tables.keys()) this.#tableTags.add(tag)
     cache.everFollowed.set(path, new Set([...(cache.everFollowed.get(path) ?? []), ...tables.keys()]))
-    const registration = { path, tables, follower }
+    const registration = { shared, path, tables, follower }
     cache.registrations.add(registration)
-    return () => cache.registrations.delete(registration)
+    const setLagging = (isLagging: boolean): void => {
+      if (isLagging && cache.registrations.has(registration)) this.#lagging.add(registration)
+      else this.#lagging.delete(registration)
+      scopes.lag = this.#lagging.size > 0 ? this : undefined
+    }
+    const unregister = (): void => {
+      cache.registrations.delete(registration)
+      setLagging(false)
+    }
+    return { setLagging, unregister }
   }
 
   beforeLookup({ shared }: NamespaceName): void {
     for (const { follower } of this.#caches.get(shared)?.registrations ?? []) follower.checkLag()
+  }
+
+  ageOf(namespace: NamespaceName | undefined, tags: readonly string[] | undefined): number | undefined {
+    let age: number | undefined
+    for (const each of this.#lagging) {
+      const isThere = namespace === undefined || (each.shared === namespace.shared && each.path === namespace.path)
+      if (isThere && concerns(each, tags)) age = Math.max(age ?? 0, each.follower.excessLag())
+    }
+    return age
+  }
+
+  limit<L>(namespace: ScopedNamespace, loadRequest: object, load: L): L {
+    const request = loadRequest as LoadRequest<unknown, unknown>
+    const { key, options, found } = request
+    const page = scopes.load
+    if (page) this.#limitedLoads.release(page)
+    // A forced load is a change, or runs in a database transaction, whose connection the other loads may be waiting for.
+    if (options.force) return load
+    for (const each of this.#caches.get(namespace.shared)?.registrations ?? []) {
+      const { loadLimit } = each.follower
+      if (each.path !== namespace.path || !loadLimit.isActive()) continue
+      // A page or a load that calls `setTags` has its tags only on the entry that it replaces.
+      const replacedTags = (namespace as LoadTarget<unknown, unknown>).replacedTags?.(key, found)
+      if (concerns(each, options.tags) || concerns(each, replacedTags)) {
+        return this.#limitedLoads.wrap(loadLimit, namespace, request, load as Load<unknown>) as L
+      }
+    }
+    return load
   }
 
   admits(namespace: NamespaceName, tags: readonly string[] | undefined): boolean {
@@ -60,17 +113,22 @@ class FollowedTags implements TagGuard {
       // Tables of one name in two databases have the same tags, so the entry may depend on any of these followers.
       const followers = [...cache.registrations].filter((each) => each.path === path && each.tables.has(tag))
       isAdmitted &&=
-        followers.length > 0 && followers.every(({ tables, follower }) => follower.isCurrent(tables.get(tag)!))
+        followers.length > 0 && followers.every(({ tables, follower }) => follower.isRecorded(tables.get(tag)!))
     }
     return isAdmitted
   }
 }
 
-/** Makes a follower known for the tables of a namespace. Returns a function that undoes this. */
-export function register(namespace: NamespaceName, tables: readonly string[], follower: Guarded): () => void {
+/** Makes a follower known for the tables of a namespace. */
+export function register(namespace: NamespaceName, tables: readonly string[], follower: Guarded): GuardHandle {
   scopes.tagGuard ??= new FollowedTags()
-  // It may be from the other build of this module, CommonJS or ESM.
+  // The guard may be from the other build of this module, CommonJS or ESM.
   return (scopes.tagGuard as FollowedTags).register(namespace, tables, follower)
+}
+
+/** Whether one of the tags belongs to a table of the follower. */
+function concerns({ tables }: Registration, tags: readonly string[] = []): boolean {
+  return tags.some((tag) => tables.has(tableTagIn(tag)))
 }
 
 function notFollowed(tag: string, path: string): CacheConfigError {

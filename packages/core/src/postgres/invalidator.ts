@@ -2,18 +2,20 @@
  * One step of following: reads the cursor, asks PostgreSQL what has changed since, invalidates that, and then moves the cursor.
  * A step that fails or dies halfway is repeated from the old cursor. This file sets no timers: `poller.ts` decides when to step.
  */
+import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache } from '../cache.js'
 import { systemClock } from '../clock.js'
+import { FOREVER } from '../duration.js'
 import type { ScopedNamespace } from '../scope.js'
 import { type Catalog, catalogOf } from './catalog.js'
-import type { Cursor, CursorStore } from './cursor.js'
+import type { AgedCursor, Cursor, CursorStore } from './cursor.js'
 import type { Poll, Queries } from './queries.js'
 import type { Table } from './tables.js'
 import { changedTags } from './tags.js'
 
 export interface InvalidatorDependencies {
   readonly cache: Cache
-  /** The inside of `cache`. */
+  /** What all handles of the namespace of `cache` share. */
   readonly namespace: ScopedNamespace
   readonly tables: readonly Table[]
   readonly queries: Queries
@@ -22,16 +24,24 @@ export interface InvalidatorDependencies {
 
 /** Keeps one command from occupying a server for long. */
 const TAGS_PER_CALL = 1000
+/** How often a polling process tells the followers of other sets of tables where its cursor is, ms. */
+const ANNOUNCE_INTERVAL = 10_000
+/** If polls return to a server within this time, two servers share the address. After a failover they stay away for longer, ms. */
+const SWITCH_BACK_WITHIN = 600_000
 
 export class Invalidator {
   readonly counts = { polls: 0, invalidations: 0, resets: 0 }
   catalog: Catalog
   readonly #dependencies: InvalidatorDependencies
-  /** The latest poll, and the one before the catalog was read. */
   #latest: Poll
+  /** The latest poll before the catalog was read. */
   #atCatalog: Poll
-  /** Tables whose catalog this process saw change. Until then it may have spelled their keys in the old way. */
+  /** Tables whose catalog this process saw change. Until it saw that, it may have spelled their keys in the old way. */
   readonly #altered = new Set<string>()
+  /** When polls stopped reaching each earlier server, by its `source`. */
+  readonly #leftAt = new Map<string, number>()
+  #switchReportedAt = -FOREVER
+  #announced = { scope: '', at: -FOREVER }
 
   private constructor(dependencies: InvalidatorDependencies, poll: Poll, catalog: Catalog) {
     this.#dependencies = dependencies
@@ -56,50 +66,90 @@ export class Invalidator {
   async step(comparesCatalog: boolean): Promise<void> {
     const { cursors, queries } = this.#dependencies
     const began = systemClock.now()
-    await cursors.advance(this.#scope(), async (from) => {
+    const scope = this.#scope()
+    await cursors.advance(scope, async (from) => {
       const poll = await queries.poll(from?.snapshot, this.#relations())
       this.counts.polls++
-      if (poll.source !== this.#latest.source) for (const table of this.catalog.keys()) this.#altered.add(table)
+      if (poll.source !== this.#latest.source) this.#serverChanged(poll.source)
       this.#latest = poll
       if (comparesCatalog || !this.#agreesWith(from)) await this.#readCatalog(poll)
-      await this.#invalidate(this.#changedSince(from, poll))
+      await this.#invalidate(await this.#changedSince(from, poll, scope))
       this.#altered.clear()
       const fingerprints = Object.fromEntries([...this.catalog].map(([table, state]) => [table, state.fingerprint]))
       return { source: poll.source, snapshot: poll.snapshot, fingerprints, took: systemClock.now() - began }
     })
+    if (scope !== this.#announced.scope || began >= this.#announced.at + ANNOUNCE_INTERVAL) {
+      await cursors.announce(scope, this.#tableScopes())
+      this.#announced = { scope, at: began }
+    }
   }
 
-  /** Returns the lag in ms if another process has made this step for all within `maxAge` ms. */
-  async lagOfOther(maxAge: number): Promise<number | undefined> {
+  /** Returns the shared cursor, if another process has stored it and it holds for this process, too. */
+  async cursorOfOther(): Promise<AgedCursor | undefined> {
     const cursor = await this.#dependencies.cursors.foreign(this.#scope())
-    const isUsable = cursor !== undefined && cursor.age < maxAge && this.#agreesWith(cursor) && this.#altered.size === 0
-    return isUsable ? cursor.age + cursor.took : undefined
+    return this.#agreesWith(cursor) && this.#altered.size === 0 ? cursor : undefined
+  }
+
+  /** Expires the entries of the tables that no process has polled within `maxAge` ms. */
+  async expireUnpolled(maxAge: number): Promise<void> {
+    const { cache, cursors } = this.#dependencies
+    if (((await cursors.foreign(this.#scope()))?.age ?? FOREVER) <= maxAge) return
+    const others = await cursors.announced(this.#scope(), this.#tableScopes())
+    const unpolled = [...this.catalog.keys()].filter((_, index) => (others[index]?.age ?? FOREVER) > maxAge)
+    await cache.expireByTag(allTagsOf(unpolled))
   }
 
   /** The entries of a shared cache stay: other processes follow them, and one that starts later goes on from the cursor. */
   async close(): Promise<void> {
     const { cursors } = this.#dependencies
     await cursors.close()
-    if (!cursors.isShared) await this.#invalidate(this.#allTags())
+    if (!cursors.isShared) await this.#invalidate(allTagsOf([...this.catalog.keys()]))
   }
 
-  /** Returns the tags that reach all followed entries. */
-  #allTags(): string[] {
-    return [...this.catalog.keys()].flatMap((table) => changedTags(table, null))
-  }
-
-  #changedSince(from: Cursor | undefined, { source, changes }: Poll): string[] {
-    if (from?.source !== source || changes === null) {
-      this.counts.resets++
-      return this.#allTags()
+  /** Returns the tags to invalidate, so that the cache is current as of `poll`. */
+  async #changedSince(from: Cursor | undefined, poll: Poll, scope: string): Promise<string[]> {
+    const tables = [...this.catalog.keys()]
+    if (from?.source === poll.source && poll.changes !== null) {
+      return tables.flatMap((table) => this.#changedTags(table, from, poll))
     }
-    return [...this.catalog].flatMap(([table, { relation = '', fingerprint, problem }]) => {
-      const isAltered = this.#altered.has(table) || from.fingerprints[table] !== fingerprint
-      // A table that lacks a trigger may have changed at any time. Loads store nothing of it, but `set` does.
-      if (isAltered || problem !== undefined) return changedTags(table, null)
-      const keys = changes[relation]
-      return keys === undefined ? [] : changedTags(table, keys)
-    })
+    // This set of tables has no usable cursor. A follower of another set, such as the previous release, may have one for some of them.
+    const { cursors, queries } = this.#dependencies
+    const others = await cursors.announced(scope, this.#tableScopes())
+    const polls = new Map<string, Poll>()
+    const tags: string[][] = []
+    for (const [index, table] of tables.entries()) {
+      const other = others[index]
+      if (other?.source === poll.source && !polls.has(other.snapshot)) {
+        polls.set(other.snapshot, await queries.poll(other.snapshot, this.#relations()))
+      }
+      const since = other?.source === poll.source ? polls.get(other.snapshot) : undefined
+      tags.push(since?.source === poll.source ? this.#changedTags(table, other!, since) : changedTags(table, null))
+    }
+    if ([...polls.values()].every(({ changes }) => changes === null)) this.counts.resets++
+    return tags.flat()
+  }
+
+  /** Returns the tags of one table that have changed between a cursor and a poll that began there. */
+  #changedTags(table: string, from: Cursor, { changes }: Poll): string[] {
+    const { relation = '', fingerprint, problem } = this.catalog.get(table)!
+    const isAltered = this.#altered.has(table) || from.fingerprints[table] !== fingerprint
+    // A table that lacks a trigger may have changed at any time. Loads store nothing of it, but `set` does.
+    if (changes === null || isAltered || problem !== undefined) return changedTags(table, null)
+    const keys = changes[relation]
+    return keys === undefined ? [] : changedTags(table, keys)
+  }
+
+  /** A restart or a failover leads to a new `source`. Only an address with several servers behind it leads back to an earlier one. */
+  #serverChanged(source: string): void {
+    const now = systemClock.now()
+    for (const table of this.catalog.keys()) this.#altered.add(table)
+    for (const [earlier, leftAt] of this.#leftAt) if (now - leftAt > SWITCH_BACK_WITHIN) this.#leftAt.delete(earlier)
+    this.#leftAt.set(this.#latest.source, now)
+    if (!this.#leftAt.has(source) || now - this.#switchReportedAt < SWITCH_BACK_WITHIN) return
+    this.#switchReportedAt = now
+    const text = 'query reaches several PostgreSQL servers by turns, and each switch invalidates all followed entries'
+    const wayOut = 'give query and the loads the address of one server, not that of a load balancer'
+    this.#dependencies.namespace.reportError(new CacheConfigError(`${text}: ${wayOut}`))
   }
 
   async #invalidate(tags: readonly string[]): Promise<void> {
@@ -134,8 +184,19 @@ export class Invalidator {
     return [...this.catalog.values()].flatMap(({ relation }) => relation ?? [])
   }
 
+  /** Returns the name of this set of tables on this server. Followers with the same name share a cursor. */
   #scope(): string {
     const tables = [...this.catalog].map(([table, { relation }]) => `${table}=${relation}`)
     return JSON.stringify([this.#latest.source, ...tables.sort()])
   }
+
+  /** Returns a name for each table on this server, in the order of the catalog. */
+  #tableScopes(): string[] {
+    return [...this.catalog].map(([table, { relation }]) => JSON.stringify([this.#latest.source, table, relation]))
+  }
+}
+
+/** Returns the tags that reach all entries of these tables. */
+function allTagsOf(tables: readonly string[]): string[] {
+  return tables.flatMap((table) => changedTags(table, null))
 }

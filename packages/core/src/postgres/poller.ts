@@ -1,17 +1,20 @@
 /**
- * Decides when to poll, knows the lag, and keeps followed entries from being served while that is above `maxLag`.
+ * Decides when to poll, and knows the lag.
+ *
+ * While the lag is above `maxLag`, this process treats the followed entries as stale. It removes nothing, and goes on storing loads:
+ * the poll that catches up invalidates exactly what has changed meanwhile, and the other entries are served again.
  *
  * Of the processes that share a cache, the one that stored the cursor last goes on polling. The others only read the cursor, and take
  * over when it has not moved for two intervals. Two that poll at once repeat work and do no harm, so there is no lock.
  */
 import { CacheClosedError, CacheError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
-import type { Cache } from '../cache.js'
 import { type CancelTimer, setBackgroundTimer, systemClock, withTimeout } from '../clock.js'
+import { describeCache } from '../description.js'
 import { FOREVER } from '../duration.js'
-import { type Guarded, register } from './guard.js'
+import { type Guarded, type GuardHandle, register } from './guard.js'
 import type { Invalidator, InvalidatorDependencies } from './invalidator.js'
-import { changedTags } from './tags.js'
+import type { LoadLimit } from './load-limit.js'
 
 /** Counters since `followPostgres`, and the lag. */
 export interface PostgresStats {
@@ -21,55 +24,64 @@ export interface PostgresStats {
   readonly polls: number
   /** Tags that this process has invalidated. */
   readonly invalidations: number
-  /** How often it had lost its place in the log, and invalidated all followed entries. */
+  /** How often the follower has lost its place in the log, and invalidated all followed entries. */
   readonly resets: number
 }
 
-/** In ms. */
+/** The options `interval` and `maxLag`, in ms. */
 export interface Timing {
   readonly interval: number
   readonly maxLag: number
 }
 
-/** How often a timed poll compares the catalog, ms. That costs more than the poll itself. */
+/** How often a timed poll compares the catalog, ms. The comparison costs more than the poll itself. */
 const CATALOG_INTERVAL = 1000
 const PRUNE_INTERVAL = 10_000
 const PRUNE_ROWS = 10_000
+/**
+ * A process that shares the cache without following it cannot know of the lag. For its sake the followed entries are expired for
+ * everyone, once no process has polled for this many times `maxLag`. A busy moment is over before that.
+ */
+const SHARED_EXPIRY_LAGS = 6
 
 export class Poller implements Guarded {
   isClosed = false
   /** All that was committed before this time has been invalidated. */
   #currentAsOf = -FOREVER
-  #expiredAt = -FOREVER
+  /** When the followed entries of a shared cache are expired, if the lag lasts until then. */
+  #sharedExpiryAt = FOREVER
   #catalogDueAt = 0
   #pruneDueAt = 0
   /** Why the latest poll has failed, if it has. */
   #failure: unknown
-  #isLagReported = false
+  /** Whether the followed entries count as stale. */
+  #isWithholding = false
   /** Steps run one after another. This is the end of the last one, and never rejects. */
   #queue: Promise<unknown> = Promise.resolve()
   /** The step of `sync` that has not begun yet. Later callers share it. */
   #nextSync: Promise<void> | undefined
   #isPolling = false
+  #isReadingCursor = false
   #cancelTick: CancelTimer | undefined
-  #unregister: (() => void) | undefined
+  #guard: GuardHandle | undefined
 
   constructor(
     private readonly invalidator: Invalidator,
     private readonly dependencies: InvalidatorDependencies,
     private readonly timing: Timing,
+    readonly loadLimit: LoadLimit,
   ) {}
 
-  /** Resolves after the first poll. If that fails, the failure is reported and followed entries are expired. */
+  /** Resolves after the first poll. If that fails, the failure is reported and followed entries count as stale. */
   async start(): Promise<void> {
     await this.sync().catch((error: unknown) => this.#failed(error))
     const { namespace, tables } = this.dependencies
-    this.#unregister = register(
+    this.#guard = register(
       namespace,
       tables.map(({ name }) => name),
       this,
     )
-    runDetached(() => this.#protect())
+    this.checkLag()
     this.#cancelTick = setBackgroundTimer(this.#tick, this.timing.interval)
   }
 
@@ -83,13 +95,22 @@ export class Poller implements Guarded {
     return withTimeout(systemClock, this.#nextSync, FOREVER, () => undefined)
   }
 
-  isCurrent(table: string): boolean {
-    return !this.#isLagging() && this.invalidator.catalog.get(table)?.problem === undefined
+  isRecorded(table: string): boolean {
+    return this.invalidator.catalog.get(table)?.problem === undefined
   }
 
-  /** A process that was blocked or frozen may get a request before its timers run. */
+  /** Loading calls check, too: a process that was blocked or frozen may get a request before its timers run. */
   checkLag(): void {
-    if (!this.#isLagReported && this.#isLagging()) runDetached(() => this.#protect())
+    const isLagging = this.excessLag() > 0
+    if (isLagging === this.#isWithholding || this.#guard === undefined || this.isClosed) return
+    this.#isWithholding = isLagging
+    this.#guard.setLagging(isLagging)
+    this.#sharedExpiryAt = isLagging && this.dependencies.cursors.isShared ? this.#nextSharedExpiry() : FOREVER
+    if (isLagging) runDetached(() => this.dependencies.namespace.reportError(this.#lagError()))
+  }
+
+  excessLag(): number {
+    return this.#lag() - this.timing.maxLag
   }
 
   stats(): PostgresStats {
@@ -101,18 +122,20 @@ export class Poller implements Guarded {
     if (!this.isClosed) {
       this.isClosed = true
       this.#cancelTick?.()
-      this.#unregister?.()
+      this.#guard?.unregister()
+      this.loadLimit.lift()
       void this.#enqueue(() => this.invalidator.close())
     }
     await withTimeout(systemClock, this.#queue, FOREVER, () => undefined)
   }
 
-  /** Also runs while a poll hangs. */
+  /** Runs once per interval, even while a poll hangs. */
   readonly #tick = (): void => {
-    if (isClosed(this.dependencies.cache)) return void this.close()
+    if (describeCache(this.dependencies.cache)?.isClosed) return void this.close()
     this.#cancelTick = setBackgroundTimer(this.#tick, this.timing.interval)
-    this.#protect()
-    if (this.#isPolling) return
+    this.checkLag()
+    if (systemClock.now() >= this.#sharedExpiryAt) this.#expireShared()
+    if (this.#isPolling) return this.#readCursorMeanwhile()
     this.#isPolling = true
     this.#enqueue(() => this.#poll())
       .catch((error: unknown) => this.#failed(error))
@@ -123,17 +146,42 @@ export class Poller implements Guarded {
 
   async #poll(): Promise<void> {
     const began = systemClock.now()
-    const lag = await this.invalidator.lagOfOther(2 * this.timing.interval)
-    if (lag !== undefined) return this.#succeeded(began - lag)
+    if (await this.#isPolledByOther()) return
     await this.#step(began >= this.#catalogDueAt)
+    // A poll that has waited for long is out of date when it answers, and each further moment of lag costs loads.
+    if (this.#isWithholding) await this.#step(false)
     if (began >= this.#pruneDueAt) void this.#prune()
+  }
+
+  /** Takes over the progress of another process from the shared cursor. Returns whether that process is still polling. */
+  async #isPolledByOther(): Promise<boolean> {
+    const began = systemClock.now()
+    const cursor = await this.invalidator.cursorOfOther()
+    if (cursor === undefined) return false
+    this.#advanceTo(began - cursor.age - cursor.took)
+    const isPolling = cursor.age < 2 * this.timing.interval
+    if (isPolling) this.#failure = undefined
+    return isPolling
+  }
+
+  /** While the poll of this process hangs, another process takes over, and keeps the entries fresh for both. */
+  #readCursorMeanwhile(): void {
+    if (this.#isReadingCursor) return
+    this.#isReadingCursor = true
+    this.#isPolledByOther()
+      // The poll reports a cache that is down.
+      .catch(() => undefined)
+      .finally(() => {
+        this.#isReadingCursor = false
+      })
   }
 
   async #step(comparesCatalog: boolean): Promise<void> {
     const began = systemClock.now()
     await this.invalidator.step(comparesCatalog)
     if (comparesCatalog) this.#catalogDueAt = began + CATALOG_INTERVAL
-    this.#succeeded(began)
+    this.#failure = undefined
+    this.#advanceTo(began)
   }
 
   /** Runs beside the polls, which must not wait for it. Never rejects. */
@@ -147,31 +195,26 @@ export class Poller implements Guarded {
     }
   }
 
-  /** Expires the followed entries while the lag is too long. Loads store no more of them, but `set` does, so this is repeated after each `maxLag`. */
-  #protect(): void {
-    const { dependencies, timing } = this
-    const isLagging = this.#isLagging()
-    const hasBegunToLag = isLagging && !this.#isLagReported
-    this.#isLagReported = isLagging
-    if (hasBegunToLag || (isLagging && systemClock.now() >= this.#expiredAt + timing.maxLag)) {
-      this.#expiredAt = systemClock.now()
-      const tags = dependencies.tables.flatMap(({ name }) => changedTags(name, null))
-      // A shared cache that cannot be reached drops its near copies at once, and queues the rest.
-      dependencies.cache.expireByTag(tags).catch(() => undefined)
-    }
-    if (hasBegunToLag) dependencies.namespace.reportError(this.#lagError())
+  /** Is repeated while the lag lasts, because loads go on storing entries. */
+  #expireShared(): void {
+    this.#sharedExpiryAt = this.#nextSharedExpiry()
+    // A cache that cannot be reached serves nobody, and the cursor says what to invalidate when it is back.
+    this.invalidator.expireUnpolled(SHARED_EXPIRY_LAGS * this.timing.maxLag).catch(() => undefined)
+  }
+
+  #nextSharedExpiry(): number {
+    return systemClock.now() + SHARED_EXPIRY_LAGS * this.timing.maxLag
   }
 
   #lagError(): CacheError {
     const why = this.#failure instanceof Error ? `: ${this.#failure.message}` : ''
-    const text = `no poll has succeeded within maxLag (${this.timing.maxLag} ms), so followed entries count as expired`
+    const text = `no poll has succeeded within maxLag (${this.timing.maxLag} ms), so followed entries count as stale`
     return new CacheError(text + why, { code: 'POSTGRES_LAG', cause: this.#failure })
   }
 
-  #succeeded(asOf: number): void {
+  #advanceTo(asOf: number): void {
     this.#currentAsOf = Math.max(this.#currentAsOf, asOf)
-    this.#failure = undefined
-    this.#isLagReported &&= this.#isLagging()
+    if (this.#isWithholding) this.checkLag()
   }
 
   /** Reports the first of a run of failures. */
@@ -179,10 +222,6 @@ export class Poller implements Guarded {
     if (this.isClosed || error instanceof CacheClosedError) return
     if (this.#failure === undefined) this.dependencies.namespace.reportError(error)
     this.#failure = error
-  }
-
-  #isLagging(): boolean {
-    return this.#lag() > this.timing.maxLag
   }
 
   #lag(): number {
@@ -194,14 +233,5 @@ export class Poller implements Guarded {
     const done = runDetached(() => this.#queue.then(work))
     this.#queue = done.catch(() => undefined)
     return done
-  }
-}
-
-function isClosed(cache: Cache): boolean {
-  try {
-    cache.getStats()
-    return false
-  } catch (error) {
-    return error instanceof CacheClosedError
   }
 }

@@ -5,6 +5,7 @@ import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
 import { invalid } from '../checks.js'
 import { systemClock, withTimeout } from '../clock.js'
 import { PostgresSetupError } from './errors.js'
+import type { LoadLimit } from './load-limit.js'
 import { SCHEMA_VERSION } from './schema.js'
 import { setupOf } from './setup.js'
 import type { Spelling } from './spelling.js'
@@ -69,11 +70,12 @@ export class Queries {
     private readonly query: PostgresQuery,
     private readonly tables: readonly Table[],
     private readonly timeout: number,
+    private readonly loadLimit: LoadLimit,
   ) {}
 
   /** Returns what has changed in these relations since a snapshot. */
   async poll(since: string | undefined, relations: readonly string[]): Promise<Poll> {
-    const poll = await this.#ask<Poll>(POLL, [since ?? '', JSON.stringify(relations)])
+    const poll = await this.#askTimed<Poll>(POLL, [since ?? '', JSON.stringify(relations)])
     if (poll.version === null) throw this.#notInstalled()
     if (poll.version !== SCHEMA_VERSION) {
       const text = `the schema mtaio has version ${poll.version}, and this release knows ${SCHEMA_VERSION}`
@@ -87,12 +89,17 @@ export class Queries {
 
   /** Returns a description for each table, `null` for one that does not exist. */
   describe(): Promise<(Description | null)[]> {
-    return this.#ask(DESCRIBE, [JSON.stringify(this.tables.map(({ identifier }) => identifier))])
+    return this.#askTimed(DESCRIBE, [JSON.stringify(this.tables.map(({ identifier }) => identifier))])
   }
 
   /** Deletes old rows of the log, and returns how many. */
   prune(maxRows: number): Promise<number> {
     return this.#ask(PRUNE, [String(maxRows)])
+  }
+
+  /** For the queries of a poll, whose wait in the pool adds to the lag. */
+  #askTimed<R>(text: string, values: string[]): Promise<R> {
+    return this.loadLimit.measure(() => this.#ask(text, values))
   }
 
   #ask<R>(text: string, values: string[]): Promise<R> {

@@ -108,16 +108,30 @@ export interface Scope {
 
 /** Watches over the tags that a database invalidates. `postgres/guard.ts` implements it. */
 export interface TagGuard {
-  /** Called before a call that may load looks for its value. It may expire entries. */
+  /** Called before a call that may load looks for its value, so that `Scopes.lag` is up to date. */
   beforeLookup(namespace: NamespaceName): void
   /** Whether a loaded value with these tags may be stored now. @throws CacheConfigError if nobody would invalidate it */
   admits(namespace: NamespaceName, tags: readonly string[] | undefined): boolean
+  /** Returns the function to call for a `LoadRequest`: `load` itself, or one that first waits for room in the database's pool. */
+  limit<L>(namespace: ScopedNamespace, request: object, load: L): L
+}
+
+/** The followers that have not heard from their database for `maxLag`. Reads treat the entries of their tables as stale. */
+export interface Lag {
+  /**
+   * Returns for how many ms a live entry with these tags has counted as stale, or `undefined` if it may be served.
+   *
+   * @param namespace - `undefined` to ask for all namespaces
+   */
+  ageOf(namespace: NamespaceName | undefined, tags: readonly string[] | undefined): number | undefined
 }
 
 /** The scopes of the process. The optional members exist only in runtimes that may have an `AsyncLocalStorage`. */
 export interface Scopes {
   /** Set once a cache follows a database. */
   tagGuard?: TagGuard
+  /** Set only while a follower lags. */
+  lag?: Lag | undefined
   /** Whether any cache of the process has `inheritTags`. If none has, hits skip looking up their scope. */
   inheritsTags: boolean
   /** How many transactions are open or have just failed. While there are none, writes skip looking up their scope. */

@@ -22,6 +22,7 @@ import type {
 import {
   andThen,
   CacheAliases,
+  type CacheDescription,
   type CheckedLoading,
   checkEntries,
   checkExpiry,
@@ -116,6 +117,11 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   /** What all handles of the namespace share: `withCache` compares this object to tell whether two functions use one cache. */
   get [Symbol.for('@mtaio/namespace')](): object {
     return this.#state
+  }
+
+  get [Symbol.for('@mtaio/description')](): CacheDescription {
+    const isClosed = this.#client.isClosed || this.#dependencies.handle?.isClosed === true
+    return { isLocal: false, isClosed, hasNearCache: this.#near !== undefined }
   }
 
   with(options: CallOptions): Front<T> {
@@ -224,7 +230,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.#call((call) =>
       entries.read(key, options, call).then((found) => {
         reads.passTags(found)
-        return take(found, call)
+        const isWithheld = found.entry !== undefined && reads.withheldFor(found.entry) !== undefined
+        return take(isWithheld ? { ...found, entry: undefined } : found, call)
       }),
     )
   }

@@ -37,7 +37,7 @@ export class Reads<T> {
   /** Returns the live value that a read has found. @throws CacheSerializationError if the key holds something unreadable */
   valueIn(key: string, found: Lookup, isUse: boolean, call: StoreCall, keep?: Keep<T>): MaybePromise<T | undefined> {
     const entry = this.entries.liveIn(key, found)
-    if (entry === undefined) return undefined
+    if (entry === undefined || this.withheldFor(entry) !== undefined) return undefined
     this.passTags(found)
     const decoded = this.entries.decode(key, entry)
     if (keep === undefined && entry.sliding === undefined) return decoded
@@ -45,6 +45,11 @@ export class Reads<T> {
       keep?.(value, entry, renewalTime(entry))
       return isUse ? andThen(this.renew(key, found, call), () => value) : value
     })
+  }
+
+  /** For how long a live entry has counted as stale because the follower of its database lags, ms. `undefined` if it may be served. */
+  withheldFor({ tags }: StoredEntry): number | undefined {
+    return scopes.lag?.ageOf({ shared: this.entries.client, path: this.entries.path }, tags)
   }
 
   /** Gives the tags of an entry that was read to the load that the caller is in. */

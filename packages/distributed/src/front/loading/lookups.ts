@@ -111,13 +111,15 @@ export class Lookups<T> {
   /** Decodes the store's answer. An entry that cannot be read counts as a miss, so a load replaces it. */
   #foundIn(key: string, call: LoadCall<T>, lookup: Lookup, keep: Keep<T> | undefined): MaybePromise<Found<T>> {
     const found: Found<T> = { key, call, lookup, live: undefined, hit: undefined, stale: undefined }
-    const { entry, staleSince, error } = lookup
+    const { entry, error } = lookup
     const unreadable = (cause: unknown): Found<T> => {
       this.reporter.degraded(cause)
       return found
     }
     if (error !== undefined) return unreadable(error)
     if (entry === undefined) return found
+    const withheldFor = this.reads.withheldFor(entry)
+    const staleSince = lookup.staleSince ?? (withheldFor === undefined ? undefined : this.entries.now() - withheldFor)
     const take = (value: T): MaybePromise<Found<T>> => {
       if (staleSince !== undefined) {
         found.stale = { value, since: staleSince, fingerprint: entry.fingerprint }

@@ -85,7 +85,7 @@ export class NearNamespace<T> {
     if (scopes.load) return undefined
     const { near } = this
     const entry = this.local.read(key, true)
-    if (entry === undefined || entry.period !== near.period) return undefined
+    if (entry === undefined || entry.period !== near.period || this.#isWithheld(key)) return undefined
     // No timer can stand in for the clock: a process that was blocked or frozen may get a request before its timers run.
     if (near.clock.now() >= entry.period.completeUntil) return undefined
     // The local cache expires entries by the monotonic clock, so it does not notice a TTL that ended during a suspend.
@@ -128,7 +128,7 @@ export class NearNamespace<T> {
   getInOutage(key: string): NearEntry<T> | undefined {
     const { options, clock } = this.near
     const entry = this.#kept(key)
-    if (entry === undefined) return undefined
+    if (entry === undefined || this.#isWithheld(key)) return undefined
     const verifiedAt = entry.period.completeUntil - MAX_STALENESS
     return clock.now() - verifiedAt < options.serveStaleOnOutage ? entry : undefined
   }
@@ -160,6 +160,11 @@ export class NearNamespace<T> {
     const before = this.items
     remove(this.local)
     this.counts.invalidations += before - this.items
+  }
+
+  /** Whether the entry is made of database rows whose follower lags. */
+  #isWithheld(key: string): boolean {
+    return scopes.lag?.ageOf(undefined, this.local.replacedTags(key)) !== undefined
   }
 
   #kept(key: string): NearEntry<T> | undefined {
