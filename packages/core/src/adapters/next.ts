@@ -9,6 +9,7 @@ import type { Cache } from '../cache.js'
 import { isLocal } from '../description.js'
 import { digestOf } from './digest.js'
 import { BuildOutput, type CacheControl, type NextFileSystem, type RouteContext } from './next/build-output.js'
+import { type BuildIdentity, identifyBuild, isFromBuild, keyInBuild } from './next/builds.js'
 import { type Durations, now } from './next/history.js'
 import { NAMESPACES, type Provenance } from './next/revalidations.js'
 import { type NextHandlerOptions, TaggedEntries } from './next/tagged-entries.js'
@@ -69,8 +70,8 @@ const LONG_AGO = -1e15
 
 /**
  * Returns the class for the option `cacheHandler`: pages, route handlers, `fetch` and `unstable_cache`. Pages that
- * `next build` has prerendered are served until they are revalidated. While the cache cannot be reached, pages are
- * rendered as on a miss.
+ * `next build` has prerendered are served until they are revalidated. Each build has pages of its own. While the cache
+ * cannot be reached, pages are rendered as on a miss, and revalidations wait for it.
  *
  * @example
  * export default createCacheHandler(cache) // cache-handler.mjs
@@ -85,16 +86,29 @@ export function createCacheHandler(
   const responses = new TaggedEntries(cache, NAMESPACES.responses, options, expireOf)
   const { revalidations } = responses
   const ownMarks = new Set<string>()
+  /** By directory. Each is read once, because `next build` may replace the files while this server still runs. */
+  const identities = new Map<string, Promise<BuildIdentity | undefined>>()
+  const identityOf = async ({ fs, serverDistDir }: RequestContext): Promise<BuildIdentity | undefined> => {
+    if (!fs || !serverDistDir) return undefined
+    const identity = identities.get(serverDistDir) ?? identifyBuild(fs, serverDistDir)
+    identities.set(serverDistDir, identity)
+    // A read that fails is repeated by the next request.
+    identity.catch(() => identities.delete(serverDistDir))
+    return identity
+  }
 
   return class CacheHandler implements ResponseHandler {
     readonly readAt = new Map<string, number>()
+    readonly #context: RequestContext
     readonly #build: BuildOutput | undefined
     /** A local cache forgets its revalidations at a restart, while the pages of the build stay. */
     readonly #marksBuild: boolean
     /** When the request began, if it is one of `res.revalidate()`. Those render without reading their data first. */
     readonly #onDemandSince: number | undefined
 
-    constructor({ fs, serverDistDir, flushToDisk, _requestHeaders }: RequestContext = {}) {
+    constructor(context: RequestContext = {}) {
+      const { fs, serverDistDir, flushToDisk, _requestHeaders } = context
+      this.#context = context
       this.#build = fs && serverDistDir ? new BuildOutput(fs, serverDistDir, ownMarks) : undefined
       this.#marksBuild = isLocal(cache) && flushToDisk === true
       this.#onDemandSince = _requestHeaders?.['x-prerender-revalidate'] ? now() : undefined
@@ -102,8 +116,9 @@ export function createCacheHandler(
 
     async get(key: string, context: ReadContext = {}): Promise<CachedResponse | null> {
       const { kind, tags = [], softTags = [] } = context
-      const prerendered = (): Promise<StoredResponse | undefined> => this.#prerendered(key, context)
-      const found = await runDetached(() => responses.get(key, [...tags, ...softTags], prerendered))
+      const find = (entries: Cache<StoredResponse>): Promise<StoredResponse | undefined> =>
+        isRouteKind(kind) ? this.#findRoute(entries, key, context) : entries.get(key)
+      const found = await runDetached(() => responses.get(find, [...tags, ...softTags]))
       // One instance serves all images, for the life of the process.
       if (kind !== 'IMAGE') this.readAt.set(key, now())
       if (found === undefined) return null
@@ -116,16 +131,13 @@ export function createCacheHandler(
     set(key: string, value: any, context: WriteContext = {}): Promise<void> {
       const { tags = [], cacheControl } = context
       const timestamp = this.readAt.get(key) ?? this.#onDemandSince ?? now()
-      const isRoute = value?.kind !== 'FETCH' && value?.kind !== 'IMAGE'
-      return runDetached(async () => {
-        if (isRoute) await this.#supersede(key, timestamp, context)
-        await responses.set(key, {
-          value,
-          cacheControl,
-          tags: isRoute ? tagsOfRoute(key, value, tags) : tags,
-          timestamp,
-        })
-      })
+      const write = async (): Promise<void> => {
+        if (!isRouteKind(value?.kind)) return responses.set(key, { value, cacheControl, tags, timestamp })
+        const ownKey = keyInBuild(await identityOf(this.#context), key)
+        await this.#supersede(key, ownKey, timestamp, context)
+        await responses.set(ownKey, { value, cacheControl, tags: tagsOfRoute(key, value, tags), timestamp })
+      }
+      return runDetached(() => write().catch(responses.report))
     }
 
     async revalidateTag(names: string | string[], durations?: Durations): Promise<void> {
@@ -135,30 +147,53 @@ export function createCacheHandler(
 
     resetRequestCache(): void {}
 
-    async #prerendered(key: string, context: RouteContext): Promise<StoredResponse | undefined> {
+    /** Looks for a page that this build has rendered, then for one that an earlier release has stored, then in the build's files. */
+    async #findRoute(
+      entries: Cache<StoredResponse>,
+      key: string,
+      context: RouteContext,
+    ): Promise<StoredResponse | undefined> {
+      const build = await identityOf(this.#context)
+      const ownKey = keyInBuild(build, key)
+      const [own, hasEarlier] = await Promise.all([entries.get(ownKey), build && entries.has(key)])
+      if (own) return own
+      const earlier = hasEarlier && (await entries.get(key))
+      if (earlier) {
+        if (isFromBuild(build!, earlier.value?.html, earlier.timestamp)) return earlier
+        // Otherwise each hit of a prerendered page would read it again.
+        await entries.delete(key)
+      }
+      return this.#prerendered(key, ownKey, context)
+    }
+
+    async #prerendered(key: string, ownKey: string, context: RouteContext): Promise<StoredResponse | undefined> {
       const page = await this.#build?.read(key, context)
       if (page === undefined) return undefined
-      const tags = tagsOfRoute(key, page.value)
+      const tags = [...tagsOfRoute(key, page.value), tagOfKey(ownKey)]
       if (this.#marksBuild && this.#build?.isMarked(tags)) return undefined
       // Any revalidation counts: the time of a file may be that of a later copy.
       return { ...page, tags, timestamp: 0 }
     }
 
     /**
-     * Expires what a render replaces without any tag being revalidated: the page of the build, which would return when
-     * this one is evicted, and after `res.revalidate()` the slower renders of other servers.
+     * Expires what a render replaces without any tag being revalidated: the page of this build, which would return when
+     * this one is evicted, and after `res.revalidate()` the pages of all builds and the slower renders of other servers.
      */
-    async #supersede(key: string, timestamp: number, context: RouteContext): Promise<void> {
+    async #supersede(key: string, ownKey: string, timestamp: number, context: RouteContext): Promise<void> {
       const isPrerendered = await this.#build?.has(key, context)
       if (isPrerendered) await this.#mark([tagOfKey(key)])
       if (this.#onDemandSince !== undefined) await revalidations.expireBefore(tagOfKey(key), timestamp)
-      else if (isPrerendered) await revalidations.expireBuild(tagOfKey(key), timestamp)
+      else if (isPrerendered) await revalidations.expireBuild(tagOfKey(ownKey), timestamp)
     }
 
     async #mark(tags: readonly string[]): Promise<void> {
       if (this.#marksBuild) await this.#build?.mark(tags)
     }
   }
+}
+
+function isRouteKind(kind: string | undefined): boolean {
+  return kind !== 'FETCH' && kind !== 'IMAGE'
 }
 
 /** A tag that only one page has. The tags of Next.js itself begin with `_N_`. */
@@ -199,7 +234,7 @@ export function createUseCacheHandler(cache: Cache, options: NextHandlerOptions 
   // would be a hash tag on Redis.
   const read = async (key: string, softTags: string[]): Promise<UseCacheEntry | undefined> => {
     await writes.of(key)
-    const found = await results.get(await digestOf(key), softTags)
+    const found = await results.get(async (entries) => entries.get(await digestOf(key)), softTags)
     if (found === undefined) return undefined
     const { logCreatedAt: _, ...entry } = found.entry
     const value = new Response(new Uint8Array(entry.value)).body!

@@ -29,8 +29,13 @@ export function expiryAt(time: number): History {
   return { ...NO_HISTORY, expiredAt: time }
 }
 
+/** Returns the seconds until the entries of a revalidation expire. */
+export function expireOf(durations: Durations): number {
+  return durations ? (durations.expire ?? Number.POSITIVE_INFINITY) : 0
+}
+
 export function revalidationAt(time: number, durations: Durations): History {
-  const { expire = Number.POSITIVE_INFINITY } = durations ?? { expire: 0 }
+  const expire = expireOf(durations)
   if (expire <= 0) return expiryAt(time)
   return { expiredAt: 0, staleAt: time, staleUntil: Math.min(time + expire * 1000, NEVER) }
 }

@@ -1,48 +1,53 @@
 /**
- * The latest revalidations, in one cache entry.
+ * The latest revalidations, spread over 256 cache entries by the hash of their tag.
  *
- * A record per tag cannot prove that a tag was not revalidated, because it may have been evicted. One entry for all tags
- * can: it is either there, with all that it has dropped summed up in `forgotten`, or its loss is noticed.
+ * Invalidating a tag reaches only the entries that exist. The log answers for the others: a render under way, a page of the
+ * build, and a path that reads shared data for the first time. A record per tag could not do that, because a missing record
+ * may have been evicted. All shards are created with the log, so a shard is either there, with all that it has dropped summed
+ * up in `forgotten`, or its loss is noticed.
  */
-import { CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
+import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import type { Cache } from '../../cache.js'
 import { expiryAt, type History, hashOfTag, merge, NO_HISTORY, now } from './history.js'
 
 type Row = [tagHash: number, expiredAt: number, staleAt: number, staleUntil: number]
 
-export interface Log {
-  /** Tells this log from one that took its place. */
-  readonly createdAt: number
-  /** Applies to every tag. */
+interface Shard {
+  /** Applies to every tag of the shard. */
   readonly forgotten: History
   /** One per tag, the latest last. */
   readonly rows: readonly Row[]
 }
 
-type Revalidation = readonly [tag: string, history: History]
+/** Says that the shards have been created. */
+interface Head {
+  /** Tells this log from one that took its place. */
+  readonly createdAt: number
+}
 
-const KEY = 'log'
-/** A full log takes about 25 kB. */
-const MAX_ROWS = 1000
-/** How often a write is repeated when other servers write, too. */
+type Revalidation = readonly [tagHash: number, history: History]
+
+const HEAD = 'head'
+/** Release 1.1 keeps its whole log under this key. */
+const UNSHARDED_LOG = 'log'
+const SHARD_KEYS = Array.from({ length: 256 }, (_, index) => `shard:${index}`)
+/** A full shard takes about 500 bytes. */
+const MAX_ROWS = 16
+/** How often a write is repeated when other servers write to the same shard. */
 const MAX_RETRIES = 10
 /** Pages of the build have no end, and Redis's `volatile-*` policies do not evict a key without one. */
 const FOREVER = Number.POSITIVE_INFINITY
 
-export function historyIn({ forgotten, rows }: Log, tags: readonly string[]): History {
-  const hashes = new Set(tags.map(hashOfTag))
-  return merge([forgotten, ...rows.filter(([hash]) => hashes.has(hash)).map(historyOfRow)], now())
-}
-
 export class RevalidationLog {
-  readonly #cache: Cache<Log>
+  readonly #cache: Cache
   /** When the oldest log was created that this process has evidence of. */
   #oldest = Number.POSITIVE_INFINITY
+  #creating: Promise<Head> | undefined
   /** Revalidations that wait for the write under way. They are written together. */
   #batch: { revalidations: Revalidation[][]; written: Promise<void> } | undefined
   #lastWrite: Promise<unknown> = Promise.resolve()
 
-  constructor(cache: Cache<Log>) {
+  constructor(cache: Cache) {
     this.#cache = cache
   }
 
@@ -52,68 +57,134 @@ export class RevalidationLog {
     return this.#oldest
   }
 
-  /** Returns the log; creates it if there is none. */
-  async read(): Promise<Log> {
-    const log = (await this.#cache.get(KEY)) ?? (await this.#create())
-    this.remember(log.createdAt)
-    return log
+  /** Creates the log if there is none. Returns when it was created. */
+  async open(): Promise<number> {
+    const { createdAt } = (await this.#cache.get<Head>(HEAD)) ?? (await this.#createOnce())
+    this.remember(createdAt)
+    return createdAt
+  }
+
+  /** Returns the history of these tags, and when the log was created. */
+  async read(tags: readonly string[]): Promise<History & { logCreatedAt: number }> {
+    const hashes = new Set(tags.map(hashOfTag))
+    const [logCreatedAt, found] = await Promise.all([
+      this.open(),
+      this.#cache.getMany<Shard>(new Set([...hashes].map(shardKeyOf))),
+    ])
+    const shards = await Promise.all([...found].map(([key, shard]) => shard ?? this.#replaceLost(key)))
+    const histories = shards.flatMap(({ forgotten, rows }) => [
+      forgotten,
+      ...rows.filter(([hash]) => hashes.has(hash)).map(historyOfRow),
+    ])
+    return { ...merge(histories, now()), logCreatedAt }
   }
 
   append(tags: readonly string[], history: History): Promise<void> {
     if (this.#batch === undefined) {
       const revalidations: Revalidation[][] = []
-      const written = this.#lastWrite.then(() => {
+      const written = this.#lastWrite.then(async () => {
         this.#batch = undefined
-        return this.#write(revalidations.flat())
+        await this.open()
+        await Promise.all([...byShard(revalidations.flat())].map(([key, added]) => this.#write(key, added)))
       })
       this.#batch = { revalidations, written }
       this.#lastWrite = written.catch(() => undefined)
     }
-    this.#batch.revalidations.push(tags.map((tag) => [tag, history]))
+    this.#batch.revalidations.push(tags.map((tag) => [hashOfTag(tag), history]))
     return this.#batch.written
   }
 
-  async #create(): Promise<Log> {
-    const log = this.#newLog()
-    if (await this.#cache.add(KEY, log, FOREVER)) return log
-    return (await this.#cache.get(KEY)) ?? logAfterLoss()
+  /** Deletes all shards, so that the log vouches for nothing before now. */
+  async forget(): Promise<void> {
+    await this.#cache.deleteMany(SHARD_KEYS)
   }
 
-  /** The first log of a cache begins empty, so that pages of the build and entries of earlier releases are valid. */
-  #newLog(): Log {
+  #createOnce(): Promise<Head> {
+    this.#creating ??= this.#create().finally(() => {
+      this.#creating = undefined
+    })
+    return this.#creating
+  }
+
+  /** Several servers may do this at once. The head comes last, so that no server takes a shard for lost that is yet to come. */
+  async #create(): Promise<Head> {
+    const cache = this.#cache
+    const unsharded = await cache.get<Head & Shard>(UNSHARDED_LOG)
+    // The first log of a cache begins empty, so that pages of the build and entries of release 1.0 are valid.
     const isFirst = this.#oldest === Number.POSITIVE_INFINITY
-    return isFirst ? { createdAt: now(), forgotten: NO_HISTORY, rows: [] } : logAfterLoss()
+    const head = { createdAt: unsharded?.createdAt ?? now() }
+    const empty = { forgotten: unsharded?.forgotten ?? (isFirst ? NO_HISTORY : expiryAt(head.createdAt)), rows: [] }
+    const taken = byShard((unsharded?.rows ?? []).map((row) => [row[0], historyOfRow(row)]))
+    await Promise.all(SHARD_KEYS.map((key) => cache.add(key, appended(empty, taken.get(key) ?? []), FOREVER)))
+    const isAdded = await cache.add(HEAD, head, FOREVER)
+    // After a loss of the shards it would pass for the whole truth.
+    if (unsharded) await cache.delete(UNSHARDED_LOG)
+    return isAdded ? head : ((await cache.get<Head>(HEAD)) ?? { createdAt: now() })
   }
 
-  async #write(revalidations: readonly Revalidation[]): Promise<void> {
+  async #replaceLost(key: string): Promise<Shard> {
+    const shard = shardAfterLoss()
+    if (await this.#cache.add(key, shard, FOREVER)) return shard
+    return (await this.#cache.get<Shard>(key)) ?? shardAfterLoss()
+  }
+
+  async #write(key: string, revalidations: readonly Revalidation[]): Promise<void> {
     try {
-      const { createdAt } = await this.#cache.transaction(
+      await this.#cache.transaction(
         async (txn) => {
-          const log = appended((await txn.get(KEY)) ?? this.#newLog(), revalidations)
-          await txn.set(KEY, log, FOREVER)
-          return log
+          const before = (await txn.get(key)) as Shard | undefined
+          // If many servers revalidate one tag, the latest revalidation stands for all.
+          if (before && revalidations.every((revalidation) => covers(before, revalidation))) return txn.rollback()
+          await txn.set(key, appended(before ?? shardAfterLoss(), revalidations), FOREVER)
         },
         { retries: MAX_RETRIES },
       )
-      this.remember(createdAt)
     } catch (error) {
-      if (!(error instanceof CacheQuorumError || error instanceof CacheTransactionError)) throw error
-      // A transaction needs a majority of the replicas. A log that vouches for nothing before now needs no transaction.
-      await this.#cache.set(KEY, logAfterLoss(), FOREVER)
+      if (!isRefusal(error)) throw error
+      // A deletion needs neither a majority nor memory. It costs misses for the tags of this shard, unless they have a summary.
+      await this.#cache.delete(key)
+      await this.#replaceLost(key).catch(() => undefined)
     }
   }
 }
 
-function logAfterLoss(): Log {
-  const createdAt = now()
-  return { createdAt, forgotten: expiryAt(createdAt), rows: [] }
+/** Returns whether a transaction has failed although the cache answers: by conflicts, without a majority, or on a full server. */
+function isRefusal(error: unknown): boolean {
+  if (error instanceof CacheQuorumError || error instanceof CacheTransactionError) return true
+  return error instanceof CacheConnectionError && error.code === 'OOM'
 }
 
-function appended({ createdAt, forgotten, rows }: Log, revalidations: readonly Revalidation[]): Log {
+function shardKeyOf(tagHash: number): string {
+  return SHARD_KEYS[tagHash % SHARD_KEYS.length]!
+}
+
+function byShard(revalidations: readonly Revalidation[]): Map<string, Revalidation[]> {
+  const groups = new Map<string, Revalidation[]>()
+  for (const revalidation of revalidations) {
+    const key = shardKeyOf(revalidation[0])
+    if (!groups.has(key)) groups.set(key, [])
+    groups.get(key)!.push(revalidation)
+  }
+  return groups
+}
+
+function shardAfterLoss(): Shard {
+  return { forgotten: expiryAt(now()), rows: [] }
+}
+
+/** Returns whether the shard's row for the tag is at least as strict as this revalidation. */
+function covers({ rows }: Shard, [tagHash, { expiredAt, staleAt, staleUntil }]: Revalidation): boolean {
+  const row = rows.find(([hash]) => hash === tagHash)
+  if (row === undefined) return false
+  const known = historyOfRow(row)
+  if (known.expiredAt >= Math.max(expiredAt, staleAt)) return true
+  return known.expiredAt >= expiredAt && known.staleAt >= staleAt && known.staleUntil <= staleUntil
+}
+
+function appended({ forgotten, rows }: Shard, revalidations: readonly Revalidation[]): Shard {
   const time = now()
   const byHash = new Map(rows.map((row) => [row[0], row]))
-  for (const [tag, history] of revalidations) {
-    const hash = hashOfTag(tag)
+  for (const [hash, history] of revalidations) {
     const before = byHash.get(hash)
     const { expiredAt, staleAt, staleUntil } = merge([before ? historyOfRow(before) : NO_HISTORY, history], time)
     // Moves the row to the end.
@@ -122,7 +193,7 @@ function appended({ createdAt, forgotten, rows }: Log, revalidations: readonly R
   }
   const all = [...byHash.values()]
   const dropped = all.slice(0, -MAX_ROWS).map(historyOfRow)
-  return { createdAt, forgotten: merge([forgotten, ...dropped], time), rows: all.slice(-MAX_ROWS) }
+  return { forgotten: merge([forgotten, ...dropped], time), rows: all.slice(-MAX_ROWS) }
 }
 
 function historyOfRow([, expiredAt, staleAt, staleUntil]: Row): History {

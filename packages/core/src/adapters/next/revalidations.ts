@@ -1,9 +1,10 @@
 /**
  * Revalidates tags, and says whether an entry is still valid. Losing any key of the cache costs misses, and brings nothing back.
  *
- * An entry carries its tags as tags of the cache, so a revalidation deletes it. That leaves four cases: a revalidation
- * that only makes entries stale, one during a render, the tags that a reader names (the path of the page that reads a
- * `fetch`), and pages of the build. For these, the time of the entry is compared with the log (`revalidation-log.ts`).
+ * A revalidation invalidates its tags in the cache. An entry carries its tags as tags of the cache, so that deletes it. Four
+ * cases are left: a revalidation that only makes entries stale, one during a render, the tags that a reader names (the path of
+ * the page that reads a `fetch`), and pages of the build. For these, the time of the entry is compared with the log
+ * (`revalidation-log.ts`).
  *
  * What the log says about a set of tags is cached under those tags, as a summary. A summary that exists is therefore up to
  * date, also long after the log has dropped the rows of that time or was lost. A hit does not read the log.
@@ -12,9 +13,20 @@ import type { Cache } from '../../cache.js'
 import { bookkeepingFor } from '../bookkeeping.js'
 import { digestOf } from '../digest.js'
 import { lifetime } from '../namespace.js'
-import { type Durations, expiryAt, type History, now, revalidationAt, type Verdict, verdictOf } from './history.js'
-import { historyIn, type Log, RevalidationLog } from './revalidation-log.js'
-import { readTagRecords, type TagRecord, writeTagRecords } from './tag-records.js'
+import { FailedRevalidations } from './failed-revalidations.js'
+import {
+  type Durations,
+  expireOf,
+  expiryAt,
+  type History,
+  merge,
+  now,
+  revalidationAt,
+  type Verdict,
+  verdictOf,
+} from './history.js'
+import { RevalidationLog } from './revalidation-log.js'
+import { readTagRecords, type TagRecord } from './tag-records.js'
 
 /** The namespaces of the entries of both handlers. */
 export const NAMESPACES = { responses: 'next', useCache: 'next-use-cache' } as const
@@ -43,49 +55,48 @@ export class Revalidations {
   readonly #records: Cache<TagRecord>
   readonly #summaries: Cache<Summary>
   readonly #log: RevalidationLog
+  readonly #failed = new FailedRevalidations({
+    probe: () => this.watch(),
+    revalidate: (tags, durations) => this.#revalidate(tags, durations),
+    revalidateAll: () => this.#log.forget().then(() => this.#summaries.clear()),
+  })
 
   constructor(cache: Cache) {
     this.#entries = Object.values(NAMESPACES).map((name) => cache.namespace(name))
     this.#records = cache.namespace('next-tags')
     this.#summaries = bookkeepingFor(cache, 'next-summaries')
-    this.#log = new RevalidationLog(bookkeepingFor<Log>(cache, 'next-log'))
+    this.#log = new RevalidationLog(bookkeepingFor<unknown>(cache, 'next-log'))
   }
 
   /** Makes sure that revalidations are logged from now on. Returns the `logCreatedAt` of entries that are stored now. */
-  async watch(): Promise<number> {
-    return (await this.#log.read()).createdAt
+  watch(): Promise<number> {
+    return this.#log.open()
   }
 
-  /**
-   * Revalidates in two steps, because of this race: 1. A revalidation takes its time. 2. A render begins, and reads data
-   * that the revalidation has not reached yet. 3. The page is stored, and is newer than the revalidation. So the time
-   * for the log is taken only when readers no longer get the old data.
-   */
+  /** Rejects if the cache cannot be reached, and is then applied when the cache is back. */
   async revalidate(given: readonly string[], durations: Durations): Promise<void> {
     const tags = given.filter(Boolean)
-    if (tags.length === 0) return
-    const revalidation = revalidationAt(now(), durations)
-    const deletions = revalidation.expiredAt > 0 ? this.#entries.map((entries) => entries.deleteByTag(tags)) : []
-    await Promise.all([writeTagRecords(this.#records, tags, revalidation), ...deletions])
-    await this.#log.append(tags, revalidationAt(now(), durations))
-    await this.#summaries.deleteByTag(tags)
+    if (tags.length > 0) await this.#orLater(tags, durations, this.#revalidate(tags, durations))
   }
 
   /** Expires what has this tag and was begun before `time`. */
-  async expireBefore(tag: string, time: number): Promise<void> {
-    await this.#log.append([tag], expiryAt(time))
-    await this.#summaries.deleteByTag(tag)
+  expireBefore(tag: string, time: number): Promise<void> {
+    return this.#orLater([tag], undefined, this.#record([tag], expiryAt(time)))
   }
 
   /** Expires the page of the build that has this tag. Unlike `expireBefore`, it writes to the log only once. */
   async expireBuild(tag: string, time: number): Promise<void> {
-    const isLogged = historyIn(await this.#log.read(), [tag]).expiredAt > 0
-    await (isLogged ? this.#summaries.deleteByTag(tag) : this.expireBefore(tag, time))
+    const isLogged = (await this.#log.read([tag])).expiredAt > 0
+    await (isLogged ? this.#summaries.deleteByTag(tag) : this.#record([tag], expiryAt(time)))
   }
 
-  /** Returns when one of the tags is known to have expired last, else 0. */
+  /** Returns when one of a reader's tags is known to have expired last, else 0. */
   async lastExpiry(tags: readonly string[]): Promise<number> {
-    return (await readTagRecords(this.#records, tags)).expiredAt
+    const histories = await Promise.all([
+      readTagRecords(this.#records, tags),
+      ...setsOf(tags).map((set) => this.#summaryOf(set, READER_SUMMARY_TTL)),
+    ])
+    return merge([...histories, ...this.#failed.historiesOf(tags)], now()).expiredAt
   }
 
   /** @param ms - how long the entry lives */
@@ -93,6 +104,8 @@ export class Revalidations {
     if (entry.logCreatedAt !== undefined) this.#log.remember(entry.logCreatedAt)
     const own = new Set(entry.tags)
     const others = readerTags.filter((tag) => !own.has(tag))
+    // Taken first, because a retry may end while older summaries are on their way.
+    const waiting = this.#failed.historiesOf([...own, ...others])
     const [recorded, ...summaries] = await Promise.all([
       readTagRecords(this.#records, [...own, ...others]),
       ...setsOf(own).map((tags) => this.#summaryOf(tags, ms)),
@@ -103,17 +116,37 @@ export class Revalidations {
       const oldest = this.#log.remember(logCreatedAt)
       return logCreatedAt > (entry.logCreatedAt ?? oldest) ? [expiryAt(logCreatedAt)] : []
     })
-    return verdictOf([recorded, ...summaries, ...gaps], entry.timestamp, now())
+    return verdictOf([recorded, ...summaries, ...gaps, ...waiting], entry.timestamp, now())
+  }
+
+  /**
+   * Revalidates in two steps, because of this race: 1. A revalidation takes its time. 2. A render begins, and reads data
+   * that the revalidation has not reached yet. 3. The page is stored, and is newer than the revalidation. So the time
+   * for the log is taken only when readers no longer get the old data.
+   */
+  async #revalidate(tags: readonly string[], durations: Durations): Promise<void> {
+    if (expireOf(durations) <= 0) await Promise.all(this.#entries.map((entries) => entries.deleteByTag(tags)))
+    await this.#record(tags, revalidationAt(now(), durations))
+  }
+
+  async #record(tags: readonly string[], history: History): Promise<void> {
+    await this.#log.append(tags, history)
+    await this.#summaries.deleteByTag(tags)
+  }
+
+  async #orLater(tags: readonly string[], durations: Durations, revalidation: Promise<void>): Promise<void> {
+    try {
+      await revalidation
+    } catch (error) {
+      this.#failed.add(tags, durations, error)
+      throw error
+    }
   }
 
   async #summaryOf(tags: readonly string[], ms: number): Promise<Summary> {
-    const summarize = async (): Promise<Summary> => {
-      const log = await this.#log.read()
-      return { ...historyIn(log, tags), logCreatedAt: log.createdAt }
-    }
     // The cache does not store a load during which one of its tags was invalidated.
     const options = { tags, ttl: lifetime(Math.max(ms, 1)).ttl, singleFlight: 'process' } as const
-    return this.#summaries.getOrSet(await digestOf(JSON.stringify(tags)), summarize, options)
+    return this.#summaries.getOrSet(await digestOf(JSON.stringify(tags)), () => this.#log.read(tags), options)
   }
 }
 

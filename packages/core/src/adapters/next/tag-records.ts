@@ -1,9 +1,5 @@
-/**
- * The latest revalidation of each tag, in an entry of its own. Earlier releases know only these records, so they carry
- * revalidations between releases. A record may be evicted: its absence proves nothing.
- */
+/** The revalidations of releases 1.0 and 1.1, which wrote one record per tag. Records are only read, and expire after a year. */
 import type { Cache } from '../../cache.js'
-import { lifetime } from '../namespace.js'
 import { type History, merge, NEVER, now } from './history.js'
 
 /** Milliseconds since the epoch. */
@@ -12,19 +8,6 @@ export interface TagRecord {
   since: number
   /** When they expire, if at all. */
   until: number | undefined
-}
-
-/** What Next.js means by forever, ms. No entry is kept longer. */
-export const YEAR = 31_536_000_000
-
-export function writeTagRecords(cache: Cache<TagRecord>, tags: readonly string[], history: History): Promise<void> {
-  const { expiredAt, staleAt, staleUntil } = history
-  // Under keys of their own: a later revalidation in the background must not take back one that expires entries.
-  const [kind, record] =
-    expiredAt > 0
-      ? ['expired', { since: expiredAt, until: expiredAt }]
-      : ['stale', { since: staleAt, until: staleUntil === NEVER ? undefined : staleUntil }]
-  return cache.setMany(new Map(tags.map((tag) => [`${kind}:${tag}`, record])), lifetime(YEAR))
 }
 
 export async function readTagRecords(cache: Cache<TagRecord>, tags: readonly string[]): Promise<History> {

@@ -1,9 +1,13 @@
 /** Entries that become stale or expire when one of their tags is revalidated. */
 import type { Cache } from '../../cache.js'
-import { type Report, reportTo } from '../failures.js'
+import { warn } from '../../checks.js'
+import { isOutage, type Report, reportTo } from '../failures.js'
 import { lifetime, namespaceFor } from '../namespace.js'
 import { MAX_TAGS, type Provenance, Revalidations } from './revalidations.js'
-import { YEAR } from './tag-records.js'
+
+const ADAPTER = '@mtaio/core/next'
+/** What Next.js means by forever, ms. No entry is kept longer. */
+const YEAR = 31_536_000_000
 
 export interface NextHandlerOptions {
   /** Receives the errors of the cache that Next.js does not get. It goes on as on a miss. */
@@ -21,21 +25,20 @@ export class TaggedEntries<E extends Provenance> {
     this.#entries = namespaceFor<E>(cache, name, options, ['onError'])
     this.#expireOf = expireOf
     this.revalidations = new Revalidations(cache)
-    this.report = reportTo(options.onError, '@mtaio/core/next')
+    this.report = reportTo(options.onError ?? warnOnce, ADAPTER)
   }
 
   /**
    * Returns `undefined` for an entry that is absent or has expired, and where the cache fails.
    *
-   * @param fallback - returns what stands in for an absent entry
+   * @param find - returns the entry, or what stands in for it
    */
   async get(
-    key: string,
+    find: (entries: Cache<E>) => Promise<E | undefined>,
     readerTags: readonly string[],
-    fallback?: () => Promise<E | undefined>,
   ): Promise<{ entry: E; isStale: boolean } | undefined> {
     try {
-      const entry = (await this.#entries.get(key)) ?? (await fallback?.())
+      const entry = await find(this.#entries)
       const verdict = entry && (await this.revalidations.judge(entry, this.#lifeOf(entry), readerTags))
       // Next.js now makes a new entry, which is valid only if the log covers that time.
       if (verdict !== 'fresh') await this.revalidations.watch()
@@ -60,4 +63,10 @@ export class TaggedEntries<E extends Provenance> {
   #lifeOf(entry: E): number {
     return Math.min((this.#expireOf(entry) ?? Number.POSITIVE_INFINITY) * 1000, YEAR)
   }
+}
+
+/** An outage has a warning of its own, so that it does not hide a later mistake in the settings. */
+function warnOnce(error: unknown): void {
+  const kind = isOutage(error) ? `${ADAPTER} outage` : ADAPTER
+  warn(kind, `${ADAPTER}: ${error}. Next.js goes on as on a miss. The option onError receives all such errors.`)
 }
