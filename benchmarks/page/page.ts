@@ -1,5 +1,6 @@
 /** Fills the blocks of docs/performance.md, from `<!-- results: NAME -->` to `<!-- end -->`, with the stored results. */
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
+import { type DrillResults, drillTable } from '../drill/results.js'
 import { type FailoverResults, failoverTable } from '../failover/results.js'
 import { type FaultResults, faultTable } from '../faults/results.js'
 import { type FileResults, fileTable } from '../file/results.js'
@@ -17,6 +18,7 @@ import { localTable } from './local-table.js'
 
 /** The page shows CPU time for values of this size. */
 const CPU_TABLE_SIZE = 2000
+const NOT_MEASURED = 'No result is stored. `npm run bench -- drill` measures one.'
 
 /** Returns what each generated file should hold, by its path from the root of the repository. */
 export function generatedFiles(root: URL): Record<string, string> {
@@ -25,6 +27,7 @@ export function generatedFiles(root: URL): Record<string, string> {
   const blocks: Record<string, readonly string[]> = {
     ...blocksOf(results),
     postgres: postgresBlock(results('postgres')),
+    drill: existsSync(new URL('benchmarks/results/drill.json', root)) ? drillBlock(results('drill')) : [NOT_MEASURED],
   }
   const page = read('docs/performance.md').replace(
     /(<!-- results: (\S+) -->\n)[\s\S]*?(<!-- end -->)/g,
@@ -75,6 +78,10 @@ function blocksOf(results: <R>(name: string) => Saved<R>): Record<string, readon
 
 function postgresBlock(results: Saved<PostgresResults>): string[] {
   return [...postgresParagraphs(results), sourceOf(results.environment)]
+}
+
+function drillBlock(results: Saved<DrillResults>): string[] {
+  return [drillTable(results), sourceOf(results.environment)]
 }
 
 function localSourceOf(name: string, { node, machine }: Pick<LocalResults, 'node' | 'machine'>): string {

@@ -1,0 +1,93 @@
+/** The customers of one shop, with their cookies. One who finds their session gone logs in again. */
+import { Agent, type RequestOptions, request } from 'node:http'
+import type { Price, Visit } from './tally.js'
+
+export type Route = readonly [method: 'GET' | 'POST', path: string]
+
+interface Answer {
+  readonly status: number
+  readonly body: string
+  readonly cookie: string | undefined
+}
+
+/** A request that takes longer has failed. */
+export const PATIENCE_MS = 10_000
+
+export class Customers {
+  readonly #port: number
+  readonly #agent = new Agent({ keepAlive: true })
+  readonly #cookies: (string | undefined)[]
+  readonly #loggedOut = new Set<number>()
+
+  constructor(port: number, count: number) {
+    this.#port = port
+    this.#cookies = Array.from({ length: count })
+  }
+
+  /** @throws Error if the shop refuses a login */
+  async logIn(): Promise<void> {
+    for (const customer of this.#cookies.keys()) {
+      const { status, body } = await this.#send(customer, ['POST', '/login'])
+      if (status !== 200) throw new Error(`a login before the event has failed with ${status}: ${body}`)
+    }
+  }
+
+  /** Never rejects. */
+  async visit(customer: number, route: Route, began: number): Promise<Visit> {
+    try {
+      const prices = await this.#pricesFrom(customer, route)
+      return { began, ended: performance.now(), prices }
+    } catch (error) {
+      // Ports and durations would make each failure a cause of its own.
+      const failure = (error as Error).message.replace(/\d[\d.:]*/g, 'N')
+      return { began, ended: performance.now(), prices: [], failure }
+    }
+  }
+
+  /** Returns how many have lost a session. All visit once more for that, as some have not been back since the trouble. */
+  async countLogouts(): Promise<number> {
+    const visits = [...this.#cookies.keys()].map((each) => this.visit(each, ['GET', '/account'], performance.now()))
+    await Promise.all(visits)
+    return this.#loggedOut.size
+  }
+
+  close(): void {
+    this.#agent.destroy()
+  }
+
+  async #pricesFrom(customer: number, route: Route): Promise<Price[]> {
+    let answer = await this.#send(customer, route)
+    if (answer.status === 401) {
+      this.#loggedOut.add(customer)
+      answer = await this.#send(customer, ['POST', '/login'])
+      if (answer.status === 200) answer = await this.#send(customer, route)
+    }
+    if (answer.status !== 200) throw new Error(answer.body)
+    return JSON.parse(answer.body).products
+  }
+
+  async #send(customer: number, [method, path]: Route): Promise<Answer> {
+    const headers = { 'x-customer': `customer ${customer}`, cookie: this.#cookies[customer] ?? '' }
+    const answer = await exchange({ host: '127.0.0.1', port: this.#port, agent: this.#agent, method, path, headers })
+    // Only a login makes a session. Other answers at most repeat a cookie that may have been replaced since.
+    if (path === '/login' && answer.status === 200) this.#cookies[customer] = answer.cookie ?? this.#cookies[customer]
+    return answer
+  }
+}
+
+/** Plain `node:http` takes a fraction of the CPU time of `fetch`, and the shops need the cores. */
+function exchange(options: RequestOptions): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    const sent = request(options, (response) => {
+      const cookie = response.headers['set-cookie']?.[0].split(';')[0]
+      let body = ''
+      response.setEncoding('utf8').on('data', (piece) => {
+        body += piece
+      })
+      response.on('end', () => resolve({ status: response.statusCode!, body, cookie })).on('error', reject)
+    })
+    const timer = setTimeout(() => sent.destroy(new Error('no answer in time')), PATIENCE_MS)
+    sent.on('error', reject).on('close', () => clearTimeout(timer))
+    sent.end()
+  })
+}

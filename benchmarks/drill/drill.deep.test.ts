@@ -1,0 +1,73 @@
+/** A short form of `npm run bench -- drill` with mtaio alone: a small shop, little traffic, and all events side by side. */
+import { fileURLToPath } from 'node:url'
+import { build } from 'esbuild'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { requirePostgres } from '../../packages/distributed/test-support/postgres-server.js'
+import { requireRedis } from '../../packages/distributed/test-support/redis-server.js'
+import { workspaceAlias } from '../../vitest.config.js'
+import { type PostgresServer, startPostgres } from '../test-support.js'
+import type { ContenderName } from './contenders/index.js'
+import { EVENTS, type EventName } from './events.js'
+import { type Outcome, prepareTrial, type TrialSettings } from './trial.js'
+
+const TRIALS: [EventName, ContenderName][] = [
+  ['stall', 'mtaio'],
+  ['restart', 'mtaio'],
+  ['full', 'mtaio'],
+  ['pool', 'mtaio'],
+  ['pool', 'mtaio-shared-pool'],
+  ['burst', 'mtaio'],
+  ['foreign', 'mtaio'],
+]
+
+const SMALL_SHOP = {
+  products: 30,
+  customers: 20,
+  requestsPerSecond: 15,
+  // A busy machine can delay a poll, and the manual allows an old price for `maxLag`, which is 5 s.
+  graceMs: 6000,
+  minSecondsAfter: 9,
+  maxSecondsAfter: 9,
+}
+
+/** Beside the packages that it imports. */
+const worker = new URL('../node_modules/.cache/drill-worker.mjs', import.meta.url)
+
+function buildWorker(): Promise<unknown> {
+  return build({
+    entryPoints: [fileURLToPath(new URL('worker.ts', import.meta.url))],
+    outfile: fileURLToPath(worker),
+    alias: workspaceAlias,
+    packages: 'external',
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    logLevel: 'error',
+  })
+}
+
+describe.runIf(requireRedis() && requirePostgres())('a shop with mtaio', () => {
+  let postgres: PostgresServer
+  let outcomes: Outcome[]
+
+  beforeAll(async () => {
+    postgres = await startPostgres()
+    await buildWorker()
+    const settings: TrialSettings = { ...SMALL_SHOP, postgres, worker }
+    const trials = await Promise.all(TRIALS.map(([event, name]) => prepareTrial(name, EVENTS[event], settings)))
+    outcomes = await Promise.all(trials.map((trial) => trial.run()))
+  })
+  afterAll(() => postgres?.stop())
+
+  it.each(TRIALS.map(([event, contender], index) => ({ event, contender, index })))(
+    'shows no stale price, and logs nobody out unless Redis has lost its data: $event, $contender',
+    ({ event, index }) => {
+      const { stale, logouts, requests, failed } = outcomes[index]
+      expect(stale).toBe(0)
+      if (event === 'restart') expect(logouts).toBeGreaterThan(0)
+      else expect(logouts).toBe(0)
+      // Requests that fail show no price, so some must succeed. How many fail depends on the machine.
+      expect(failed).toBeLessThan(requests)
+    },
+  )
+})

@@ -1,0 +1,22 @@
+/** What a run measured, as it is kept in `results/drill.json`, and as a table. */
+import { markdownTable } from '../report/markdown-table.js'
+import { count } from '../report/numbers.js'
+import type { Outcome } from './trial.js'
+
+export interface DrillResults {
+  /** The title of an event → the title of a contender → how it fared. */
+  readonly events: Readonly<Record<string, Readonly<Record<string, Outcome>>>>
+}
+
+export function drillTable({ events }: DrillResults): string {
+  const rows = Object.entries(events).flatMap(([event, outcomes]) =>
+    Object.entries(outcomes).map(([contender, outcome], index) => [
+      index === 0 ? event : '',
+      contender,
+      ...[outcome.failed, outcome.slow, outcome.logouts, outcome.stale, outcome.queries].map(count),
+      outcome.secondsToRecover === undefined ? 'no' : `${outcome.secondsToRecover.toFixed(1)} s`,
+    ]),
+  )
+  const figures = ['failed', 'slow', 'logouts', 'stale', 'queries', 'recovered']
+  return markdownTable(['event', 'cache', ...figures], rows, ['left', 'left', ...figures.map(() => 'right' as const)])
+}

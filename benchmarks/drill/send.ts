@@ -1,0 +1,41 @@
+/** Sends each request when it is due, without waiting for earlier ones. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Customers } from './customers.js'
+import { SLOW_MS, type Tally } from './tally.js'
+import type { PlannedRequest } from './traffic.js'
+
+export interface Sending {
+  /** The time from which the plan counts. */
+  readonly origin: number
+  /** From this time on, the rest of the plan is dropped as soon as the shop has recovered. */
+  readonly earliestEnd: number
+  readonly customers: Customers
+  readonly tally: Tally
+}
+
+/** Resolves when all requests that were sent have been answered or given up. */
+export async function sendRequests(plan: readonly PlannedRequest[], sending: Sending): Promise<void> {
+  const { origin, earliestEnd, customers, tally } = sending
+  /** The oldest comes first. */
+  const unanswered = new Map<PlannedRequest, Promise<void>>()
+
+  async function send(request: PlannedRequest): Promise<void> {
+    const visit = await customers.visit(request.customer, request.route, origin + request.due)
+    unanswered.delete(request)
+    tally.addVisit(visit)
+    if (request.changesPrice) for (const price of visit.prices) tally.addChange(price, visit.ended)
+  }
+
+  function hasRecovered(now: number): boolean {
+    const [oldest] = unanswered.keys()
+    return tally.isCalmAt(now) && (oldest === undefined || now - (origin + oldest.due) <= SLOW_MS)
+  }
+
+  for (const request of plan) {
+    const due = origin + request.due
+    if (due > performance.now()) await sleep(due - performance.now())
+    if (due > earliestEnd && hasRecovered(due)) break
+    unanswered.set(request, send(request))
+  }
+  await Promise.all(unanswered.values())
+}

@@ -1,0 +1,75 @@
+/** Judges what customers got. It is told the times, in ms, and reads no clock. */
+import type { Product } from './database.js'
+
+export type Price = Pick<Product, 'id' | 'price'>
+
+export interface Visit {
+  /** When the request was due. Waiting to be sent counts as waiting for the shop. */
+  readonly began: number
+  readonly ended: number
+  readonly prices: readonly Price[]
+  /** Why the request has failed, if it has. */
+  readonly failure?: string
+}
+
+export interface Counts {
+  readonly requests: number
+  readonly failed: number
+  /** The number of failed requests for each cause. */
+  readonly failures: Readonly<Record<string, number>>
+  /** Requests that were answered, but after more than `SLOW_MS`. */
+  readonly slow: number
+  /** Answers with at least one stale price. */
+  readonly stale: number
+  /** From the end of the trouble to the last request that failed, was slow or was stale. Absent if those went on. */
+  readonly secondsToRecover?: number
+}
+
+export const SLOW_MS = 1000
+/** A shop has recovered once no request has come to harm for this long. */
+export const CALM_MS = 3000
+
+export class Tally {
+  readonly #graceMs: number
+  readonly #changes = new Map<number, { price: number; at: number }[]>()
+  readonly #failures: Record<string, number> = {}
+  readonly #counts = { requests: 0, failed: 0, slow: 0, stale: 0 }
+  #lastHarm = Number.NEGATIVE_INFINITY
+
+  /** @param graceMs - for how long after a change the old price is not yet stale */
+  constructor(graceMs: number) {
+    this.#graceMs = graceMs
+  }
+
+  addVisit({ began, ended, prices, failure }: Visit): void {
+    const isSlow = failure === undefined && ended - began > SLOW_MS
+    const isStale = prices.some((price) => this.#isStale(price, began))
+    this.#counts.requests++
+    if (isSlow) this.#counts.slow++
+    if (isStale) this.#counts.stale++
+    if (failure !== undefined) {
+      this.#counts.failed++
+      this.#failures[failure] = (this.#failures[failure] ?? 0) + 1
+    }
+    if (isSlow || isStale || failure !== undefined) this.#lastHarm = Math.max(this.#lastHarm, began)
+  }
+
+  /** @param at - when the writer learnt that the change was committed */
+  addChange({ id, price }: Price, at: number): void {
+    this.#changes.set(id, [...(this.#changes.get(id) ?? []), { price, at }])
+  }
+
+  isCalmAt(time: number): boolean {
+    return this.#lastHarm <= time - CALM_MS
+  }
+
+  /** @param deadline - the shop has not recovered unless it was calm by then */
+  count(troubleEnded: number, deadline: number): Counts {
+    const secondsToRecover = Math.max(0, this.#lastHarm - troubleEnded) / 1000
+    return { ...this.#counts, failures: this.#failures, ...(this.isCalmAt(deadline) && { secondsToRecover }) }
+  }
+
+  #isStale({ id, price }: Price, began: number): boolean {
+    return (this.#changes.get(id) ?? []).some((change) => change.price > price && change.at + this.#graceMs < began)
+  }
+}

@@ -1,0 +1,50 @@
+/** The process of one shop. */
+import { once } from 'node:events'
+import type { AddressInfo } from 'node:net'
+import { serve } from '../measure/worker-process.js'
+import { CONTENDERS, type ContenderName } from './contenders/index.js'
+import { Database, POOL_SIZE, QUERY_SECONDS } from './database.js'
+import { createShop } from './shop.js'
+
+export interface ShopSettings {
+  readonly contender: ContenderName
+  readonly databaseUrl: string
+  readonly redisPort: number
+  readonly productCount: number
+}
+
+export interface ShopProcess {
+  /** Loads every page into the cache, and returns the port of the shop. */
+  open(): Promise<number>
+  /** Returns at once. */
+  fillPool(seconds: number): void
+  queries(): number
+}
+
+await serve(async ({ contender, databaseUrl, redisPort, productCount }: ShopSettings): Promise<ShopProcess> => {
+  const database = new Database(databaseUrl)
+  const cache = await CONTENDERS[contender].open({ database, redisPort, productCount })
+
+  async function warmUp(): Promise<void> {
+    let next = 0
+    const loadPages = async (): Promise<void> => {
+      while (next < productCount) await cache.page(next++)
+    }
+    database.querySeconds = 0
+    await Promise.all(Array.from({ length: POOL_SIZE }, loadPages))
+    database.querySeconds = QUERY_SECONDS
+  }
+
+  return {
+    async open() {
+      await warmUp()
+      const server = createShop(cache, database).listen(0, '127.0.0.1')
+      // Closing an idle connection would fail a request that is just being sent on it.
+      server.keepAliveTimeout = 0
+      await once(server, 'listening')
+      return (server.address() as AddressInfo).port
+    },
+    fillPool: (seconds) => void database.fillPool(seconds),
+    queries: () => database.queries,
+  }
+})
