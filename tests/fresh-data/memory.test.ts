@@ -11,6 +11,7 @@ import { testOriginals } from './originals.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
 import { testTransactions } from './transactions.js'
+import { testUncacheable } from './uncacheable.js'
 import { testVerification } from './verification.js'
 
 function timeOf(clock: ManualClock): Pick<Clients, 'pass' | 'finish'> {
@@ -35,6 +36,7 @@ describe.each([{}, { codec: 'msgpack' as const }])('in memory, with %o', (codec)
   testTransactions(open)
   testEndedTransactions(open)
   testVerification(open)
+  testUncacheable(open)
   testOriginals(open)
 })
 

@@ -7,6 +7,7 @@ import { testOriginals } from './originals.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
 import { testTransactions } from './transactions.js'
+import { testUncacheable } from './uncacheable.js'
 import { testVerification } from './verification.js'
 
 let caches = 0
@@ -25,6 +26,7 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
   testTransactions(open)
   testEndedTransactions(open)
   testVerification(open)
+  testUncacheable(open)
   testOriginals(open)
 
   describe('a value that the codec refuses removes the old one', () => {

@@ -23,11 +23,13 @@ const MAX_WORK = 2 ** 26
 /** Values written for one key. Each takes up to 200 bytes of the heap until the key is complete. */
 const MAX_VALUES = 500_000
 
-const TOO_LARGE = 'a structure this large'
 const WAY_OUT = 'pass `key`, which returns what identifies the call, such as `key: (user) => user.id`'
 
-/** A well-formed string that cannot be mistaken for a list or a digest. */
-const PLAIN = /^[^(#\p{Surrogate}]\P{Surrogate}*$/u
+/**
+ * Finds what keeps a string from being its own key: it is empty, looks like a list or a digest, or is malformed. A pattern that
+ * matched the whole string would overflow the stack for millions of letters.
+ */
+const NOT_PLAIN = /^(?:[(#]|$)|\p{Surrogate}/u
 
 /**
  * The names by which one function's keys tell classes apart. Each function has its own: which class of a name comes first
@@ -53,7 +55,7 @@ export interface Encoding {
 /** @throws CacheKeyError for functions, unregistered symbols, instances of classes that may hide something, and circular structures */
 export function argumentKey(args: readonly unknown[], names: ClassNames, encoding?: Encoding): string {
   const only = args[0]
-  const isPlain = args.length === 1 && typeof only === 'string' && PLAIN.test(only)
+  const isPlain = args.length === 1 && typeof only === 'string' && !NOT_PLAIN.test(only)
   const key = isPlain ? only : encodeList(args, names, encoding)
   return key.length <= MAX_LENGTH ? key : `#${sha256(key)}`
 }
@@ -80,6 +82,9 @@ export function encodeList(values: readonly unknown[], names: ClassNames, encodi
 /** A property that is not enumerable cannot be part of a key. Unlike other such arguments, release 1.0 took these. */
 export class HiddenStateError extends CacheKeyError {}
 
+/** The arguments exceed a limit. Users' data may be the cause, so the call is still answered. */
+export class TooLargeError extends CacheKeyError {}
+
 /** Writes the values of one key, within its limits. */
 export class Encoder {
   /** The objects that are being written, the outermost first. */
@@ -100,12 +105,12 @@ export class Encoder {
       if (path.length === 0) return text
     } else {
       if (path.includes(value)) throw refused('a structure that is circular')
-      if (path.push(value) > MAX_DEPTH) throw refused(`a structure that is deeper than ${MAX_DEPTH} levels`)
+      if (path.push(value) > MAX_DEPTH) throw tooLarge(`a structure that is deeper than ${MAX_DEPTH} levels`)
       text = this.#object(value)
       path.pop()
     }
     this.#work += text.length
-    if (++this.#values > MAX_VALUES || this.#work > MAX_WORK) throw refused(TOO_LARGE)
+    if (++this.#values > MAX_VALUES || this.#work > MAX_WORK) throw tooLarge()
     return text
   }
 
@@ -129,7 +134,7 @@ export class Encoder {
 
   #array(array: readonly unknown[]): string {
     // Listing the names would make a string of each index.
-    if (Object.hasOwn(array, MAX_VALUES)) throw refused(TOO_LARGE)
+    if (Object.hasOwn(array, MAX_VALUES)) throw tooLarge()
     const names = Object.keys(array)
     // Indices come first among the names, so that the last one tells holes and other properties.
     const isDense = names.length === array.length && (names.at(-1) ?? '-1') === String(array.length - 1)
@@ -138,10 +143,10 @@ export class Encoder {
   }
 
   #builtIn(value: object, prototype: object): string {
-    if (((value as Partial<ArrayBuffer>).byteLength ?? 0) > MAX_WORK / 2) throw refused(TOO_LARGE)
+    if (((value as Partial<ArrayBuffer>).byteLength ?? 0) > MAX_WORK / 2) throw tooLarge()
     const isBare = isBareTypedArray(value)
     const elements = countElements(value)
-    if (!isBare && elements > MAX_VALUES) throw refused(TOO_LARGE)
+    if (!isBare && elements > MAX_VALUES) throw tooLarge()
     const content = BUILT_IN.get(prototype)!(value as never, this.encode, this.encoding.ignoresOrder ?? false)
     // The elements of typed arrays are the first of their properties.
     const others = isBare ? '{}' : this.#properties(value, Object.keys(value).slice(elements))
@@ -213,4 +218,8 @@ function labelOf(value: object, prototype: object, { of, taken }: ClassNames): s
 
 function refused(what: string, cause?: unknown): CacheKeyError {
   return new CacheKeyError(`${what} cannot be part of a key: ${WAY_OUT}`, { cause })
+}
+
+function tooLarge(what = 'a structure this large'): TooLargeError {
+  return new TooLargeError(`${what} cannot be part of a key: ${WAY_OUT}`)
 }

@@ -2,7 +2,7 @@
 import { isPromise, tagsOf } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { decorator } from './decorate.js'
-import { type Decorated, unlessStateIsHidden } from './decorated.js'
+import { type Decorated, unlessUncacheable } from './decorated.js'
 import {
   evictByWholeKey,
   evictsByWholeKey,
@@ -66,8 +66,10 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
   const result = await decorated.original.apply(self, args)
   const outdated = new Set(keyBefore === undefined ? [] : [keyBefore])
   const store = async (): Promise<void> => {
-    for (const each of decorated.keysToRemove(cache, self, args)) outdated.add(each)
-    const address = unlessStateIsHidden(() => decorated.addressOf(cache, self, args))
+    const keys = decorated.keysToRemove(cache, self, args)
+    for (const each of keys) outdated.add(each)
+    if (keys.length === 0) return
+    const address = unlessUncacheable(cache, () => decorated.addressOf(cache, self, args))
     if (address === undefined || decorated.isInstanceUnknown(self)) return
     const { key, fingerprint } = address
     const storing = await storingOf(decorated, { cache, self, args, key, result })

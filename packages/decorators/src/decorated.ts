@@ -4,9 +4,9 @@
  * with the class that the method is called on.
  */
 import type { Cache, Duration } from '@mtaio/core'
-import { isLocal, isPromise, ORIGIN_MARK, quoted, warn } from '@mtaio/core/engine'
+import { findNamespace, isLocal, isPromise, ORIGIN_MARK, quoted, warn } from '@mtaio/core/engine'
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
-import { argumentKey, ClassNames, type Encoding, encodeList, HiddenStateError } from './argument-key.js'
+import { argumentKey, ClassNames, type Encoding, encodeList, HiddenStateError, TooLargeError } from './argument-key.js'
 import { countVisibleArguments, unwrapped, withoutSignals } from './call.js'
 import { Build, hasMinifiedName } from './fingerprint.js'
 import { originOf } from './origin.js'
@@ -97,8 +97,9 @@ export class Decorated {
 
   /** The key, and those of earlier releases if they differ: during a deployment, older processes still read these. */
   keysToRemove(cache: Cache, self: unknown, args: unknown[]): string[] {
-    const keys = FORMER_ENCODINGS.map((encoding) => this.keyOf(cache, self, args, encoding))
-    return [...new Set([unlessStateIsHidden(() => this.keyOf(cache, self, args)) ?? keys[0]!, ...keys])]
+    const keyIn = (encoding?: Encoding): string => this.keyOf(cache, self, args, encoding)
+    const former = unlessUncacheable(cache, () => FORMER_ENCODINGS.map(keyIn))
+    return former === undefined ? [] : [...new Set([unlessUncacheable(cache, keyIn) ?? former[0]!, ...former])]
   }
 
   /** The part of the key that the arguments make up. */
@@ -269,13 +270,20 @@ function withSuffix({ key, fingerprint }: Address, suffix: string): Address {
   return { key: key + suffix, fingerprint }
 }
 
-/** Returns what `derive` makes of a call, or `undefined` if a non-enumerable property leaves it without a key. Warns once if so. */
-export function unlessStateIsHidden<R>(derive: () => R): R | undefined {
+/**
+ * Returns what `derive` makes of a call. If the arguments are too large for a key, or have a non-enumerable property that cannot
+ * be part of one, this reports the reason and returns `undefined`.
+ */
+export function unlessUncacheable<R>(cache: Cache, derive: () => R): R | undefined {
   try {
     return derive()
   } catch (error) {
-    if (!(error instanceof HiddenStateError)) throw error
-    warn('hidden state', `a call does not use the cache, because ${error.message}`)
+    const isTooLarge = error instanceof TooLargeError
+    if (!isTooLarge && !(error instanceof HiddenStateError)) throw error
+    const namespace = isTooLarge ? findNamespace(cache) : undefined
+    if (namespace) namespace.reportError(error)
+    else
+      warn(isTooLarge ? 'large arguments' : 'hidden state', `a call does not use the cache, because ${error.message}`)
     return undefined
   }
 }

@@ -1,4 +1,4 @@
-/** Arguments of any size get a key or a `CacheKeyError`, in a process with a heap of 256 MB. */
+/** Arguments of any size get a key, or a `CacheKeyError` from `keyOf`, in a process with a heap of 256 MB. */
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -18,7 +18,8 @@ const PROGRAM = `
   const argument = new Function(process.argv[2])()
   find(argument)
     .then(() => find(argument))
-    .then(() => console.log(runs, find.keyOf(argument)), (error) => console.log(error.name, error.message))`
+    .then(() => console.log(runs, find.keyOf(argument)))
+    .catch((error) => console.log(error.name, error.message))`
 
 let program: string
 beforeAll(async () => {
@@ -65,7 +66,7 @@ it.each([
   ['five million numbers', 'return Array(5e6).fill(1)', /this large/],
   ['20,000 times one list of 20,000', 'return Array(20_000).fill(Array(20_000).fill(1))', /this large/],
   ['a thousand times one text of 5 MB', "return Array(1000).fill('x'.repeat(5e6))", /this large/],
-])('%s is refused', async (_name, makeArgument, reason) => {
+])('%s has no key', async (_name, makeArgument, reason) => {
   const outcome = await outcomeOf(makeArgument)
   expect(outcome).toMatch(/^CacheKeyError .* pass `key`/)
   expect(outcome).toMatch(reason)

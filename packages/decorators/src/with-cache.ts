@@ -4,7 +4,7 @@ import { checkLoading, findNamespace, isPromise, quoted, scopes, tagsOf, warn } 
 import { CacheConfigError } from '@mtaio/exceptions'
 import { signalsOf, withSignal } from './call.js'
 import { decorator } from './decorate.js'
-import { type Decorated, functionsAt, unlessStateIsHidden } from './decorated.js'
+import { type Decorated, functionsAt, unlessUncacheable } from './decorated.js'
 import { type Outcome, PinnedCall } from './pinned-call.js'
 import { addReader } from './readers.js'
 import type { AnyFunction, CacheControls, CacheSource, CallOptions, Fixed, WithCache } from './types.js'
@@ -152,7 +152,7 @@ function pin(decorated: Decorated, self: unknown, args: unknown[]): PinnedCall |
   const cache = decorated.cacheOf(self)
   if (decorated.member !== undefined && decorated.isPartOfAnother(self, cache)) return undefined
   if (decorated.isInstanceUnknown(self)) return undefined
-  return unlessStateIsHidden(() => new PinnedCall(decorated, cache, self, args))
+  return unlessUncacheable(cache, () => new PinnedCall(decorated, cache, self, args))
 }
 
 function withhold(outcome: Outcome, { name }: AnyFunction): Outcome {

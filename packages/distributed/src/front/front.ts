@@ -54,12 +54,14 @@ import {
   withStaleWindows,
 } from '@mtaio/core/engine'
 import { CacheKeyError, CacheSerializationError } from '@mtaio/exceptions'
+import { isWellFormed } from '../codec/utf8.js'
 import type { EncodedValue, Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
 import { Batch, inBatch } from './batch.js'
 import { type CallSettings, Client, type ClientDependencies } from './client.js'
 import { type DeferrableWrites, DeferredChanges } from './deferred-changes.js'
 import { HEAD, WHOLE } from './entries.js'
 import type { LoadCall } from './loading/found.js'
+import { withLateTags } from './names.js'
 import { NamespaceState } from './namespace-state.js'
 import type { NearNamespace } from './near/near-namespace.js'
 import { checkTimeout } from './options.js'
@@ -277,6 +279,9 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   /** The signal and the timeout of `cache.with` apply to the load, too. */
   #loadCall(load: Load<T>, options: CheckedLoading): LoadCall<T> {
+    if (this.#client.dependencies.store.needsWellFormedNames && options.tags?.every(isWellFormed) === false) {
+      return this.#loadCall(...withLateTags(load, options))
+    }
     this.#client.checkEntryNames(options)
     const { handle } = this.#dependencies
     const settings = this.#settings

@@ -21,12 +21,11 @@ describe('a name with half of a surrogate pair', () => {
         () => cache.set('k', 1, options),
         () => cache.add('k', 1, options),
         () => cache.setMany([['k', 1, options]]),
-        () => cache.getOrSet('k', () => 1, options),
-        () => cache.getOrSetMany(['k'], () => ({ k: 1 }), options),
         () => cache.transaction((txn) => txn.set('k', 1, options)),
       ]
       for (const call of calls) await expect(call()).rejects.toThrow(CacheConfigError)
     }
+    await expect(cache.getOrSet('k', () => 1, { fingerprint: HALF })).rejects.toThrow(CacheConfigError)
     await expect(cache.deleteByTag(HALF)).rejects.toThrow(CacheConfigError)
     await expect(cache.expireByTag([HALF])).rejects.toThrow(CacheConfigError)
     await expect(cache.deleteByPrefix(HALF)).rejects.toThrow(CacheKeyError)
