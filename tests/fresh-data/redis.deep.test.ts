@@ -1,6 +1,8 @@
 import { aroundTransaction } from '@mtaio/core'
+import { cacheEvict, cachePut } from '@mtaio/decorators'
 import { DistributedCache } from '@mtaio/distributed'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { RedisStore } from '../../packages/distributed/src/redis/store/redis-store.js'
 import { FaultProxy } from '../../packages/distributed/test-support/fault-proxy.js'
 import { openCache } from '../../packages/distributed/test-support/open-cache.js'
 import {
@@ -56,6 +58,28 @@ describe.runIf(requireRedis())('on Redis', () => {
       proxy.end(CUT)
       await until(async () => expect([await other.has('a'), await other.has('b')]).toEqual([false, false]))
     })
+
+    it.each([false, true])(
+      'cachePut and cacheEvict in a transaction do not ask Redis, inheritTags: %s',
+      async (inheritTags) => {
+        const { proxy, cache, other } = await open(`writers ${inheritTags}`, { inheritTags })
+        const options = { namespace: 'user', key: (id: string) => id }
+        const write = async (id: string) => id
+        await other.setMany({ 'user:a': 'old', 'user:b': 'old' })
+        const read = vi.spyOn(RedisStore.prototype, 'read')
+        onTestFinished(() => read.mockRestore())
+        proxy.begin(CUT)
+        const transaction = async () => [
+          await cachePut(cache, options)(write)('a'),
+          await cacheEvict(cache, options)(write)('b'),
+          read.mock.calls.length,
+        ]
+        expect(await aroundTransaction(cache, transaction)).toEqual(['a', 'b', 0])
+        proxy.end(CUT)
+        await until(async () => expect([await other.has('user:a'), await other.has('user:b')]).toEqual([false, false]))
+        expect(read).toHaveBeenCalled()
+      },
+    )
 
     it.each(['before', 'during'])('that begins %s a forced load, the old value is removed afterwards', async (when) => {
       const { proxy, cache, other } = await open(when)

@@ -104,6 +104,15 @@ export function testTransactions(open: Open): void {
       expect(await find(7)).toBe('Ada')
     })
 
+    it('lets cachePut read nothing, also without a reader in this process', async () => {
+      const { cache } = await open()
+      await cache.set('user:a', 'old')
+      const getEntry = vi.spyOn(cache, 'getEntry')
+      const save = cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (id: string) => id)
+      await aroundTransaction(cache, () => save('a'))
+      expect([await cache.has('user:a'), getEntry.mock.calls]).toEqual([false, []])
+    })
+
     it('removes a result that was refreshed within it', async () => {
       const { cache } = await open()
       let row = 'Ada'

@@ -37,6 +37,7 @@ export { checkSchema, parseStored, parseValue } from './schema.js'
 export {
   checkInheritTags,
   type DeferredCall,
+  IGNORES_RESULT,
   type Invalidator,
   type ScopedTransaction,
   scopes,

@@ -11,6 +11,9 @@ export type * from './scopes/types.js'
 /** With a type of its own: older settings of TypeScript do not resolve `#runtime`. */
 export const scopes: Scopes = runtime.scopes
 
+/** An option of `deleteMany` for callers that ignore its result. Within a transaction a shared cache then reads nothing. */
+export const IGNORES_RESULT: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/ignores-result')
+
 /** For what a call does after an `await`: returns a function that runs it in the scope that the call is made in now. */
 export function withinThisLoad(): <R>(run: () => R) => R {
   const { current } = scopes

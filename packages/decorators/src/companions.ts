@@ -11,7 +11,7 @@ import {
   type WholeKeyPutOptions,
 } from './deprecated.js'
 import { storingOf } from './readers.js'
-import { takeAllSteps } from './steps.js'
+import { deletionsOf, isInTransaction, takeAllSteps } from './steps.js'
 import type { AndMore, CacheSource, CacheWriter, CallOptions } from './types.js'
 
 /** How `cachePut` stores results. */
@@ -28,7 +28,7 @@ export interface CachePutOptions<T = any, A extends any[] = any[], S = any> exte
  * is not to be stored removes the old one.
  *
  * If the function throws, the cache stays as it is. If storing fails, the old result is removed, and the call rejects
- * although the function has run.
+ * although the function has run. Within `aroundTransaction` the old result is removed at the end, and nothing is stored.
  *
  * @throws CacheConfigError for invalid options
  * @example
@@ -68,7 +68,7 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
   const store = async (): Promise<void> => {
     const keys = decorated.keysToRemove(cache, self, args)
     for (const each of keys) outdated.add(each)
-    if (keys.length === 0) return
+    if (keys.length === 0 || isInTransaction(cache)) return
     const address = unlessUncacheable(cache, () => decorated.addressOf(cache, self, args))
     if (address === undefined || decorated.isInstanceUnknown(self)) return
     const { key, fingerprint } = address
@@ -81,7 +81,7 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
   // Whatever keeps the new result out of the cache, the old one goes.
   const stored = store()
   await Promise.allSettled([stored])
-  await takeAllSteps([() => stored, ...Array.from(outdated, (key) => () => cache.delete(key))])
+  await takeAllSteps([() => stored, ...deletionsOf(cache, outdated)])
   return result
 }
 
@@ -125,7 +125,7 @@ export function cacheEvict(source: CacheSource<any, any>, options: CacheEvictOpt
       const removedTags = tagsOf(tags?.(...args) ?? [])
       const result = await decorated.original.apply(self, args)
       await takeAllSteps([
-        ...keys.map((each) => () => cache.delete(each)),
+        ...deletionsOf(cache, keys),
         () => all && (prefix === undefined ? cache.clear() : cache.deleteByPrefix(prefix)),
         () => removedTags.length > 0 && cache.deleteByTag(removedTags),
       ])

@@ -5,7 +5,7 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { ClassNames, argumentKey as encodeArguments } from './argument-key.js'
 import { withoutSignals } from './call.js'
 import { decorator } from './decorate.js'
-import { takeAllSteps } from './steps.js'
+import { deletionsOf, isInTransaction, takeAllSteps } from './steps.js'
 import type { AnyFunction, CacheSource, CacheWriter, CallOptions } from './types.js'
 
 /** @deprecated Use `CacheWriter`. */
@@ -105,7 +105,7 @@ export function evictByWholeKey(source: CacheSource<any, any>, options: WholeKey
   const evict = (cache: Cache, result: unknown, args: unknown[]): Promise<void> =>
     takeAllSteps([
       () => all && cache.clear(),
-      () => keys !== undefined && cache.deleteMany([keys(result, ...args)].flat()),
+      () => keys !== undefined && deleteAll(cache, [keys(result, ...args)].flat()),
       () => {
         const removedTags = tags?.(result, ...args) ?? []
         return removedTags.length > 0 && cache.deleteByTag(removedTags)
@@ -120,6 +120,10 @@ export function evictByWholeKey(source: CacheSource<any, any>, options: WholeKey
       return result
     },
   }))
+}
+
+function deleteAll(cache: Cache, keys: readonly string[]): Promise<unknown> {
+  return isInTransaction(cache) ? takeAllSteps(deletionsOf(cache, keys)) : cache.deleteMany(keys)
 }
 
 function refuseNewerOptions(what: string, options: object, names: readonly string[]): void {

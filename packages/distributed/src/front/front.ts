@@ -38,6 +38,7 @@ import {
   DefaultLoading,
   FOREVER,
   Handle,
+  IGNORES_RESULT,
   keysOf,
   type MaybePromise,
   optionsInScope,
@@ -380,6 +381,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   deleteMany(keys: Iterable<string>, options: { each?: boolean | undefined } = {}): Promise<any> {
     return this.#change(async (call) => {
       checkKnownOptions(options, ['each'], 'deleteMany')
+      const deferred = IGNORES_RESULT in options && this.#deferred()
+      if (deferred) return deferred.defer('deleteMany', this.#distinct(keys))
       const deleted = await this.#writes().deleteMany(this.#distinct(keys), call)
       return options.each ? deleted : [...deleted.values()].filter(Boolean).length
     })
