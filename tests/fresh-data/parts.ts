@@ -156,6 +156,11 @@ export function testParts(open: Open): void {
       peek: (cache) => cache.peek('stored'),
       getEntry: (cache) => cache.getEntry('stored'),
       getMany: (cache) => cache.getMany(['stored', 'absent']),
+      'a miss of get, and then set': (cache) => cache.get('k').then(() => cache.set('k', 1, user)),
+      'a miss of has, and then add': (cache) => cache.has('k').then(() => cache.add('k', 1, user)),
+      'a miss of getMany, and then setMany': (cache) => cache.getMany(['k']).then(() => cache.setMany({ k: 1 }, user)),
+      'a miss in a transaction, and then set': (cache) =>
+        cache.transaction((txn) => txn.get('k').then(() => txn.set('k', 1, user))),
       'a hit': (cache) => cache.getOrSet('stored', () => 1),
       'a hit in a batch': (cache) => cache.getOrSetMany(['stored'], () => ({})),
       'a load': (cache) => cache.getOrSet('k', ({ setTags }) => setTags(['u']) ?? 1),
@@ -220,6 +225,13 @@ export function testParts(open: Open): void {
         expect.stringContaining("in the namespace 'pages' uses a tagged entry of the namespace 'users'"),
         expect.stringContaining("in the namespace 'pages' uses a tagged entry of the namespace 'posts'"),
       ])
+    })
+
+    it('no entry that it writes without having read it', async () => {
+      const { cache } = await open({ inheritTags: true })
+      const rows = names('row', 1001).map((key) => [key, 1, { tags: [key] }] as const)
+      await cache.getOrSet('list', () => cache.get('other').then(() => cache.setMany(rows).then(() => 1)))
+      expect(await tagsOf(cache, 'list')).toEqual([])
     })
 
     it('no background refresh, and no call that ends after it', async () => {

@@ -96,7 +96,8 @@ export class LocalEntries<T> implements LoadTarget<T> {
       }
     }
     // Most misses are only counted, which is faster without another call.
-    if (slot !== 0 || store.removals || this.isClosed || this.shared.isClosed) this.#miss(key, slot)
+    if (slot !== 0 || store.removals || scopes.inheritsTags || this.isClosed || this.shared.isClosed)
+      this.#miss(key, slot)
     else space.counts.misses++
     return undefined
   }
@@ -143,12 +144,14 @@ export class LocalEntries<T> implements LoadTarget<T> {
   /** Returns the slot of an entry that may be served, 0 if there is none. The load that the caller is in gets the entry's tags. */
   readSlot(key: string): number {
     const slot = this.slotOf(key)
-    return this.#withheldFor(slot) === undefined ? this.passTags(slot) : 0
+    return this.passTags(key, this.#withheldFor(slot) === undefined ? slot : 0)
   }
 
-  /** Gives the tags of an entry that was read to the load that the caller is in. Returns the slot. */
-  passTags(slot: number): number {
-    if (scopes.inheritsTags) scopes.load?.usePart(this, this.store.tagsOf(slot))
+  /** Tells the load that the caller is in of a read, and gives it the entry's tags. Returns the slot. */
+  passTags(key: string, slot: number): number {
+    if (!scopes.inheritsTags) return slot
+    scopes.noteRead?.(this, key)
+    scopes.load?.usePart(this, this.store.tagsOf(slot))
     return slot
   }
 
@@ -333,7 +336,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
   }
 
   #hit(key: string, value: T, slot: number): void {
-    this.passTags(slot)
+    this.passTags(key, slot)
     if (this.store.extraOf(slot)?.sliding) this.store.renew(slot, this.clock.now())
     if (this.events.size !== 0) this.report('hit', key, value)
   }
@@ -341,6 +344,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
   /** @param slot - of an entry that has expired, else 0 */
   #miss(key: string, slot: number): undefined {
     this.checkOpen()
+    this.passTags(key, 0)
     if (slot !== 0) this.store.expire(slot, this.clock.now())
     this.space.counts.misses++
     this.report('miss', key)

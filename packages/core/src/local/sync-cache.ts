@@ -148,6 +148,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   /** Stores a prepared entry. Within a database transaction that counts as a deletion. */
   setPrepared(entry: Prepared<T>): void {
+    scopes.noteWrite?.(this, entry.key, entry.options.tags)
     if (!scopes.defer?.(this.view, 'deleteMany', [entry.key])) this.apply(entry)
   }
 
@@ -157,6 +158,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   /** Stores a prepared entry if its key is absent. */
   addPrepared(entry: Prepared<T>): boolean {
+    scopes.noteWrite?.(this, entry.key, entry.options.tags)
     if (this.slotOf(entry.key) !== 0 || entry.options.ttlMs <= 0) return false
     this.apply(entry)
     return true

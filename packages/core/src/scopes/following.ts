@@ -133,10 +133,22 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
 
   inherit({ target, key, parts }: ScopedRun, from: NamespaceName, tags: readonly string[] | undefined): void {
     if (!target.shared.inheritsTags || !tags?.length) return
-    if (from.shared === target.shared && from.path === target.path) {
+    if (isSameNamespace(from, target)) {
       parts.tags ??= new Set()
       for (const tag of tags) parts.tags.add(tag)
     } else this.#warnOfForeignPart(key, target, from)
+  }
+
+  noteRead(namespace: NamespaceName, key: string): void {
+    const run = this.load
+    if (!run?.target.shared.inheritsTags || !isSameNamespace(namespace, run.target)) return
+    run.parts.readKeys ??= new Set()
+    run.parts.readKeys.add(key)
+  }
+
+  noteWrite(namespace: NamespaceName, key: string, tags: readonly string[] | undefined): void {
+    const run = this.inheritsTags ? this.load : undefined
+    if (run?.parts.readKeys?.has(key) && isSameNamespace(namespace, run.target)) run.usePart(namespace, tags)
   }
 
   hasTooManyTags({ target, key, tags = [], parts }: ScopedRun): boolean {
@@ -164,6 +176,10 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
         "for a connection of a pool whose connections are all held by transactions: let it use the transaction's connection",
     )
   }
+}
+
+function isSameNamespace(one: NamespaceName, other: NamespaceName): boolean {
+  return one.shared === other.shared && one.path === other.path
 }
 
 function nameOf({ path }: NamespaceName): string {

@@ -19,6 +19,8 @@ export interface ScopedNamespace extends NamespaceName {
 export interface Parts {
   /** The tags of the parts. They are collected only with `inheritTags`. */
   tags?: Set<string>
+  /** The keys of its own namespace that the loader has read. They are collected only with `inheritTags`. */
+  readKeys?: Set<string>
   /** Whether a part returned a stale value, or a value that was built from a stale one. */
   isStale?: boolean
   /**
@@ -162,6 +164,13 @@ export interface Scopes {
   servedStale?(): void
   /** Collects the tags of a part for the load that uses the part, if the load's cache has `inheritTags`. */
   inherit?(run: ScopedRun, from: NamespaceName, tags: readonly string[] | undefined): void
+  /** Records that the caller's load has read a key, whether or not it has found a value. */
+  noteRead?(namespace: NamespaceName, key: string): void
+  /**
+   * Passes the tags of a written entry to the caller's load, if that load has read the key. A part that is cached by `get` and
+   * then `set` so passes its tags on a cold cache, too. A load that only fills other keys does not depend on them.
+   */
+  noteWrite?(namespace: NamespaceName, key: string, tags: readonly string[] | undefined): void
   /** Whether a load has inherited too many tags to be stored. If so, this emits an `'error'` event. */
   hasTooManyTags?(run: ScopedRun): boolean
 }

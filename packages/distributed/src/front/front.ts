@@ -192,6 +192,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { reads } = this.#state
     try {
       this.#checkOpen()
+      this.#noteRead(key)
       // A hit of the near cache makes no `StoreCall`. An async function would cost more than the whole hit.
       const kept = this.#settings.signal?.aborted ? undefined : this.#near?.get(key)
       if (kept !== undefined) return Promise.resolve(this.#counted(key, kept.value, fallback))
@@ -207,8 +208,13 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     isUse: boolean,
     take: (value: T | undefined) => MaybePromise<R>,
   ): MaybePromise<R> {
+    this.#noteRead(key)
     const kept = this.#near?.get(key)
     return kept === undefined ? this.#state.reads.fetch(key, call, isUse, take) : take(kept.value)
+  }
+
+  #noteRead(key: string): void {
+    if (scopes.inheritsTags) scopes.noteRead?.(this.#state.loads, key)
   }
 
   /** Counts a read, and returns what its caller gets. */
@@ -230,6 +236,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   #read<R>(key: string, options: ReadOptions, take: (found: Lookup, call: StoreCall) => MaybePromise<R>): Promise<R> {
     const { entries, reads } = this.#state
+    this.#noteRead(key)
     return this.#call((call) =>
       entries.read(key, options, call).then((found) => {
         reads.passTags(found)
@@ -406,7 +413,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
    * @throws CacheValueError; CacheConfigError for tags of a database that the namespace does not follow
    */
   #validate(values: readonly (readonly [string, NewValue<T>])[]): Promise<unknown> | undefined {
-    for (const [, { options }] of values) scopes.tagGuard?.admits(this.#state.loads, options.tags)
+    for (const [key, { options }] of values) {
+      scopes.tagGuard?.admits(this.#state.loads, options.tags)
+      scopes.noteWrite?.(this.#state.loads, key, options.tags)
+    }
     return this.#schema && validateValues(this.#schema, this.#client.options.codec, values)
   }
 

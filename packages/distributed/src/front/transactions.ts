@@ -47,6 +47,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
     now: entries.now,
     checkOpen,
     async read(key) {
+      scopes.noteRead?.(state.loads, key)
       const call = client.call(settings)
       const token = await client.limit(entries.read(key, { withValue: true, purpose: 'change' }, call), settings.signal)
       return { value: await reads.valueIn(key, token, false, call), token }
@@ -54,6 +55,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
     prepare(key, given, options) {
       client.checkEntryNames(options)
       scopes.tagGuard?.admits(state.loads, options.tags)
+      scopes.noteWrite?.(state.loads, key, options.tags)
       const payload = entries.encode(key, given)
       const value = codec.asRead(key, given, payload) as T
       const validation = schema && validateValues(schema, codec, [[key, { value: given, encoded: payload, options }]])
