@@ -5,6 +5,7 @@ import { ManualClock } from '@mtaio/core/testing'
 import { createCache } from '@mtaio/distributed'
 import { Registry } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { testDecoratedParts } from './decorated-parts.js'
 import { outlived, testEndedTransactions } from './ended-transactions.js'
 import { type Clients, errorsOf, gate, type Open, tagsOf, turn, warningsOf } from './fixture.js'
 import { testOriginals } from './originals.js'
@@ -36,6 +37,7 @@ describe.each([{}, { codec: 'msgpack' as const }])('in memory, with %o', (codec)
   testTransactions(open)
   testEndedTransactions(open)
   testVerification(open)
+  testDecoratedParts(open)
   testUncacheable(open)
   testOriginals(open)
 })

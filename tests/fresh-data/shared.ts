@@ -1,6 +1,7 @@
 /** All cases, and those that only shared caches have. */
 import type { SharedCache, SharedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { testDecoratedParts } from './decorated-parts.js'
 import { testEndedTransactions } from './ended-transactions.js'
 import { errorsOf, gate, type Open, tagsOf, until } from './fixture.js'
 import { testOriginals } from './originals.js'
@@ -26,6 +27,7 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
   testTransactions(open)
   testEndedTransactions(open)
   testVerification(open)
+  testDecoratedParts(open)
   testUncacheable(open)
   testOriginals(open)
 

@@ -1,5 +1,5 @@
 /** `cachePut` and `cacheEvict`: keep the results of `withCache` up to date where a function writes. */
-import { isPromise, tagsOf } from '@mtaio/core/engine'
+import { isPromise, tagsOf, tagsOfChangedParts, tagsOfRemovedParts } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { decorator } from './decorate.js'
 import { type Decorated, unlessUncacheable } from './decorated.js'
@@ -10,6 +10,7 @@ import {
   type WholeKeyEvictOptions,
   type WholeKeyPutOptions,
 } from './deprecated.js'
+import { thenRemovePages } from './pages.js'
 import { storingOf } from './readers.js'
 import { deletionsOf, isInTransaction, takeAllSteps } from './steps.js'
 import type { AndMore, CacheSource, CacheWriter, CallOptions } from './types.js'
@@ -65,6 +66,7 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
   const keyBefore = decorated.keyIfAny(cache, self, args)
   const result = await decorated.original.apply(self, args)
   const outdated = new Set(keyBefore === undefined ? [] : [keyBefore])
+  let storedKey: string | undefined
   const store = async (): Promise<void> => {
     const keys = decorated.keysToRemove(cache, self, args)
     for (const each of keys) outdated.add(each)
@@ -76,12 +78,14 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
     // If the key has changed, the caller may have reused the arguments, and nothing tells whose result this is.
     if (storing === undefined || (keyBefore ?? key) !== key || decorated.keyIfAny(cache, self, args) !== key) return
     await cache.set(key, result, fingerprint === undefined ? storing : { ...storing, fingerprint })
-    outdated.delete(key)
+    storedKey = key
   }
   // Whatever keeps the new result out of the cache, the old one goes.
   const stored = store()
   await Promise.allSettled([stored])
-  await takeAllSteps([() => stored, ...deletionsOf(cache, outdated)])
+  const others = [...outdated].filter((key) => key !== storedKey)
+  const change = takeAllSteps([() => stored, ...deletionsOf(cache, others)])
+  await thenRemovePages(cache, change, () => tagsOfChangedParts(outdated))
   return result
 }
 
@@ -124,11 +128,14 @@ export function cacheEvict(source: CacheSource<any, any>, options: CacheEvictOpt
       const prefix = namespace !== undefined && all ? decorated.prefixOf(cache, self) : undefined
       const removedTags = tagsOf(tags?.(...args) ?? [])
       const result = await decorated.original.apply(self, args)
-      await takeAllSteps([
+      const change = takeAllSteps([
         ...deletionsOf(cache, keys),
         () => all && (prefix === undefined ? cache.clear() : cache.deleteByPrefix(prefix)),
         () => removedTags.length > 0 && cache.deleteByTag(removedTags),
       ])
+      await thenRemovePages(cache, change, () =>
+        prefix === undefined ? tagsOfChangedParts(keys) : tagsOfRemovedParts(prefix),
+      )
       return result
     },
   }))

@@ -1,10 +1,11 @@
 /** The calls of release 0.1 that have newer forms. */
 import type { Cache, Duration, GetOrSetOptions } from '@mtaio/core'
-import { checkFunction, valid, warn } from '@mtaio/core/engine'
+import { checkFunction, tagsOfChangedParts, valid, warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { ClassNames, argumentKey as encodeArguments } from './argument-key.js'
 import { withoutSignals } from './call.js'
 import { decorator } from './decorate.js'
+import { thenRemovePages } from './pages.js'
 import { deletionsOf, isInTransaction, takeAllSteps } from './steps.js'
 import type { AnyFunction, CacheSource, CacheWriter, CallOptions } from './types.js'
 
@@ -67,11 +68,14 @@ export function putByWholeKey(source: CacheSource<any, any>, options: WholeKeyPu
       const ttl = isUsed ? await decorated.ttlOf(result) : 0
       if (ttl === 0) return result
       const [cache, wholeKey] = [decorated.cacheOf(self), key(result, ...args)]
-      try {
-        await cache.set(wholeKey, result, { ttl, tags: tags?.(result, ...args) })
-      } catch (error) {
-        await takeAllSteps([() => Promise.reject(error), () => cache.delete(wholeKey)])
+      const store = async (): Promise<void> => {
+        try {
+          await cache.set(wholeKey, result, { ttl, tags: tags?.(result, ...args) })
+        } catch (error) {
+          await takeAllSteps([() => Promise.reject(error), () => cache.delete(wholeKey)])
+        }
       }
+      await thenRemovePages(cache, store(), () => tagsOfChangedParts([wholeKey]))
       return result
     },
   }))
@@ -123,7 +127,8 @@ export function evictByWholeKey(source: CacheSource<any, any>, options: WholeKey
 }
 
 function deleteAll(cache: Cache, keys: readonly string[]): Promise<unknown> {
-  return isInTransaction(cache) ? takeAllSteps(deletionsOf(cache, keys)) : cache.deleteMany(keys)
+  const change = isInTransaction(cache) ? takeAllSteps(deletionsOf(cache, keys)) : cache.deleteMany(keys)
+  return thenRemovePages<unknown>(cache, change, () => tagsOfChangedParts(keys))
 }
 
 function refuseNewerOptions(what: string, options: object, names: readonly string[]): void {

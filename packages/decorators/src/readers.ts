@@ -1,9 +1,10 @@
 /** How `cachePut` stores a result: as the functions that read it would have, with their tags, TTL and stale windows. */
 import type { Cache, CacheEntry, Duration, LoadingOptions } from '@mtaio/core'
-import { findNamespace, parseDuration, STALE_WINDOWS, type WithStaleWindows } from '@mtaio/core/engine'
+import { PART_TAGS, parseDuration, STALE_WINDOWS, type WithStaleWindows } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import { countVisibleArguments } from './call.js'
 import { type Decorated, identityOf, membersAt } from './decorated.js'
+import { inheritsTags } from './pages.js'
 
 /** Functions may be wrapped without end, as on each request, so only the latest ones are remembered. */
 const MAX_NAMESPACES = 1000
@@ -59,16 +60,17 @@ export async function storingOf(writer: Decorated, put: Put): Promise<Storing | 
   const ttl = ownTtl ?? shortestOf(readerTtls)
   const lifetime = lifetimeOf(readers)
   // Only a load learns which tags a result inherits.
-  const mayHaveParts = findNamespace(put.cache)?.shared.inheritsTags === true
+  const mayHaveParts = inheritsTags(put.cache)
   const lacksTags = mayHaveParts || readerTags.includes(undefined)
   if (readers.length > 0 && !lacksTags) return { ttl, ...lifetime, tags }
 
   const replaced = await entryOf(put)
   if (replaced === undefined) return lacksTags && ownTags === undefined ? undefined : { ttl, ...lifetime, tags }
+  const oldTags = [...replaced.tags, ...(replaced[PART_TAGS] ?? [])]
   // The old result was made of parts, and the new one may be made of others.
-  if (mayHaveParts && ownTags === undefined && replaced.tags.some((tag) => !tags.includes(tag))) return undefined
-  const allTags = [...new Set([...tags, ...replaced.tags])]
-  if (allTags.length > Math.max(MAX_TAGS, replaced.tags.length, tags.length)) return undefined
+  if (mayHaveParts && ownTags === undefined && oldTags.some((tag) => !tags.includes(tag))) return undefined
+  const allTags = [...new Set([...tags, ...oldTags])]
+  if (allTags.length > Math.max(MAX_TAGS, oldTags.length, tags.length)) return undefined
   if (readers.length > 0) return { ttl, ...lifetime, tags: allTags }
   const keptTtl = ttl ?? replaced.ttl
   return keptTtl === 0 ? undefined : { ttl: keptTtl, [STALE_WINDOWS]: replaced[STALE_WINDOWS] ?? [], tags: allTags }
@@ -117,7 +119,9 @@ function shortestOf(ttls: readonly (Duration | undefined)[]): Duration | undefin
   return given.sort((one, other) => parseDuration(one, 'ttl') - parseDuration(other, 'ttl'))[0]
 }
 
-async function entryOf({ cache, key }: Put): Promise<(CacheEntry<unknown> & WithStaleWindows) | undefined> {
+type ReplacedEntry = CacheEntry<unknown> & WithStaleWindows & { readonly [PART_TAGS]?: readonly string[] }
+
+async function entryOf({ cache, key }: Put): Promise<ReplacedEntry | undefined> {
   try {
     // A cache of the user's own may have no more than `getOrSet` and `set`.
     return await cache.getEntry?.(key)

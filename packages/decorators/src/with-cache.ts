@@ -1,12 +1,23 @@
 /** `withCache`: keeps the results of a function, method or getter in a cache. */
 import type { Cache, Duration, GetOrSetOptions, Load, StandardSchema } from '@mtaio/core'
-import { checkLoading, findNamespace, isPromise, quoted, scopes, tagsOf, warn } from '@mtaio/core/engine'
+import {
+  checkLoading,
+  findNamespace,
+  isPromise,
+  quoted,
+  scopes,
+  tagsOf,
+  tagsOfChangedParts,
+  warn,
+} from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { signalsOf, withSignal } from './call.js'
 import { decorator } from './decorate.js'
 import { type Decorated, functionsAt, unlessUncacheable } from './decorated.js'
+import { followResult, inheritsTags, removePagesQuietly, thenRemovePages } from './pages.js'
 import { type Outcome, PinnedCall } from './pinned-call.js'
 import { addReader } from './readers.js'
+import { isInTransaction } from './steps.js'
 import type { AnyFunction, CacheControls, CacheSource, CallOptions, Fixed, WithCache } from './types.js'
 
 /** How `withCache` keeps results: options of its own, and those of `getOrSet`. `T`: the cache's values; `O`: the output of `schema`. */
@@ -100,14 +111,15 @@ async function callOnceDecided(
   return runUncached(decorated, self, pinned?.originalArguments() ?? args)
 }
 
-/** The result is not cached, but a page that is built from it is. With `inheritTags` that page needs the call's tags. */
+/** The result is not cached, but a page that is built from it is. With `inheritTags` that page follows the call's key and tags. */
 function runUncached(decorated: Decorated, self: unknown, args: unknown[]): unknown {
-  const { tags } = decorated.options
-  const outer = tags !== undefined && scopes.inheritsTags ? scopes.load : undefined
+  const outer = scopes.inheritsTags ? scopes.load : undefined
   if (outer?.target.shared.inheritsTags) {
     try {
-      const namespace = findNamespace(decorated.cacheOf(self))
-      if (namespace) outer.usePart(namespace, tagsOf(tags?.(...args) ?? []))
+      const cache = decorated.cacheOf(self)
+      const [namespace, key] = [findNamespace(cache), decorated.keyIfAny(cache, self, args)]
+      if (key !== undefined) followResult(cache, key)
+      if (namespace) outer.usePart(namespace, tagsOf(decorated.options.tags?.(...args) ?? []))
     } catch {
       // `when` may be there to keep `tags` from arguments that it cannot take, such as a missing user.
     }
@@ -141,10 +153,41 @@ function readOrRun(pinned: PinnedCall, loading: GetOrSetOptions | undefined): Pr
   // With the tags known from the start, a call that follows their invalidation does not join an older load.
   const how = (signal ?? fingerprint ?? tags) === undefined ? loading : { ...loading, signal, fingerprint, tags }
   const withheldBefore = withheldResults
-  return Promise.resolve(cache.getOrSet(key, load, how)).then((result) => {
+  const answer = scopes.inheritsTags ? getOrSetPart(cache, key, load, how) : cache.getOrSet(key, load, how)
+  return Promise.resolve(answer).then((result) => {
     if (result !== undefined || withheldResults === withheldBefore) return result
     return withheld === undefined ? original.apply(self, pinned.originalArguments()) : withheld.result
   })
+}
+
+/** Calls `getOrSet` for a result that pages may be made of. A read makes the caller's page follow it, and `refresh` removes pages. */
+function getOrSetPart(
+  cache: Cache,
+  key: string,
+  load: Load<unknown>,
+  how: GetOrSetOptions | undefined,
+): Promise<unknown> {
+  if (how?.force && inheritsTags(cache)) return refreshPart(cache, key, load, how)
+  followResult(cache, key)
+  return cache.getOrSet(key, load, how)
+}
+
+async function refreshPart(cache: Cache, key: string, load: Load<unknown>, how: GetOrSetOptions): Promise<unknown> {
+  let hasSourceFailed = false
+  const watched: Load<unknown> = async (context) => {
+    try {
+      return await load(context)
+    } catch (error) {
+      hasSourceFailed = true
+      throw error
+    }
+  }
+  try {
+    return await cache.getOrSet(key, watched, how)
+  } finally {
+    // If the source fails, the old result stays, and so do its pages. A transaction deletes the result in any case.
+    if (!hasSourceFailed || isInTransaction(cache)) await removePagesQuietly(cache, tagsOfChangedParts([key]))
+  }
 }
 
 /** Returns the call with its key, or `undefined` if it does not use the cache. */
@@ -168,7 +211,8 @@ async function invalidate(decorated: Decorated, self: unknown, args: unknown[]):
   if (decorated.hasMinifiedNamespace(cache, self)) {
     decorated.warnOfMinifiedName(cache, '`invalidate` does not reach a build that gave it another name')
   }
-  return (await Promise.all(keys.map((key) => cache.delete(key)))).includes(true)
+  const deleted = Promise.all(keys.map((key) => cache.delete(key)))
+  return (await thenRemovePages(cache, deleted, () => tagsOfChangedParts(keys))).includes(true)
 }
 
 /** Names of methods, and of getters that return a promise. */

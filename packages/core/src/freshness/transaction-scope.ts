@@ -21,6 +21,7 @@ import {
   type ScopedTransaction,
   scopes,
 } from '../scope.js'
+import { isPartTag } from '../scopes/part-tags.js'
 import { isWithin } from './namespaces.js'
 
 /**
@@ -123,7 +124,10 @@ function handOver(outer: ScopedTransaction, namespace: ScopedNamespace, { handle
   return isHandleTaken ? undefined : handle.close()
 }
 
-/** Begins all calls at once, so that in an outage each of them is queued. Their order does not change what is left. */
+/**
+ * Begins all calls at once, so that in an outage each of them is queued. Only the internal tags of parts come afterwards, because
+ * a page that is rebuilt must not find the old part.
+ */
 function apply(namespace: ScopedNamespace, { handle, calls }: Waiting): MaybePromise<unknown> {
   const report = (error: unknown): void => namespace.reportError(error)
   const attempt = (call: () => unknown): unknown => {
@@ -134,11 +138,13 @@ function apply(namespace: ScopedNamespace, { handle, calls }: Waiting): MaybePro
       return report(error)
     }
   }
+  const partTags = [...(calls.get('deleteByTag') ?? [])].filter(isPartTag)
+  for (const tag of partTags) calls.get('deleteByTag')?.delete(tag)
   const results = [...calls].flatMap(([call, names]) => {
     if (call === 'clear') return [attempt(() => handle.clear())]
     if (call === 'expire' || call === 'deleteByPrefix')
       return [...names].map((name) => attempt(() => handle[call](name)))
     return [attempt(() => handle[call]([...names]))]
   })
-  return allOf(results)
+  return andThen(allOf(results), () => partTags.length > 0 && attempt(() => handle.deleteByTag(partTags)))
 }

@@ -18,6 +18,7 @@ import { probeOf } from '../local/inside.js'
 import type { LocalEntries } from '../local/local-entries.js'
 import { parseStored } from '../schema.js'
 import { type CheckScope, scopes } from '../scope.js'
+import { isPartTag } from '../scopes/part-tags.js'
 import { CheckQueue } from './check-queue.js'
 import { differences, overlap } from './differences.js'
 import { isWithin, namespaceOf } from './namespaces.js'
@@ -201,7 +202,7 @@ class Verifier {
     const stale = suspects.filter((path) => !varying.some((other) => overlap(path, other)))
     if (stale.length === 0) return undefined
     const paths = stale.slice(0, MAX_REPORTED_PATHS).map((path) => path.join('.'))
-    return { key, namespace: namespace.path || undefined, tags: [...entry.tags], paths }
+    return { key, namespace: namespace.path || undefined, tags: entry.tags.filter((tag) => !isPartTag(tag)), paths }
   }
 
   /** Returns the entry that the call would get now. */

@@ -46,6 +46,7 @@ import {
 } from '../options.js'
 import { parseValue } from '../schema.js'
 import { type DeferredCall, scopes } from '../scope.js'
+import { hidingPartTags } from '../scopes/part-tags.js'
 import type { CacheState } from './cache-state.js'
 import { LocalEntries } from './local-entries.js'
 import { Namespace, NO_COUNTS } from './store.js'
@@ -86,9 +87,9 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     if (slot === 0) return undefined
     const entry = { value: this.store.valueOf(slot), ttl: this.secondsLeft(slot), tags: [...this.store.tagsOf(slot)] }
     const staleFor = this.store.extraOf(slot)?.staleFor
-    if (this.isPlain) return showingStaleWindow(entry, staleFor)
+    if (this.isPlain) return showingStaleWindow(hidingPartTags(entry), staleFor)
     return andThen(this.present(key, entry.value), (value) =>
-      value === undefined ? undefined : showingStaleWindow({ ...entry, value }, staleFor),
+      value === undefined ? undefined : showingStaleWindow(hidingPartTags({ ...entry, value }), staleFor),
     )
   }
 

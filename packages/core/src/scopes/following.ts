@@ -5,6 +5,7 @@
  * a feature that needs it (`follow`), and is active only while a scope is open.
  */
 import { CacheValueError } from '@mtaio/exceptions'
+import { coarsened, isPartTag } from './part-tags.js'
 import { SynchronousScopes } from './synchronous.js'
 import type {
   DeferredCall,
@@ -33,6 +34,8 @@ export interface ScopeRuntime {
 
 /** Redis takes 1,000 tags per entry. Inherited tags have that limit in every cache, so that a page behaves the same in all. */
 const MAX_TAGS = 1000
+/** Up to 255 tags, a page follows each result of `withCache` by itself. Redis takes no more while it holds record format 1. */
+const MAX_EXACT_TAGS = 255
 /** A load inside a transaction that takes this long may be in a deadlock of the connection pool, ms. */
 const SLOW_LOAD = 5000
 /** With a namespace per tenant there is a pair for each tenant, and 100 warnings say enough. */
@@ -49,6 +52,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   /** How many stale values were served to callers that seemed to be in no load. */
   #untraced = 0
   #privateCalls = 0
+  #hasWarnedOfFullPage = false
   /** The pairs of paths for which a warning has said that tags cannot pass, by the cache of the outer load. */
   readonly #warnedPairs = new WeakMap<object, Set<string>>()
   /** The caches for which a warning has named a slow load in a transaction. */
@@ -91,6 +95,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     run.cancelWarning?.()
     const { parts } = run
     run.addTags(parts.tags)
+    if (parts.internalTags) run.addTags(this.#fitted(run, parts.internalTags))
     // The process began to follow scopes during this load. Any stale value since then may have gone to the load, unnoticed.
     if (parts.untracedBefore !== undefined && parts.untracedBefore < this.#untraced) parts.isStale = true
   }
@@ -133,10 +138,11 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
 
   inherit({ target, key, parts }: ScopedRun, from: NamespaceName, tags: readonly string[] | undefined): void {
     if (!target.shared.inheritsTags || !tags?.length) return
-    if (isSameNamespace(from, target)) {
-      parts.tags ??= new Set()
-      for (const tag of tags) parts.tags.add(tag)
-    } else this.#warnOfForeignPart(key, target, from)
+    if (!isSameNamespace(from, target)) return this.#warnOfForeignPart(key, target, from)
+    for (const tag of tags) {
+      const kind = isPartTag(tag) ? 'internalTags' : 'tags'
+      parts[kind] = (parts[kind] ?? new Set<string>()).add(tag)
+    }
   }
 
   noteRead(namespace: NamespaceName, key: string): void {
@@ -153,9 +159,24 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
 
   hasTooManyTags({ target, key, tags = [], parts }: ScopedRun): boolean {
     if (!parts.tags || tags.length <= MAX_TAGS) return false
-    const text = `'${key}' is not stored: with those of its parts it has ${tags.length} tags, and the limit is ${MAX_TAGS} tags`
+    const count = tags.filter((tag) => !isPartTag(tag)).length
+    const text = `'${key}' is not stored: with those of its parts it has ${count} tags, and the limit is ${MAX_TAGS} tags`
     target.reportError(new CacheValueError(`${text}. Give the parts fewer tags, such as one per table`, { key }))
     return true
+  }
+
+  /** Returns the internal tags that a page can carry beside its other tags. They never keep a page from being stored. */
+  #fitted({ key, tags = [] }: ScopedRun, internalTags: Set<string>): Iterable<string> | undefined {
+    if (tags.length + internalTags.size <= MAX_EXACT_TAGS) return internalTags
+    const coarse = coarsened(internalTags)
+    // A page that exceeds the limit by its other tags alone is stored only by a cache that has no such limit.
+    if (tags.length + coarse.size <= MAX_TAGS || tags.length > MAX_TAGS) return coarse
+    if (!this.#hasWarnedOfFullPage) {
+      this.#hasWarnedOfFullPage = true
+      const text = `'${key}' has ${tags.length} tags, which leaves no room to follow its parts by key: invalidate them by tag`
+      this.#runtime.emitWarning(`${text}, or give them fewer tags`)
+    }
+    return undefined
   }
 
   #warnOfForeignPart(key: string, page: NamespaceName, part: NamespaceName): void {

@@ -19,6 +19,8 @@ export interface ScopedNamespace extends NamespaceName {
 export interface Parts {
   /** The tags of the parts. They are collected only with `inheritTags`. */
   tags?: Set<string>
+  /** The internal tags of the parts, which do not count towards the limit on inherited tags: see `part-tags.ts`. */
+  internalTags?: Set<string>
   /** The keys of its own namespace that the loader has read. They are collected only with `inheritTags`. */
   readKeys?: Set<string>
   /** Whether a part returned a stale value, or a value that was built from a stale one. */

@@ -38,6 +38,7 @@ import {
   DefaultLoading,
   FOREVER,
   Handle,
+  hidingPartTags,
   IGNORES_RESULT,
   keysOf,
   type MaybePromise,
@@ -166,7 +167,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       const value = await this.#present(await this.#state.reads.valueIn(key, found, false, call))
       const { expiresAt, tags, staleFor } = found.entry ?? { expiresAt: 0, tags: [] }
       if (value === undefined) return undefined
-      return showingStaleWindow({ value, ttl: this.#secondsUntil(expiresAt), tags: [...tags] }, staleFor)
+      return showingStaleWindow(
+        hidingPartTags({ value, ttl: this.#secondsUntil(expiresAt), tags: [...tags] }),
+        staleFor,
+      )
     })
   }
 

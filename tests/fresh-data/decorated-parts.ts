@@ -1,0 +1,151 @@
+/** With `inheritTags`, pages that are made of results of `withCache`, and the writers that change those results by key. */
+import { aroundTransaction, type Cache } from '@mtaio/core'
+import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
+import { describe, expect, it, vi } from 'vitest'
+import { errorsOf, gate, type Open, tagsOf, warningsOf } from './fixture.js'
+
+const range = (length: number): number[] => Array.from({ length }, (_, n) => n)
+
+/** The functions of one process over the users' names. */
+function usersIn(cache: Cache, names: Map<number, string>, options = {}) {
+  const read = async (id: number) => names.get(id) ?? 'nobody'
+  const find = withCache(cache, { namespace: 'user', ...options })(read)
+  const byId = { namespace: 'user', key: (id: number) => id }
+  const wholeKey = (_result: unknown, id: number) => find.keyOf(id)
+  const writers: Record<string, (id: number) => Promise<unknown>> = {
+    invalidate: (id) => find.invalidate(id),
+    refresh: (id) => find.refresh(id),
+    cachePut: cachePut(cache, byId)(read),
+    cacheEvict: cacheEvict(cache, byId)(read),
+    'cacheEvict with all': cacheEvict(cache, { namespace: 'user', all: true })(read),
+    'the deprecated cacheEvict': cacheEvict(cache, { keys: wholeKey })(read),
+  }
+  return { find, writers }
+}
+
+const WRITERS = ['invalidate', 'refresh', 'cachePut', 'cacheEvict', 'cacheEvict with all', 'the deprecated cacheEvict']
+
+export function testDecoratedParts(open: Open): void {
+  const site = async (options?: object) => {
+    const { cache, other } = await open({ inheritTags: true })
+    const names = new Map([[7, 'Ada']])
+    const { find } = usersIn(cache, names, options)
+    const box = withCache(cache, { namespace: 'box' })(async (id: number) => `[${await find(id)}]`)
+    const page = (id: number) => cache.getOrSet(`page:${id}`, async () => `<${await box(id)}>`)
+    return { cache, other, names, find, box, page, writers: usersIn(other, names, options).writers }
+  }
+
+  describe.each(WRITERS)('%s of a part', (writer) => {
+    it('removes the pages that are made of it, whether they found it cached or not', async () => {
+      const { cache, other, names, page, writers } = await site()
+      await Promise.all([page(8), cache.getOrSet('unrelated', () => 1)])
+      for (const [before, after] of [
+        ['Ada', 'Grace'],
+        ['Grace', 'Barbara'],
+      ] as const) {
+        expect(await page(7)).toBe(`<[${before}]>`)
+        names.set(7, after)
+        await writers[writer]!(7)
+        expect([await other.has('page:7'), await other.has('box:(7)')]).toEqual([false, false])
+      }
+      expect([await other.has('page:8'), await other.has('unrelated')]).toEqual([!writer.endsWith('all'), true])
+    })
+
+    it('in a transaction removes them at its end', async () => {
+      const { other, page, writers } = await site()
+      await page(7)
+      await aroundTransaction(other, async () => {
+        await writers[writer]!(7)
+        expect(await other.has('page:7')).toBe(true)
+      })
+      expect(await other.has('page:7')).toBe(false)
+    })
+
+    it('keeps a page that is being built from the old result from being stored', async () => {
+      const { cache, find, writers } = await site()
+      const held = gate()
+      const page = cache.getOrSet('page', () => find(7).then((name) => held.wait().then(() => name)))
+      await held.reached
+      await writers[writer]!(7)
+      held.open()
+      expect([await page, await cache.has('page')]).toEqual(['Ada', false])
+    })
+
+    it('costs no invalidation of a tag without inheritTags', async () => {
+      const { cache } = await open()
+      const deleteByTag = vi.spyOn(cache, 'deleteByTag')
+      const { find, writers } = usersIn(cache, new Map())
+      await cache.getOrSet('page', () => find(7))
+      await writers[writer]!(7)
+      expect([await cache.has('page'), deleteByTag.mock.calls]).toEqual([true, []])
+    })
+  })
+
+  describe('a page of results of withCache', () => {
+    it('shows none of the internal tags', async () => {
+      const { cache, page } = await site({ tags: (id: number) => [`user:${id}`] })
+      await page(7)
+      expect(await cache.getEntry('page:7')).toEqual({ value: '<[Ada]>', ttl: expect.any(Number), tags: ['user:7'] })
+    })
+
+    it('follows a call that `when` keeps from the cache', async () => {
+      const { other, page, writers } = await site({ when: () => false })
+      await page(7)
+      await writers.cacheEvict!(7)
+      expect(await other.has('page:7')).toBe(false)
+    })
+
+    it('is removed only after the old part, so that it cannot be rebuilt from that', async () => {
+      const { cache, names, find, page } = await site()
+      await page(7)
+      names.set(7, 'Grace')
+      const held = gate()
+      const remove = cache.delete.bind(cache)
+      vi.spyOn(cache, 'delete').mockImplementation((key) => held.wait().then(() => remove(key)))
+      const invalidated = find.invalidate(7)
+      await held.reached
+      await page(7)
+      held.open()
+      await invalidated
+      expect(await page(7)).toBe('<[Grace]>')
+    })
+
+    it('stays if the refresh of a part fails', async () => {
+      const { cache, names, find, page } = await site()
+      await page(7)
+      vi.spyOn(names, 'get').mockImplementation(() => JSON.parse('{'))
+      await expect(find.refresh(7)).rejects.toThrow(SyntaxError)
+      expect(await cache.has('page:7')).toBe(true)
+    })
+
+    it('is not replaced by cachePut, which cannot learn of its new parts', async () => {
+      const { cache, box } = await site()
+      await box(7)
+      await cachePut(cache, { namespace: 'box', key: (id: number) => id })(async (_id: number) => 'new')(7)
+      expect(await cache.has(box.keyOf(7))).toBe(false)
+    })
+
+    it.each([
+      [1100, 'no tag', {}],
+      [600, 'a tag', { tags: (id: number) => [`${id}`] }],
+    ])('is stored with %i parts that have %s each, and goes with any of them', async (count, _name, options) => {
+      const { cache, other, find, writers } = await site(options)
+      const errors = errorsOf(cache)
+      const list = () => cache.getOrSet('list', () => Promise.all(range(count).map((id) => find(id))))
+      for (const writer of ['invalidate', 'cacheEvict with all']) {
+        await cache.getOrSet('page', list)
+        expect([await other.has('page'), errors]).toEqual([true, []])
+        await writers[writer]!(count - 1)
+        expect([await other.has('page'), await other.has('list')]).toEqual([false, false])
+        await cache.deleteMany(['page', 'list'])
+      }
+    })
+
+    it('is stored with 1,000 inherited tags, which leave no room for internal ones', async () => {
+      warningsOf(/no room/)
+      const { cache, page } = await site({ tags: () => range(1000).map(String) })
+      await page(7)
+      expect(await tagsOf(cache, 'page:7')).toHaveLength(1000)
+    })
+  })
+}
