@@ -1,9 +1,11 @@
 /** All cases, and those that only shared caches have. */
+import type { Cache } from '@mtaio/core'
+import { withCache } from '@mtaio/decorators'
 import type { SharedCache, SharedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { testDecoratedParts } from './decorated-parts.js'
 import { testEndedTransactions } from './ended-transactions.js'
-import { errorsOf, gate, type Open, tagsOf, until } from './fixture.js'
+import { errorsOf, gate, type Open, tagsOf, until, warningsOf } from './fixture.js'
 import { testOriginals } from './originals.js'
 import { testOutdatedLoads } from './outdated-loads.js'
 import { testParts } from './parts.js'
@@ -39,6 +41,48 @@ export function testSharedCache(create: (options: SharedCacheOptions) => SharedC
       await cache.getOrSet('k', () => ({ method: () => 1 }), options)
       await until(async () => expect(await cache.has('k')).toBe(false))
       expect(errors).toMatchObject([{ name: 'CacheSerializationError' }])
+    })
+  })
+
+  describe('one function in two builds', () => {
+    /** Returns the function as two bundlers may write it, each with a cache of its own. */
+    const builds = async (options?: { namespace: string }) => {
+      const { cache, other } = await open()
+      const name = `findUser${caches}`
+      const build = (on: Cache, source: (id: number) => Promise<number>) =>
+        withCache(on, options)(Object.defineProperty(source, 'name', { value: name }))
+      const loads = () => cache.getStats().loads + other.getStats().loads
+      return {
+        web: build(cache, async (id) => id),
+        worker: build(other, async (key) => key),
+        loads,
+        warnings: warningsOf(/keeps replacing/),
+      }
+    }
+
+    it("warns once if they keep replacing each other's results", async () => {
+      const { web, worker, warnings } = await builds()
+      // A near cache hears of the other build's result a moment later, so it may take more calls.
+      for (let calls = 0; calls < 20; calls += 2) await web(7).then(() => worker(7))
+      await until(async () =>
+        expect(
+          await web(7)
+            .then(() => worker(7))
+            .then(() => warnings),
+        ).toEqual([expect.stringMatching(/'findUser\d+'.* Pass `namespace`/)]),
+      )
+    })
+
+    it('does not warn if a deployment replaces each result once', async () => {
+      const { web, worker, warnings } = await builds()
+      for (const find of [web, worker, worker]) await Promise.all([1, 2, 3, 4, 5, 5, 5, 5].map((id) => find(id)))
+      expect(warnings).toEqual([])
+    })
+
+    it('shares its results with a namespace', async () => {
+      const { web, worker, loads, warnings } = await builds({ namespace: 'user' })
+      for (let calls = 0; calls < 20; calls += 2) await web(7).then(() => worker(7))
+      expect([loads(), warnings]).toEqual([1, []])
     })
   })
 

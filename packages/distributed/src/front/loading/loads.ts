@@ -33,6 +33,7 @@ import type { Found, LoadCall } from './found.js'
 import { Leases } from './leases.js'
 import { Lookups } from './lookups.js'
 import { raceWithStore } from './outages.js'
+import { ReplacedResults } from './replaced-results.js'
 
 /** Of one `getOrSetMany`. A key takes about 7 KB while it is loaded and stored. */
 const MAX_KEYS_AT_ONCE = 10_000
@@ -49,6 +50,7 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, Probe<T> {
   readonly #lookups: Lookups<T>
   readonly #fills: Fills<T>
   readonly #leases: Leases<T>
+  readonly #replaced = new ReplacedResults()
 
   constructor(
     private readonly entries: Entries<T>,
@@ -147,6 +149,7 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, Probe<T> {
   // What `Loader` needs; see `LoadTarget`.
 
   fill(key: string, loaded: T, storing: Storing, fence: Fence, found: Found<T>): Promise<T> {
+    if (storing.isStored) this.#replaced.note(found)
     return this.#fills.fill(key, loaded, storing, fence, found)
   }
 
