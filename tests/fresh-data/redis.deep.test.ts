@@ -2,7 +2,7 @@ import { aroundTransaction } from '@mtaio/core'
 import { cacheEvict, cachePut } from '@mtaio/decorators'
 import { DistributedCache } from '@mtaio/distributed'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { RedisStore } from '../../packages/distributed/src/redis/store/redis-store.js'
+import { Entries } from '../../packages/distributed/src/front/entries.js'
 import { FaultProxy } from '../../packages/distributed/test-support/fault-proxy.js'
 import { openCache } from '../../packages/distributed/test-support/open-cache.js'
 import {
@@ -66,7 +66,7 @@ describe.runIf(requireRedis())('on Redis', () => {
         const options = { namespace: 'user', key: (id: string) => id }
         const write = async (id: string) => id
         await other.setMany({ 'user:a': 'old', 'user:b': 'old' })
-        const read = vi.spyOn(RedisStore.prototype, 'read')
+        const read = vi.spyOn(Entries.prototype, 'read')
         onTestFinished(() => read.mockRestore())
         proxy.begin(CUT)
         const transaction = async () => [
