@@ -83,8 +83,11 @@ export interface ReadOptions {
   /** The tags that the entry probably has, or is going to get. */
   readonly tags?: readonly string[] | undefined
   /**
-   * The read begins a forced load, which wins over the loads that began before it. From now on the store refuses the fills of all
-   * earlier reads of the key, as after a write. The entry stays as it is.
+   * The read begins a forced load, which wins over the loads that began before it. From now on the store refuses the fills of earlier
+   * reads of the key that were not forced. The entry stays as it is.
+   *
+   * An earlier forced load should still be stored until a later load is, and the later one then replaces its value. A store may refuse
+   * it instead, but then stores nothing for as long as forced loads of the key overlap.
    */
   readonly isForced?: boolean | undefined
 }

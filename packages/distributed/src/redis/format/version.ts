@@ -9,6 +9,9 @@
  * A change that follows from a read gets a *successor* of the version that was read: the same time and counter, and a higher number in
  * the last 48 bits. So it is older than every write and invalidation that the read has not seen. How much higher depends on the kind of
  * change, so that every replica prefers the same one of two concurrent successors, whichever arrives first.
+ *
+ * The distance between two versions also shows what has happened in between. Renewals and forced loads take steps that are multiples
+ * of `GRID`, and that add up to nearly a multiple of `FORCED_LOAD_STEP`. The step of a fill or of any other change does neither.
  */
 
 /** 14 bytes. Never changed once made. */
@@ -16,20 +19,25 @@ export type Version = Uint8Array
 
 export const VERSION_BYTES = 14
 /**
- * What is derived from a version, weakest first: a new lifetime, a loaded value, the start of a forced load, and any other change, such
- * as `expire`.
+ * What is derived from a version, weakest first: a new lifetime, a loaded value, the start of a forced load or its result beside other
+ * forced loads, and any other change, such as `expire`.
  */
 export type Derivation = 'renewal' | 'fill' | 'forced-load' | 'change'
 
 /** Fills of one version are no further apart; the random bits of two writers nearly always are. */
 const MAX_SPREAD = 2 ** 20
+/** An increment on a server may add as little as 1 to a version, which must not look like a renewal. */
+const GRID = 16
+/** So large that the steps of many fills and changes, also those of earlier releases, do not add up to it. */
+const FORCED_LOAD_STEP = 2 ** 30
 /** How far a successor is from its version: `least`, and a random part below `spread` that keeps two successors apart. */
 const STEPS: Readonly<Record<Derivation, { readonly least: number; readonly spread: number }>> = {
   // At least 128 renewals in a row stay below a fill.
-  renewal: { least: 1, spread: 2 ** 16 },
-  fill: { least: 2 ** 23, spread: MAX_SPREAD },
-  'forced-load': { least: 2 ** 24, spread: MAX_SPREAD },
-  change: { least: 2 ** 25, spread: MAX_SPREAD },
+  renewal: { least: GRID, spread: 2 ** 16 },
+  fill: { least: 2 ** 23 + 1, spread: MAX_SPREAD },
+  // The random parts lie on both sides of the step, so they cancel out over many loads.
+  'forced-load': { least: FORCED_LOAD_STEP - 2 ** 15, spread: 2 ** 16 },
+  change: { least: FORCED_LOAD_STEP + 2 ** 25 + 1, spread: MAX_SPREAD },
 }
 export const MAX_COUNTER = 0xffff
 const TAIL_RANGE = 2 ** 48
@@ -98,7 +106,7 @@ export function makeVersion(time: number, counter: number, writer: number, editi
  */
 export function successorOf(version: Version, random: number, derivation: Derivation = 'renewal'): Version {
   const { least, spread } = STEPS[derivation]
-  const sum = tailOf(version) + least + Math.floor(random * spread)
+  const sum = tailOf(version) + least + GRID * Math.floor((random * spread) / GRID)
   const counter = counterOf(version) + Math.floor(sum / TAIL_RANGE)
   const tail = sum % TAIL_RANGE
   return makeVersion(
@@ -118,6 +126,14 @@ export function areSiblings(a: Version, b: Version): boolean {
 export function isWithinRenewals(later: Version, earlier: Version): boolean {
   const distance = tailOf(later) - tailOf(earlier)
   return instantOf(later) === instantOf(earlier) && distance > 0 && distance < STEPS.fill.least
+}
+
+/** Whether `later` follows from `earlier` by the steps of one or more forced loads, and besides them only by renewals. */
+export function isWithinForcedLoads(later: Version, earlier: Version): boolean {
+  const distance = tailOf(later) - tailOf(earlier)
+  const loads = Math.round(distance / FORCED_LOAD_STEP)
+  const isNear = Math.abs(distance - loads * FORCED_LOAD_STEP) < STEPS.fill.least / 2
+  return instantOf(later) === instantOf(earlier) && loads > 0 && isNear && distance % GRID === 0
 }
 
 /** Writer and edition as one number of 48 bits. */

@@ -16,6 +16,7 @@ import type { KeySpace } from '../format/keys.js'
 import {
   areSiblings,
   compareVersions,
+  type Derivation,
   NO_VERSION,
   newest,
   predecessorOf,
@@ -52,6 +53,8 @@ export interface WriteRequest {
 
   /** For a fill: there was no value before, so that others which follow the same version were loaded, too. */
   readonly isNew?: boolean | undefined
+  /** For a fill: how its next version follows from that of an earlier invalidation. @defaultValue `'fill'` */
+  readonly derivation?: Derivation | undefined
   /** For all servers: keeps it for a server that has missed it. */
   readonly queue?: ((replica: Replica, version: Version) => void) | undefined
 }
@@ -201,7 +204,7 @@ class QuorumWrite implements WriteHandler {
       if (each !== replica && !this.#pending.includes(each)) this.#takeBack(each)
     }
     if (outcome.kind === 'older' && this.#hasSuccessor)
-      this.#again(successorOf(outcome.version, replicas.deps.random(), 'fill'))
+      this.#again(successorOf(outcome.version, replicas.deps.random(), request.derivation ?? 'fill'))
     else this.#end(outcome.kind === 'newer' ? 'changed' : 'invalidated')
   }
 

@@ -48,6 +48,9 @@ export class Found implements Lookup {
   learned = 0
   prefixDeleted: ReadonlyMap<RemoteServer, number> | undefined = undefined
 
+  /** True if the read has begun a forced load. `version` is then the start of that load. */
+  isForced = false
+
   /** Up to when the key is known to have had no write, ms since the epoch. See `../store/slow-loads.ts`. */
   checkedAt: number
 

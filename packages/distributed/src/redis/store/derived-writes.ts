@@ -13,6 +13,7 @@ import type { Call } from '../server/call.js'
 import { Fence } from '../server/fence.js'
 import type { Write } from '../server/format.js'
 import type { Found } from '../server/found.js'
+import { storeAmongForcedLoads } from './overlapping-loads.js'
 import { spreadDecided, writeOf } from './writes.js'
 
 /** How often a change is sent again because the entry has only got a new lifetime. */
@@ -48,6 +49,9 @@ export async function replace(
     }
     if ('version' in conflict) replicas.time.observe(conflict.version)
     if (conflict.kind !== 'newer') return false
+    if (entry === undefined && found.isForced && !isWithinRenewals(conflict.version, found.version)) {
+      return removeAmongForcedLoads(replicas, space, name, found, call)
+    }
     // A new entry would carry the old lifetime, but a deletion loses nothing by passing a renewal.
     const mayPass =
       entry === undefined && passed < MAX_RENEWALS_PASSED && isWithinRenewals(conflict.version, found.version)
@@ -57,6 +61,21 @@ export async function replace(
     if (!mayPass || !later?.isRenewalOf(found)) return false
     expected = later.version
   }
+}
+
+/** For a forced load that has no value to store: what the loads before it have stored is outdated, too. */
+async function removeAmongForcedLoads(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  found: Found,
+  call: Call,
+): Promise<boolean> {
+  const make = (version: Version, expected: Version): Write =>
+    writeOf(replicas, space, space.keyOf(name), DELETION, version, { expected })
+  const later = await compareCopies(replicas, space, name, call)
+  const removal = { after: found.version, make }
+  return (await storeAmongForcedLoads(replicas, { space, name, found }, removal, later, call)) === 'stored'
 }
 
 export async function touch(

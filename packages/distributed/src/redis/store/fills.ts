@@ -16,6 +16,7 @@ import type { Write } from '../server/format.js'
 import type { Found } from '../server/found.js'
 import type { RedisContext } from './context.js'
 import { MAX_RENEWALS_PASSED, newestSeen, rewrite } from './derived-writes.js'
+import { storeAmongForcedLoads } from './overlapping-loads.js'
 import { readEntry } from './reads.js'
 import { mayHaveMissedWrite } from './slow-loads.js'
 import { writeOf } from './writes.js'
@@ -38,9 +39,11 @@ export async function fill(
   const watched = found.entry?.tags.filter((tag) => !entry.tags.includes(tag)) ?? NO_TAGS
   const fence = new Fence(found, space, name, replicas.known, call.deadline)
   const seen = newestSeen(replicas, space, key, found, [...entry.tags, ...watched])
+  const writeFor = (version: Version, expected: Version): Write =>
+    writeOf(replicas, space, key, entry, version, { expected, fence }, watched)
   for (let expected = found.version, passed = 0; ; passed++) {
-    const conditions = { expected, fence }
-    const make = (version: Version): Write => writeOf(replicas, space, key, entry, version, conditions, watched)
+    const over = expected
+    const make = (version: Version): Write => writeFor(version, over)
     const version = successorOf(newest(seen, expected)!, replicas.deps.random(), 'fill')
     const { kind } = await writeRecord(
       replicas,
@@ -51,18 +54,23 @@ export async function fill(
 
     // The replicas that had accepted the value must have dropped it before they are read.
     for (const replica of replicas.all) replica.flushWrites()
-    if (found.entry === undefined || passed === MAX_RENEWALS_PASSED) {
+    if ((found.entry === undefined && !found.isForced) || passed === MAX_RENEWALS_PASSED) {
       // A replica that was not read may have something newer.
       if (replicas.deps.quorums.copies > 1) compareInBackground(replicas, space, name)
       return kind
     }
     const later = await compareCopies(replicas, space, name, call)
-    if (!later.isRenewalOf(found)) return kind
+    if (!later.isRenewalOf(found)) {
+      return storeAmongForcedLoads(replicas, { space, name, found }, { after: seen, make: writeFor }, later, call)
+    }
     expected = later.version
   }
 }
 
-/** Reads a key and gives it a new version. The fills of all earlier reads expect an older one, and are refused from now on. */
+/**
+ * Reads a key and gives it a new version. The fills of all earlier reads expect an older one, and are refused from now on.
+ * Only the earlier forced loads get past that: see `overlapping-loads.ts`.
+ */
 export async function readForForcedLoad(
   context: RedisContext,
   space: KeySpace,
@@ -86,6 +94,7 @@ export async function readForForcedLoad(
     // Another change has done the job.
     if (found.showsWriteSince(earlier)) break
   }
+  found.isForced = true
   return found
 }
 

@@ -13,12 +13,7 @@ import { readRecord } from '../replicas/read.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Call } from '../server/call.js'
 import type { Found } from '../server/found.js'
-
-interface RunningLoad {
-  readonly space: KeySpace
-  readonly name: string
-  readonly found: Found
-}
+import { type BegunLoad, mayStillStore } from './overlapping-loads.js'
 
 /** ms. Several checks in a row may fail before a load is lost. */
 const CHECK_EVERY = 5000
@@ -31,7 +26,7 @@ export function mayHaveMissedWrite(found: Found, now: number): boolean {
 }
 
 export class SlowLoads {
-  readonly #running = new Set<RunningLoad>()
+  readonly #running = new Set<BegunLoad>()
   #cancelTimer: CancelTimer | undefined
 
   constructor(private readonly replicas: ReplicaSet) {}
@@ -45,13 +40,15 @@ export class SlowLoads {
   }
 
   /** Reads the key again. Resolves with true if that proves that the key has not been written since the load began. */
-  async check({ space, name, found }: RunningLoad, call: Call): Promise<boolean> {
+  async check(load: BegunLoad, call: Call): Promise<boolean> {
     const { replicas } = this
+    const { space, name, found } = load
     const askedAt = replicas.time.now()
     const later = await readRecord(replicas, { space, name, key: space.keyOf(name), isHeadOnly: true }, call)
     // A write would have replaced the record, so one that is still there is proof however long ago the last check was.
     const hasSurvived = later.record !== undefined && compareVersions(later.version, found.version) >= 0
-    if (later.showsWriteSince(found) || (!hasSurvived && mayHaveMissedWrite(found, later.at))) return false
+    if (!hasSurvived && mayHaveMissedWrite(found, later.at)) return false
+    if (later.showsWriteSince(found) && !(await mayStillStore(replicas, load, later, call))) return false
     found.checkedAt = askedAt
     return true
   }
