@@ -152,7 +152,7 @@ export interface LoadingOptions extends DeprecatedLoadingOptions {
 export interface GetOrSetOptions extends LoadingOptions {
   /** Ends this caller's wait. Other callers of the same load go on. */
   signal?: AbortSignal | undefined
-  /** Loads even if there is a value; the result of an older load is then not stored. @defaultValue false */
+  /** Loads even if there is a value; the result of an older load never replaces its own. @defaultValue false */
   force?: boolean | undefined
   /** Stored with the loaded value. An entry with another fingerprint, or with none, counts as absent, and its loads are not shared. */
   fingerprint?: string | undefined

@@ -10,9 +10,13 @@ import { KeyMap } from './key-index.js'
 import { TagLog } from './tag-log.js'
 
 export class Fence {
+  /** What it guards. */
+  kind: 'transaction' | 'load' | 'forced-load' = 'transaction'
+  /** Whether later callers must not share its load any more. A forced load may be stored all the same. */
+  isSuperseded = false
   /** Whether its key has changed, or one of its `tags` was invalidated. */
   isBroken = false
-  /** Whether it broke because the key was written or deleted, or a forced load has begun: the entry that it found is not its to remove. */
+  /** Whether it broke because the key was written or deleted, or a later load has won: the entry that it found is not its to remove. */
   isOvertaken = false
   /** Tags whose invalidation breaks it: see `Fences.watch`. */
   tags: Set<string> | undefined
@@ -47,6 +51,8 @@ export class Fences {
   )
   readonly #byKey = new KeyMap<Set<Fence>>()
   readonly #byTag = new KeyMap<Set<Fence>>()
+  /** The forced load whose result the next change of its key is. */
+  #storing: Fence | undefined
 
   /** How many keys have one. */
   get size(): number {
@@ -91,9 +97,44 @@ export class Fences {
 
   /** @param isOvertaken - `false` if the entry stays, as a stale one */
   breakKey(key: string, isOvertaken = true): void {
+    const source = this.#storing
+    if (source?.key === key) this.#storing = undefined
+    let isLater = false
     for (const fence of this.#byKey.get(key) ?? []) {
+      if (isLater && fence.kind !== 'transaction') continue
       fence.isBroken = true
       fence.isOvertaken ||= isOvertaken
+      isLater ||= fence === source
+    }
+  }
+
+  /**
+   * Takes note that a forced load begins. The ordinary loads under way are not stored. The forced ones are until a later one has
+   * answered, or nothing would be stored for as long as they overlap.
+   */
+  beginForcedLoad(key: string): void {
+    for (const fence of this.#byKey.get(key) ?? []) {
+      if (fence.kind === 'load') fence.isBroken = fence.isOvertaken = true
+      else fence.isSuperseded = true
+    }
+  }
+
+  /** Keeps the loads that began before a forced one from being stored, as that one has answered. */
+  overtakeEarlier(fence: Fence): void {
+    if (fence.kind !== 'forced-load') return
+    const open = this.of(fence.key)
+    for (const earlier of open.slice(0, Math.max(0, open.indexOf(fence)))) {
+      if (earlier.kind !== 'transaction') earlier.isBroken = earlier.isOvertaken = true
+    }
+  }
+
+  /** Calls `change`, which writes or removes a key for a load. The result of a forced load breaks no load that began after it. */
+  changeFor(fence: Fence, change: () => unknown): void {
+    this.#storing = fence.kind === 'forced-load' ? fence : undefined
+    try {
+      change()
+    } finally {
+      this.#storing = undefined
     }
   }
 

@@ -105,6 +105,10 @@ interface Flight {
   readonly runs: Run[]
   readonly callers: Set<Caller>
   failure?: { readonly error: unknown; readonly until: number } | undefined
+  readonly isForced: boolean
+  /** Whether a forced load has begun since, and whether that keeps this one from being stored. */
+  isSuperseded: boolean
+  isOvertaken: boolean
   isReplaced: boolean
   isOverdue: boolean
   isAbandoned: boolean
@@ -118,6 +122,8 @@ class Space {
   readonly children = new Map<string, Space>()
   readonly flights: Flight[] = []
   readonly log: Change[] = []
+  /** By the place in the log: the loads that a change does not concern. */
+  readonly spared = new Map<number, Flight[]>()
   readonly events: Emitter<CacheEvents<any>>
   counts = {
     hits: 0,
@@ -135,8 +141,12 @@ class Space {
     this.events = new Emitter(outer?.events)
   }
 
-  hasChanged(key: string, tags: readonly string[], since: number): boolean {
-    return this.log.slice(since).some((change) => {
+  changesFor(flight: Flight): Change[] {
+    return this.log.slice(flight.began).filter((_, i) => !this.spared.get(flight.began + i)?.includes(flight))
+  }
+
+  hasChanged(key: string, tags: readonly string[], since: number, flight?: Flight): boolean {
+    return (flight ? this.changesFor(flight) : this.log.slice(since)).some((change) => {
       if ('key' in change) return change.key === key
       if ('prefix' in change) return key.startsWith(change.prefix)
       return tags.some((tag) => change.tags.includes(tag))
@@ -500,7 +510,12 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
 
   async obtainMissing(key: string, load: Load<any>, options: CheckedLoading, isOptional: boolean): Promise<any> {
     const { force, staleWhileRevalidate } = options
-    if (force || !this.isEnabled) this.changed({ key })
+    if (!this.isEnabled) this.changed({ key })
+    for (const flight of force ? this.space.flights : []) {
+      if (flight.key !== key) continue
+      flight.isSuperseded = true
+      flight.isOvertaken ||= !flight.isForced
+    }
     const stale = force ? undefined : this.staleOf(key, options)
     if (stale !== undefined && staleWhileRevalidate > 0 && stale.age < staleWhileRevalidate) {
       this.refresh(key, load, options)
@@ -549,21 +564,23 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
   }
 
   /** The loads that a caller may share: none that have missed a change. @param pause - for how much longer a failure counts */
-  flightOf(key: string, { fingerprint, tags = [] }: CheckedLoading, pause = 0): Flight {
+  flightOf(key: string, { fingerprint, force, tags = [] }: CheckedLoading, pause = 0): Flight {
     const { flights, entries, log } = this.space
     const known = flights.findLast((flight) => flight.key === key && flight.fingerprint === fingerprint)
     if (known !== undefined) {
       const newest = known.runs.at(-1)
       const isInUse = newest !== undefined || known.failure!.until + pause > this.clock.now()
-      if (isInUse && this.isCurrent(known, [...tags, ...(newest?.tags ?? [])])) return known
-      known.isReplaced = true
+      const isCurrent = isInUse && this.isCurrent(known, [...tags, ...(newest?.tags ?? [])])
+      if (isCurrent && !known.isSuperseded) return known
+      if (!isCurrent || newest === undefined) known.isReplaced = true
     }
     for (const old of flights.filter((flight) => flight.key === key)) {
-      if (!this.isCurrent(old) && old.callers.size === 0) this.end(old)
+      if ((!this.isCurrent(old) || old.isSuperseded) && old.callers.size === 0) this.end(old)
     }
     const entry = entries.get(key)
     const flight: Flight = {
       ...{ key, fingerprint, began: log.length, runs: [], callers: new Set() },
+      ...{ isForced: force, isSuperseded: false, isOvertaken: false },
       ...{ isReplaced: false, isOverdue: true, isAbandoned: false, isBackground: false },
       tags: [...tags, ...(entry && entry.staleUntil > this.clock.now() ? entry.tags : [])],
     }
@@ -612,10 +629,11 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
       },
     }
     const removeOld = () => {
-      const isOvertaken = this.space.log
-        .slice(flight.began)
-        .some((change) => 'key' in change && change.key === key && !change.isExpiry)
-      if (options.force ? !isOvertaken : context.stale !== undefined && this.isCurrent(flight)) this.remove(key)
+      const isOvertaken =
+        flight.isOvertaken ||
+        this.space.changesFor(flight).some((change) => 'key' in change && change.key === key && !change.isExpiry)
+      const mustGo = options.force ? !isOvertaken : context.stale !== undefined && this.isCurrent(flight)
+      if (mustGo) this.changeFor(flight, () => this.remove(key))
     }
     const outcome = (async () => {
       const value = await load(context)
@@ -629,8 +647,10 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
     flight.runs.splice(flight.runs.indexOf(run), 1)
     if (settled.status === 'fulfilled') {
       this.space.counts.loads++
+      this.overtakeEarlier(flight)
+      const store = () => this.storeLoaded(key, settled.value, storing.ttlMs, run.tags, options)
       if (!storing.isStored) removeOld()
-      else if (this.isCurrent(flight, run.tags)) this.storeLoaded(key, settled.value, storing.ttlMs, run.tags, options)
+      else if (this.isCurrent(flight, run.tags)) this.changeFor(flight, store)
       else if (options.force) removeOld()
       this.space.events.emit('load', key, settled.value, 0)
       this.answer(flight, run, outcome, storing.isStored)
@@ -638,6 +658,7 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
     }
     if (!isNewest) return
     const error = settled.reason
+    if (isAbsence(error)) this.overtakeEarlier(flight)
     if (isAbsence(error)) removeOld()
     const isFailure = !isAbsence(error) || (error instanceof NoValue && !options.allowUndefined)
     this.answer(flight, run, outcome, isFailure && options.errorTtl > 0)
@@ -652,6 +673,22 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
       }
     }
     if (flight.runs.length === 0 && !flight.failure) this.end(flight)
+  }
+
+  overtakeEarlier(flight: Flight): void {
+    const { flights } = this.space
+    for (const earlier of flight.isForced ? flights.slice(0, flights.indexOf(flight)) : []) {
+      earlier.isOvertaken ||= earlier.key === flight.key
+    }
+  }
+
+  /** The result of a forced load is no change for the loads that began after it. */
+  changeFor(flight: Flight, change: () => void): void {
+    const { flights, log } = this.space
+    const [at, later] = [log.length, flights.slice(flights.indexOf(flight) + 1)]
+    this.space.spared.set(at, flight.isForced ? later : [])
+    change()
+    if (log.length === at) this.space.spared.delete(at)
   }
 
   storeLoaded(key: string, value: unknown, ttl: number, tags: readonly string[], options: CheckedLoading): void {
@@ -669,7 +706,8 @@ export class ReferenceCache extends CacheAliases<any> implements Cache {
 
   /** Whether nothing has changed that a value with these tags depends on. */
   isCurrent(flight: Flight, tags: readonly string[] = []): boolean {
-    return !flight.isReplaced && !this.space.hasChanged(flight.key, [...flight.tags, ...tags], flight.began)
+    const { key, began, isReplaced, isOvertaken } = flight
+    return !isReplaced && !isOvertaken && !this.space.hasChanged(key, [...flight.tags, ...tags], began, flight)
   }
 
   /** @param hasNamedTags - `false` where any tag might be one of the load's */

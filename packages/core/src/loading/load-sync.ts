@@ -22,6 +22,7 @@ export function loadSync<T>(
   const run = new Run<T, undefined>(target, { key, options, found: undefined, stale: undefined })
   run.isSync = true
   const fence = target.fences.open(key)
+  fence.kind = 'load'
   if (options.isPrivate) fence.isBroken = fence.isOvertaken = true
   try {
     const value = atOnce<T>('load', run.call(load))

@@ -62,8 +62,8 @@ export class Loader<T, Found = undefined> {
     const stale = isPromise(usable) ? await usable : usable
     this.#checkOpen(handle)
     if (options.force || target.isDisabled) {
-      // The answer of an older load is not stored.
-      if (!options.isPrivate) target.fences.breakKey(key)
+      if (target.isDisabled) target.fences.breakKey(key)
+      else if (!options.isPrivate) target.fences.beginForcedLoad(key)
     } else if (stale && stale.age < options.staleWhileRevalidate) {
       this.refresh(key, load, options, found, stale.value)
       return this.#serve(key, stale, outer)

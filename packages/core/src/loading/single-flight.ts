@@ -74,12 +74,15 @@ export class SingleFlight<T, Found> {
       const newest = known.runs.at(-1)
       const isInUse = newest || known.errorUntil + (isBackground ? REFRESH_PAUSE : 0) > target.clock.now()
       const isCurrent = isInUse && known.holds(options.tags) && known.holds(newest?.tags)
-      if (isCurrent && !target.hasChanged?.(known.found, found)) return known
-      known.isBroken = true
+      if (isCurrent && !known.isSuperseded && !target.hasChanged?.(known.found, found)) return known
+      // The change may be another forced load, which does not keep this one from being stored.
+      if (isCurrent && newest && known.kind === 'forced-load') known.isSuperseded = true
+      else known.isBroken = true
     }
-    // Loads that will not be stored go on only for those who wait.
-    for (const old of flights) if (old.isBroken && old.callers.size === 0) this.end(old)
+    // Loads that no caller can join go on only for those who wait.
+    for (const old of flights) if ((old.isBroken || old.isSuperseded) && old.callers.size === 0) this.end(old)
     const flight = new Flight<T, Found>(key, fences.log)
+    flight.kind = options.force && !options.isPrivate ? 'forced-load' : 'load'
     flight.found = found
     flight.fingerprint = options.fingerprint
     if (options.isPrivate) flight.isBroken = flight.isOvertaken = true
@@ -128,6 +131,7 @@ export class SingleFlight<T, Found> {
       if (options.schema) await run.validate(value)
       if (!runs.includes(run)) return
       run.accept(value)
+      target.fences.overtakeEarlier(flight)
       const filled = target.fill(key, value, run, flight, found)
       // Callers get the value in the turn in which it is stored.
       const stored = isPromise(filled) ? await filled : filled
@@ -201,6 +205,7 @@ export class SingleFlight<T, Found> {
     const isAbsent = isAbsence(error, key)
     const isFailure = !isNotFound(error, key) && !(isAbsent && allowUndefined)
     run.outdatesOld ||= isAbsent
+    if (isAbsent) this.#target.fences.overtakeEarlier(flight)
     this.#removeOld(flight, run)
     flight.failure = { error, tags: run.tags, isStale: run.parts.isStale }
     this.#answer(flight, run, flight.failure, isFailure && errorTtl > 0)
@@ -212,7 +217,8 @@ export class SingleFlight<T, Found> {
   /** Removes the old value, if the load has outdated it. */
   #removeOld(flight: Flight<T, Found>, run: Run<T, Found>): void {
     const { key, options, found, stale } = run.request
-    if (run.mustRemoveOld(flight) && (stale !== undefined || options.force)) this.#target.delete(key, found)
+    if (!run.mustRemoveOld(flight) || (stale === undefined && !options.force)) return
+    this.#target.fences.changeFor(flight, () => this.#target.delete(key, found))
   }
 
   #remember(flight: Flight<T, Found>, run: Run<T, Found>, error: unknown): void {

@@ -273,7 +273,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
       if (isStored && fence.holds(tags) && !space.isReleased) {
         // A refresh may outlast all handles. The namespace must not go with the entry that it replaces.
         space.users++
-        this.apply(entry, staleFor, refreshAhead > 0 ? ttl : undefined)
+        this.fences.changeFor(fence, () => this.apply(entry, staleFor, refreshAhead > 0 ? ttl : undefined))
         space.users--
         store.release(space)
       }
