@@ -18,6 +18,8 @@ export interface DistantRedis {
   readonly address: string
   /** Of the server itself. */
   readonly port: number
+  readonly server: RedisServer
+  readonly proxy: FaultProxy
   stop(): Promise<void>
 }
 
@@ -29,7 +31,7 @@ export async function startDistantRedis(): Promise<DistantRedis> {
     await proxy.close()
     await server.kill()
   }
-  return { address: `127.0.0.1:${proxy.port}`, port: server.port, stop }
+  return { address: `127.0.0.1:${proxy.port}`, port: server.port, server, proxy, stop }
 }
 
 /** Starts a Redis for the tests of this file. */

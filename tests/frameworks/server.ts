@@ -6,7 +6,7 @@ export function startServer(
   command: string,
   args: string[],
   options: SpawnOptions,
-): { url: Promise<string>; stop: () => void } {
+): { url: Promise<string>; stop: () => void; output: () => string } {
   // A group of its own: `next start` and npm leave their children alive.
   const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'], detached: true })
   let output = ''
@@ -28,5 +28,5 @@ export function startServer(
       // It has ended.
     }
   }
-  return { url, stop }
+  return { url, stop, output: () => output }
 }
