@@ -13,7 +13,6 @@
  *
  * Entries in a shared cache outlive a release, so the spelling of these tags is stored data.
  */
-import type { CacheEntry } from '../cache.js'
 
 const PREFIX = 'mtaio:part-'
 const KEY = 'mtaio:part-key:'
@@ -52,7 +51,7 @@ export function coarsened(partTags: Iterable<string>): Set<string> {
 }
 
 /** Moves the internal tags of an entry out of its `tags`, which are the application's own. */
-export function hidingPartTags<T>(entry: CacheEntry<T>): CacheEntry<T> {
+export function hidingPartTags<E extends { readonly tags: readonly string[] }>(entry: E): E {
   const { tags } = entry
   if (!tags.some(isPartTag)) return entry
   Object.assign(entry, { tags: tags.filter((tag) => !isPartTag(tag)) })

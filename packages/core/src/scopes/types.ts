@@ -1,6 +1,4 @@
 /** The types of scopes. A scope tells a cache call which load, database transaction and `verifyHits` check it is made in. */
-import type { CancelTimer, Clock } from '../clock.js'
-import type { MaybePromise } from '../maybe-promise.js'
 
 /** Identifies a namespace among those of all caches in the process. */
 export interface NamespaceName {
@@ -36,7 +34,7 @@ export interface Parts {
 export interface ScopedRun {
   readonly target: ScopedNamespace & {
     readonly shared: { readonly inheritsTags: boolean }
-    readonly clock: Required<Clock>
+    readonly clock: { setTimer(fire: () => void, delay: number): () => void }
   }
   readonly key: string
   readonly tags: readonly string[] | undefined
@@ -45,7 +43,7 @@ export interface ScopedRun {
   /** Whether no caller waits for the load. */
   readonly isBackground: boolean
   /** Cancels the warning about a slow load inside a transaction. */
-  cancelWarning?: CancelTimer
+  cancelWarning?: () => void
   /** The load that has started this load and waits for its value. */
   readonly outer: LoadScope | undefined
   /** The keys that the same call of `loadMany` loads. The loads of these keys share one `parts` object. */
@@ -86,17 +84,12 @@ export interface ScopedTransaction {
   readonly innermostOpen: ScopedTransaction | undefined
   /**
    * Holds an invalidation back until the transaction ends. If no transaction is open any more, the invalidation is applied at
-   * once. Never rejects: a failure becomes an `'error'` event.
+   * once, and the result may be a promise. A failure becomes an `'error'` event.
    *
    * @param open - returns a handle of the namespace that outlives the caller's handle, and has none of its settings. A local
    *   cache does not pass this.
    */
-  defer(
-    namespace: ScopedNamespace,
-    call: DeferredCall,
-    names: Iterable<string>,
-    open?: () => Invalidator,
-  ): MaybePromise<unknown>
+  defer(namespace: ScopedNamespace, call: DeferredCall, names: Iterable<string>, open?: () => Invalidator): unknown
 }
 
 /** Points to the cache whose hit `verifyHits` is checking. `shared` is cleared when the check's load ends. */
