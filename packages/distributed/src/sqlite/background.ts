@@ -85,6 +85,7 @@ export class Background {
       deadline,
       run: (database) => database.read(() => housekeeping.findChores(database)),
     })
-    return chores !== undefined && queue.write({ deadline, run: (database) => housekeeping.doChores(database, chores) })
+    if (chores === undefined) return false
+    return queue.write({ purpose: 'upkeep', deadline, run: (database) => housekeeping.doChores(database, chores) })
   }
 }

@@ -54,8 +54,8 @@ export class Backlog {
     return tags.some((tag) => names['delete-tag'].has(tag) || names['expire-tag'].has(tag))
   }
 
-  /** Writes all of it, in transactions of its own. What is left when one fails stays. */
-  write(database: Database, now: number): void {
+  /** Writes all of it, in transactions of its own. What is left when one fails, or when `beforeCommit` throws, stays. */
+  write(database: Database, now: number, beforeCommit: () => void): void {
     for (const kind of ['prefix', 'delete-tag', 'expire-tag', 'key'] as const) {
       const own = this.#names[kind]
       while (own.size > 0) {
@@ -63,6 +63,7 @@ export class Backlog {
         database.write(() => {
           if (kind !== 'key') invalidate(database, kind, names, now)
           else for (const key of names) deleteKey(database, key, now)
+          beforeCommit()
         })
         for (const name of names) own.delete(name)
         this.#size -= names.length

@@ -6,7 +6,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs'
 import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
 import { Database } from './database.js'
-import { asCacheError, fileError } from './errors.js'
+import { asCacheError, discardedError, fileError, lostLogError } from './errors.js'
 import { createFile, identityOf, inodeOf, LOG_SUFFIXES, sizeOf } from './file-system.js'
 import type { Limits } from './limits.js'
 import { GUARD_SUFFIX, guarded } from './log-guard.js'
@@ -44,16 +44,20 @@ export class CacheFile {
   realPath: string
   #open: OpenFile | undefined
   #refusal: { readonly error: CacheError; readonly stamp: string } | undefined
-  /** The identity of a file that the next opening replaces with an empty one. */
-  #discarded: string | undefined
+  /** A file that the next opening replaces with an empty one. */
+  #discarded: { readonly identity: string | undefined; readonly cause: CacheError } | undefined
   /** Since when others have been using the file without a log. */
   #logLostAt: number | undefined
 
-  /** @param onOpening - called before each attempt to open it */
+  /**
+   * @param onOpening - called before each attempt to open it
+   * @param onDiscarded - called in the process that has replaced it with an empty one
+   */
   constructor(
     private readonly options: CacheFileOptions,
     private readonly clock: Clock,
     private readonly onOpening: () => void,
+    private readonly onDiscarded: (error: CacheError) => void,
   ) {
     this.path = options.path
     this.realPath = options.path
@@ -101,7 +105,7 @@ export class CacheFile {
     if (!isFileGone && !isTruncated && lostLogs.length === 0) return
     if (!isFileGone && (isTruncated || lostLogs.some((log) => existsSync(log.path)))) {
       // The log refers to pages that are gone, or another program has begun a second log, and each lacks deletions of the other.
-      this.discard()
+      this.discard(lostLogError(this.path))
       this.database()
       return
     }
@@ -114,7 +118,7 @@ export class CacheFile {
   }
 
   /** Closes the file, and has the next call start with an empty one. Returns `false`, and does nothing, unless the file is ours. */
-  discard(): boolean {
+  discard(cause: CacheError): boolean {
     try {
       const isOurs = this.#open === undefined ? hasOurHeader(this.path) : !this.hasMoved
       if (!isOurs) return false
@@ -123,7 +127,7 @@ export class CacheFile {
     }
     this.#disconnect()
     this.#refusal = undefined
-    this.#discarded = identityOf(this.path)
+    this.#discarded = { identity: identityOf(this.path), cause }
     return true
   }
 
@@ -169,9 +173,13 @@ export class CacheFile {
     this.realPath = realPath
     checkFile(path, realPath)
     return guarded(realPath, (found, claimLogs) => {
-      const startsAnew =
-        this.#discarded === identityOf(realPath) || this.#hasLostItsLog({ path, realPath, inode: found })
-      if (startsAnew) replaceWithEmpty(realPath)
+      const cause = this.#causeToStartAnew({ path, realPath, inode: found })
+      const startsAnew = cause !== undefined
+      if (startsAnew) {
+        replaceWithEmpty(realPath)
+        // A listener may use the cache, which must not happen while the guard is held.
+        queueMicrotask(() => this.onDiscarded(discardedError(path, cause)))
+      }
       this.#discarded = undefined
       this.#logLostAt = undefined
       const inode = startsAnew ? inodeOf(realPath) : found
@@ -186,6 +194,12 @@ export class CacheFile {
         throw error
       }
     })
+  }
+
+  #causeToStartAnew(target: Target): CacheError | undefined {
+    const discarded = this.#discarded
+    if (discarded !== undefined && discarded.identity === identityOf(target.realPath)) return discarded.cause
+    return this.#hasLostItsLog(target) ? lostLogError(this.path) : undefined
   }
 
   /**

@@ -33,6 +33,10 @@ export class DiskShare {
     this.limits = configured
   }
 
+  get fileBytes(): number {
+    return sizeOf(this.file.realPath)
+  }
+
   get logBytes(): number {
     return sizeOf(`${this.file.realPath}-wal`)
   }
@@ -43,7 +47,7 @@ export class DiskShare {
 
   /** What the cache takes, and what it could still take. */
   get roomBytes(): number {
-    const room = sizeOf(this.file.realPath) + this.logBytes + sizeOf(this.#reservePath) + this.freeBytes
+    const room = this.fileBytes + this.logBytes + sizeOf(this.#reservePath) + this.freeBytes
     return this.now() < this.#ceiling.until ? Math.min(room, this.#ceiling.bytes) : room
   }
 
@@ -62,14 +66,14 @@ export class DiskShare {
   noteRefusedGrowth(): void {
     const { logBytes } = this
     if (this.freeBytes <= logBytes) return
-    this.#ceiling = { bytes: Math.max(sizeOf(this.file.realPath), logBytes), until: this.now() + CEILING_TTL }
+    this.#ceiling = { bytes: Math.max(this.fileBytes, logBytes), until: this.now() + CEILING_TTL }
   }
 
   /** Makes the reserve for a file that is large enough to be worth saving. */
   keepReserve(): void {
     const { wal } = this.limits
     const bytes = Math.floor(Math.min(wal * LOG_SLACK, this.configured.maxBytes / 16))
-    const [fileBytes, reserved] = [sizeOf(this.file.realPath), sizeOf(this.#reservePath)]
+    const [fileBytes, reserved] = [this.fileBytes, sizeOf(this.#reservePath)]
     if (reserved > 0 || fileBytes < 2 * bytes || this.freeBytes < bytes + wal) return
     try {
       // Zeros would take no room on a file system that compresses.
@@ -81,7 +85,7 @@ export class DiskShare {
 
   /** Removes the reserve of a file that has become smaller than it. */
   dropNeedlessReserve(): void {
-    if (sizeOf(this.file.realPath) < sizeOf(this.#reservePath)) this.releaseReserve()
+    if (this.fileBytes < sizeOf(this.#reservePath)) this.releaseReserve()
   }
 
   releaseReserve(): void {

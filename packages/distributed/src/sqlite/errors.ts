@@ -69,6 +69,23 @@ export function mayLackRoom({ code, cause }: CacheError): boolean {
   return code === 'DISK_FULL' || driverError?.errcode === IOERR_WRITE || driverError?.code === 'SQLITE_IOERR_WRITE'
 }
 
+/** Whether an empty file would help. While another program pins the log, the old file would keep its room on the disk. */
+export function needsNewFile({ code, cause }: CacheError): boolean {
+  return code === 'FILE_DAMAGED' || (code === 'DISK_FULL' && (cause as CacheError | undefined)?.code !== 'LOG_PINNED')
+}
+
+/** The event for a file that was given up. It has the code of its cause. */
+export function discardedError(path: string, cause: CacheError): CacheConnectionError {
+  const text = `the cache file ${path} was replaced with an empty one, and all its entries are lost: ${cause.message}`
+  return new CacheConnectionError(text, { code: cause.code, node: path, cause })
+}
+
+/** For a file whose log does not fit it, so that it may lack deletions. */
+export function lostLogError(path: string): CacheConnectionError {
+  const text = 'the file was truncated, or its -wal or -shm file was deleted while it was in use'
+  return new CacheConnectionError(text, { code: 'FILE_DAMAGED', node: path })
+}
+
 export function lockedTooLong(path: string, cause: CacheError): CacheTimeoutError {
   const text = `the cache file ${path} was locked by another process for as long as the call could wait: end that transaction, or raise operationTimeout`
   return new CacheTimeoutError(text, { node: path, cause })

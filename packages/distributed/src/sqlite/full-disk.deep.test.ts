@@ -17,10 +17,12 @@ const PRELUDE = `
   import fs from 'node:fs'
   const open = () => {
     const cache = new SqliteCache({ path, operationTimeout: 60 })
-    cache.on('error', () => {})
+    cache.on('error', ({ code, message }) => void (/empty one/.test(message) && discards.push(code)))
     return cache
   }
   const codes = []
+  const discards = []
+  const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
   const attempt = (call) => call.catch(({ code }) => void codes.push(code))
   const write = async (cache, from, to) => {
     for (let i = from; i < to; i++) await attempt(cache.set('k' + i, 'v'.repeat(10_000)))
@@ -31,6 +33,7 @@ const PRELUDE = `
       for (;;) fs.appendFileSync(path + '.other', Buffer.alloc(4096))
     } catch {}
   }
+  const freeDisk = () => fs.rmSync(path + '.other')
   const print = (facts) => console.log(JSON.stringify({ codes, ...facts }))
 `
 
@@ -116,5 +119,110 @@ describe.each(canMount ? (['tmpfs', 'limit'] as const) : (['limit'] as const))('
       print({ bytes: (await cache.get('large')).length })`,
     )
     expect(facts.bytes).toBe(2_000_000)
+  })
+})
+
+describe.runIf(canMount)('a full disk costs no more than it must', () => {
+  it.each([50, 500])('reads and housekeeping remove none of %i entries', async (entries) => {
+    const facts = await run(
+      'tmpfs',
+      `let cache = open()
+      await write(cache, 0, ${entries})
+      await cache.close()
+      cache = open()
+      const before = await count(cache)
+      fillDisk()
+      for (let i = 0; i < ${entries}; i++) await attempt(cache.get('k' + i))
+      await pause(1500)
+      freeDisk()
+      print({ lost: before - (await count(cache)), discards })`,
+    )
+    expect(facts).toEqual({ codes: [], lost: 0, discards: [] })
+  })
+
+  /** A file without a reserve, whose log has no room: not even an eviction can be written. */
+  const STUCK = `let cache = open()
+    await write(cache, 0, 50)
+    await cache.close()
+    cache = open()
+    await cache.start()
+    fillDisk()`
+
+  it('writes wait for a disk that is full for a moment', async () => {
+    const facts = await run(
+      'tmpfs',
+      `${STUCK}
+      setTimeout(freeDisk, 200)
+      await Promise.all([attempt(cache.delete('k1')), write(cache, 50, 52)])
+      print({ left: await count(cache), discards })`,
+    )
+    expect(facts).toEqual({ codes: [], left: 51, discards: [] })
+  })
+
+  it('a write that deletes nothing fails, and the entries stay', async () => {
+    const facts = await run(
+      'tmpfs',
+      `${STUCK}
+      await attempt(cache.set('new', 1))
+      await attempt(cache.increment('n'))
+      const loaded = await cache.getOrSet('absent', () => 'loaded')
+      print({ left: await count(cache), loaded, discards })`,
+    )
+    expect(facts).toEqual({ codes: ['DISK_FULL', 'DISK_FULL'], left: 50, loaded: 'loaded', discards: [] })
+  })
+
+  it.each([
+    ['a deletion', "await cache.delete('k1')"],
+    [
+      'a minute without any write',
+      "await attempt(cache.increment('n')); const { now } = Date; Date.now = () => now() + 60_000; await cache.increment('n')",
+    ],
+  ])('%s starts the cache anew, which is an event', async (_cause, code) => {
+    const facts = await run('tmpfs', `${STUCK}\n${code}\nprint({ kept: await cache.has('k2'), discards })`)
+    expect(facts).toMatchObject({ kept: false, discards: ['DISK_FULL'] })
+  })
+
+  it('a write evicts about what it needs', async () => {
+    const facts = await run(
+      'tmpfs',
+      `const cache = open()
+      await write(cache, 0, 450)
+      fillDisk()
+      await write(cache, 450, 480)
+      await pause(500)
+      print({ left: await count(cache) })`,
+    )
+    expect(facts.codes).toEqual([])
+    expect(facts.left).toBeGreaterThan(410)
+  })
+
+  it.each([
+    ['large', 10_000],
+    ['small', 10],
+  ])('a backup stops the writes of %s values before the log has filled the disk', async (_size, bytes) => {
+    const facts = await run(
+      'tmpfs',
+      `const cache = open()
+      await write(cache, 0, 100)
+      const backup = new (process.getBuiltinModule('node:sqlite').DatabaseSync)(path)
+      backup.exec('BEGIN; SELECT count(*) FROM entries')
+      const messages = []
+      for (let i = 0; messages.length < 300; i++) {
+        await cache.set('new' + i, 'v'.repeat(${bytes})).catch(({ code, message }) => messages.push(code + message))
+      }
+      const during = await cache.has('k0')
+      backup.close()
+      await attempt(cache.delete('k1'))
+      await write(cache, 100, 110)
+      const after = await Promise.all(['k0', 'k1', 'new0', 'k109'].map((key) => cache.has(key)))
+      print({ during, after, discards, message: messages[0] })`,
+    )
+    expect(facts).toEqual({
+      codes: [],
+      during: true,
+      after: [true, false, true, true],
+      discards: [],
+      message: expect.stringMatching(/^DISK_FULL.*such as a backup/),
+    })
   })
 })

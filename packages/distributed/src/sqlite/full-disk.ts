@@ -2,83 +2,124 @@
  * Makes room after a transaction has failed on a full disk.
  *
  * Commits need room in the log. The log can be used again from its start once it is copied into the file, and that needs room if the
- * file has grown. So entries are evicted until the copy fits. If not even an eviction can be committed, the cache starts anew, as it
- * could otherwise never delete again.
+ * file has grown. So a write evicts entries until the copy fits. Reads and housekeeping only try the copy: they remove nothing.
+ *
+ * If not even an eviction can be committed, writes wait for a moment, because a disk is often full only briefly. After that a deletion
+ * starts the cache anew, since other processes would go on reading what it was to remove. Other writes fail. They start the cache anew
+ * only after a minute, since the cache's own files may be what fills the disk.
  */
+import type { CacheError } from '@mtaio/exceptions'
+import type { Backlog } from './backlog.js'
 import type { CacheFile } from './cache-file.js'
 import type { Database } from './database.js'
 import type { DiskShare } from './disk-share.js'
 import { fileError, mayLackRoom } from './errors.js'
 import type { Eviction } from './eviction.js'
+import type { Obstacle, Purpose } from './job-queue.js'
+import type { LogSize } from './log-size.js'
 import { freePages, pageCount, releasePages } from './pages.js'
-import { PAGE_BYTES } from './schema.js'
+import { MIN_COMMIT_BYTES, PAGE_BYTES } from './schema.js'
 
-export interface RecoveryParts {
+export interface FullDiskParts {
   readonly file: CacheFile
   readonly disk: DiskShare
+  readonly log: LogSize
   readonly eviction: Eviction
+  readonly backlog: Backlog
   now(): number
-  onEvicted(count: number): void
+  readonly onEvicted?: ((count: number) => void) | undefined
 }
 
-/** The log needs this much room for a small commit. */
-const MIN_COMMIT_BYTES = 64 * 1024
+/** `'log in use'`: another connection keeps the log from starting anew, so evicting would only make the log longer. */
+type Outcome = 'done' | 'no room' | 'log in use'
+
 /** What one commit frees at most. Its own pages have to fit into what is left of the log. */
 const MAX_STEP_BYTES = 256 * 1024
+/** How long writes wait for room that cannot be made, ms. That is within the default `operationTimeout`. */
+const MAX_WAIT = 1500
+/** How long no write must have been possible before a write that deletes nothing starts the cache anew, ms. */
+const MAX_STUCK = 60_000
 
-/**
- * @param attempted - the bytes that the failed transaction was to store
- * @throws an error that means `'BUSY'` while another process keeps the log from being copied
- */
-export function recoverFromFullDisk(parts: RecoveryParts, attempted: number): void {
-  const { file, disk } = parts
-  const database = file.database()
-  // A value is in the log and in the file for a moment. One that would take most of the disk is no reason to evict.
-  const wanted = MIN_COMMIT_BYTES + (3 * attempted <= disk.roomBytes ? 2 * attempted : 0)
-  let isCopied = restartLog(file, database)
-  if (!isCopied) disk.noteRefusedGrowth()
-  disk.measure(database)
-  while (!isCopied || disk.freeBytes + disk.logBytes < wanted) {
-    const result = shrink(parts, database)
-    if (result === 'shrunk') {
-      isCopied = restartLog(file, database)
-      continue
+export class FullDisk {
+  /** Since when no room could be made for callers' writes. */
+  #stuckSince: number | undefined
+
+  constructor(private readonly parts: FullDiskParts) {}
+
+  /** A caller's write was committed. */
+  noteProgress(): void {
+    this.#stuckSince = undefined
+  }
+
+  /**
+   * Returns what still keeps the jobs from running, if anything.
+   *
+   * @param attempted - the bytes that the failed transaction was to store
+   */
+  recover(error: CacheError, purpose: Purpose, attempted: number): Obstacle | undefined {
+    const { file, backlog, now } = this.parts
+    const database = file.database()
+    let outcome = this.#restartLog(database)
+    // Housekeeping also writes the deletions that callers have left behind.
+    const mayEvict = purpose !== 'upkeep' || !backlog.isEmpty
+    if (mayEvict && outcome !== 'log in use') outcome = this.#makeRoom(database, attempted)
+    if (outcome === 'done') return undefined
+    const cause =
+      outcome === 'log in use' ? fileError(file.path, 'DISK_FULL', fileError(file.path, 'LOG_PINNED')) : error
+    if (purpose === 'upkeep') return { error: cause, mayPass: outcome === 'log in use' }
+    this.#stuckSince ??= now()
+    const stuckFor = now() - this.#stuckSince
+    const isHopeless = outcome === 'no room' && stuckFor >= (purpose === 'removal' ? MAX_WAIT : MAX_STUCK)
+    if (isHopeless && file.discard(error)) return undefined
+    return { error: cause, mayPass: stuckFor < MAX_WAIT }
+  }
+
+  #makeRoom(database: Database, attempted: number): Outcome {
+    const { disk } = this.parts
+    disk.releaseReserve()
+    // A value is in the log and in the file for a moment. One that would take most of the disk is no reason to evict.
+    const wanted = MIN_COMMIT_BYTES + (3 * attempted <= disk.roomBytes ? 2 * attempted : 0)
+    let outcome = this.#restartLog(database)
+    if (outcome === 'no room') disk.noteRefusedGrowth()
+    disk.measure(database)
+    while (outcome === 'no room' || (outcome === 'done' && disk.freeBytes + disk.logBytes < wanted)) {
+      const result = this.#shrink(database)
+      if (result === 'no room') return result
+      if (result === 'empty') break
+      outcome = this.#restartLog(database)
     }
-    if (result === 'no room' || !isCopied) file.discard()
-    return
+    return outcome
   }
-}
 
-/** Copies the log into the file, and returns whether that has fitted. Unlike a truncation, this keeps the log's room on the disk. */
-function restartLog(file: CacheFile, database: Database): boolean {
-  try {
-    if (database.number('PRAGMA wal_checkpoint(RESTART)') !== 0) throw fileError(file.path, 'BUSY')
-    return true
-  } catch (cause) {
-    if (mayLackRoom(file.failure(cause))) return false
-    throw cause
+  /** Copies the log into the file. Unlike a truncation, this keeps the log's room on the disk. */
+  #restartLog(database: Database): Outcome {
+    const { file, log } = this.parts
+    try {
+      return log.restart(database) ? 'done' : 'log in use'
+    } catch (cause) {
+      if (mayLackRoom(file.failure(cause))) return 'no room'
+      throw cause
+    }
   }
-}
 
-/** Evicts some entries, and gives their pages back. */
-function shrink(
-  { file, disk, eviction, now, onEvicted }: RecoveryParts,
-  database: Database,
-): 'shrunk' | 'empty' | 'no room' {
-  const bytes = Math.min(MAX_STEP_BYTES, disk.limits.wal / 4)
-  const evictedBefore = eviction.evicted
-  try {
-    const released = database.write(() => {
-      const before = pageCount(database)
-      if (freePages(database) * PAGE_BYTES < bytes) eviction.evict(database, bytes, Number.POSITIVE_INFINITY, now())
-      releasePages(database, Math.ceil(bytes / PAGE_BYTES))
-      return before - pageCount(database)
-    })
-    const evicted = eviction.evicted - evictedBefore
-    onEvicted(evicted)
-    return evicted > 0 || released > 0 ? 'shrunk' : 'empty'
-  } catch (cause) {
-    if (mayLackRoom(file.failure(cause))) return 'no room'
-    throw cause
+  /** Evicts some entries, and gives their pages back. */
+  #shrink(database: Database): 'shrunk' | 'empty' | 'no room' {
+    const { file, disk, eviction, now, onEvicted } = this.parts
+    const bytes = Math.min(MAX_STEP_BYTES, disk.limits.wal / 4)
+    const evictedBefore = eviction.evicted
+    try {
+      const released = database.write(() => {
+        const before = pageCount(database)
+        if (freePages(database) * PAGE_BYTES < bytes) eviction.evict(database, bytes, Number.POSITIVE_INFINITY, now())
+        releasePages(database, Math.ceil(bytes / PAGE_BYTES))
+        return before - pageCount(database)
+      })
+      const evicted = eviction.evicted - evictedBefore
+      onEvicted?.(evicted)
+      return evicted > 0 || released > 0 ? 'shrunk' : 'empty'
+    } catch (cause) {
+      if (mayLackRoom(file.failure(cause))) return 'no room'
+      throw cause
+    }
   }
 }

@@ -12,9 +12,9 @@ import type { OldRow } from './entry-rows.js'
 import { fileError } from './errors.js'
 import { Eviction } from './eviction.js'
 import { ExpirySweep, removeExpired } from './expiry.js'
-import { recoverFromFullDisk } from './full-disk.js'
+import { FullDisk } from './full-disk.js'
 import { resume, unclaimedInvalidations } from './invalidation.js'
-import type { WriteHooks } from './job-queue.js'
+import type { Obstacle, Purpose, WriteHooks } from './job-queue.js'
 import { hasEndedLeases, removeEndedLeases } from './leases.js'
 import type { Limits } from './limits.js'
 import { LogSize } from './log-size.js'
@@ -62,10 +62,12 @@ export class Housekeeping implements WriteHooks {
   #configured: Database | undefined
   readonly #disk: DiskShare
   readonly #log: LogSize
+  readonly #fullDisk: FullDisk
 
   constructor(private readonly parts: HousekeepingParts) {
     this.#disk = new DiskShare(parts.file, parts.limits, parts.now)
     this.#log = new LogSize(this.#disk, parts.onError)
+    this.#fullDisk = new FullDisk({ ...parts, disk: this.#disk, log: this.#log, eviction: this.#eviction })
   }
 
   get hasUnsavedUses(): boolean {
@@ -78,11 +80,16 @@ export class Housekeeping implements WriteHooks {
 
   beforeBegin(database: Database): void {
     const { backlog, now } = this.parts
-    if (this.#configured !== database) this.#disk.measure(database)
+    if (this.#configured !== database) {
+      this.#disk.measure(database)
+      this.#log.noteOpened()
+    }
     this.#configured = database
     this.#storedAtBegin = database.storedBytes
     this.#evictedAtBegin = this.#eviction.evicted
-    if (!backlog.isEmpty) backlog.write(database, now())
+    if (backlog.isEmpty) return
+    backlog.write(database, now(), () => this.#log.checkRoom(database, 0))
+    this.#log.checkAfterCommit()
   }
 
   isFull(database: Database): boolean {
@@ -105,11 +112,13 @@ export class Housekeeping implements WriteHooks {
       this.#log.checkAfterCommit()
       this.#tidy(database, this.#sweep.findExpired(database, now), now)
     }
-    if (this.#mayBeTooLarge) this.#makeRoom(database, FREE_STEP_BYTES + 2 * Math.max(0, unchecked))
+    if (this.#mayBeTooLarge) this.#makeRoom(database, Math.max(0, unchecked))
     fitChanges(database, this.#disk.limits.changes)
+    this.#log.checkRoom(database, database.storedBytes - this.#storedAtBegin)
   }
 
-  afterCommit(database: Database): void {
+  afterCommit(database: Database, purpose: Purpose): void {
+    if (purpose !== 'upkeep') this.#fullDisk.noteProgress()
     this.parts.onEvicted?.(this.#eviction.evicted - this.#evictedAtBegin)
     try {
       this.#log.afterCommit(database)
@@ -118,15 +127,16 @@ export class Housekeeping implements WriteHooks {
     }
   }
 
-  recover(): void {
-    const { file, now } = this.parts
-    this.#disk.releaseReserve()
-    if (!file.isOpen) return
+  recover(error: CacheError, purpose: Purpose): Obstacle | undefined {
+    const { file } = this.parts
+    if (!file.isOpen) {
+      // Opening the file takes room, too.
+      this.#disk.releaseReserve()
+      return undefined
+    }
     const { storedBytes } = file.database()
-    const onEvicted = (count: number): void => this.parts.onEvicted?.(count)
-    this.#mayBeTooLarge ||= storedBytes > 0
-    const parts = { file, disk: this.#disk, eviction: this.#eviction, now, onEvicted }
-    recoverFromFullDisk(parts, storedBytes - this.#storedAtBegin)
+    this.#mayBeTooLarge ||= purpose !== 'upkeep' && storedBytes > 0
+    return this.#fullDisk.recover(error, purpose, storedBytes - this.#storedAtBegin)
   }
 
   /** The last connection that closes copies the log into the file, which may shrink only then. */
@@ -184,9 +194,14 @@ export class Housekeeping implements WriteHooks {
     return removeExpired(database, expired, now)
   }
 
-  #makeRoom(database: Database, maxBytes: number): void {
+  /** @param stored - what this process has stored since it last looked at the size */
+  #makeRoom(database: Database, stored: number): void {
     const { used } = this.#disk.limits
-    const excess = (): number => (pageCount(database) - freePages(database)) * PAGE_BYTES - used
+    const maxBytes = FREE_STEP_BYTES + 2 * stored
+    const usedBytes = (): number => (pageCount(database) - freePages(database)) * PAGE_BYTES
+    // A disk may be short of room for a moment only, so its margin is regained no faster than entries are stored.
+    const target = Math.min(this.parts.limits.used, Math.max(used, usedBytes() - 2 * stored))
+    const excess = (): number => usedBytes() - target
     const wanted = excess()
     let isDone = wanted <= maxBytes
     if (wanted > 0) {

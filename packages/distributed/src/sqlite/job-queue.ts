@@ -15,7 +15,22 @@ import type { CacheFile } from './cache-file.js'
 import type { Database } from './database.js'
 import { lockedTooLong, mayLackRoom } from './errors.js'
 
+/**
+ * What a job is for, which decides what a full disk may cost. `'upkeep'` is a read or housekeeping, `'removal'` a caller's deletion or
+ * invalidation, and `'write'` any other change that a caller has asked for.
+ */
+export type Purpose = 'upkeep' | 'write' | 'removal'
+
+/** Why jobs cannot run now. */
+export interface Obstacle {
+  readonly error: CacheError
+  /** Whether the jobs wait for it to pass, until their deadlines. */
+  readonly mayPass: boolean
+}
+
 export interface Job<R> {
+  /** Of a write. @defaultValue `'write'` */
+  readonly purpose?: Purpose
   readonly deadline: number
   /** How long it waits for the lock after the latest commit of this process, also beyond its deadline, ms. */
   readonly timeout?: number | undefined
@@ -32,9 +47,9 @@ export interface WriteHooks {
   isFull(database: Database): boolean
   beforeCommit(database: Database): void
   /** Never throws. */
-  afterCommit(database: Database): void
-  /** Called after a failure that may be for lack of room on the disk. */
-  recover(): void
+  afterCommit(database: Database, purpose: Purpose): void
+  /** Called after a failure that may be for lack of room on the disk. Returns `undefined` if the jobs can run again. */
+  recover(error: CacheError, purpose: Purpose): Obstacle | undefined
 }
 
 /** The event loop, as far as the queue depends on it. A simulation brings its own. */
@@ -148,17 +163,18 @@ export class JobQueue {
     if (this.#isScheduled) this.loop.schedule(this.#turn, isLocked)
   }
 
-  /** Runs the first jobs in one transaction. Returns whether another process had the lock. */
+  /** Runs the first jobs in one transaction. Returns whether they have to wait, for the lock or for room. */
   #runBatch(): boolean {
     const batch = this.#queue.slice(0, this.#suspects > 0 ? 1 : MAX_BATCH)
     try {
       const results = this.#transact(batch)
       for (const [index, queued] of this.#shift(results.length).entries()) queued.resolve(results[index])
     } catch (cause) {
-      const error = this.#afterRecovery(this.file.failure(cause))
-      if (error === undefined) return false
-      if (error.code === 'BUSY') {
-        this.#goOnWithoutLock(error)
+      const obstacle = this.#afterRecovery(this.file.failure(cause), purposeOf(batch))
+      if (obstacle === undefined) return false
+      const { error, mayPass } = obstacle
+      if (mayPass) {
+        this.#goOnWithoutWriting(error)
         return true
       }
       if (this.file.isOpen && batch.length > 1) this.#suspects = batch.length
@@ -167,16 +183,17 @@ export class JobQueue {
     return false
   }
 
-  /** Makes room on a full disk, once. Returns the error that stands; `undefined` if the jobs are to run again. */
-  #afterRecovery(error: CacheError): CacheError | undefined {
-    if (this.#hasRecovered || !mayLackRoom(error)) return error
+  /** Makes room on a full disk, once. Returns `undefined` if the jobs are to run again. */
+  #afterRecovery(error: CacheError, purpose: Purpose): Obstacle | undefined {
+    if (this.#hasRecovered || !mayLackRoom(error)) return obstacleOf(error)
     try {
-      this.hooks.recover()
+      const obstacle = this.hooks.recover(error, purpose)
+      if (obstacle !== undefined) return obstacle
     } catch (cause) {
-      return this.file.failure(cause)
+      return obstacleOf(this.file.failure(cause))
     }
     // Any other refusal may also be a failing disk, which the caller has to hear of.
-    if (error.code !== 'DISK_FULL') return error
+    if (error.code !== 'DISK_FULL') return obstacleOf(error)
     this.#hasRecovered = true
     return undefined
   }
@@ -199,13 +216,13 @@ export class JobQueue {
     if (!hasWrites) return database.read(runJobs)
     hooks.beforeBegin(database)
     const results = database.write(runJobs)
-    hooks.afterCommit(database)
+    hooks.afterCommit(database, purposeOf(batch))
     this.#committedAt = this.clock.now()
     return results
   }
 
   /** Ends the jobs whose time is over, and runs the reads. */
-  #goOnWithoutLock(busy: CacheError): void {
+  #goOnWithoutWriting(cause: CacheError): void {
     const now = this.clock.now()
     let timeout: CacheError | undefined
     const jobs = this.#queue
@@ -217,7 +234,7 @@ export class JobQueue {
         this.#queue.push(queued)
         continue
       }
-      timeout ??= lockedTooLong(this.file.path, busy)
+      timeout ??= cause.code === 'BUSY' ? lockedTooLong(this.file.path, cause) : cause
       fail(queued, timeout)
     }
   }
@@ -241,6 +258,20 @@ export class JobQueue {
     this.#hasRecovered = false
     return first
   }
+}
+
+function obstacleOf(error: CacheError): Obstacle {
+  return { error, mayPass: error.code === 'BUSY' }
+}
+
+/** The purpose of a transaction is the weightiest among its jobs. */
+function purposeOf(batch: readonly Queued[]): Purpose {
+  let purpose: Purpose = 'upkeep'
+  for (const { job, isWrite } of batch) {
+    if (job.purpose === 'removal') return 'removal'
+    if (isWrite && job.purpose !== 'upkeep') purpose = 'write'
+  }
+  return purpose
 }
 
 function fail({ job, reject }: Queued, error: CacheError): void {

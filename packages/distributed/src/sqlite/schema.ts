@@ -18,6 +18,8 @@ import { fileError } from './errors.js'
 const APPLICATION_ID = 0x6d746169
 export const SCHEMA_VERSION = 1
 export const PAGE_BYTES = 4096
+/** The log needs this much room for a small commit. */
+export const MIN_COMMIT_BYTES = 16 * PAGE_BYTES
 export const HEADER_BYTES = 100
 
 const TABLES = `

@@ -32,6 +32,7 @@ import {
   type Origin,
   storeRow,
 } from './entry-rows.js'
+import { needsNewFile } from './errors.js'
 import { changeSince, fillRow, findUnchanged } from './fences.js'
 import type { Housekeeping } from './housekeeping.js'
 import { type InvalidationKind, invalidate, MAX_NAMES, resume, type Step } from './invalidation.js'
@@ -131,7 +132,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       deleteKey(database, key, now())
       return liveEntryIn(found) !== undefined || found.error !== undefined
     }
-    return queue.write({ deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
+    return queue.write({ purpose: 'removal', deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
   }
 
   async replace(name: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean> {
@@ -207,9 +208,8 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     try {
       await this.#invalidate(invalidation, call, progress)
     } catch (error) {
-      const { code } = error as CacheError
-      const isUnusable = code === 'FILE_DAMAGED' || code === 'DISK_FULL'
-      if (invalidation.kind !== 'clear' || !isUnusable || !file.discard()) throw error
+      const cause = error as CacheError
+      if (invalidation.kind !== 'clear' || !needsNewFile(cause) || !file.discard(cause)) throw error
       // Any write opens an empty file.
       await queue.write({ deadline: clock.now() + call.timeout, run: () => undefined })
     }
@@ -224,6 +224,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     for (let at = 0; at < names.length; at += MAX_NAMES) {
       const some = names.slice(at, at + MAX_NAMES)
       const firstStep = queue.write({
+        purpose: 'removal',
         deadline: call.deadline,
         timeout: call.timeout,
         run: (database) => invalidate(database, kind, some, now(), listsKeys),
@@ -247,7 +248,11 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       if (unfinished.length === 0 || clock.now() >= end || call.signal?.aborted) return
       const deadline = Math.min(end, clock.now() + call.timeout)
       try {
-        step = await queue.write({ deadline, run: (database) => resume(database, unfinished, now(), listsKeys) })
+        step = await queue.write({
+          purpose: 'upkeep',
+          deadline,
+          run: (database) => resume(database, unfinished, now(), listsKeys),
+        })
       } catch (error) {
         if (invalidation.kind === 'clear' && (error as CacheError).code === 'FILE_DAMAGED') throw error
         return

@@ -38,7 +38,7 @@ export class SqliteStore implements CacheStore<Found> {
 
   constructor(parts: SqliteStoreParts) {
     const { limits, now, onError, onEvicted, clock = new LoopClock() } = parts
-    const file = new CacheFile(parts, clock, () => this.#background.start())
+    const file = new CacheFile(parts, clock, () => this.#background.start(), onError)
     const backlog = new Backlog(new Names([parts.root]).treePrefix, () => onError(backlogFull(file.path)))
     const housekeeping = new Housekeeping({ file, limits, backlog, now, onError, onEvicted })
     const queue = new JobQueue(file, clock, housekeeping, parts.loop)
