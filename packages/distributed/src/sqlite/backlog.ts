@@ -1,6 +1,6 @@
 /**
- * Deletions and invalidations that this process could not write, because the file was locked or the disk full. A `set` that failed
- * counts as a deletion: its caller has replaced the value at its source.
+ * Deletions and invalidations that this process could not write, because the file was locked or the disk full. Among them are
+ * the deletions by which the front cleans up after a failed write.
  *
  * They are written before anything else as soon as that is possible. Until then reads of this process miss what they concern.
  * A backlog that overflows no longer knows what has to go, and becomes the deletion of the whole cache.

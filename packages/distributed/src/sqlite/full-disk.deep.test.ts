@@ -171,6 +171,33 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
     expect(facts).toEqual({ codes: ['DISK_FULL', 'DISK_FULL'], left: 50, loaded: 'loaded', discards: [] })
   })
 
+  it('a refused transaction changes nothing, and a refused set removes its old value', async () => {
+    const facts = await run(
+      'tmpfs',
+      `${STUCK}
+      await attempt(cache.transaction((txn) => txn.setMany({ k1: 'new', k2: 'new' })))
+      await attempt(cache.set('k3', 'new'))
+      freeDisk()
+      await cache.close()
+      cache = open()
+      print({ left: await Promise.all(['k1', 'k2', 'k3'].map(async (key) => (await cache.get(key, '')).length)) })`,
+    )
+    expect(facts).toEqual({ codes: ['DISK_FULL', 'DISK_FULL'], left: [10_000, 10_000, 0] })
+  })
+
+  it('refused writes of new keys queue no deletions, which would overflow and clear the cache', async () => {
+    const facts = await run(
+      'tmpfs',
+      `${STUCK}
+      await attempt(cache.set('new', 1))
+      await Promise.allSettled(Array.from({ length: 10_100 }, (_, i) => cache.set('new' + i, 1)))
+      freeDisk()
+      await cache.set('last', 1)
+      print({ left: await count(cache) })`,
+    )
+    expect(facts.left).toBe(51)
+  })
+
   it.each([
     ['a deletion', "await cache.delete('k1')"],
     [

@@ -46,7 +46,11 @@ export class FullDisk {
 
   constructor(private readonly parts: FullDiskParts) {}
 
-  /** A caller's write was committed. */
+  get isStuck(): boolean {
+    return this.#stuckSince !== undefined
+  }
+
+  /** Callers' writes are committed again. */
   noteProgress(): void {
     this.#stuckSince = undefined
   }

@@ -74,6 +74,11 @@ export class Housekeeping implements WriteHooks {
     return this.#eviction.hasUnsavedUses
   }
 
+  /** Whether writes fail or wait because no room can be made on the disk. */
+  get isOutOfRoom(): boolean {
+    return this.#fullDisk.isStuck
+  }
+
   noteUse(id: number): void {
     this.#eviction.noteUse(id)
   }
@@ -100,7 +105,8 @@ export class Housekeeping implements WriteHooks {
     const isFirstWrite = this.#storedAtBegin === 0 && database.storedBytes > 0
     if (isFirstWrite) this.#storedAtCheck = 0
     const unchecked = database.storedBytes - this.#storedAtCheck
-    if (isFirstWrite || unchecked >= this.#disk.limits.unchecked) {
+    // The limits of a disk that was full must not outlast it.
+    if (isFirstWrite || unchecked >= this.#disk.limits.unchecked || this.isOutOfRoom) {
       // A commit that cannot fit in both the log and the file would fill the disk before it fails.
       if (2 * (database.storedBytes - this.#storedAtBegin) > this.#disk.roomBytes)
         throw fileError(database.path, 'DISK_FULL')
@@ -118,7 +124,9 @@ export class Housekeeping implements WriteHooks {
   }
 
   afterCommit(database: Database, purpose: Purpose): void {
-    if (purpose !== 'upkeep') this.#fullDisk.noteProgress()
+    // Behind a blocked log, deletions go on while other writes are refused.
+    const hasStored = database.storedBytes > this.#storedAtBegin
+    if (hasStored || (purpose !== 'upkeep' && !this.#log.isBlocked)) this.#fullDisk.noteProgress()
     this.parts.onEvicted?.(this.#eviction.evicted - this.#evictedAtBegin)
     try {
       this.#log.afterCommit(database)

@@ -5,12 +5,14 @@
  * - A read runs at once. The front holds it back until the earlier writes of its key are answered.
  * - While another process has the lock, writes wait on a timer until their deadlines. Reads go on.
  * - Waiting behind the jobs of this process is no reason to fail: each commit gives the jobs that are left their time anew.
+ * - A job that fails was rolled back or has never run, and its error says so.
  */
 import { performance } from 'node:perf_hooks'
 import timers from 'node:timers'
 import type { Clock } from '@mtaio/core'
 import { closedError } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
+import { markRefused } from '../store/outcome.js'
 import type { CacheFile } from './cache-file.js'
 import type { Database } from './database.js'
 import { lockedTooLong, mayLackRoom } from './errors.js'
@@ -117,7 +119,9 @@ export class JobQueue {
       return Promise.resolve(this.#readNow(job))
     } catch (cause) {
       const error = this.file.failure(cause)
-      return error.code === 'BUSY' || error.code === 'DISK_FULL' ? this.#enqueue(job, false) : Promise.reject(error)
+      return error.code === 'BUSY' || error.code === 'DISK_FULL'
+        ? this.#enqueue(job, false)
+        : Promise.reject(markRefused(error))
     }
   }
 
@@ -147,7 +151,7 @@ export class JobQueue {
   }
 
   #enqueue<R>(job: Job<R>, isWrite: boolean): Promise<R> {
-    if (this.#isClosed) return Promise.reject(closedError())
+    if (this.#isClosed) return Promise.reject(markRefused(closedError()))
     return new Promise((resolve, reject) => {
       this.#queue.push({ job, isWrite, resolve: resolve as Queued['resolve'], reject })
       if (this.#isScheduled) return
@@ -178,7 +182,7 @@ export class JobQueue {
         return true
       }
       if (this.file.isOpen && batch.length > 1) this.#suspects = batch.length
-      else for (const queued of this.#shift(batch.length)) fail(queued, error)
+      else for (const queued of this.#shift(batch.length)) this.#fail(queued, error)
     }
     return false
   }
@@ -235,7 +239,7 @@ export class JobQueue {
         continue
       }
       timeout ??= cause.code === 'BUSY' ? lockedTooLong(this.file.path, cause) : cause
-      fail(queued, timeout)
+      this.#fail(queued, timeout)
     }
   }
 
@@ -247,9 +251,16 @@ export class JobQueue {
     } catch (cause) {
       const error = this.file.failure(cause)
       if (error.code === 'BUSY') return false
-      reject(error)
+      reject(markRefused(error))
     }
     return true
+  }
+
+  #fail({ job, reject }: Queued, error: CacheError): void {
+    job.onFailure?.()
+    // A failing disk may have got the whole commit into the log, where the recovery after a crash would find it.
+    const isUnknown = error.code === 'FILE_IO' && this.file.isOpen && !mayLackRoom(error)
+    reject(isUnknown ? error : markRefused(error))
   }
 
   #shift(count: number): Queued[] {
@@ -272,11 +283,6 @@ function purposeOf(batch: readonly Queued[]): Purpose {
     if (isWrite && job.purpose !== 'upkeep') purpose = 'write'
   }
   return purpose
-}
-
-function fail({ job, reject }: Queued, error: CacheError): void {
-  job.onFailure?.()
-  reject(error)
 }
 
 /** Resolves when the job has succeeded or failed. */

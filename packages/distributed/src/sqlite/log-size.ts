@@ -31,6 +31,10 @@ export class LogSize {
     private readonly onError: (error: CacheError) => void,
   ) {}
 
+  get isBlocked(): boolean {
+    return this.#isBlocked
+  }
+
   get isTooLong(): boolean {
     return this.disk.logBytes > 2 * this.disk.limits.wal
   }

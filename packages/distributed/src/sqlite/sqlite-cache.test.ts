@@ -3,6 +3,8 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
+import { promisify } from 'node:util'
+import { SessionStore } from '@mtaio/core/express-session'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -133,11 +135,19 @@ it('a near cache answers from memory, and hears of other clients by itself', asy
 })
 
 describe('while another process has the lock', () => {
-  async function locked() {
+  const SESSION = { cookie: { originalMaxAge: null }, user: 'ada' }
+
+  function sessionsIn(cache: SqliteCache) {
+    const store: any = new SessionStore(cache)
+    return { get: promisify(store.get.bind(store)), set: promisify(store.set.bind(store)) }
+  }
+
+  async function locked(prepare?: (cache: SqliteCache) => Promise<unknown>) {
     const [path, clock] = [tempPath(), new ManualClock()]
     const cache = openFile(path, { clock, operationTimeout: 2 })
     await cache.setMany({ k: 'old', other: 'kept', tagged: 1 }, { tags: ['all'] })
     await cache.set('tagged', 1, { tags: ['t'] })
+    await prepare?.(cache)
     const raw = openRaw(path)
     raw.exec('BEGIN IMMEDIATE')
     return { path, clock, cache, unlock: () => raw.exec('COMMIT') }
@@ -171,6 +181,52 @@ describe('while another process has the lock', () => {
     }, 20_000)
     await cache.set('k', 'newer')
     expect(await cache.get('k')).toBe('newer')
+  })
+
+  /** Lets the clock run until the calls have ended. */
+  async function timeOut(clock: ManualClock, calls: Promise<unknown>[]): Promise<void> {
+    let results: unknown[] | undefined
+    void Promise.allSettled(calls).then((all) => (results = all))
+    await vi.waitFor(
+      async () => {
+        await passSeconds(clock, 1)
+        expect(results).toBeDefined()
+      },
+      { timeout: 20_000, interval: 5 },
+    )
+    for (const result of results!) expect(result).toMatchObject({ reason: expect.any(CacheTimeoutError) })
+  }
+
+  it('a transfer, a take and the save of a session fail and change nothing', async () => {
+    const { path, clock, cache, unlock } = await locked(async (cache) => {
+      await cache.setMany({ alice: 100, bob: 0, token: 'once' })
+      await sessionsIn(cache).set('id', SESSION)
+    })
+    const transfer = cache.transaction(async (txn) => {
+      await txn.set('alice', (await txn.get('alice', 0)) - 30)
+      await txn.set('bob', (await txn.get('bob', 0)) + 30)
+    })
+    await timeOut(clock, [transfer, cache.take('token'), sessionsIn(cache).set('id', { ...SESSION, cart: 1 })])
+    const held = async (each: SqliteCache) => [
+      ...(await each.getMany(['alice', 'bob', 'token'])).values(),
+      await sessionsIn(each).get('id'),
+    ]
+    expect(await held(cache)).toEqual([100, 0, 'once', SESSION])
+    unlock()
+    // This write would take queued deletions with it.
+    await cache.set('later', 1)
+    expect(await held(openFile(path, { clock }))).toEqual([100, 0, 'once', SESSION])
+  })
+
+  it('waiting and queued deletions hold back only the reads that they concern', async () => {
+    const { clock, cache } = await locked((cache) => cache.setMany({ 'p:1': 1, plain: 'kept' }))
+    const calls = [cache.delete('k'), cache.deleteByTag('t'), cache.deleteByPrefix('p:'), cache.namespace('n').clear()]
+    const others = () => Promise.all([cache.get('other'), cache.getOrSet('plain', () => 'loaded')])
+    // The clock stands still, so a read that waited for the deletions would never end.
+    expect(await others()).toEqual(['kept', 'kept'])
+    await timeOut(clock, calls)
+    expect(await others()).toEqual(['kept', 'kept'])
+    expect([...(await cache.getMany(['k', 'tagged', 'p:1'])).values()]).toEqual([undefined, undefined, undefined])
   })
 })
 

@@ -12,6 +12,7 @@ import type {
   InvalidationProgress,
   Lifetime,
   ReadOptions,
+  RemoveOptions,
   StoreCall,
   StoredEntry,
   StoreNamespace,
@@ -97,11 +98,9 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     return this.#change(call, beginLoad).catch(() => queue.read(job))
   }
 
-  async write(name: string, entry: StoredEntry, { deadline, timeout }: StoreCall): Promise<void> {
-    const { queue, backlog, now } = this.context
+  async write(name: string, entry: StoredEntry, call: StoreCall): Promise<void> {
     const row = this.#rowOf(name, entry)
-    const onFailure = (): void => backlog.add('key', [row.key])
-    await queue.write({ deadline, timeout, run: (database) => storeRow(database, row, now()), onFailure })
+    await this.#change(call, (database, now) => storeRow(database, row, now))
   }
 
   async fill(name: string, entry: StoredEntry, found: Found, call: StoreCall): Promise<FillResult> {
@@ -123,16 +122,21 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     }
   }
 
-  remove(name: string, { deadline, timeout }: StoreCall): Promise<boolean> {
+  async remove(name: string, { deadline, timeout }: StoreCall, options?: RemoveOptions): Promise<boolean> {
     const { queue, backlog, housekeeping, now } = this.context
     const key = this.names.stored(name)
+    const isCleanUp = options?.ifPresent === true
+    // Behind a lock an absent key needs its trace all the same, because the lock's holder may be storing an old value.
+    if (isCleanUp && housekeeping.isOutOfRoom && !(await this.#mayHaveRow(key, deadline))) return false
     housekeeping.hasDeleted = true
     const run = (database: Database): boolean => {
       const found = findEntry(database, key, now(), HEAD_ONLY)
       deleteKey(database, key, now())
       return liveEntryIn(found) !== undefined || found.error !== undefined
     }
-    return queue.write({ purpose: 'removal', deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
+    // The clean-up after a refused write must not cost more than that write could.
+    const purpose = isCleanUp ? 'write' : 'removal'
+    return queue.write({ purpose, deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
   }
 
   async replace(name: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean> {
@@ -294,10 +298,16 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     return queue.read({ deadline, run })
   }
 
-  /** A write that depends on what the key holds. If it fails, the key stays as it is. */
+  /** If this write fails, the key stays as it is: the front decides whether the old value has to go. */
   #change<R>({ deadline, timeout }: StoreCall, change: (database: Database, now: number) => R): Promise<R> {
     const { queue, now } = this.context
     return queue.write({ deadline, timeout, run: (database) => change(database, now()) })
+  }
+
+  #mayHaveRow(key: string, deadline: number): Promise<boolean> {
+    const { queue, now } = this.context
+    const run = (database: Database): boolean => findEntry(database, key, now(), HEAD_ONLY).id !== 0
+    return queue.read({ deadline, run }).catch(() => true)
   }
 
   /** @throws CacheValueError for an entry that would leave no room for others */
