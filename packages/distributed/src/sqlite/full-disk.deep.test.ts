@@ -189,13 +189,13 @@ describe.runIf(canMount)('a full disk costs no more than it must', () => {
     const facts = await run(
       'tmpfs',
       `${STUCK}
-      await attempt(cache.set('new', 1))
-      await Promise.allSettled(Array.from({ length: 10_100 }, (_, i) => cache.set('new' + i, 1)))
+      await write(cache, 50, 70)
       freeDisk()
       await cache.set('last', 1)
-      print({ left: await count(cache) })`,
+      const raw = new (process.getBuiltinModule('node:sqlite').DatabaseSync)(path)
+      print({ left: await count(cache), traces: raw.prepare('SELECT name FROM changes').all() })`,
     )
-    expect(facts.left).toBe(51)
+    expect(facts).toEqual({ codes: Array(20).fill('DISK_FULL'), left: 51, traces: [] })
   })
 
   it.each([

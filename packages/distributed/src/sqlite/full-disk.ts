@@ -73,7 +73,9 @@ export class FullDisk {
     if (purpose === 'upkeep') return { error: cause, mayPass: outcome === 'log in use' }
     this.#stuckSince ??= now()
     const stuckFor = now() - this.#stuckSince
-    const isHopeless = outcome === 'no room' && stuckFor >= (purpose === 'removal' ? MAX_WAIT : MAX_STUCK)
+    // If the disk has room, the cache has met a quota or a limit on the size of files, which does not pass by itself.
+    const isUrgent = purpose === 'removal' || error.code !== 'DISK_FULL'
+    const isHopeless = outcome === 'no room' && stuckFor >= (isUrgent ? MAX_WAIT : MAX_STUCK)
     if (isHopeless && file.discard(error)) return undefined
     return { error: cause, mayPass: stuckFor < MAX_WAIT }
   }
