@@ -49,7 +49,14 @@ it('has types that a project for browsers can check, too', () => {
 
 it('installs beside older versions of what it can work with', () => {
   const application = join(folder, 'application')
-  const dependencies: Record<string, string> = { next: '15', keyv: '4', redis: '4', ioredis: '4', 'prom-client': '14', 'better-sqlite3': '11' }
+  const dependencies: Record<string, string> = {
+    next: '15',
+    keyv: '4',
+    redis: '4',
+    ioredis: '4',
+    'prom-client': '14',
+    'better-sqlite3': '11',
+  }
   for (const name of readdirSync(join(root, 'packages'))) {
     dependencies[`@mtaio/${name}`] = `file:${join(folder, name, readdirSync(join(folder, name))[0]!)}`
   }

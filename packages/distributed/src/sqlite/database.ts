@@ -30,6 +30,8 @@ export class Database {
   /** Only within `write`. */
   #state: State | undefined
   #mustSaveState = false
+  /** The state after this connection's latest commit, and the `data_version` for which it holds. */
+  #committed: { readonly state: State; readonly dataVersion: number } | undefined
   /** The sequence when this connection's latest write transaction began. */
   sequenceAtBegin = 0
   /** About how much this connection has stored, or tried to store, since it was opened. */
@@ -72,16 +74,24 @@ export class Database {
 
   /** Runs `body` with the write lock, and commits all of it or nothing. */
   write<R>(body: () => R): R {
-    return this.#transaction('BEGIN IMMEDIATE', () => {
-      this.checkVersion()
-      const state = this.#loadState()
+    const known = this.#committed
+    // `body` changes the state in place, so nothing is known after a rollback.
+    this.#committed = undefined
+    const { result, committed } = this.#transaction('BEGIN IMMEDIATE', () => {
+      // This number changes when another connection commits. Until then the schema and the state are as this one left them.
+      const dataVersion = this.number('PRAGMA data_version')!
+      const isKnown = known?.dataVersion === dataVersion
+      if (!isKnown) this.checkVersion()
+      const state = isKnown ? known.state : this.#loadState()
       this.#state = state
       this.#mustSaveState = false
       this.sequenceAtBegin = state.sequence
       const result = body()
       if (this.#mustSaveState) this.#saveState(state)
-      return result
+      return { result, committed: { state, dataVersion } }
     })
+    this.#committed = committed
+    return result
   }
 
   /** A newer release may migrate the file while it is open here. @throws CacheConnectionError if one has */

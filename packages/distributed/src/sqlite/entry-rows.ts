@@ -61,6 +61,8 @@ type Columns = [
 const VALUE_VERSION = 'iif(load_began_at IS NULL, coalesce(last_write, version), version)'
 const SELECT_WHOLE = selectsOf('record')
 const SELECT_HEAD = selectsOf('coalesce((SELECT head FROM heads WHERE entry = id AND of_version = version), record)')
+/** A deletion that finds no tags costs more than asking here. */
+const SELECT_OVERWRITTEN = 'SELECT id, EXISTS (SELECT 1 FROM tags WHERE entry = id) FROM entries WHERE key = ?'
 const NO_ROW: Columns = [0, 0, 0, new Uint8Array(), null, 0, 0]
 /** An entry with a longer payload gets a row in `heads`. */
 const LARGE_PAYLOAD = 2 * PAGE_BYTES
@@ -146,7 +148,7 @@ export function storeRow(database: Database, row: NewRow, now: number, origin?: 
   const { key, record, head, keptUntil, tags, bytes } = row
   database.storedBytes += bytes
   const version = database.nextVersion()
-  const id = database.number('SELECT id FROM entries WHERE key = ?', key) ?? version
+  const [id, hasTags] = database.sql(SELECT_OVERWRITTEN).get<[number, number]>(key) ?? [version, 0]
   const end = Number.isFinite(keptUntil) ? Math.ceil(keptUntil) : null
   const [beganAt, lastWrite] = [origin?.beganAt ?? null, origin?.lastWrite ?? null]
   if (id === version) {
@@ -158,7 +160,7 @@ export function storeRow(database: Database, row: NewRow, now: number, origin?: 
       SET version = ?, written_at = ?, kept_until = ?, stale_since = NULL, load_began_at = ?, last_write = ?, record = ?
       WHERE id = ?`)
     update.run(version, now, end, beganAt, lastWrite, record, id)
-    database.sql('DELETE FROM tags WHERE entry = ?').run(id)
+    if (hasTags) database.sql('DELETE FROM tags WHERE entry = ?').run(id)
     logRewrite(database, version, id, now)
   }
   if (head !== undefined) database.sql('INSERT OR REPLACE INTO heads VALUES (?, ?, ?)').run(id, version, head)
