@@ -16,13 +16,29 @@ export async function turnsOfTheLoop(count: number): Promise<void> {
   for (let turn = 0; turn < count; turn++) await setImmediate()
 }
 
+export function randomBelow(seed: number): (bound: number) => number {
+  let state = seed
+  return (bound) => {
+    state = (Math.imul(state, 1103515245) + 12345) >>> 0
+    return (state >>> 16) % bound
+  }
+}
+
+interface GatedOptions extends Omit<StoreCacheOptions, 'store'> {
+  readonly maxBytes?: string
+  /** The file, for caches that share one. */
+  readonly path?: string
+  /** Sends a call that has passed the gate, and may repeat it or lose its answer. */
+  readonly deliver?: (method: string, send: () => Promise<unknown>) => Promise<unknown>
+}
+
 /** @param gate - the call goes on when its result has resolved, and fails if that rejects */
 export function openGatedCache(
   gate?: (call: GatedCall) => unknown,
-  { maxBytes, ...options }: Omit<StoreCacheOptions, 'store'> & { maxBytes?: string } = {},
+  { maxBytes, path = tempPath(), deliver = (_, send) => send(), ...options }: GatedOptions = {},
 ): { cache: StoreCache; calls: GatedCall[] } {
   const { clock } = options
-  const inner = storeOf(openFile(tempPath(), { maxBytes, clock }))
+  const inner = storeOf(openFile(path, { maxBytes, clock }))
   const calls: GatedCall[] = []
   const store: CacheStore = {
     clock: inner.clock,
@@ -42,7 +58,7 @@ export function openGatedCache(
           // A store has to keep concurrent increments in their order.
           if (method === 'increment') increments = Promise.allSettled([increments, passed])
           await (method === 'increment' ? increments.then(() => passed) : passed)
-          return space[method](...args)
+          return deliver(method, () => space[method](...args))
         },
       ])
       return { ...Object.fromEntries(gated), hasChanged: space.hasChanged.bind(space), scan: space.scan.bind(space) }

@@ -1,13 +1,11 @@
 /** `@mtaio/core/express-session`: a session store for `express-session`. */
 import { callbackify } from 'node:util'
-import { CacheQuorumError } from '@mtaio/exceptions'
 import { type SessionData, Store } from 'express-session'
-import type { Cache, Duration, LoadContext } from '../cache.js'
+import type { Cache, Duration, Transaction } from '../cache.js'
 import { valid } from '../checks.js'
 import { parseDuration } from '../duration.js'
 import { TTLCache } from '../local/ttl-cache.js'
-import { forOriginals } from '../originals.js'
-import { isConflict } from '../transaction.js'
+import { forOriginals, REPLACE, type ReplacingCache } from '../originals.js'
 import { lifetime, listOf, namespaceFor } from './namespace.js'
 import { PendingWrites } from './pending-writes.js'
 
@@ -24,7 +22,7 @@ interface FastifySession {
   isModified?: () => boolean
 }
 
-/** How often a save is repeated when other servers write the same session. */
+/** How often the transaction of a save is repeated when others write the same session. */
 const MAX_RETRIES = 8
 
 /**
@@ -37,14 +35,15 @@ const MAX_RETRIES = 8
  */
 export class SessionStore extends Store {
   /** As JSON, because `express-session` changes the object that it gets. */
-  readonly #sessions: Cache<string>
+  readonly #sessions: ReplacingCache<string>
   readonly #ttlMs: number
   readonly #disableTouch: boolean
   /** The IDs of session objects that came from the cache. Saving one of those must not create the session. */
   readonly #loaded = new WeakMap<object, string>()
   /** The same for `@fastify/session`, which copies what `get` returns into an object that this store does not see. */
   readonly #loadedIds = new TTLCache<true>({ maxSize: 100_000, defaultTtl: '10m' }).sync
-  readonly #updates = new PendingWrites()
+  /** The saves that are transactions. A shared cache needs none, and keeps its calls in order by itself. */
+  readonly #transactions = new PendingWrites()
 
   constructor(cache: Cache, options: SessionStoreOptions = {}) {
     super()
@@ -57,7 +56,7 @@ export class SessionStore extends Store {
   /** Returns `any`, because `@fastify/session` declares a session type of its own. */
   get(id: string, callback: (error: unknown, session?: any) => void): void {
     answer(async () => {
-      await this.#updates.of(id)
+      await this.#transactions.of(id)
       const json = await this.#sessions.get(id)
       if (json === undefined) return null
       const session = this.#parse(json)
@@ -130,14 +129,17 @@ export class SessionStore extends Store {
   }
 
   /** Changes a session unless it was destroyed. The updates of this process run in the order of their calls. */
-  #update(id: string, change: (stored: string) => string, ms: number): Promise<void> {
-    const earlier = this.#updates.of(id)
-    const update = async (): Promise<void> => {
-      await earlier
-      if (ms <= 0) await this.#sessions.delete(id)
-      else await updateIfPresent(this.#sessions, id, change, lifetime(ms).ttl)
+  async #update(id: string, change: (stored: string) => string, ms: number): Promise<void> {
+    const sessions = this.#sessions
+    const { ttl } = lifetime(ms)
+    if (ms <= 0) return void (await sessions.delete(id))
+    if (sessions[REPLACE]) return sessions[REPLACE](id, change, ttl)
+    const update = async (txn: Transaction<string>): Promise<void> => {
+      const stored = await txn.get(id)
+      if (stored !== undefined) await txn.set(id, change(stored), ttl)
     }
-    return this.#updates.add(id, update())
+    const commit = (): Promise<void> => sessions.transaction(update, { retries: MAX_RETRIES })
+    return this.#transactions.add(id, this.#transactions.of(id)?.then(commit) ?? commit())
   }
 
   /** In milliseconds. For a heartbeat, the session may be what `get` returned: `null` for one that is gone. */
@@ -155,35 +157,6 @@ export class SessionStore extends Store {
     // `touch` has left the old instant in there. This request renews the session, as each does.
     if (maxAge && !this.#disableTouch) session.cookie.expires = new Date(Date.now() + maxAge)
     return session
-  }
-}
-
-/** Replaces a value, and stores nothing if the key is absent or is deleted meanwhile. */
-async function updateIfPresent(
-  cache: Cache<string>,
-  key: string,
-  change: (stored: string) => string,
-  ttl: Duration | undefined,
-): Promise<void> {
-  try {
-    await cache.transaction(
-      async (txn) => {
-        const stored = await txn.get(key)
-        if (stored !== undefined) await txn.set(key, change(stored), ttl)
-      },
-      { retries: MAX_RETRIES },
-    )
-  } catch (error) {
-    if (!(error instanceof CacheQuorumError || isConflict(error))) throw error
-    // A transaction needs a majority of the replicas. A load needs one, and is not stored over a deletion either. It is
-    // the second choice because it gives way to any concurrent write, and does not say so.
-    const load = async ({ noStore }: LoadContext<string>): Promise<string> => {
-      const stored = await cache.peek(key)
-      if (stored !== undefined) return change(stored)
-      noStore()
-      return ''
-    }
-    await cache.getOrSet(key, load, { force: true, ttl, jitter: 0, singleFlight: 'process' })
   }
 }
 

@@ -13,26 +13,18 @@ export function windowsOf(keys: readonly string[], size = WINDOW_SIZE): (readonl
   return windows
 }
 
-/** The results of one call for many keys, window by window. */
-export class Batch<R> {
+/** The results of one call for many keys. */
+export class BatchResults<R> {
   readonly #results = new Map<string, R>()
   readonly #failures = new Map<string, unknown>()
 
-  /** @param call - the limits of the next window */
-  constructor(
-    private readonly client: Client,
-    public call: StoreCall,
-  ) {}
+  get size(): number {
+    return this.#results.size + this.#failures.size
+  }
 
-  /** Takes the results of a window. The next window has the time of a call again, unless the store has answered for no key. */
-  add(keys: readonly string[], results: readonly PromiseSettledResult<R>[]): void {
-    for (const [index, key] of keys.entries()) {
-      const result = results[index]!
-      if (result.status === 'fulfilled') this.#results.set(key, result.value)
-      else this.#failures.set(key, result.reason)
-    }
-    if (results.every((each) => each.status === 'rejected' && each.reason instanceof CacheConnectionError)) return
-    this.call = { ...this.call, deadline: this.client.store.clock.now() + this.call.timeout }
+  note(key: string, result: PromiseSettledResult<R>): void {
+    if (result.status === 'fulfilled') this.#results.set(key, result.value)
+    else this.#failures.set(key, result.reason)
   }
 
   /** @throws CacheBatchError naming the keys that failed and those that did not; if there was only one key, that key's error */
@@ -45,6 +37,24 @@ export class Batch<R> {
     if (count === 1) throw cause
     const text = `${operation}: ${failed.size} of ${count} keys failed, the first was ${quoted(key)}: ${(cause as Error)?.message}`
     throw new CacheBatchError(text, { succeeded: [...results.keys()], failed, cause })
+  }
+}
+
+/** The results of a read of many keys, window by window. */
+export class Batch<R> extends BatchResults<R> {
+  /** @param call - the limits of the next window */
+  constructor(
+    private readonly client: Client,
+    public call: StoreCall,
+  ) {
+    super()
+  }
+
+  /** Takes the results of a window. The next window has the time of a call again, unless the store has answered for no key. */
+  add(keys: readonly string[], results: readonly PromiseSettledResult<R>[]): void {
+    for (const [index, key] of keys.entries()) this.note(key, results[index]!)
+    if (results.every((each) => each.status === 'rejected' && each.reason instanceof CacheConnectionError)) return
+    this.call = { ...this.call, deadline: this.client.store.clock.now() + this.call.timeout }
   }
 }
 

@@ -15,8 +15,8 @@ import { type KeepAlive, NO_KEEP_ALIVE, PROCESS } from './keep-alive.js'
 import { checkWellFormed } from './names.js'
 import { NearCache } from './near/near-cache.js'
 import type { CheckedSharedOptions } from './options.js'
-import { KeyOrder } from './order/key-order.js'
 import { IS_WORKERD, RequestGuard } from './workerd.js'
+import { Admission } from './write-path/admission.js'
 
 /** Options of single calls, from `cache.with`. */
 export interface CallSettings {
@@ -48,7 +48,7 @@ export class Client {
   /** For waits of callers. Unlike the store's clock, this clock also runs while the event loop is blocked. */
   readonly clock: Required<Clock>
   readonly near: NearCache | undefined
-  readonly order: KeyOrder
+  readonly admission: Admission
   readonly handles = new HandleCollector()
   /** See `verifyHits`. */
   hitListeners: readonly HitListener[] | undefined
@@ -71,7 +71,7 @@ export class Client {
     this.options = options
     this.checkName(options.namespace, 'namespace')
     this.clock = options.clock ?? systemClock
-    this.order = new KeyOrder({ store, track: (work) => this.track(work) })
+    this.admission = new Admission(store.clock)
     this.#keepAlive = this.clock.setTimer === systemClock.setTimer ? PROCESS : NO_KEEP_ALIVE
     if (options.nearCache === undefined || !options.isEnabled) return
     if (store.watch === undefined) throw new CacheConfigError('this store reports no changes: leave nearCache out')
@@ -112,6 +112,15 @@ export class Client {
     return { deadline: this.store.clock.now() + timeout, timeout, isOptional: true, consistency, signal, isOriginal }
   }
 
+  /** Returns a promise if the store has to prepare before a call. Never throws, because a queue must not be left half done. */
+  whenReady(call: StoreCall): Promise<void> | undefined {
+    try {
+      return this.store.ready?.(call)
+    } catch (error) {
+      return Promise.reject(error)
+    }
+  }
+
   /** Ends the wait for `result` when the signal aborts. @param timeout - for the whole call, even one of many steps, ms */
   limit<R>(result: Promise<R>, signal: AbortSignal | undefined, timeout = FOREVER): Promise<R> {
     if (signal === undefined && timeout === FOREVER) return result
@@ -129,8 +138,19 @@ export class Client {
 
   /** Counts a change as under way until `result` settles: `close` waits for such changes, and the process stays alive. */
   track<R>(result: Promise<R>): Promise<R> {
-    if (this.#changes++ === 0) this.#keepAlive.hold()
+    this.beginChange()
     return result.then(this.#succeeded, this.#failed)
+  }
+
+  /** The same without a promise. `endChange` has to follow. */
+  beginChange(): void {
+    if (this.#changes++ === 0) this.#keepAlive.hold()
+  }
+
+  endChange(): void {
+    if (--this.#changes > 0) return
+    this.#keepAlive.release()
+    if (this.isClosed) for (const resolve of this.#waiting.splice(0)) resolve()
   }
 
   /** Closes the store once the changes under way have ended. */
@@ -149,9 +169,7 @@ export class Client {
   }
 
   readonly #succeeded = <R>(value: R): R => {
-    if (--this.#changes > 0) return value
-    this.#keepAlive.release()
-    if (this.isClosed) for (const resolve of this.#waiting.splice(0)) resolve()
+    this.endChange()
     return value
   }
 

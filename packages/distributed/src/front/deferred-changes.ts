@@ -4,10 +4,10 @@ import type { StoreCall } from '../store/cache-store.js'
 import { windowsOf } from './batch.js'
 import { HEAD } from './entries.js'
 import type { NamespaceState } from './namespace-state.js'
-import type { NewValue, Writes } from './writes.js'
+import type { NewValue, WriteCalls } from './write-path/calls.js'
 
-/** The calls of `Writes`, which a transaction keeps for its end. */
-export type DeferrableWrites<T> = Pick<Writes<T>, 'set' | 'setMany' | 'delete' | 'deleteMany' | 'refuse'>
+/** The calls of `WriteCalls`, which a transaction keeps for its end. */
+export type DeferrableWrites<T> = Pick<WriteCalls<T>, 'set' | 'setMany' | 'delete' | 'deleteMany' | 'refuse'>
 
 export class DeferredChanges<T> implements DeferrableWrites<T> {
   /** @param open - returns the handle that applies the invalidations */

@@ -16,33 +16,34 @@ import type {
   StoredEntry,
   StoreNamespace,
 } from '../store/cache-store.js'
-import { cleanUpCall, deleteOldValues } from './clean-up.js'
+import type { ChangeKind } from './clean-up.js'
 import type { Client } from './client.js'
 import { type EntryOptions, entryOf } from './lifetime.js'
 import type { NearNamespace } from './near/near-namespace.js'
-import type { ChangeTurn, Footprint, Scope } from './order/key-order.js'
+import { WritePath } from './write-path/write-path.js'
 
-export { HEAD } from './order/key-order.js'
+export { HEAD } from './write-path/round.js'
 export const WHOLE: ReadOptions = { withValue: true, purpose: 'look' }
 
-/** Returns the keys whose old values must go, after a change has failed with `error`. */
-export type KeysToDiscard = (error: unknown) => readonly string[]
-
-export class Entries<T> implements Scope {
+export class Entries<T> {
   readonly store: StoreNamespace
   readonly near: NearNamespace<T> | undefined
   /** The names of the namespace, joined by `/`. */
   readonly path: string
+  /** What the namespace's keys start with among all keys of the client: its names joined by `/`, then `:`. */
   readonly keyPrefix: string
+  readonly writePath: WritePath
 
   constructor(
     readonly client: Client,
     readonly names: readonly string[],
+    parent?: Entries<unknown>,
   ) {
     this.store = client.store.namespace(names)
     this.path = names.join('/')
     this.near = client.near?.namespace<T>(this.path)
     this.keyPrefix = `${[client.options.namespace, ...names].join('/')}:`
+    this.writePath = new WritePath(this, parent?.writePath)
   }
 
   /** ms since the epoch. */
@@ -63,7 +64,7 @@ export class Entries<T> implements Scope {
   /** Reads a key after this client's earlier changes of the key. */
   read(key: string, options: ReadOptions, call: StoreCall): Promise<Lookup> {
     this.checkKey(key)
-    return this.client.keepAlive(this.client.order.read(this, key, options, call))
+    return this.client.keepAlive(this.writePath.read(key, options, call))
   }
 
   /**
@@ -75,14 +76,19 @@ export class Entries<T> implements Scope {
   liveIn(key: string, { entry, staleSince, error }: Lookup, withValue = true): StoredEntry | undefined {
     if (error !== undefined) throw error
     if (entry === undefined || staleSince !== undefined) return undefined
-    if (!withValue && !isCounter(entry)) this.client.options.encryption.verify(this.fullKeyOf(key), entry)
+    if (!withValue && !this.isCounter(entry)) this.client.options.encryption.verify(this.fullKeyOf(key), entry)
     return entry
+  }
+
+  /** A store adds to a counter by itself, so counters are never encrypted. */
+  isCounter({ codec, seal, tags, sliding, fingerprint }: StoredEntry): boolean {
+    return codec === NUMBER && seal === undefined && tags.length === 0 && !sliding && fingerprint === undefined
   }
 
   /** @throws CacheSerializationError if the entry cannot be decrypted */
   decrypt(key: string, entry: StoredEntry): StoredEntry {
     const { encryption } = this.client.options
-    const isPlain = entry.seal === undefined && (!encryption.isOn || isCounter(entry))
+    const isPlain = entry.seal === undefined && (!encryption.isOn || this.isCounter(entry))
     return isPlain ? entry : encryption.decrypt(this.fullKeyOf(key), entry)
   }
 
@@ -113,27 +119,6 @@ export class Entries<T> implements Scope {
     return this.client.options.codec.compress(encoded)?.then(run) ?? run(encoded)
   }
 
-  // Changes. The near cache drops a key before its change, and afterwards drops what was read in between.
-
-  /** Gives a change its place in the order of calls. `run` has to follow. */
-  reserve(keys: readonly string[], footprint: Footprint): ChangeTurn {
-    this.#dropNear(keys)
-    return this.client.order.reserve(this, keys, footprint)
-  }
-
-  /** Adds a change to a turn that has not begun. Returns `false` if the change needs a turn of its own. */
-  join(turn: ChangeTurn, footprint: Footprint): boolean {
-    this.#dropNear(turn.keys)
-    return this.client.order.join(turn, footprint)
-  }
-
-  /** Calls `change` in its turn. If the change fails or never begins, the keys that `toDiscard` names are deleted in the same turn. */
-  run<R>(turn: ChangeTurn, call: StoreCall, change: () => Promise<R>, toDiscard?: KeysToDiscard): Promise<R> {
-    const giveUp = toDiscard && ((error: unknown) => deleteOldValues(this.store, toDiscard(error), call, error))
-    const result = this.client.order.run(turn, call, change, giveUp)
-    return this.near === undefined ? result : result.finally(() => this.#dropNear(turn.keys))
-  }
-
   /** Stores a loaded value, unless the key has changed since `found` was read. The store refuses it if its tags were invalidated. */
   fill(
     key: string,
@@ -141,26 +126,29 @@ export class Entries<T> implements Scope {
     options: EntryOptions,
     found: Lookup,
     call: StoreCall,
-    toDiscard?: KeysToDiscard,
+    cleanUp?: ChangeKind,
   ): Promise<FillResult> {
-    const fill = (entry: StoredEntry): Promise<FillResult> => {
-      // The load may have added tags.
-      this.client.checkEntryNames(entry)
-      return this.store.fill(key, entry, found, call)
-    }
-    return this.run(this.reserve([key], {}), call, () => this.withEntry(key, encoded, options, fill), toDiscard)
+    const send = (limits: StoreCall): Promise<FillResult> =>
+      this.withEntry(key, encoded, options, (entry) => {
+        // The load may have added tags.
+        this.client.checkEntryNames(entry)
+        return this.store.fill(key, entry, found, limits)
+      })
+    const refuse = (): FillResult => 'changed'
+    return this.writePath.change(key, { kind: 'conditional', refusedAfter: 'new-value', cleanUp, send, refuse }, call)
   }
 
   /** Deletes a key, unless it has changed since `found` was read. */
-  removeIfUnchanged(key: string, found: Lookup, call: StoreCall, toDiscard?: KeysToDiscard): Promise<boolean> {
-    return this.run(this.reserve([key], {}), call, () => this.store.replace(key, undefined, found, call), toDiscard)
+  removeIfUnchanged(key: string, found: Lookup, call: StoreCall, cleanUp?: ChangeKind): Promise<boolean> {
+    const send = (limits: StoreCall): Promise<boolean> => this.store.replace(key, undefined, found, limits)
+    const refuse = (): boolean => false
+    return this.writePath.change(key, { kind: 'conditional', refusedAfter: 'new-value', cleanUp, send, refuse }, call)
   }
 
   /** Deletes a key, and returns whether it had a live value. */
   remove(key: string, call: StoreCall): Promise<boolean> {
     this.checkKey(key)
-    const remove = (): Promise<boolean> => this.store.remove(key, call)
-    return this.client.track(this.run(this.reserve([key], { usesEntry: true }), call, remove, () => [key]))
+    return this.writePath.change(key, { kind: 'delete', cleanUp: 'deletion' }, call)
   }
 
   /** Gives the entry that was found the lifetime of `changed`. Needs no turn: the store refuses it after any other change. */
@@ -174,24 +162,12 @@ export class Entries<T> implements Scope {
   }
 
   async invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
-    const { near, order } = this.client
+    const { near } = this.client
     near?.invalidate(this.path, invalidation)
-    // The store has to hear of an invalidation even if the call's time is over, so that it can queue the invalidation.
-    const queue = (): Promise<void> => this.store.invalidate(invalidation, cleanUpCall(call))
     try {
-      await this.client.track(order.invalidate(this, invalidation, call, queue))
+      await this.writePath.invalidate(invalidation, call)
     } finally {
       near?.invalidate(this.path, invalidation)
     }
   }
-
-  #dropNear(keys: readonly string[]): void {
-    const { near } = this
-    if (near !== undefined) for (const key of keys) near.drop(key)
-  }
-}
-
-/** A store adds to a counter by itself, so counters are never encrypted. */
-function isCounter({ codec, seal, tags, sliding, fingerprint }: StoredEntry): boolean {
-  return codec === NUMBER && seal === undefined && tags.length === 0 && !sliding && fingerprint === undefined
 }

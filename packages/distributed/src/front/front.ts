@@ -71,7 +71,7 @@ import type { Events, Reporter } from './reporter.js'
 import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
 import { validateValues } from './validation.js'
-import type { NewValue } from './writes.js'
+import type { NewValue } from './write-path/calls.js'
 
 /** What one handle is made of. */
 export interface FrontDependencies<T> {
@@ -146,6 +146,14 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   /** Returns a view through which a failed write deletes nothing. Core's `forOriginals` calls it. */
   [Symbol.for('@mtaio/originals')](): Front<T> {
     return new Front({ ...this.#dependencies, settings: { ...this.#settings, isOriginal: true }, origin: this })
+  }
+
+  /** Replaces a live value in one step, and stores nothing if the key is absent. `SessionStore` calls it. */
+  [Symbol.for('@mtaio/replace')](key: string, change: (stored: T) => T, ttl?: Duration): Promise<void> {
+    const { entries, writes } = this.#state
+    return this.#change((call) =>
+      writes.replace(key, change, checkExpiry(ttl, this.#client.options.defaultTtl, entries.now), call),
+    )
   }
 
   // Reading.
@@ -327,13 +335,13 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   add(key: string, value: T, ttl?: Duration | SetOptions): Promise<boolean> {
-    const { entries, changes } = this.#state
+    const { entries, writes } = this.#state
     return this.#change((call) => {
       checkValue(key, value)
       const encoded = entries.encode(key, value)
       const next = { value, encoded, options: checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now) }
       this.#client.checkEntryNames(next.options)
-      return changes.add(key, next, call, this.#validate([[key, next]]))
+      return writes.add(key, next, call, this.#validate([[key, next]]))
     })
   }
 
@@ -359,30 +367,30 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   increment(key: string, by = 1, options: IncrementOptions = {}): Promise<any> {
-    const { entries, changes } = this.#state
+    const { entries, writes } = this.#state
     return this.#change(async (call) => {
       entries.checkKey(key)
       const ttlMs = checkIncrement(options, this.#client.options.defaultTtl)
       sumOf(key, 0, by)
-      const { value, expiresAt } = await changes.increment(key, by, ttlMs, call)
+      const { value, expiresAt } = await writes.increment(key, by, ttlMs, call)
       return options.entry ? { value, ttl: this.#secondsUntil(expiresAt) } : value
     })
   }
 
   touch(key: string, ttl?: Expiry): Promise<boolean> {
-    const { entries, changes } = this.#state
+    const { entries, writes } = this.#state
     return this.#change((call) => {
       const ttlMs = checkExpiry(ttl, this.#client.options.defaultTtl, entries.now)
-      return ttlMs > 0 ? changes.touch(key, ttlMs, call) : this.#writes().delete(key, call)
+      return ttlMs > 0 ? writes.touch(key, ttlMs, call) : this.#writes().delete(key, call)
     })
   }
 
   take(key: string): Promise<T | undefined> {
-    return this.#change(async (call) => this.#present(await this.#state.changes.take(key, call)))
+    return this.#change(async (call) => this.#present(await this.#state.writes.take(key, call)))
   }
 
   expire(key: string): Promise<boolean> {
-    return this.#change((call) => this.#deferred()?.expire(key) ?? this.#state.changes.expire(key, call))
+    return this.#change((call) => this.#deferred()?.expire(key) ?? this.#state.writes.expire(key, call))
   }
 
   delete(key: string): Promise<boolean> {
@@ -512,7 +520,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const prefix = prefixOf(options)
     client.checkName(prefix, 'a prefix', CacheKeyError)
     const first = client.call(settings)
-    await client.limit(client.keepAlive(client.order.beforeListing(entries, prefix, first)), settings.signal)
+    await client.limit(client.keepAlive(entries.writePath.beforeListing(prefix, first)), settings.signal)
     const pages = entries.store.scan(prefix, first)[Symbol.asyncIterator]()
     const seen = new Set<string>()
     for (;;) {

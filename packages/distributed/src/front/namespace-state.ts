@@ -1,12 +1,11 @@
 /** What all handles of one namespace share, and how long that state is kept. */
 import { awaitedRefreshes, closedError } from '@mtaio/core/engine'
-import { Changes } from './changes.js'
 import type { Client } from './client.js'
 import { Entries } from './entries.js'
 import { Loads } from './loading/loads.js'
 import { Reads } from './reads.js'
 import { Reporter } from './reporter.js'
-import { Writes } from './writes.js'
+import { WriteCalls } from './write-path/calls.js'
 
 /** This many namespaces without an open handle keep their statistics, near entries and background loads. Each takes about 4 KB. */
 const MAX_IDLE_NAMESPACES = 1000
@@ -15,8 +14,7 @@ export class NamespaceState<T> {
   readonly entries: Entries<T>
   readonly reporter: Reporter<T>
   readonly reads: Reads<T>
-  readonly writes: Writes<T>
-  readonly changes: Changes<T>
+  readonly writes: WriteCalls<T>
   readonly loads: Loads<T>
   /** Of the whole cache: the number of its namespaces, and the idle ones, the longest idle first. */
   readonly tree: { count: number; readonly idle: Set<NamespaceState<unknown>> }
@@ -30,12 +28,11 @@ export class NamespaceState<T> {
     private readonly parent?: NamespaceState<unknown>,
   ) {
     this.tree = parent?.tree ?? { count: 0, idle: new Set() }
-    this.entries = new Entries(client, names)
+    this.entries = new Entries(client, names, parent?.entries)
     this.reporter = new Reporter(client, parent?.reporter)
     this.reads = new Reads(this.entries, this.reporter)
     this.loads = new Loads(this.entries, this.reads, this.reporter)
-    this.writes = new Writes(this.entries, this.reporter, this.loads.fences)
-    this.changes = new Changes(this.entries, this.reporter, this.loads.fences)
+    this.writes = new WriteCalls(this.entries, this.reporter, this.loads.fences)
   }
 
   /** Returns the child namespace of this name, and counts one more user of the child. */
@@ -81,7 +78,9 @@ export class NamespaceState<T> {
 
   /** Drops the state of an idle namespace. The store fences any of its loads that still run. */
   #forget(): void {
-    const { client, names, path } = this.entries
+    const { client, names, path, writePath } = this.entries
+    // Open changes count as a user, because the calls of a new handle have to come after them.
+    if (!writePath.detach(() => this.release())) return this.#use()
     this.tree.idle.delete(this as NamespaceState<unknown>)
     this.tree.count--
     client.near?.forget(path)

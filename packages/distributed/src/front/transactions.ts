@@ -16,8 +16,8 @@ import type { DeferredChanges } from './deferred-changes.js'
 import type { Entries } from './entries.js'
 import { entryOf, touched } from './lifetime.js'
 import type { NamespaceState } from './namespace-state.js'
-import type { Sharing } from './order/key-order.js'
 import { validateValues } from './validation.js'
+import type { ConditionalRequest, SetRequest } from './write-path/step.js'
 
 type Changes<T> = TransactionChanges<T, Lookup, EncodedValue>
 
@@ -73,32 +73,65 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
   }
 }
 
-/** Takes one turn for all keys of the transaction. */
-function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
-  const { reads, writes } = changes
-  const keys = [...new Set([...reads.keys(), ...writes.keys()])]
-  const tags = new Set([
-    ...[...reads.values()].flatMap(({ token }) => token.entry?.tags ?? []),
-    ...[...writes.values()].flatMap((write) => (write.kind === 'set' ? (write.options.tags ?? []) : [])),
-  ])
-  const replaced = [...writes].filter(([, { kind }]) => kind !== 'touch').map(([key]) => key)
+async function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
   // A refused commit stops no load, so the fences are broken only once the old values are known to be gone.
   const breakLoads = (): void => {
-    for (const key of replaced) loads.fences.breakKey(key)
+    for (const [key, { kind }] of changes.writes) if (kind !== 'touch') loads.fences.breakKey(key)
   }
-  const toDiscard = (error: unknown): string[] => {
-    if (!outdatesOldValue('commit', call, error)) return []
-    breakLoads()
-    return replaced
+  try {
+    await submit(entries, changes, call)
+  } catch (error) {
+    if (outdatesOldValue('commit', call, error)) breakLoads()
+    throw error
   }
-  // If commits of one key took a round trip each, the last ones of a crowd would time out, and so delete the key.
-  const sharedKeys = new Map<string, Sharing>()
-  for (const key of reads.keys()) sharedKeys.set(key, writes.has(key) ? 'compare-and-set' : 'read')
-  const run = (): Promise<void> => apply(entries, changes, call).then(breakLoads)
-  return entries.run(entries.reserve(keys, { tags: [...tags], sharedKeys }), call, run, toDiscard)
+  breakLoads()
 }
 
-async function apply<T>(entries: Entries<T>, { reads, writes }: Changes<T>, call: StoreCall): Promise<void> {
+/** Gives a commit its place among the calls for its keys. */
+function submit<T>(entries: Entries<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
+  const { reads, writes } = changes
+  const { writePath } = entries
+  const [first] = writes
+  // A commit that only sets one key is an overwrite like `set`, and shares its round trips in the same way.
+  if (reads.size === 0 && writes.size === 1 && first?.[1].kind === 'set') {
+    const [key] = first
+    const { payload: encoded, options } = first[1]
+    const write: SetRequest['write'] = async (entry, limits) => {
+      const changed = await entries.store.commit(new Map(), new Map([[key, entry]]), limits, new Set())
+      if (changed !== undefined) throw conflictError(changed)
+    }
+    return writePath.change(key, { kind: 'set', cleanUp: 'commit', tags: options.tags, encoded, options, write }, call)
+  }
+  // The store cannot know of the invalidations that this client has yet to deliver.
+  const invalidated = [...reads].filter(
+    ([key, { value, token }]) => value !== undefined && writePath.isInvalidating(key, token.entry!.tags),
+  )
+  if (invalidated.length > 0) throw conflictError(invalidated.map(([key]) => key))
+  const keys = new Set([...reads.keys(), ...writes.keys()])
+  const requests = new Map([...keys].map((key) => [key, requestFor(key, changes)]))
+  return writePath.changeTogether(requests, call, (limits, calledAt) => apply(entries, changes, calledAt, limits))
+}
+
+function requestFor<T>(key: string, { reads, writes }: Changes<T>): Omit<ConditionalRequest, 'send'> {
+  const [read, write] = [reads.get(key), writes.get(key)]
+  const newTags = write?.kind === 'set' ? write.options.tags : undefined
+  return {
+    kind: 'conditional',
+    refusedAfter: read === undefined ? 'none' : 'any-change',
+    cleanUp: write === undefined || write.kind === 'touch' ? 'original' : 'commit',
+    tags: [...new Set([...(read?.token.entry?.tags ?? []), ...(newTags ?? [])])],
+    refuse() {
+      throw conflictError([key])
+    },
+  }
+}
+
+async function apply<T>(
+  entries: Entries<T>,
+  { reads, writes }: Changes<T>,
+  calledAt: number,
+  call: StoreCall,
+): Promise<void> {
   const { codec, encryption } = entries.client.options
   const now = entries.now()
   const hasExpired = ([, { value, token }]: [string, { value: T | undefined; token: Lookup }]): boolean =>
@@ -108,10 +141,13 @@ async function apply<T>(entries: Entries<T>, { reads, writes }: Changes<T>, call
   const toEntry = async (key: string, write: TransactionWrite<T, EncodedValue>): Promise<StoredEntry | undefined> => {
     if (write.kind === 'delete') return undefined
     if (write.kind === 'set')
-      return entries.encrypt(key, entryOf((await codec.compress(write.payload)) ?? write.payload, write.options, now))
+      return entries.encrypt(
+        key,
+        entryOf((await codec.compress(write.payload)) ?? write.payload, write.options, calledAt),
+      )
     // The payload is not encrypted anew: a store may tell by its bytes that the value is the same.
     const found = reads.get(key)!.token.entry!
-    const entry = touched(found, write.ttlMs, now)
+    const entry = touched(found, write.ttlMs, calledAt)
     return { ...entry, seal: encryption.reseal(entries.fullKeyOf(key), found, entry) }
   }
   const stored = await Promise.all([...writes].map(async ([key, write]) => [key, await toEntry(key, write)] as const))

@@ -3,10 +3,10 @@
  * accept that form, too: otherwise the write would succeed and every read would miss.
  */
 import type { StandardSchema } from '@mtaio/core'
-import { allOf, andThen, isPromise, type MaybePromise, parseStored, parseValue, quoted } from '@mtaio/core/engine'
+import { andThen, isPromise, type MaybePromise, parseStored, parseValue, quoted } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { ValueCodec } from '../codec/value-codec.js'
-import type { NewValue } from './writes.js'
+import type { NewValue } from './write-path/calls.js'
 
 /** Returns a promise only for an asynchronous schema. @throws CacheValueError, or as `checkReadable` */
 export function validateValues<T>(
@@ -18,8 +18,15 @@ export function validateValues<T>(
     andThen(parseValue(schema, key, value), () =>
       checkReadable(schema, codec, key, value, codec.asRead(key, value, encoded)),
     )
-  const validated = allOf(values.map(validate))
-  return isPromise(validated) ? validated : undefined
+  const checks: Promise<unknown>[] = []
+  for (const each of values) {
+    const check = validate(each)
+    if (!isPromise(check)) continue
+    // Nobody waits for this check if a later one throws.
+    check.catch(() => undefined)
+    checks.push(check)
+  }
+  return checks.length === 0 ? undefined : Promise.all(checks)
 }
 
 /**

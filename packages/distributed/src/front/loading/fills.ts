@@ -6,8 +6,8 @@
 import type { Fence, Storing } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { EncodedValue, Lookup, StoreCall } from '../../store/cache-store.js'
-import { outdatesOldValue } from '../clean-up.js'
-import type { Entries, KeysToDiscard } from '../entries.js'
+import type { ChangeKind } from '../clean-up.js'
+import type { Entries } from '../entries.js'
 import { type EntryOptions, entryOf } from '../lifetime.js'
 import type { Reporter } from '../reporter.js'
 import { checkReadable } from '../validation.js'
@@ -62,8 +62,7 @@ export class Fills<T> {
     const { client } = entries
     const lookup = found?.lookup
     const isForced = found?.call.options.force
-    if (found === undefined || found.call.settings.isOriginal) return entries.near?.drop(key)
-    if (lookup === undefined && !isForced) return entries.near?.drop(key)
+    if (found === undefined || (lookup === undefined && !isForced)) return entries.near?.drop(key)
     const call = client.optionalCall({})
     const removal: Promise<unknown> = lookup ? this.#removeFound(found, lookup, call) : entries.remove(key, call)
     found.removal = client.track(removal).catch((error: unknown) => this.reporter.degraded(error))
@@ -75,10 +74,10 @@ export class Fills<T> {
     const { key } = found
     // The load may have given way to a later forced one, whose value a deletion would keep out.
     const mayHaveGivenWay = found.fillResult === 'changed'
-    const isRemoved = !mayHaveGivenWay && (await entries.removeIfUnchanged(key, lookup, call, toDiscard(found)))
+    const isRemoved = !mayHaveGivenWay && (await entries.removeIfUnchanged(key, lookup, call, cleanUpOf(found)))
     if (isRemoved || !found.call.options.force || (mayHaveGivenWay && found.live === undefined)) return
     const latest = await entries.read(key, { withValue: false, purpose: 'change' }, call)
-    if (latest.staleSince !== undefined) await entries.removeIfUnchanged(key, latest, call, toDiscard(found))
+    if (latest.staleSince !== undefined) await entries.removeIfUnchanged(key, latest, call, cleanUpOf(found))
   }
 
   /** For a new value that cannot be stored. Never rejects. */
@@ -123,7 +122,7 @@ export class Fills<T> {
     const { force } = found.call.options
     const call = entries.client.optionalCall({})
     try {
-      const result = await entries.fill(key, encoded, optionsOf(storing), found.lookup!, call, toDiscard(found))
+      const result = await entries.fill(key, encoded, optionsOf(storing), found.lookup!, call, cleanUpOf(found))
       if (result === 'stored') this.reporter.stored(key, value)
       found.fillResult = result
       storing.wasInvalidated = result !== 'stored'
@@ -142,6 +141,6 @@ function optionsOf({ ttl, slidingMs, tags, fingerprint, staleFor, refreshAhead }
 }
 
 /** A forced load is a change like `set`: if its write fails, the old value is deleted, at once or from the store's queue. */
-function toDiscard<T>({ key, call }: Found<T>): KeysToDiscard | undefined {
-  return call.options.force ? (error) => (outdatesOldValue('copy', call.settings, error) ? [key] : []) : undefined
+function cleanUpOf<T>({ call }: Found<T>): ChangeKind {
+  return call.options.force ? 'copy' : 'original'
 }

@@ -3,7 +3,6 @@
  * increment that may have run is never sent again.
  */
 
-import { KeyMap } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { Counter } from '../../store/cache-store.js'
 import type { StoredRecord } from '../format/envelope.js'
@@ -16,68 +15,14 @@ import type { ReplicaSet } from './replica-set.js'
 import { firstAnswer } from './retry.js'
 import { newsAfter, queueMissed } from './write.js'
 
-interface Caller {
-  readonly request: IncrementRequest
-  readonly call: Call
-  resolve(sum: Counter | undefined): void
-  reject(error: unknown): void
-}
-
-/** How long callers wait for a command under way, ms. A server may have stalled, and later callers have more time. */
-const MAX_SHARED_WAIT = 100
 /** How often one replica is asked, each time with a version past the invalidation that it has named. */
 const MAX_ATTEMPTS = 10
 
 export class Counters {
-  /** The callers of a key that wait for the latest command under way, and until when they do. */
-  readonly #waiting = new KeyMap<{ readonly callers: Caller[]; readonly until: number }>()
-
   constructor(private readonly replicas: ReplicaSet) {}
 
-  /**
-   * Callers of one key share a command: while one is under way, the next increments are added up, and each caller gets the
-   * sum that it would have got alone.
-   */
-  increment(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
-    const { key, by } = request
-    // Sums of fractions depend on the order in which they are added.
-    if (!Number.isSafeInteger(by)) return this.#send(request, call)
-    const { callers, until } = this.#waiting.get(key) ?? { callers: [], until: 0 }
-    const [first = { call }] = callers
-    // A shared command ends with the time of the caller that has least.
-    if (Math.abs(call.deadline - first.call.deadline) > MAX_SHARED_WAIT) {
-      void this.#sendTogether(key, callers.splice(0))
-      return this.increment(request, call)
-    }
-    return new Promise((resolve, reject) => {
-      callers.push({ request, call, resolve, reject })
-      if (this.replicas.deps.clock.now() >= until) void this.#sendTogether(key, callers.splice(0))
-    })
-  }
-
-  async #sendTogether(key: string, callers: readonly Caller[]): Promise<void> {
-    const [first] = callers as [Caller]
-    const waiting = { callers: [] as Caller[], until: this.replicas.deps.clock.now() + MAX_SHARED_WAIT }
-    this.#waiting.set(key, waiting)
-    const by = callers.reduce((sum, { request }) => sum + request.by, 0)
-    // None may wait for longer than its own time.
-    const deadline = Math.min(...callers.map(({ call }) => call.deadline))
-    try {
-      const sum = await this.#send({ ...first.request, by }, { ...first.call, deadline })
-      let value = sum === undefined ? 0 : sum.value - by
-      for (const { request, resolve } of callers) {
-        value += request.by
-        resolve(sum && { value, expiresAt: sum.expiresAt })
-      }
-    } catch (error) {
-      for (const { reject } of callers) reject(error)
-    }
-    if (waiting.callers.length > 0) void this.#sendTogether(key, waiting.callers)
-    else if (this.#waiting.get(key) === waiting) this.#waiting.delete(key)
-  }
-
   /** @returns `undefined` if the value is not a plain number, and nothing was changed */
-  #send(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
+  increment(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
     const { replicas } = this
     const { space, key, name } = request
     const { quorums } = call

@@ -5,26 +5,24 @@
 export class PrefixWalk {
   /** The deletions that later calls have asked for. Kept to the end, because the walk can meet a key at any time, and twice. */
   readonly #early = new Map<string, Promise<void>>()
-  /** The walk's own deletions that are under way. */
+  /** The deletions that are under way: the early ones, and the walk's own. */
   readonly #running = new Map<string, Promise<void>>()
   #isOver = false
 
-  /**
-   * @param fullPrefix - the prefix with the names of the cache and the namespace
-   * @param remove - deletes one key of the namespace
-   */
+  /** @param remove - deletes one key of the namespace */
   constructor(
-    readonly fullPrefix: string,
+    private readonly prefix: string,
     private readonly remove: (key: string) => Promise<void>,
   ) {}
 
-  /** Resolves when the walk is done with the key. Never rejects: the store queues a deletion that fails. */
-  deleteNow(key: string): Promise<void> {
-    const known = this.#early.get(key) ?? this.#running.get(key)
-    if (known === undefined && this.#isOver) return Promise.resolve()
-    const deletion = known ?? this.remove(key)
-    this.#early.set(key, deletion)
-    return deletion.catch(() => undefined)
+  /** Returns a promise unless the walk is done with the key. It never rejects: the store queues a deletion that fails. */
+  deleteAhead(key: string): Promise<void> | undefined {
+    if (!key.startsWith(this.prefix)) return undefined
+    if (!this.#isOver && !this.#early.has(key)) {
+      const deletion = this.visit(key, () => this.remove(key))
+      this.#early.set(key, deletion)
+    }
+    return this.#running.get(key)?.catch(() => undefined)
   }
 
   /**
@@ -33,7 +31,7 @@ export class PrefixWalk {
    */
   async finish(): Promise<void> {
     this.#isOver = true
-    await Promise.allSettled([...this.#early.values(), ...this.#running.values()])
+    await Promise.allSettled(this.#running.values())
   }
 
   /** For the store: runs `remove`, unless the key is dealt with already. */

@@ -3,7 +3,7 @@ import { TTLCache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConnectionError, CacheSerializationError, CacheTimeoutError, CacheValueError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
-import { openGatedCache, turnsOfTheLoop } from '../../../test-support/gated-store.js'
+import { openGatedCache, randomBelow, turnsOfTheLoop } from '../../../test-support/gated-store.js'
 
 const TAGGED = { tags: ['t'] }
 const never = () => new Promise<never>(() => undefined)
@@ -12,14 +12,6 @@ async function keysOf(cache: { keys(): AsyncIterable<string> }) {
   const keys: string[] = []
   for await (const key of cache.keys()) keys.push(key)
   return keys
-}
-
-function randomBelow(seed: number) {
-  let state = seed
-  return (bound: number) => {
-    state = (Math.imul(state, 1103515245) + 12345) >>> 0
-    return (state >>> 16) % bound
-  }
 }
 
 function gate() {
@@ -163,10 +155,10 @@ describe('queues stay short:', () => {
     expect(await cache.getOrSet('k', () => 'loaded', { staleWhileRevalidate: '1h' })).toBe(stale)
   })
 
-  it('but take and add do not become part of a waiting set, which a store may send twice', async () => {
+  it('but the value of an add never goes in a write, which a store may send twice', async () => {
     const { cache, calls } = openGatedCache()
     await Promise.all([cache.set('k', 1), cache.set('k', 2), cache.take('k'), cache.add('k', 3)])
-    expect(calls.map(({ method }) => method)).toEqual(['write', 'write', 'read', 'replace'])
+    expect(calls.map(({ method }) => method)).toEqual(['write', 'remove', 'read', 'replace'])
   })
 
   it('a write between deleteByTag and expireByTag stays as a stale value', async () => {

@@ -1,0 +1,121 @@
+/**
+ * Bounds how many keys are with the store at a time, because each takes a few kilobytes meanwhile. The other keys wait in a backlog.
+ * While the store works off a backlog, the wait of every call is measured from the store's latest answer, and not from the call.
+ */
+import type { CancelTimer, Clock } from '@mtaio/core'
+import { setWaitingTimer } from '@mtaio/core/engine'
+import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
+import type { StoreCall } from '../../store/cache-store.js'
+import { markRefused, outcomeOf } from '../../store/outcome.js'
+
+/** The limit for the calls of one key each. A call for many keys has a smaller window of its own, so that it delays no other call. */
+const MAX_KEYS_AT_ONCE = 10_000
+
+/** A queue that waits for room in a window. */
+export interface Applicant {
+  /** Returns `false` if the queue no longer needs the room. Otherwise `Window.leave` has to follow. */
+  admit(window: Window): boolean
+}
+
+/** What the queues of all namespaces of one client share. */
+export class Admission {
+  readonly window = new Window(this, MAX_KEYS_AT_ONCE)
+  /** False if the latest round has failed to reach the store. */
+  isStoreAnswering = true
+  #position = 0
+  #progressAt = Number.NEGATIVE_INFINITY
+
+  constructor(private readonly clock: Required<Clock>) {}
+
+  /** Numbers the calls of the client, from 1. */
+  nextPosition(): number {
+    return ++this.#position
+  }
+
+  noteProgress(): void {
+    this.#progressAt = this.clock.now()
+  }
+
+  deadlineOf({ deadline, timeout, isOptional }: StoreCall): number {
+    return isOptional ? deadline : Math.max(deadline, this.#progressAt + timeout)
+  }
+
+  /** Returns the limits for a call that has waited for its turn. */
+  extended(call: StoreCall): StoreCall {
+    const deadline = this.deadlineOf(call)
+    return deadline === call.deadline ? call : { ...call, deadline }
+  }
+
+  /** Calls `fire` at the deadline of a call, which may move meanwhile. */
+  setDeadlineTimer(call: StoreCall, fire: (deadline: number) => void): CancelTimer {
+    let cancel: CancelTimer
+    const wait = (deadline: number): void => {
+      const check = (): void => (this.deadlineOf(call) > deadline ? wait(this.deadlineOf(call)) : fire(deadline))
+      cancel = setWaitingTimer(this.clock, check, Math.max(0, deadline - this.clock.now()))
+    }
+    wait(this.deadlineOf(call))
+    return () => cancel()
+  }
+
+  /** Waits for the turn of a call. @throws CacheTimeoutError at its deadline */
+  limit(turn: Promise<unknown>, call: StoreCall): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const cancel = this.setDeadlineTimer(call, () => reject(lateError()))
+      void turn.then(resolve, reject).then(cancel)
+    })
+  }
+
+  /**
+   * Returns the limits for the clean-up of a call that has failed before its turn. If the store is not to blame, the clean-up gets
+   * time of its own: the store would take a deadline that has passed for an outage.
+   */
+  afterLate(call: StoreCall, timeout: number, error: unknown): StoreCall {
+    const isOutage = !this.isStoreAnswering || (error instanceof CacheConnectionError && outcomeOf(error) !== 'refused')
+    return isOutage ? call : { ...call, timeout, deadline: this.clock.now() + timeout }
+  }
+}
+
+/** Nothing was sent, so the call counts as refused. */
+export function lateError(): Error {
+  return markRefused(new CacheTimeoutError('the call has waited too long for earlier calls of this client'))
+}
+
+/** Admits a fixed number of queues, and the others in the order of their arrival. */
+export class Window {
+  #backlog: (Applicant | undefined)[] = []
+  #next = 0
+  #isAdmitting = false
+
+  constructor(
+    private readonly admission: Admission,
+    private free: number,
+  ) {}
+
+  enter(applicant: Applicant): void {
+    if (this.free > 0 && this.#backlog.length === 0) this.#admit(applicant)
+    else this.#backlog.push(applicant)
+  }
+
+  /** @param hasAnswer - whether the store has answered the queue that leaves */
+  leave(hasAnswer: boolean): void {
+    this.free++
+    // A queue may leave while it is being admitted. The loop below then goes on, and the stack does not grow.
+    if (this.#backlog.length === 0 || this.#isAdmitting) return
+    if (hasAnswer) this.admission.noteProgress()
+    this.#isAdmitting = true
+    while (this.free > 0 && this.#next < this.#backlog.length) {
+      const applicant = this.#backlog[this.#next]!
+      this.#backlog[this.#next++] = undefined
+      this.#admit(applicant)
+    }
+    this.#isAdmitting = false
+    if (this.#next * 2 < this.#backlog.length) return
+    this.#backlog = this.#backlog.slice(this.#next)
+    this.#next = 0
+  }
+
+  #admit(applicant: Applicant): void {
+    this.free--
+    if (!applicant.admit(this)) this.free++
+  }
+}

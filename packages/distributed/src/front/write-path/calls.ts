@@ -1,0 +1,202 @@
+/** The calls that change keys, as steps of the write path, with their statistics and events. Arguments have been checked. */
+import type { CheckedSetOptions, Fences } from '@mtaio/core/engine'
+import type { Counter, EncodedValue, StoreCall } from '../../store/cache-store.js'
+import { BatchResults, WINDOW_SIZE } from '../batch.js'
+import { outdatesOldValue } from '../clean-up.js'
+import type { Entries } from '../entries.js'
+import type { Reporter } from '../reporter.js'
+import { Window } from './admission.js'
+import type { Draft } from './draft.js'
+import type { Caller, Request, UpdateRequest } from './step.js'
+
+/** A value that is ready to be stored. */
+export interface NewValue<T> {
+  readonly value: T
+  readonly encoded: EncodedValue
+  readonly options: CheckedSetOptions
+}
+
+const DELETION: Request = { kind: 'delete', cleanUp: 'deletion' }
+
+export class WriteCalls<T> {
+  /** @param loads - a change of the value breaks them, because a store that is away cannot tell a load that it is out of date */
+  constructor(
+    private readonly entries: Entries<T>,
+    private readonly reporter: Reporter<T>,
+    private readonly loads: Fences,
+  ) {}
+
+  // Calls that replace what a key holds.
+
+  /** @param validation - an asynchronous schema's check of the value */
+  set(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<void> {
+    const { writePath } = this.entries
+    this.#breakLoads(key)
+    return new Promise((resolve, reject) => {
+      const onStored = (wasThere: unknown): void => {
+        this.#report(key, next, wasThere)
+        resolve()
+      }
+      writePath.submit(key, overwriteOf(next), writePath.submission(call, validation), { resolve: onStored, reject })
+    })
+  }
+
+  /** Returns whether the key had a live value. */
+  async delete(key: string, call: StoreCall): Promise<boolean> {
+    this.entries.checkKey(key)
+    this.#breakLoads(key)
+    return this.#report(key, undefined, await this.entries.writePath.change(key, DELETION, call))
+  }
+
+  /** @param validation - the check of all values: if it rejects, nothing is stored */
+  async setMany(
+    values: ReadonlyMap<string, NewValue<T>>,
+    call: StoreCall,
+    validation: Promise<unknown> | undefined,
+  ): Promise<void> {
+    const writing = this.#overwriteMany([...values.keys()], values, call, validation)
+    // The schema's own error says more than a list of all keys.
+    const results = await Promise.race([writing, validation?.then(() => writing) ?? writing])
+    results.finish('setMany')
+  }
+
+  async deleteMany(keys: readonly string[], call: StoreCall): Promise<Map<string, boolean>> {
+    const deleted = (await this.#overwriteMany(keys, undefined, call)).finish('deleteMany')
+    return new Map(keys.map((key) => [key, deleted.get(key) === true]))
+  }
+
+  /** For values that cannot be encoded. The caller has replaced the old values at their source, so those go before the call fails. */
+  async refuse(keys: readonly string[], call: StoreCall, error: unknown): Promise<never> {
+    if (outdatesOldValue('copy', call, error)) await this.#overwriteMany(keys, undefined, call)
+    throw error
+  }
+
+  /** All keys take their place in the order now, and a window of them is with the store at a time. */
+  #overwriteMany(
+    keys: readonly string[],
+    values: ReadonlyMap<string, NewValue<T>> | undefined,
+    call: StoreCall,
+    validation?: Promise<unknown>,
+  ): Promise<BatchResults<boolean>> {
+    const { writePath, client } = this.entries
+    const results = new BatchResults<boolean>()
+    if (keys.length === 0) return Promise.resolve(results)
+    const submission = { ...writePath.submission(call, validation), window: new Window(client.admission, WINDOW_SIZE) }
+    return new Promise((resolve) => {
+      const note = (key: string, result: PromiseSettledResult<boolean>): void => {
+        results.note(key, result)
+        if (results.size === keys.length) resolve(results)
+      }
+      const caller: Caller = {
+        resolve: (wasThere, key) =>
+          note(key, { status: 'fulfilled', value: this.#report(key, values?.get(key), wasThere) }),
+        reject: (reason, key) => note(key, { status: 'rejected', reason }),
+      }
+      for (const key of keys) {
+        this.#breakLoads(key)
+        writePath.submit(key, overwriteOf(values?.get(key)), submission, caller)
+      }
+    })
+  }
+
+  // Calls that depend on what a key holds.
+
+  /** @param validation - an asynchronous schema's check of the value */
+  async add(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<boolean> {
+    const { value, encoded, options } = next
+    if (options.ttlMs <= 0) {
+      await validation
+      return false
+    }
+    const apply = (draft: Draft): boolean => {
+      if (draft.isLive) return false
+      draft.set(encoded, options)
+      return true
+    }
+    const isStored = await this.#update(key, { needsValue: false, tags: options.tags, apply }, call, validation)
+    if (isStored) this.#stored(key, value)
+    return isStored
+  }
+
+  /** Replaces a live value by what `change` makes of it, and stores nothing if the key is absent. `change` may run more than once. */
+  async replace(key: string, change: (stored: T) => T, ttlMs: number, call: StoreCall): Promise<void> {
+    const apply = (draft: Draft): T | undefined => {
+      if (!draft.isLive) return undefined
+      const value = change(draft.value() as T)
+      draft.set(this.entries.encode(key, value), { ttlMs })
+      return value
+    }
+    const value = await this.#update(key, { needsValue: true, apply }, call)
+    if (value !== undefined) this.#stored(key, value)
+  }
+
+  /** Gives a live entry a fixed TTL above 0. */
+  touch(key: string, ttlMs: number, call: StoreCall): Promise<boolean> {
+    return this.#update(key, { needsValue: false, apply: (draft) => draft.touch(ttlMs) }, call)
+  }
+
+  /** Deletes a key and returns its value. A value that this client cannot decode is left for a client that can. */
+  async take(key: string, call: StoreCall): Promise<T | undefined> {
+    const apply = (draft: Draft): T | undefined => {
+      const value = draft.value() as T | undefined
+      draft.delete()
+      return value
+    }
+    this.entries.checkKey(key)
+    this.#breakLoads(key)
+    const value = await this.#update(key, { needsValue: true, cleanUp: 'commit', apply }, call)
+    this.reporter.count(key, value)
+    if (value !== undefined) this.reporter.deleted(key)
+    return value
+  }
+
+  expire(key: string, call: StoreCall): Promise<boolean> {
+    this.entries.checkKey(key)
+    this.loads.breakKey(key, false)
+    return this.#update(key, { needsValue: true, cleanUp: 'copy', apply: (draft) => draft.expire() }, call)
+  }
+
+  /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */
+  async increment(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
+    const counter = await this.entries.writePath.change<Counter>(key, { kind: 'increment', by, ttlMs }, call)
+    this.#stored(key, counter.value as T)
+    return counter
+  }
+
+  #update<R>(
+    key: string,
+    update: Omit<UpdateRequest, 'kind'> & { apply(draft: Draft): R },
+    call: StoreCall,
+    validation?: Promise<unknown>,
+  ): Promise<R> {
+    this.entries.checkKey(key)
+    return this.entries.writePath.change(key, { kind: 'update', ...update }, call, validation)
+  }
+
+  #breakLoads(key: string): void {
+    if (this.loads.size !== 0) this.loads.breakKey(key)
+  }
+
+  #stored(key: string, value: T): void {
+    this.#breakLoads(key)
+    this.reporter.stored(key, value)
+  }
+
+  /** Reports an overwrite, and returns whether it has deleted a live value. */
+  #report(key: string, next: NewValue<T> | undefined, wasThere: unknown): boolean {
+    if (isStorable(next)) this.reporter.stored(key, next.value)
+    else if (wasThere === true) this.reporter.deleted(key)
+    return wasThere === true
+  }
+}
+
+/** A value whose lifetime is over already deletes its key. */
+function isStorable<T>(next: NewValue<T> | undefined): next is NewValue<T> {
+  return next !== undefined && next.options.ttlMs > 0
+}
+
+function overwriteOf<T>(next: NewValue<T> | undefined): Request {
+  if (!isStorable(next)) return DELETION
+  const { encoded, options } = next
+  return { kind: 'set', cleanUp: 'copy', tags: options.tags, encoded, options }
+}

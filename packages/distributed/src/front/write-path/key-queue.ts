@@ -1,0 +1,164 @@
+/** The open calls of one key, in their order. The queue runs one round at a time, and sees to it that no caller waits too long. */
+import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
+import { outdatesOldValue } from '../clean-up.js'
+import { type Applicant, lateError, type Window } from './admission.js'
+import type { Outcome } from './fold.js'
+import { type QueueContext, Round, type RoundQueue } from './round.js'
+import type { Step } from './step.js'
+
+export interface QueueOwner extends QueueContext {
+  /** Called when the last step of a queue has ended. */
+  forget(key: string): void
+}
+
+/** Wraps the error with which a schema has refused the value of a step. */
+export class InvalidValue extends Error {}
+
+export class KeyQueue implements RoundQueue, Applicant {
+  readonly steps: Step[]
+  /** `'parked'`: the queue waits for room in a window. `'idle'`: its first step is not ready. */
+  #state: 'parked' | 'idle' | 'running' = 'parked'
+  /** The window in which the first round runs. */
+  #window: Window | undefined
+
+  constructor(
+    readonly key: string,
+    first: Step,
+    private readonly owner: QueueOwner,
+  ) {
+    this.steps = [first]
+  }
+
+  admit(window: Window | undefined): boolean {
+    if (this.#state !== 'parked') return false
+    this.#window = window
+    this.#advance()
+    return true
+  }
+
+  push(step: Step): void {
+    this.steps.push(step)
+    this.limitWait(step)
+    if (this.#state !== 'parked' || this.steps.length > 2) return
+    // A key that another call waits for does not wait for the rest of its `setMany`.
+    this.limitWait(this.steps[0]!)
+    this.owner.entries.client.admission.window.enter(this)
+  }
+
+  /** Keeps a step and those behind it waiting until `ready` resolves with the time of its call. */
+  holdUntil(step: Step, ready: Promise<number>): void {
+    step.isReady = false
+    const onReady = (calledAt: number): void => {
+      step.calledAt = calledAt
+      step.isReady = true
+      this.#wake()
+    }
+    ready.then(onReady, (error: unknown) => {
+      // An invalid value is a mistake of the caller, and says nothing about the old one.
+      if (error instanceof InvalidValue) this.end(step, { error: error.cause })
+      else this.abandon(step, error)
+      this.#wake()
+    })
+  }
+
+  end(step: Step, outcome: Outcome): void {
+    if (step.isEnded) return
+    step.isEnded = true
+    if (step.request.kind !== 'read') this.owner.entries.near?.drop(this.key)
+    if (step.counters !== undefined) for (const counter of step.counters) counter.stepEnded()
+    this.#answer(step, outcome)
+  }
+
+  abandon(step: Step, error: unknown): void {
+    if (step.isEnded || step.request.kind === 'clean-up') return
+    if (outdatesOldValue(step.request.cleanUp ?? 'original', step.call, error)) {
+      step.request = { kind: 'clean-up', cleanUp: 'deletion', error }
+      step.isReady = true
+      this.#answer(step, { error })
+    } else {
+      this.end(step, { error })
+    }
+    this.#wake()
+  }
+
+  limitWait(step: Step): void {
+    if (step.caller === undefined || step.cancelTimer !== undefined) return
+    step.cancelTimer = this.owner.entries.client.admission.setDeadlineTimer(step.call, (deadline) => {
+      if (step.sentUntil === undefined) this.abandon(step, lateError())
+      // If the write has the step's own deadline, the store ends it now, and names the cause.
+      else if (step.sentUntil > deadline) this.#answer(step, { error: unansweredError(this.key, step) })
+    })
+  }
+
+  #wake(): void {
+    if (this.#state === 'idle') this.#advance()
+  }
+
+  /** Begins the next round, or gives the queue up if it is empty. */
+  #advance(): void {
+    this.#state = 'running'
+    const first = this.#firstChange()
+    if (first === undefined) {
+      this.owner.forget(this.key)
+      this.#leaveWindow(false)
+    } else if (first.isReady) {
+      this.#run(new Round(this, this.owner))
+    } else {
+      this.#state = 'idle'
+      this.limitWait(first)
+    }
+  }
+
+  /** Lets the reads at the head of the queue go to the store, and drops the steps that have ended or are late. */
+  #firstChange(): Step | undefined {
+    const { steps } = this
+    const { admission, store } = this.owner.entries.client
+    let count = 0
+    for (; count < steps.length; count++) {
+      const step = steps[count]!
+      if (step.isEnded) continue
+      if (step.hasWaited && admission.deadlineOf(step.call) <= store.clock.now()) this.abandon(step, lateError())
+      if (step.request.kind === 'read') this.end(step, { result: undefined })
+      if (!step.isEnded) break
+    }
+    if (count === steps.length) steps.length = 0
+    else if (count > 0) steps.splice(0, count)
+    return steps[0]
+  }
+
+  #run(round: Round): void {
+    const { admission } = this.owner.entries.client
+    const next = (isAnswered: boolean): void => {
+      if (round.hasAskedStore) admission.isStoreAnswering = isAnswered
+      this.#leaveWindow(round.hasAskedStore && isAnswered)
+      this.#advance()
+    }
+    const fail = (error: unknown): Promise<void> =>
+      round.fail(error).then(() => next(!(error instanceof CacheConnectionError)))
+    try {
+      round.run().then(() => next(true), fail)
+    } catch (error) {
+      void fail(error)
+    }
+  }
+
+  #leaveWindow(hasAnswer: boolean): void {
+    const window = this.#window
+    this.#window = undefined
+    window?.leave(hasAnswer)
+  }
+
+  #answer(step: Step, outcome: Outcome): void {
+    const { caller } = step
+    step.caller = undefined
+    step.cancelTimer?.()
+    if ('error' in outcome) caller?.reject(outcome.error, this.key)
+    else caller?.resolve(outcome.result, this.key)
+  }
+}
+
+function unansweredError(key: string, { request }: Step): Error {
+  const text = `the store has not answered in time for '${key}'; the call may take effect all the same`
+  const mustNotRepeat = request.kind === 'increment' || request.kind === 'update' || request.cleanUp === 'commit'
+  return new CacheTimeoutError(text, mustNotRepeat ? { key, code: 'UNKNOWN_OUTCOME' } : { key })
+}

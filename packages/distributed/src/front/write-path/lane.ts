@@ -1,0 +1,49 @@
+/** Counts open steps that have something in common, such as a tag, so that an invalidation can wait for them without a search. */
+import type { Step, StepCounter } from './step.js'
+
+/** The steps that were added between two calls of `ended`. */
+interface Group extends StepCounter {
+  open: number
+  onEmpty?: () => void
+}
+
+export class Lane {
+  #open = 0
+  #latest: Group | undefined
+  /** Resolves when the steps of all earlier groups have ended. */
+  #earlier: Promise<unknown> | undefined
+
+  /** @param onEmpty - is called whenever the last open step has ended */
+  constructor(private readonly onEmpty?: () => void) {}
+
+  add(step: Step): void {
+    this.#latest ??= this.#newGroup()
+    this.#latest.open++
+    this.#open++
+    step.counters ??= []
+    step.counters.push(this.#latest)
+  }
+
+  /** Returns a promise for the end of the steps that are open now, or `undefined` if there are none. O(1). */
+  ended(): Promise<unknown> | undefined {
+    const group = this.#latest
+    if (group === undefined || group.open === 0) return this.#earlier
+    this.#latest = undefined
+    const earlier = this.#earlier
+    this.#earlier = new Promise<void>((resolve) => (group.onEmpty = resolve)).then(() => earlier)
+    return this.#earlier
+  }
+
+  #newGroup(): Group {
+    const group: Group = {
+      open: 0,
+      stepEnded: () => {
+        if (--group.open === 0) group.onEmpty?.()
+        if (--this.#open > 0) return
+        this.#earlier = undefined
+        this.onEmpty?.()
+      },
+    }
+    return group
+  }
+}

@@ -1,0 +1,358 @@
+/**
+ * Keeps the calls of one client in their order, even if they are not awaited, and lets the calls of a busy key share round trips.
+ *
+ * The rule of order: a call reaches the store only after the store has answered the earlier changes of the same entries. So a store
+ * may send, repeat and reorder whatever it is given. A call for a key without an open change goes to the store at once. Otherwise it
+ * becomes a *step* in the key's queue, and each *round* of the queue carries many steps with one write:
+ *
+ *     call            round                                          the store gets       the caller gets
+ *     set(k, 1)       1  Nothing is open, so it goes at once.        write 1
+ *     increment(k)    2  These two depend on the stored entry.       read, then           2
+ *     touch(k, 60)       They share a read and a conditional write.  replace 1 by 2       true
+ *     set(k, 10)      3  From a `set` or `delete` on, the entry      (nothing)
+ *     increment(k)       is known. The steps up to the last one      (nothing)            11
+ *     get(k)             are *folded* in the client, and only        (nothing)            11
+ *     set(k, 20)         that last one is sent.                      write 20
+ *     take(k)            The round goes on to here, because the      remove, in place     20
+ *                        entry is gone again.                        of the write
+ *
+ * A store may repeat a `write` after a lost answer. So a `write` only ever carries the value of a `set`, and whatever was derived
+ * from an entry goes in a conditional write, which takes effect once at most.
+ *
+ * An invalidation is no step, because it may concern any number of keys. It waits for the earlier changes that it may concern, and a
+ * round applies to its draft the invalidations that lie between its steps. A write waits for an earlier invalidation that would hit
+ * it, unless a later invalidation removes the entry anyway. So calls that alternate with invalidations do not form a chain.
+ *
+ * | file                    | its job                                                                     |
+ * | ----------------------- | --------------------------------------------------------------------------- |
+ * | `calls.ts`              | turns `set`, `add`, `take` and the others into steps, and reports them      |
+ * | this file               | gives reads, changes and invalidations of a namespace their place           |
+ * | `key-queue.ts`          | holds the steps of one key (`step.ts`), and their deadlines                 |
+ * | `round.ts`              | talks to the store                                                          |
+ * | `fold.ts`               | applies steps to a `draft.ts`, and decides where a round ends               |
+ * | `open-invalidations.ts` | finds the invalidations that concern a change; `lane.ts` does the reverse   |
+ * | `prefix-walk.ts`        | lets calls pass a long `deleteByPrefix`                                     |
+ * | `admission.ts`          | bounds how many keys are with the store at a time                           |
+ */
+import { KeyMap, withTimeout } from '@mtaio/core/engine'
+import type { Invalidation, InvalidationProgress, Lookup, ReadOptions, StoreCall } from '../../store/cache-store.js'
+import { cleanUpCall } from '../clean-up.js'
+import type { Window } from './admission.js'
+import { InvalidValue, KeyQueue, type QueueOwner } from './key-queue.js'
+import { Lane } from './lane.js'
+import { OpenInvalidations, type Series } from './open-invalidations.js'
+import { PrefixWalk } from './prefix-walk.js'
+import { type EntryAccess, HEAD } from './round.js'
+import { type Caller, type ConditionalRequest, type Request, Step } from './step.js'
+
+/** What the steps of one call have in common. */
+export interface Submission {
+  readonly call: StoreCall
+  /** ms since the epoch. */
+  readonly calledAt: number
+  /** Set while the store prepares or a schema checks the values. Resolves with `calledAt`, which an unprepared store does not know. */
+  readonly ready: Promise<number> | undefined
+  readonly window: Window
+}
+
+/** A tag invalidation waits this fraction of its timeout for changes that only may concern it. They may be stuck on another server. */
+const UNCERTAIN_WAIT_FRACTION = 1 / 4
+const NONE: readonly never[] = []
+
+export class WritePath implements QueueOwner {
+  readonly invalidations: OpenInvalidations
+  readonly #queues = new KeyMap<KeyQueue>()
+  /** The open changes that store an entry with a tag. */
+  readonly #changesByTag = new Map<string, Lane>()
+  /** The open changes that depend on a stored entry, whose tags only the store knows. */
+  readonly #changesOfUnknownTags = new Lane()
+  readonly #walks = new Set<PrefixWalk>()
+  readonly #children = new Set<WritePath>()
+  /** The number of queues and of open invalidations. */
+  #open = 0
+  #onIdle: (() => void) | undefined
+
+  constructor(
+    readonly entries: EntryAccess,
+    private readonly parent: WritePath | undefined,
+  ) {
+    this.invalidations = new OpenInvalidations(parent?.invalidations)
+    if (parent !== undefined) parent.#children.add(this)
+  }
+
+  // Reading.
+
+  /** Reads a key after the earlier changes that concern it. No call waits for a read, so the read may show a later change. */
+  read(key: string, options: ReadOptions, call: StoreCall): Promise<Lookup> {
+    const { store, client } = this.entries
+    // `close` waits for the earlier changes, and would otherwise end the store just when this read's turn has come.
+    if (this.#isBusy(key)) return client.track(this.#readInTurn(key, options, call, options.purpose !== 'look'))
+    return client.whenReady(call)?.then(() => store.read(key, options, call)) ?? store.read(key, options, call)
+  }
+
+  /** Resolves when the store is ready, and the earlier changes that may concern the key have ended. */
+  async beforeReport(key: string, call: StoreCall): Promise<void> {
+    await (this.#isBusy(key) ? this.#readInTurn(key, HEAD, call, true) : this.entries.client.whenReady(call))
+  }
+
+  /** Resolves when the store is ready, and the earlier changes of the keys with a prefix have ended. */
+  async beforeListing(prefix: string, call: StoreCall): Promise<void> {
+    const changes = new Lane()
+    this.#collectChanges(prefix, changes)
+    await this.#turnOf(call, changes.ended())
+  }
+
+  #isBusy(key: string): boolean {
+    if (this.#queues.size > 0 && this.#queues.get(key) !== undefined) return true
+    return !this.invalidations.isEmpty || this.#walks.size > 0
+  }
+
+  #readInTurn(key: string, options: ReadOptions, call: StoreCall, needsStore: boolean): Promise<Lookup> {
+    const { entries } = this
+    const position = entries.client.admission.nextPosition()
+    const queue = this.#queues.get(key)
+    if (queue === undefined) return this.#readAfterInvalidations(key, options, call, position)
+    return new Promise((resolve, reject) => {
+      // The read is sent from the callback, and so before the queue's next round.
+      const onTurn = (folded: Lookup | undefined): void => {
+        if (folded === undefined) resolve(this.#readAfterInvalidations(key, options, call, position))
+        else resolve({ ...folded, entry: folded.entry && entries.encrypt(key, folded.entry) })
+      }
+      const caller = { resolve: onTurn as Caller['resolve'], reject }
+      queue.push(new Step({ kind: 'read', needsStore }, call, position, entries.now(), caller))
+    })
+  }
+
+  /** If a read waited for every tag, one slow invalidation would hold up its namespace. So it waits for the tags that it finds. */
+  async #readAfterInvalidations(key: string, options: ReadOptions, call: StoreCall, position: number): Promise<Lookup> {
+    const { invalidations } = this
+    const { store, client } = this.entries
+    const deleted = invalidations.ended(key, options.tags ?? NONE, position)
+    const turn = this.#turnOf(call, deleted?.then(() => this.deleteAhead(key)) ?? this.deleteAhead(key))
+    if (turn !== undefined) await turn
+    const hasMissed = invalidations.watchTags()
+    const found = await store.read(key, options, client.admission.extended(call))
+    if (hasMissed === undefined || found.entry === undefined) return found
+    const invalidated = invalidations.ended(key, found.entry.tags, position)
+    if (invalidated === undefined && !hasMissed(found.entry.tags)) return found
+    await this.#turnOf(call, invalidated)
+    return store.read(key, options, client.admission.extended(call))
+  }
+
+  // Changing keys.
+
+  /** @param validation - an asynchronous schema's check. The steps keep their place meanwhile, and drop out if it rejects */
+  submission(call: StoreCall, validation?: Promise<unknown>): Submission {
+    const { client, now } = this.entries
+    const { admission, store } = client
+    const calledAt = now()
+    const preparing = client.whenReady(call)
+    const since = preparing && store.clock.now()
+    const timeOfCall = (): number => (since === undefined ? calledAt : now() - (store.clock.now() - since))
+    const ready = (preparing ?? validation) && Promise.all([preparing, validation?.catch(asInvalid)]).then(timeOfCall)
+    return { call, calledAt, ready, window: admission.window }
+  }
+
+  /** Gives a change of one key its place in the order. */
+  submit(key: string, request: Request, { call, calledAt, ready, window }: Submission, caller: Caller): void {
+    const { client, near } = this.entries
+    const step = new Step(request, call, client.admission.nextPosition(), calledAt, caller)
+    // The near cache drops the key now, and at the end of the step drops what was read in between.
+    near?.drop(key)
+    this.#addToLanes(key, step)
+    const waiting = this.#queues.get(key)
+    const queue = waiting ?? new KeyQueue(key, step, this)
+    if (ready !== undefined) queue.holdUntil(step, ready)
+    if (waiting !== undefined) {
+      queue.push(step)
+    } else {
+      this.#queues.set(key, queue)
+      this.#opened()
+      // The keys of a commit wait for each other, so they must not wait for room.
+      if (request.kind === 'conditional') queue.admit(undefined)
+      else window.enter(queue)
+    }
+    step.hasWaited = true
+  }
+
+  /** The same with a promise for the result. */
+  change<R>(key: string, request: Request, call: StoreCall, validation?: Promise<unknown>): Promise<R> {
+    return new Promise((resolve, reject) =>
+      this.submit(key, request, this.submission(call, validation), { resolve: resolve as Caller['resolve'], reject }),
+    )
+  }
+
+  /** Calls `send` once the turn of each key has come. If a key's step fails first, `send` is not called. */
+  async changeTogether(
+    requests: ReadonlyMap<string, Omit<ConditionalRequest, 'send'>>,
+    call: StoreCall,
+    send: ConditionalRequest['send'],
+  ): Promise<void> {
+    let missing = requests.size
+    let turn!: { resolve(sending: Promise<unknown>): void; reject(error: unknown): void }
+    const sent = new Promise<unknown>((resolve, reject) => (turn = { resolve, reject }))
+    const arrive: ConditionalRequest['send'] = (limits, calledAt) => {
+      if (--missing === 0) turn.resolve(send(limits, calledAt))
+      return sent
+    }
+    const giveUp = (error: unknown): void => {
+      missing = Number.POSITIVE_INFINITY
+      turn.reject(error)
+    }
+    const steps = [...requests].map(([key, request]) =>
+      this.change(key, { ...request, send: arrive }, call).catch(giveUp),
+    )
+    // The steps end after their clean-up.
+    await Promise.allSettled([sent, ...steps])
+    await sent
+  }
+
+  /** Whether an open invalidation hits an entry with these tags. */
+  isInvalidating(key: string, tags: readonly string[]): boolean {
+    return this.invalidations.effectOn(key, tags, 0, Number.POSITIVE_INFINITY) !== undefined
+  }
+
+  forget(key: string): void {
+    this.#queues.delete(key)
+    this.#closed()
+  }
+
+  deleteAhead(key: string): Promise<unknown> | undefined {
+    if (this.#walks.size === 0) return undefined
+    return allOf([...this.#walks].map((walk) => walk.deleteAhead(key)))
+  }
+
+  #addToLanes(key: string, step: Step): void {
+    const { kind, tags = NONE } = step.request
+    if (kind !== 'set' && kind !== 'conditional') this.#changesOfUnknownTags.add(step)
+    for (const tag of tags) {
+      const lane = this.#changesByTag.get(tag) ?? new Lane(() => this.#changesByTag.delete(tag))
+      this.#changesByTag.set(tag, lane)
+      lane.add(step)
+    }
+    if (!this.invalidations.isEmpty) for (const series of this.invalidations.deletionsOf(key)) series.changes.add(step)
+  }
+
+  // Invalidating.
+
+  /** Passes an invalidation to the store after the earlier changes that it may concern. */
+  async invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
+    const { store, client } = this.entries
+    const { admission, options } = client
+    const series = this.invalidations.seriesOf(invalidation)
+    const earlier = this.#changesBefore(invalidation, series, call)
+    const position = admission.nextPosition()
+    const ends = series.map((each) => each.add(position))
+    const tookEffect = (): void => {
+      for (const end of ends.splice(0)) end()
+    }
+    const end = (): void => {
+      tookEffect()
+      this.#closed()
+    }
+    this.#opened()
+    try {
+      const turn = this.#turnOf(call, earlier)
+      if (turn !== undefined) await turn
+    } catch (error) {
+      // The caller has waited long enough. The store still has to hear of the invalidation, so that it can apply or queue it.
+      const send = (): Promise<void> =>
+        store.invalidate(invalidation, cleanUpCall(admission.afterLate(call, options.operationTimeout, error)))
+      const sent = Promise.resolve(earlier).then(send).then(end, end)
+      if (earlier === undefined) await sent
+      throw error
+    }
+    try {
+      await this.#sendInvalidation(invalidation, admission.extended(call), tookEffect)
+    } finally {
+      end()
+    }
+  }
+
+  async #sendInvalidation(invalidation: Invalidation, call: StoreCall, tookEffect: () => void): Promise<void> {
+    const { store, client } = this.entries
+    let walk: PrefixWalk | undefined
+    const beginWalk: InvalidationProgress['beginWalk'] = () => {
+      if (invalidation.kind !== 'prefix') return (_key, remove) => remove()
+      walk ??= new PrefixWalk(invalidation.prefix, async (key) => {
+        const deadline = client.store.clock.now() + call.timeout
+        if (await store.remove(key, { ...call, deadline })) invalidation.onDeleted(key)
+      })
+      this.#walks.add(walk)
+      tookEffect()
+      return walk.visit
+    }
+    try {
+      await store.invalidate(invalidation, call, { tookEffect, beginWalk })
+    } finally {
+      if (walk !== undefined) {
+        await walk.finish()
+        this.#walks.delete(walk)
+      }
+    }
+  }
+
+  /** Returns a promise for the end of the open changes that an invalidation may concern, if there are any. */
+  #changesBefore(invalidation: Invalidation, series: readonly Series[], call: StoreCall): Promise<unknown> | undefined {
+    if ('tags' in invalidation) {
+      const { clock } = this.entries.client.store
+      const uncertain = this.#changesOfUnknownTags.ended()
+      return allOf([
+        ...invalidation.tags.map((tag) => this.#changesByTag.get(tag)?.ended()),
+        uncertain && withTimeout(clock, uncertain, call.timeout * UNCERTAIN_WAIT_FRACTION, ignore).catch(ignore),
+      ])
+    }
+    // While a series is open, new changes join its lane. So only its first invalidation has to search.
+    const { changes, isEmpty } = series[0]!
+    if (isEmpty) this.#collectChanges(invalidation.kind === 'prefix' ? invalidation.prefix : undefined, changes)
+    return changes.ended()
+  }
+
+  /** @param prefix - `undefined` for all keys, and for those of the namespaces within this one */
+  #collectChanges(prefix: string | undefined, lane: Lane): void {
+    for (const { key, steps } of this.#queues.values()) {
+      if (prefix !== undefined && !key.startsWith(prefix)) continue
+      for (const step of steps) if (!step.isEnded && step.request.kind !== 'read') lane.add(step)
+    }
+    if (prefix === undefined) for (const child of this.#children) child.#collectChanges(undefined, lane)
+  }
+
+  // The rest.
+
+  /** Leaves the tree of namespaces, unless calls are open. Returns `false` then, and calls `onIdle` when they have ended. */
+  detach(onIdle: () => void): boolean {
+    if (this.#open > 0) this.#onIdle = onIdle
+    else if (this.parent !== undefined) this.parent.#children.delete(this)
+    return this.#open === 0
+  }
+
+  /** `close` waits for a queue even if its callers have left, because it may have to clean up. */
+  #opened(): void {
+    if (this.#open++ === 0) this.entries.client.beginChange()
+  }
+
+  #closed(): void {
+    if (--this.#open > 0) return
+    this.entries.client.endChange()
+    const onIdle = this.#onIdle
+    this.#onIdle = undefined
+    onIdle?.()
+  }
+
+  /** Returns what a call has to wait for, the store's readiness included; `undefined` if the call can go on in this tick. */
+  #turnOf(call: StoreCall, earlier: Promise<unknown> | undefined): Promise<unknown> | undefined {
+    const { client } = this.entries
+    const ready = client.whenReady(call)
+    return earlier === undefined ? ready : client.admission.limit(Promise.all([earlier, ready]), call)
+  }
+}
+
+function allOf(waits: readonly (Promise<unknown> | undefined)[]): Promise<unknown> | undefined {
+  return waits.some((wait) => wait !== undefined) ? Promise.all(waits) : undefined
+}
+
+function asInvalid(cause: unknown): never {
+  throw new InvalidValue(undefined, { cause })
+}
+
+function ignore(): void {}
