@@ -6,7 +6,7 @@ import { NO_TAGS, type StoredRecord } from '../format/envelope.js'
 import type { Marker, Markers } from '../format/marker.js'
 import type { KeyState, MarkerSource } from '../format/verdict.js'
 import type { Version } from '../format/version.js'
-import { compareVersions, isWithinRenewals } from '../format/version.js'
+import { compareVersions, isWithinForcedLoads, isWithinRenewals } from '../format/version.js'
 import type { Fetched } from './fetch.js'
 import type { RemoteServer } from './remote-server.js'
 
@@ -85,6 +85,20 @@ export class Found implements Lookup {
   /** True if this read shows that the key has got another value, or lost its value to a change, since the earlier read. */
   showsWriteSince(earlier: Found): boolean {
     return compareVersions(this.version, earlier.version) > 0 && !this.isRenewalOf(earlier)
+  }
+
+  /** True if this read has found what the earlier one had: since then only renewals and forced loads have come, and kept the value. */
+  showsSameValueAs(earlier: Found): boolean {
+    if (!this.isRenewalOf(earlier) && !isWithinForcedLoads(this.version, earlier.version)) return false
+    const [now, before] = [this.entry, earlier.entry]
+    if (!this.isLive || !earlier.isLive) return this.isLive === earlier.isLive && this.error === undefined
+    return (
+      now!.payloadSum === before!.payloadSum &&
+      Buffer.compare(now!.payload, before!.payload) === 0 &&
+      now!.codec === before!.codec &&
+      now!.fingerprint === before!.fingerprint &&
+      JSON.stringify(now!.tags) === JSON.stringify(before!.tags)
+    )
   }
 
   copyOn(server: RemoteServer): Copy | undefined {

@@ -8,9 +8,10 @@ import type { StoredEntry } from '../../store/cache-store.js'
 import { DELETION } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { Action, NO_MARKERS } from '../format/plan.js'
-import { successorOf, versionAt } from '../format/version.js'
+import { compareVersions, successorOf, type Version, versionAt } from '../format/version.js'
 import { type Conflicts, decide, runExclusively } from '../replicas/decision.js'
 import { placementKey } from '../replicas/placement.js'
+import { compareCopies } from '../replicas/read.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { Call } from '../server/call.js'
 import { Fence } from '../server/fence.js'
@@ -19,18 +20,32 @@ import type { Found } from '../server/found.js'
 import { majorityOf } from '../server/quorums.js'
 import type { Replica } from '../server/replica.js'
 import type { RedisContext } from './context.js'
+import { MAX_RENEWALS_PASSED } from './derived-writes.js'
 import { readEntry } from './reads.js'
 import { spreadDecided, writeOf } from './writes.js'
 
 /** A step of the commit, and the name of the entry that it is for. */
 type NamedWrite = Write & { readonly name: string }
 
+interface Transaction {
+  readonly reads: ReadonlyMap<string, Found>
+  readonly writes: ReadonlyMap<string, StoredEntry | undefined>
+  readonly touched: ReadonlySet<string> | undefined
+  /** The version that each key which was read must still have. */
+  readonly expected: ReadonlyMap<string, Version>
+}
+
 /** The limit bounds how long a commit blocks the server's other clients. */
 const MAX_WRITES = 1024
 /** How often a commit is tried with a newer version, if nothing that it has read has changed. */
 const MAX_VERSION_ATTEMPTS = 5
 
-/** @returns `undefined` if the transaction was applied, and otherwise the keys that have changed */
+/**
+ * A renewal or the start of a forced load gives a key a new version, and is no change. The commit is then sent again, and expects
+ * the new version.
+ *
+ * @returns `undefined` if the transaction was applied, and otherwise the keys that have changed
+ */
 export async function commit(
   context: RedisContext,
   space: KeySpace,
@@ -38,6 +53,32 @@ export async function commit(
   writes: ReadonlyMap<string, StoredEntry | undefined>,
   call: Call,
   touched?: ReadonlySet<string>,
+): Promise<readonly string[] | undefined> {
+  const { replicas } = context
+  const expected = new Map([...reads].map(([name, { version }]) => [name, version]))
+  const isUnchanged = async (name: string): Promise<boolean> => {
+    const found = reads.get(name)!
+    // Nothing is applied so far, so a read that fails must not make the outcome unknown.
+    const later = await compareCopies(replicas, space, name, call).catch(() => undefined)
+    if (later === undefined) return false
+    const hasMoved = compareVersions(later.version, expected.get(name)!) > 0
+    expected.set(name, later.version)
+    return hasMoved && later.showsSameValueAs(found)
+  }
+  for (let passed = 0; ; passed++) {
+    const moved = await tryCommit(context, space, { reads, writes, touched, expected }, call)
+    if (moved === undefined || moved.length === 0 || passed === MAX_RENEWALS_PASSED) return moved
+    const verdicts = await Promise.all(moved.map(isUnchanged))
+    if (verdicts.includes(false)) return moved.filter((_, i) => !verdicts[i])
+  }
+}
+
+/** @returns `undefined` if the transaction was applied, and otherwise the keys that are not as expected */
+async function tryCommit(
+  context: RedisContext,
+  space: KeySpace,
+  { reads, writes, touched, expected: versions }: Transaction,
+  call: Call,
 ): Promise<readonly string[] | undefined> {
   const { replicas, lastSeenTags } = context
   const place = placeOf(replicas, space, reads, writes)
@@ -48,7 +89,7 @@ export async function commit(
   const checkOf = ([name, found]: [string, Found], isWritten: boolean): NamedWrite => {
     const key = space.keyOf(name)
     const write = writeOf(replicas, space, key, DELETION, found.version, {})
-    const check = { ...write, name, action: Action.check, expected: isWritten ? undefined : found.version }
+    const check = { ...write, name, action: Action.check, expected: isWritten ? undefined : versions.get(name) }
     if (!found.isLive) return { ...check, markers: NO_MARKERS }
     const markers = replicas.formats.current.markersForWrite(space, key, found.entry!.tags)
     return { ...check, markers, fence: new Fence(found, space, name, replicas.known, call.deadline) }
@@ -59,7 +100,7 @@ export async function commit(
       // The write of a key checks the expected version itself, and recognizes its own record if it is sent twice.
       const checks = [...reads].map((read) => checkOf(read, writes.has(read[0])))
       const stores = [...writes].map(([name, entry = DELETION]): NamedWrite => {
-        const expected = reads.get(name)?.version
+        const expected = versions.get(name)
         // A new lifetime gets the version of a renewal, which loads under way pass. A further attempt needs a newer version.
         const isRenewal = attempt === 1 && expected !== undefined && touched?.has(name)
         const own = isRenewal ? successorOf(expected, replicas.deps.random(), 'renewal') : version
