@@ -135,18 +135,19 @@ function logPrefix(plan: PlanRun, { key, envelope, ttl }: ParsedStep): StepAnswe
   return number
 }
 
-function maintain(plan: PlanRun, { action, ttl, group, envelope }: ParsedStep): StepAnswer {
+function maintain(plan: PlanRun, { action, flags, ttl, group, envelope }: ParsedStep): StepAnswer {
   const marker = group.markers.at(-1)
   if (marker === undefined) throw new RangeError('no marker')
   const id = writerOf(copyVersion(envelope, VERSION_AT))
   if (marker.bytes === undefined && (action !== Action.markPrefix || !plan.hasSpares)) return Answer.done
   const update = (fields: Partial<OpenMarker>): void => void Object.assign(marker, fields, { isChanged: true })
+  const maySweep = marker.keptUntil === FOREVER || (flags & Flag.ANY_TTL) !== 0
   if (action === Action.markPrefix) {
     marker.prefixed = Math.max(marker.prefixed, ttl)
     countChange(plan, group.markers[0]!, marker)
   } else if (action === Action.checkRun && marker.run === 0) update({ run: plan.run })
   else if (action === Action.checkRun && marker.run !== plan.run) plan.deleteRoot()
-  else if (action === Action.beginSweep && marker.keptUntil === FOREVER) update({ sweep: id })
+  else if (action === Action.beginSweep && maySweep) update({ sweep: id })
   else if (action === Action.endSweep && marker.sweep === id) update({ sweep: 0, keptUntil: plan.now + ttl })
   return Answer.done
 }

@@ -235,6 +235,14 @@ const rivalSweeps = group.chain((markers) => {
   return fc.array(sweep, { minLength: 4, maxLength: 10 }).map((sweeps) => oneByOne([immortal, ...sweeps]))
 })
 
+/** A sweep after a `clear`, of a marker that has a TTL. No client sends this to the script of a release. */
+const sweepsOfAnyTtl = fc.tuple(group, fc.boolean()).map(([markers, isWritten]): Command[] => {
+  const claim = markerStep(Action.claim, 'unused', at(0), markers, 3 * HOUR)
+  const begin = { ...markerStep(Action.beginSweep, 'unused', at(1), markers), flags: Flag.ANY_TTL }
+  const end = markerStep(Action.endSweep, 'unused', at(1), markers, HOUR)
+  return [claim, begin, ...(isWritten ? [claim] : []), end].map((step) => applyCommand([step]))
+})
+
 /** Lists that have a limit, filled up to it and beyond. The other histories have too few instants and steps for that. */
 const longLists = fc.tuple(group, fc.integer({ min: -1, max: 3 })).map(([markers, beyond]): Commands[] => {
   const expirations = Array.from({ length: MAX_EXPIRATIONS + beyond }, (_, ms) =>
@@ -299,7 +307,9 @@ describe.runIf(requireRedis())('the native scripts of a node', () => {
   eachRelease('law: answer any plans as the Lua of $name does, and leave the same keys and TTLs', async (release) => {
     await clients[1]!.pipeline(release.loadScripts)
     const answers = new Set<unknown>()
-    const property = fc.asyncProperty(commandLists, async (drawn) => {
+    const ofToday = fc.oneof({ weight: 30, arbitrary: commandLists }, { weight: 1, arbitrary: sweepsOfAnyTtl })
+    const plans = release === TODAY ? ofToday : commandLists
+    const property = fc.asyncProperty(plans, async (drawn) => {
       const commands = drawn.map(release.withItsDigest)
       const [ours, theirs] = await Promise.all([run(clients[0]!, commands), run(clients[1]!, commands)])
       expect(ours.replies.map(plain)).toEqual(theirs.replies.map(plain))

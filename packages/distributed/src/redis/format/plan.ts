@@ -51,8 +51,13 @@ export const Flag = {
   /** The record is stored also if a marker has invalidated it already: it still has to replace the older one. */
   REPLACES_ANYWAY: 8,
   MOVED: 16,
-  /** A full server that refuses the record keeps the older one. The scripts of earlier releases ignore this flag. */
+  /**
+   * A full server that refuses the record keeps the older one, and may refuse a tombstone, too. The scripts of earlier releases ignore
+   * this flag and the next.
+   */
   KEEPS_OLDER: 32,
+  /** `beginSweep` also marks a marker that has a TTL. */
+  ANY_TTL: 64,
 } as const
 
 /** What a script answers for a step, unless it is the 14 bytes of a newer version or the 8 of a prefix's number. */
@@ -106,7 +111,7 @@ export interface Step {
   readonly markers: MarkerGroup
   /** The newest version that may be stored under the key. @defaultValue the envelope's own */
   readonly expected?: Version | undefined
-  /** `RESTAMPS` and `REPLACES_ANYWAY`. */
+  /** Any but `EXPECTS`, `FENCED` and `MOVED`, which follow from the plan. */
   readonly flags?: number | undefined
 }
 

@@ -219,7 +219,7 @@ export const APPLY: VersionedScript = {
   text: `${HEAD}${STORE_PLAINLY}${MARKERS}
 local STORE, CHECK, REMOVE, PATCH, CLAIM, DELETE, EXPIRE, LOG_PREFIX, MARK_PREFIX, CHECK_RUN, BEGIN_SWEEP, END_SWEEP =
   1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12
-local EXPECTS, IS_FENCED, RESTAMPS, REPLACES_ANYWAY, MOVED, KEEPS_OLDER = 1, 2, 4, 8, 16, 32
+local EXPECTS, IS_FENCED, RESTAMPS, REPLACES_ANYWAY, MOVED, KEEPS_OLDER, ANY_TTL = 1, 2, 4, 8, 16, 32, 64
 local steps, written, isFull = #argv - 1, {}, false
 
 local function failed(reply) return type(reply) == 'table' and reply.err end
@@ -255,9 +255,11 @@ local function overwrite(key, offset, bytes, ttl)
   forceSet(key, sub(record, 1, offset) .. bytes .. sub(record, offset + #bytes + 1), ttl)
 end
 
+local function mustSucceed(envelope, flags) return byte(envelope, 2) % 2 == 1 and band(flags, KEEPS_OLDER) == 0 end
+
 local function store(i, envelope, ttl, stamps, flags)
   local key = keys[before + i]
-  if byte(envelope, 2) % 2 == 1 then return forceSet(key, envelope, ttl) end
+  if mustSucceed(envelope, flags) then return forceSet(key, envelope, ttl) end
   if band(flags, MOVED) ~= 0 then
     call('RENAME', keys[before + steps + i], key)
     return overwrite(key, 31, stamps, ttl)
@@ -304,7 +306,7 @@ local function change(i, action, flags, ttl, group, expected, sequence, seen, ma
     if byte(envelope, 30) + byte(envelope, 31) == 0 then stamps = '' end
     overwrite(key, 0, sub(envelope, 1, 31) .. stamps .. sub(envelope, 32 + #stamps), ttl)
   elseif action == STORE then
-    if isFull and isAtomic == 0 and byte(envelope, 2) % 2 == 0 then return FULL end
+    if isFull and isAtomic == 0 and not mustSucceed(envelope, flags) then return FULL end
     store(i, envelope, ttl, group.stamps, flags)
   end
   if action ~= CLAIM then written[key] = envelope end
@@ -355,7 +357,7 @@ local function invalidate(i, action, group)
   return answer
 end
 
-local function maintain(i, action, ttl, group)
+local function maintain(i, action, flags, ttl, group)
   local key, m = keys[before + i], group[#group]
   if action == LOG_PREFIX then
     local log = try('GET', key)
@@ -372,7 +374,7 @@ local function maintain(i, action, ttl, group)
     countChange(group[1], m)
   elseif action == CHECK_RUN and m.run == NONE then m.run, m.isChanged = run, true
   elseif action == CHECK_RUN and m.run ~= run then call('DEL', keys[watched + 1], keys[watched + count + 1])
-  elseif action == BEGIN_SWEEP and m.keptUntil == FOREVER then m.sweep, m.isChanged = id, true
+  elseif action == BEGIN_SWEEP and (m.keptUntil == FOREVER or band(flags, ANY_TTL) ~= 0) then m.sweep, m.isChanged = id, true
   elseif action == END_SWEEP and m.sweep == id then m.sweep, m.keptUntil, m.isChanged = NONE, now + ttl, true
   end
   -- After a DEL, a full server allows the marker to be written.
@@ -393,7 +395,7 @@ local function runSteps(mayWrite)
     end
     if action <= CLAIM then answers[i] = change(i, action, flags, ttl, group, expected, sequence, seen, mayWrite)
     elseif action <= EXPIRE then answers[i] = invalidate(i, action, group)
-    else answers[i] = maintain(i, action, ttl, group) end
+    else answers[i] = maintain(i, action, flags, ttl, group) end
     isAllDone = isAllDone and answers[i] == DONE and action ~= CLAIM
   end
   return answers, isAllDone
@@ -404,7 +406,7 @@ if isAtomic == 1 and isAllDone then runSteps(true) end
 saveMarkers()
 return isAllDone and DONE or withMarkers(answers)
 `,
-  sha1: 'a5dccfddf8838189c4cb39239e58cbe2a1ffd5bc',
+  sha1: '5a34210b8292f12e8e407a8dcf629e0b8f3c42a6',
   released: ['9095b263c66c935ce3b025dba0bd65ec6366855f', '699d537e71b6e0b691f0f1b69705233c6e922ffb'],
 }
 

@@ -4,14 +4,15 @@
  *
  * A sweep walks over a namespace on each server and removes the records that are invalid. It also gives a TTL to the markers that have
  * none and that no record without a TTL needs any more. It marks these first; a write during the walk resets the mark, so a marker
- * that a new record needs is left alone.
+ * that a new record needs is left alone. After a `clear` it does the same for markers with a long TTL, which would outlast
+ * their records by up to that TTL.
  */
 
 import type { Lifetime, StoredEntry } from '../../store/cache-store.js'
 import { keptUntil, NO_TAGS } from '../format/envelope.js'
 import { KeySpace, parseKey, spaceAt, unusedKeyBeside } from '../format/keys.js'
 import { decodeMarker, INVALIDATION_TTL } from '../format/marker.js'
-import { Action, markerStep } from '../format/plan.js'
+import { Action, Flag, markerStep } from '../format/plan.js'
 import { makeVersion } from '../format/version.js'
 import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
@@ -32,13 +33,16 @@ const REST = { times: 4, least: 1000 }
 /** Entries that expire by themselves are swept only if they are this share of a sample of the server's keys, or more. */
 const SAMPLE = { count: 2500, minShare: 0.01 }
 
+/** After a `clear`, markers with less than this to live are left to expire, ms: a sweep would gain little. */
+const SHORT_TTL = 3 * INVALIDATION_TTL
+
 export class Sweeper {
   /** How many records the last sweep has looked at. */
   lastCount = 0
   readonly #waiting = new Map<string, KeySpace>()
   /** Namespaces that have lost an entry without a TTL, which may have been their last. */
   readonly #released = new Map<string, KeySpace>()
-  /** Namespaces that were cleared of entries which all have a TTL. */
+  /** Namespaces that were cleared. Those that are not waiting, too, had only entries with a TTL. */
   readonly #cleared = new Map<string, KeySpace>()
   #isRunning = false
 
@@ -54,13 +58,17 @@ export class Sweeper {
     if (!this.#isRunning) void this.#run()
   }
 
-  /** Sweeps a namespace whose invalid entries will expire anyway, on the servers where that frees enough to be worth a walk. */
-  requestIfWorthIt(space: KeySpace): void {
+  /**
+   * Sweeps a namespace that was cleared. If its entries will expire anyway, it does so only on the servers where that frees enough to be
+   * worth a walk.
+   */
+  requestAfterClear(space: KeySpace, mayLeaveImmortals: boolean): void {
     const isFull = this.#cleared.size >= MAX_WAITING
     if (isFull) this.#cleared.clear()
     const swept = isFull ? spaceAt(space.root, '') : space
     this.#cleared.set(swept.path, swept)
-    if (!this.#isRunning) void this.#run()
+    if (mayLeaveImmortals) this.request(space)
+    else if (!this.#isRunning) void this.#run()
   }
 
   /** Takes note that an entry is about to be replaced or deleted. If it had no TTL, its markers may need one now. */
@@ -124,12 +132,13 @@ export class Sweeper {
         for (const space of await this.#unneededAmong(released)) this.#waiting.set(space.path, space)
       const spaces = [...this.#waiting.values()]
       const optional = [...this.#cleared.values()].filter(({ path }) => !this.#waiting.has(path))
+      const cleared = new Set(this.#cleared.keys())
       this.#waiting.clear()
       this.#cleared.clear()
       for (const space of spaces) {
         for (const replica of replicas.sources) {
           // What is left is invisible, and the next sweep finds it.
-          if (replica.isUp) await this.#sweep(replica, space).catch(() => undefined)
+          if (replica.isUp) await this.#sweep(replica, space, cleared.has(space.path)).catch(() => undefined)
         }
       }
       for (const space of optional) {
@@ -152,13 +161,14 @@ export class Sweeper {
     const page = { cursor: '0', pattern: space.patternBelow, count: SAMPLE.count }
     const { next, keys } = await scanPage(this.replicas, replica, page, this.#call())
     const isSmallServer = next === '0'
-    if (isSmallServer || keys.length >= SAMPLE.count * SAMPLE.minShare) await this.#sweep(replica, space)
+    if (isSmallServer || keys.length >= SAMPLE.count * SAMPLE.minShare) await this.#sweep(replica, space, true)
   }
 
-  async #sweep(replica: Replica, space: KeySpace): Promise<void> {
+  async #sweep(replica: Replica, space: KeySpace, isCleared: boolean): Promise<void> {
     const { replicas } = this
     const id = 1 + Math.floor(replicas.deps.random() * 0xffff_ffff)
-    const neededUntil = await this.#markImmortals(replica, space, id)
+    const lastingFrom = isCleared ? replicas.time.now() + SHORT_TTL : Number.POSITIVE_INFINITY
+    const neededUntil = await this.#markLasting(replica, space, id, lastingFrom)
     let count = 0
     for await (const keys of scanServer(replicas, replica, space.patternBelow, this.#call)) {
       await Promise.all(keys.map((key) => this.#sweepRecord(replica, key, neededUntil)))
@@ -176,19 +186,26 @@ export class Sweeper {
       await Promise.all(unneeded.slice(from, from + 256).map(end))
       await pauseAfter(replicas, 256)
     }
-    if (neededUntil.size >= MAX_MARKERS && unneeded.length > 0) this.request(space)
+    if (neededUntil.size < MAX_MARKERS) return
+    // The next walk gets further only if this one has taken markers out of its way.
+    if (isCleared && unneeded.some(([, until]) => until === 0)) this.requestAfterClear(space, true)
+    else if (unneeded.length > 0) this.request(space)
   }
 
-  /** Marks the markers that never expire, and returns them. */
-  async #markImmortals(replica: Replica, space: KeySpace, id: number): Promise<Map<string, number>> {
+  /** Marks the markers that are kept until `time` or longer, and returns them. */
+  async #markLasting(replica: Replica, space: KeySpace, id: number, time: number): Promise<Map<string, number>> {
     const { replicas } = this
     const marked = new Map<string, number>()
     for await (const keys of scanServer(replicas, replica, space.markerPattern, this.#call)) {
       const own = keys.filter((key) => space.ownsMarker(key))
       const values = await readAll(replicas, replica, own, this.#call())
-      const immortals = own.filter((key) => decodeMarker(values.get(key)!)?.keptUntil === Number.POSITIVE_INFINITY)
-      await Promise.all(immortals.map((key) => replica.store(() => sweepStep(Action.beginSweep, space, key, id, 0))))
-      for (const key of immortals) marked.set(key, 0)
+      const lasting = own.filter((key) => (decodeMarker(values.get(key)!)?.keptUntil ?? 0) >= time)
+      const begin = (key: string): Write => ({
+        ...sweepStep(Action.beginSweep, space, key, id, 0),
+        flags: Flag.ANY_TTL,
+      })
+      await Promise.all(lasting.map((key) => replica.store(() => begin(key))))
+      for (const key of lasting) marked.set(key, 0)
       await pauseAfter(replicas, own.length)
       if (replicas.isClosed || marked.size >= MAX_MARKERS) break
     }

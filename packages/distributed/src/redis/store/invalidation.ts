@@ -67,8 +67,7 @@ export async function clear(context: RedisContext, space: KeySpace, storeCall: S
     if (isDeliverableLater(error)) queueClear(context, space, progress)
     throw error
   }
-  if (mayLeaveImmortals) sweeper.request(space)
-  else sweeper.requestIfWorthIt(space)
+  sweeper.requestAfterClear(space, mayLeaveImmortals)
 }
 
 async function invalidateWhenReady(
@@ -115,7 +114,7 @@ function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progre
     const send = async (): Promise<CacheError | undefined> => {
       const error = await replicas.layout.clearOn(replica, space, progress, version())
       if (error !== undefined) return error
-      sweeper.request(space)
+      sweeper.requestAfterClear(space, true)
       const rest = deferred.writeAfterMarker(CLEAR)
       return rest && replica.store(rest)
     }

@@ -185,3 +185,32 @@ describe.runIf(requireRedis())('the markers of entries without a TTL', () => {
     await eventually(async () => expect(await immortalKeys()).toEqual([]))
   }, 120_000)
 })
+
+describe.runIf(requireRedis())('the markers of entries with a long TTL', () => {
+  it.each<[string, () => Promise<readonly { readonly port: number }[]>]>([
+    ['on a server', async () => [(await startBehindProxy()).server]],
+    ['in a Redis Cluster', async () => (await startOneShardCluster()).masters],
+  ])(
+    'go soon after a clear %s, unless a later entry needs them',
+    async (_, start) => {
+      const [server] = await start()
+      const cache = openCache([server!], PATIENT)
+      const [pages, other] = [cache.namespace('pages'), cache.namespace('other')]
+      const entries = Array.from({ length: 20 }, (_, i) => [`k${i}`, i, { ttl: '365d', tags: [`t${i}`] }] as const)
+      await Promise.all([pages.setMany(entries), pages.namespace('inner').setMany(entries), other.set(...entries[0]!)])
+      await pages.clear()
+      await pages.set(...entries[1]!)
+      const lastingKeys = async (pattern: string) => {
+        const keys = await keysOn(server!, pattern)
+        const ttls = await Promise.all(keys.map((key) => command(server!, 'PTTL', key)))
+        return keys.filter((_, i) => Number(ttls[i]) > 600_000).map((key) => key.replace(/^.*tag/, 'tag'))
+      }
+      await eventually(async () => {
+        expect((await lastingKeys('*tag/*')).sort()).toEqual(['tag/other:t0', 'tag/pages:t1'])
+        expect(await lastingKeys('*/inner*')).toEqual([])
+      })
+      expect([await pages.get('k1'), await other.get('k0')]).toEqual([1, 0])
+    },
+    120_000,
+  )
+})
