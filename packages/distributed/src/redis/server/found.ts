@@ -50,6 +50,8 @@ export class Found implements Lookup {
 
   /** True if the read has begun a forced load. `version` is then the start of that load. */
   isForced = false
+  /** Why the servers have refused that start, as when they are full. Without its place in the order, the load must not be stored. */
+  startError: unknown = undefined
 
   /** Up to when the key is known to have had no write, ms since the epoch. See `../store/slow-loads.ts`. */
   checkedAt: number

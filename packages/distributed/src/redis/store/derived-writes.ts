@@ -27,6 +27,7 @@ export async function replace(
   found: Found,
   call: Call,
 ): Promise<boolean> {
+  if (found.startError !== undefined) throw found.startError
   const key = space.keyOf(name)
   // What is made of the old value must not replace later writes, nor outlive the invalidation of that value. Of a stale value only
   // `expire` makes something, and the result is stale, too.

@@ -1,10 +1,11 @@
 /** Stores loaded values, unless their key has changed since the read before the load. */
 
 import type { FillResult, ReadOptions, StoredEntry } from '../../store/cache-store.js'
+import { outcomeOf } from '../../store/outcome.js'
 import { NO_TAGS } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { INVALIDATION_TTL } from '../format/marker.js'
-import { NO_MARKERS } from '../format/plan.js'
+import { Flag, NO_MARKERS } from '../format/plan.js'
 import { newest, successorOf, type Version } from '../format/version.js'
 import { compareCopies } from '../replicas/read.js'
 import { deletionOf, gapOf } from '../replicas/removal.js'
@@ -30,6 +31,7 @@ export async function fill(
   call: Call,
 ): Promise<FillResult> {
   const { replicas, slowLoads } = context
+  if (found.startError !== undefined) throw found.startError
   const now = replicas.time.now()
   // Deletions since the read may be forgotten after that TTL. If the format has changed, they are in keys that the read has not seen.
   if (now - found.at >= INVALIDATION_TTL || replicas.formats.hasChangedSince(found.at)) return 'changed'
@@ -86,9 +88,12 @@ export async function readForForcedLoad(
   let found = await readEntry(context, space, name, options, call)
   // A value that cannot be read stays until there is one to replace it with.
   for (let passed = 0; found.error === undefined && passed < MAX_RENEWALS_PASSED; passed++) {
-    const { kind, version } = await supersede(replicas, space, name, found, nextStep())
-    if (kind === 'stored') found.version = version
-    if (kind !== 'changed') break
+    const result = await supersede(replicas, space, name, found, nextStep()).catch((error: unknown) => {
+      if (outcomeOf(error) !== 'refused') throw error
+      found.startError = error
+    })
+    if (result?.kind === 'stored') found.version = result.version
+    if (result?.kind !== 'changed') break
     const earlier = found
     found = await readEntry(context, space, name, options, nextStep())
     // Another change has done the job.
@@ -110,6 +115,8 @@ function supersede(
   // The record keeps its instant, stamps and lifetime, so its markers go on judging it as before.
   if (entry !== undefined) return rewrite(replicas, space, name, found, { entry, version, markers: NO_MARKERS }, call)
   const key = space.keyOf(name)
-  const make = (): Write => (state === 'deleted' ? deletionOf : gapOf)(replicas, key, version, expected)
+  const tombstoneOf = state === 'deleted' ? deletionOf : gapOf
+  // A full server must not grow with each load.
+  const make = (): Write => ({ ...tombstoneOf(replicas, key, version, expected), flags: Flag.KEEPS_OLDER })
   return writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
 }

@@ -16,6 +16,7 @@
 import type { FillResult } from '../../store/cache-store.js'
 import { NO_TAGS } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
+import { Flag } from '../format/plan.js'
 import {
   compareVersions,
   isWithinForcedLoads,
@@ -103,7 +104,10 @@ function showsOnlyForcedLoads(replicas: ReplicaSet, { space, name, found }: Begu
 /** Tells the loads that began earlier that this one has ended. Returns `false` if one that began later has done so already. */
 async function noteEnd(replicas: ReplicaSet, { space, name, found }: BegunLoad, call: Call): Promise<boolean> {
   const { version } = found
-  const make = (): Write => deletionOf(replicas, space.refreshedOf(name), version, version)
+  const make = (): Write => ({
+    ...deletionOf(replicas, space.refreshedOf(name), version, version),
+    flags: Flag.KEEPS_OLDER,
+  })
   const { kind } = await writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
   return kind === 'stored'
 }
