@@ -15,7 +15,7 @@ export interface Found extends Lookup {
   readonly id: number
   /** Of that row. */
   readonly version: number
-  /** The version that stored the row's value. A `touch` since then has not changed it. */
+  /** The version that stored the row's value, or the start of its forced load. A `touch` since then has not changed it. */
   readonly valueVersion: number
   /** No change up to this number is newer than the read. */
   readonly position: number
@@ -23,6 +23,8 @@ export interface Found extends Lookup {
   readonly readAt: number
   /** The tags that the reader has named, as it gave them. */
   callerTags?: readonly string[] | undefined
+  /** True if the read has begun a forced load. `position` is then the number of that start. */
+  isForced?: boolean | undefined
 }
 
 /** An entry that is ready to be stored. */
@@ -39,7 +41,7 @@ export interface NewRow {
 
 /** What the row of a loaded or touched value records for the loads of its key, because neither counts as a write. */
 export interface Origin {
-  /** When the load began; `null` for a touch. */
+  /** When the load began; -1 for a forced load, whose `lastWrite` is its start; `null` for a touch. */
   readonly beganAt: number | null
   readonly lastWrite: number
 }
@@ -58,7 +60,7 @@ type Columns = [
   position: number,
 ]
 
-const VALUE_VERSION = 'iif(load_began_at IS NULL, coalesce(last_write, version), version)'
+const VALUE_VERSION = 'iif(load_began_at >= 0, version, coalesce(last_write, version))'
 const SELECT_WHOLE = selectsOf('record')
 const SELECT_HEAD = selectsOf('coalesce((SELECT head FROM heads WHERE entry = id AND of_version = version), record)')
 /** A deletion that finds no tags costs more than asking here. */

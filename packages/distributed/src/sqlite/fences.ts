@@ -1,12 +1,39 @@
 /** Whether a key has changed since it was read, by any process. The functions that decide on a write run in its transaction. */
-import type { FillResult } from '../store/cache-store.js'
+import type { FillResult, StoredEntry } from '../store/cache-store.js'
 import { isChangedSince, isPrefixDeletedSince } from './change-log.js'
 import type { Database } from './database.js'
-import { type FindOptions, type Found, findEntry, HEAD_ONLY, type NewRow, storeRow } from './entry-rows.js'
+import {
+  deleteKey,
+  type FindOptions,
+  type Found,
+  findEntry,
+  HEAD_ONLY,
+  type NewRow,
+  newRow,
+  type Origin,
+  storeRow,
+} from './entry-rows.js'
+import type { Names } from './names.js'
+
+/** An entry that has expired long ago, so every read finds its key absent. */
+const NO_VALUE: StoredEntry = {
+  codec: 0,
+  compressed: false,
+  payload: new Uint8Array(),
+  expiresAt: 1,
+  staleFor: 0,
+  sliding: undefined,
+  seal: undefined,
+  tags: [],
+  fingerprint: undefined,
+  loadedTtl: undefined,
+}
 
 /**
  * Stores the value of a load that began with `found`, unless the key has changed since. The fill of another load is no change: of two
  * loads that overlap, the one that began later stays, because it has the newer view of the source.
+ *
+ * The value of a forced load counts as a write at the start of that load. So it refuses the loads that began earlier, and no others.
  *
  * @param tags - those of the new entry and of the one that was found
  */
@@ -17,19 +44,33 @@ export function fillRow(
   found: Found,
   now: number,
 ): FillResult {
-  const query = database.sql('SELECT version, coalesce(last_write, version), load_began_at FROM entries WHERE key = ?')
-  const [version, lastWrite, otherBeganAt] = query.get<[number, number, number | null]>(row.key) ?? [0, 0, null]
-  const change = changeSince(database, row.key, tags, found, lastWrite)
+  const { lastWrite, isOvertaken } = rowSince(database, row.key, found)
+  const change = changeSince(database, row.key, tags, found, lastWrite, found.isForced)
   if (change !== undefined) return change
-  const isOvertaken = version > found.position && otherBeganAt !== null && otherBeganAt >= found.readAt
-  if (!isOvertaken) storeRow(database, row, now, { lastWrite, beganAt: found.readAt })
+  const origin = found.isForced ? originOfForced(found) : { lastWrite, beganAt: found.readAt }
+  if (!isOvertaken) storeRow(database, row, now, origin)
   return 'stored'
+}
+
+/**
+ * Removes what is older than a forced load that has no value to store, which includes the values of the loads that began before it.
+ * Returns `false` if the key holds something newer.
+ */
+export function removeForForcedLoad(database: Database, names: Names, key: string, found: Found, now: number): boolean {
+  const { lastWrite, isOvertaken } = rowSince(database, key, found)
+  if (isOvertaken || changeSince(database, key, [], found, lastWrite, true) === 'changed') return false
+  // A deletion would refuse the forced loads that have begun since.
+  if (isChangedSince(database, 'load', key, found.position)) {
+    storeRow(database, newRow(names, key, NO_VALUE), now, originOfForced(found))
+  } else deleteKey(database, key, now)
+  return true
 }
 
 /**
  * What has happened to a key or one of the tags since `found` was read; `undefined` if nothing.
  *
  * @param lastWrite - the number of the key's latest write, as far as its row tells; 0 without one
+ * @param ignoresStarts - whether it does not matter that a forced load has begun
  */
 export function changeSince(
   database: Database,
@@ -37,12 +78,13 @@ export function changeSince(
   tags: readonly string[],
   found: Found,
   lastWrite: number,
+  ignoresStarts = false,
 ): Exclude<FillResult, 'stored'> | undefined {
   const { position } = found
   if (found.database !== database) return 'changed'
   if (database.state.sequence === position) return undefined
   if (lastWrite > position || isRemovedSince(database, key, position)) return 'changed'
-  if (isChangedSince(database, 'load', key, position)) return 'changed'
+  if (!ignoresStarts && isChangedSince(database, 'load', key, position)) return 'changed'
   const isInvalidated =
     tags.some((tag) => isChangedSince(database, 'tag', tag, position)) || isPrefixDeletedSince(database, key, position)
   return isInvalidated ? 'invalidated' : undefined
@@ -68,4 +110,15 @@ export function findUnchanged(
 /** Whether the key was deleted after `position`, or written and removed again. If that is no longer known, it may have been. */
 function isRemovedSince(database: Database, key: string, position: number): boolean {
   return database.state.horizon > position || isChangedSince(database, 'key', key, position)
+}
+
+/** Returns the number of the key's latest write, and whether its row holds the value of a load that began after `found` was read. */
+function rowSince(database: Database, key: string, found: Found): { lastWrite: number; isOvertaken: boolean } {
+  const query = database.sql('SELECT version, coalesce(last_write, version), load_began_at FROM entries WHERE key = ?')
+  const [version, lastWrite, beganAt] = query.get<[number, number, number | null]>(key) ?? [0, 0, null]
+  return { lastWrite, isOvertaken: version > found.position && beganAt !== null && beganAt >= found.readAt }
+}
+
+function originOfForced({ position }: Found): Origin {
+  return { lastWrite: position, beganAt: -1 }
 }

@@ -34,7 +34,7 @@ import {
   storeRow,
 } from './entry-rows.js'
 import { needsNewFile } from './errors.js'
-import { changeSince, fillRow, findUnchanged } from './fences.js'
+import { changeSince, fillRow, findUnchanged, removeForForcedLoad } from './fences.js'
 import type { Housekeeping } from './housekeeping.js'
 import { type InvalidationKind, invalidate, MAX_NAMES, resume, type Step } from './invalidation.js'
 import type { JobQueue } from './job-queue.js'
@@ -92,7 +92,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     if (!isForced) return queue.read(job)
     const beginLoad = (database: Database, at: number): Found => {
       logChange(database, 'load', key, at)
-      return run(database)
+      return { ...run(database), isForced: true }
     }
     // Without the lock the earlier loads are not refused, but the fill of this one still replaces their values.
     return this.#change(call, beginLoad).catch(() => queue.read(job))
@@ -143,6 +143,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     const key = this.names.stored(name)
     const row = entry && this.#rowOf(name, entry)
     return this.#change(call, (database, now) => {
+      if (row === undefined && found.isForced) return removeForForcedLoad(database, this.names, key, found, now)
       if (findUnchanged(database, key, found, now) === undefined) return false
       if (row === undefined) deleteKey(database, key, now)
       else storeRow(database, row, now)
