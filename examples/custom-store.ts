@@ -9,7 +9,8 @@ import { storeContract } from '@mtaio/distributed/testing'
 
 class Data {
   readonly rows = new Map<string, { entry: StoredEntry; version: number; expiredAt?: number }>()
-  readonly changes: { kind: 'key' | 'fill' | 'touch' | 'tag' | 'prefix'; name: string }[] = []
+  /** A `'start'` is that of a forced load. A `'fill'` has the position at which its load began. */
+  readonly changes: { kind: 'key' | 'start' | 'fill' | 'touch' | 'tag' | 'prefix'; name: string; began?: number }[] = []
   readonly leases = new Map<string, { until: number }>()
 }
 
@@ -19,6 +20,7 @@ interface Found extends Lookup {
   position: number
   /** Those of the entry, and those that the reader has named. */
   tags: readonly string[]
+  isForced?: boolean | undefined
 }
 
 function mapStore(data: Data, time: Clock = Date): CacheStore<Found> {
@@ -44,8 +46,8 @@ function mapStore(data: Data, time: Clock = Date): CacheStore<Found> {
       return { ...lookup, version: row?.version, position: changes.length, tags: [...tags, ...(row?.entry.tags ?? [])] }
     }
 
-    function put(key: string, entry: StoredEntry | undefined, kind: 'key' | 'fill' | 'touch' = 'key'): true {
-      const version = changes.push({ kind, name: own + key })
+    function put(key: string, entry: StoredEntry | undefined, kind: 'key' | 'fill' | 'touch' = 'key', began = 0): true {
+      const version = changes.push({ kind, name: own + key, began })
       if (entry === undefined) rows.delete(own + key)
       else rows.set(own + key, { entry, version })
       return true
@@ -59,6 +61,18 @@ function mapStore(data: Data, time: Clock = Date): CacheStore<Found> {
       })
     }
 
+    /** The change that keeps the result of a load out. Of all loads, only a later one that has ended does that to a forced load. */
+    function obstacleTo(key: string, found: Found, tags: readonly string[]) {
+      return changesSince(key, found, tags).find(({ kind, began = 0 }) => {
+        if (kind === 'fill') return found.isForced && began >= found.position
+        return kind !== 'start' || !found.isForced
+      })
+    }
+
+    function hasSameValue(key: string, found: Found): boolean {
+      return isLive(find(key)) === isLive(found) && changesSince(key, found, []).every(({ kind }) => kind === 'start')
+    }
+
     function isAsFound(key: string, found: Found): boolean {
       const current = find(key)
       return current.version === found.version && isLive(current) === isLive(found)
@@ -66,8 +80,8 @@ function mapStore(data: Data, time: Clock = Date): CacheStore<Found> {
 
     return {
       async read(key, { tags, isForced }) {
-        if (isForced) changes.push({ kind: 'key', name: own + key })
-        return find(key, tags)
+        if (isForced) changes.push({ kind: 'start', name: own + key })
+        return { ...find(key, tags), isForced }
       },
       write: async (key, entry) => void put(key, entry),
       async remove(key) {
@@ -76,17 +90,23 @@ function mapStore(data: Data, time: Clock = Date): CacheStore<Found> {
         return wasLive
       },
       async fill(key, entry, found) {
-        const change = changesSince(key, found, entry.tags).find(({ kind }) => kind !== 'fill')
-        if (change !== undefined) return change.kind === 'key' ? 'changed' : 'invalidated'
-        put(key, entry, 'fill')
+        const change = obstacleTo(key, found, entry.tags)
+        if (change !== undefined) return change.kind === 'tag' || change.kind === 'prefix' ? 'invalidated' : 'changed'
+        put(key, entry, 'fill', found.position)
         return 'stored'
       },
       hasChanged: (key, earlier, later) => changesSince(key, earlier, later.tags, later.position).length > 0,
-      replace: async (key, entry, found) => isAsFound(key, found) && put(key, entry),
+      async replace(key, entry, found) {
+        // A forced load without a value also removes what the loads before it have stored.
+        const isOutdated =
+          found.isForced &&
+          !changesSince(key, found, []).some(({ kind, began = 0 }) => kind === 'key' || began >= found.position)
+        return (isOutdated || isAsFound(key, found)) && put(key, entry)
+      },
       touch: async (key, lifetime, found) =>
         isAsFound(key, found) && put(key, { ...found.entry!, ...lifetime }, 'touch'),
       async commit(reads, writes) {
-        const changed = [...reads].filter(([key, found]) => !isAsFound(key, found))
+        const changed = [...reads].filter(([key, found]) => !hasSameValue(key, found))
         if (changed.length > 0) return changed.map(([key]) => key)
         for (const [key, entry] of writes) put(key, entry)
         return undefined

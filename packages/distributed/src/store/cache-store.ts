@@ -86,8 +86,8 @@ export interface ReadOptions {
    * The read begins a forced load, which wins over the loads that began before it. From now on the store refuses the fills of earlier
    * reads of the key that were not forced. The entry stays as it is.
    *
-   * An earlier forced load should still be stored until a later load is, and the later one then replaces its value. A store may refuse
-   * it instead, but then stores nothing for as long as forced loads of the key overlap.
+   * An earlier forced load should still be stored until a later load is, and the later one then replaces its value: by `fill`, or by
+   * `replace` with `undefined`. A store may refuse it instead, but then stores nothing for as long as forced loads of the key overlap.
    */
   readonly isForced?: boolean | undefined
 }
@@ -150,7 +150,10 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
   remove(key: string, call: StoreCall, options?: RemoveOptions): Promise<boolean>
   /** Stores an entry, or deletes the key for `undefined`, if it is still as it was found. Of concurrent calls one returns `true`. */
   replace(key: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean>
-  /** Gives the live entry that was found another lifetime; returns `false` if the key has changed since. */
+  /**
+   * Gives the live entry that was found another lifetime; returns `false` if the key has changed since. If another `touch` has come
+   * in between, a store may let that one stand and return `true`.
+   */
   touch(key: string, lifetime: Lifetime, found: Found, call: StoreCall): Promise<boolean>
   /**
    * Adds to a number in one step. Without this method, and where it returns `undefined` as the entry is no plain number, the front
@@ -160,7 +163,8 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
    */
   increment?(key: string, by: number, expiresAt: number, call: StoreCall): Promise<Counter | undefined>
   /**
-   * Applies all writes at once, `undefined` for a deletion, if every key that was read is still as it was found.
+   * Applies all writes at once, `undefined` for a deletion, if every key that was read is still as it was found. A `touch` or the start
+   * of a forced load since then should not count as a change.
    *
    * @param touched - the written keys that only get a new lifetime. As with `touch`, these writes should refuse no fill
    * @returns `undefined` if it did; else the keys that have changed, as far as they are known
