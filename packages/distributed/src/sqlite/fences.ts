@@ -90,7 +90,7 @@ export function changeSince(
   return isInvalidated ? 'invalidated' : undefined
 }
 
-/** What the key holds, if that is what was found: the same entry, no staler than it was, or still nothing. */
+/** What the key holds, if that is what was found: the same value with any lifetime, no staler than it was, or still nothing. */
 export function findUnchanged(
   database: Database,
   key: string,
@@ -103,7 +103,7 @@ export function findUnchanged(
   if (found.entry === undefined) {
     return current.version > found.position || isRemovedSince(database, key, found.position) ? undefined : current
   }
-  const isSame = current.version === found.version && current.entry !== undefined
+  const isSame = current.valueVersion === found.valueVersion && current.entry !== undefined
   return isSame && (current.staleSince === undefined) === (found.staleSince === undefined) ? current : undefined
 }
 

@@ -144,7 +144,10 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     const row = entry && this.#rowOf(name, entry)
     return this.#change(call, (database, now) => {
       if (row === undefined && found.isForced) return removeForForcedLoad(database, this.names, key, found, now)
-      if (findUnchanged(database, key, found, now) === undefined) return false
+      const current = findUnchanged(database, key, found, now)
+      // A new entry would carry the old lifetime, but a deletion loses nothing by passing a renewal.
+      const isRenewed = found.entry !== undefined && current?.version !== found.version
+      if (current === undefined || (isRenewed && row !== undefined)) return false
       if (row === undefined) deleteKey(database, key, now)
       else storeRow(database, row, now)
       return true
@@ -157,6 +160,8 @@ export class SqliteNamespace implements StoreNamespace<Found> {
       const current = findUnchanged(database, key, found, now, { isHeadEnough: false })
       const entry = current && liveEntryIn(current)
       if (current === undefined || entry === undefined) return false
+      // A sliding renewal must not undo the lifetime that another client has given since.
+      if (current.version !== found.version && lifetime.sliding !== undefined) return true
       storeRow(database, newRow(this.names, key, { ...entry, ...lifetime }), now, renewalOf(current))
       return true
     })

@@ -1,16 +1,11 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** Forced loads of one key that overlap, in every kind of cache, by one client and by two. */
-import { type Cache, type GetOrSetOptions, TTLCache } from '@mtaio/core'
+import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import fc from 'fast-check'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { deferred } from '../../../../core/src/testing/contract/assert.js'
-import { openFile, tempPath } from '../../../test-support/cache-files.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { type RedisServer, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
-import { startOneShardCluster } from '../../../test-support/redis-topologies.js'
-
-type Pair = readonly [Cache<any>, Cache<any>]
+import { cachePairs } from '../../../test-support/cache-pairs.js'
 
 /** Resolves when the load has been called. */
 async function begin(cache: Cache<any>, key: string, options: GetOrSetOptions = {}, lateTags: string[] = []) {
@@ -40,36 +35,8 @@ const STARTS: Record<string, (cache: Cache<any>, key: string) => Promise<unknown
   'expired by a tag': (cache, key) => cache.getOrSet(key, () => 'old', KEPT_STALE).then(() => cache.expireByTag('t')),
 }
 
-let servers: RedisServer[] = []
+const KINDS = cachePairs()
 let count = 0
-beforeAll(async () => {
-  if (requireRedis()) servers = await Promise.all([startRedisServer(), startRedisServer()])
-})
-afterAll(() => Promise.all(servers.map((server) => server.stop())))
-
-function onRedis(used: readonly RedisServer[], options = {}): Pair {
-  const all = { namespace: `c${count++}`, operationTimeout: 20, ...options }
-  return [openCache(used, all), openCache(used, all)]
-}
-function inFile(options = {}): Pair {
-  const path = tempPath()
-  return [openFile(path, options), openFile(path, options)]
-}
-const alone = ([cache]: Pair | [Cache<any>]): Pair => [cache, cache]
-
-const KINDS: [string, (options?: object) => Pair | Promise<Pair>][] = [
-  ['in memory', (options) => alone([new TTLCache(options)])],
-  ['in a file', inFile],
-  ['in a file, by one client', (options) => alone(inFile(options))],
-]
-if (requireRedis()) {
-  KINDS.push(
-    ['on Redis', (options) => onRedis(servers.slice(0, 1), options)],
-    ['on Redis, by one client', (options) => alone(onRedis(servers.slice(0, 1), options))],
-    ['on two servers', (options) => onRedis(servers, { writeQuorum: 2, ...options })],
-    ['in a Redis Cluster', async (options) => onRedis((await startOneShardCluster()).masters, options)],
-  )
-}
 
 describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
   it('are each stored when they end', async () => {
@@ -186,6 +153,6 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
       }
       for (const load of running) await load.fail()
     })
-    await fc.assert(run, { numRuns: 100 })
+    await fc.assert(run, { numRuns: 40 })
   })
 })

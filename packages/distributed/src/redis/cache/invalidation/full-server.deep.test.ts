@@ -118,3 +118,22 @@ describe.runIf(requireRedis())('on a full server that does not evict', () => {
     expect([...(await a!.getMany(keys)).values(), await a!.namespace('n').get('k')].filter(Boolean)).toEqual([])
   })
 })
+
+it.runIf(requireRedis())('forced loads add no key to a full server, and remove what they cannot replace', async () => {
+  const server = await startLimited('noeviction', '8mb')
+  const cache = openCache([server], { operationTimeout: 60 })
+  cache.on('error', () => undefined)
+  await cache.set('old', 1, 600)
+  const before = await command(server, 'DBSIZE')
+  await command(server, 'CONFIG', 'SET', 'maxmemory', '1')
+  const force = { force: true, allowUndefined: true } as const
+  expect(await cache.getOrSet('absent', () => VALUE, force)).toBe(VALUE)
+  expect(await cache.getOrSet('gone', () => undefined, force)).toBeUndefined()
+  const loaded = await cache.getOrSetMany(
+    [...numbered('k', 20), 'old'],
+    (keys) => keys.map((key) => [key, VALUE] as const),
+    force,
+  )
+  expect([loaded.size, await cache.get('old')]).toEqual([21, undefined])
+  expect(await command(server, 'DBSIZE')).toBeLessThanOrEqual(Number(before))
+})

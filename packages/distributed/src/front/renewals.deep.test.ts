@@ -1,0 +1,111 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** A new lifetime and the start of a forced load leave the value as it is, so they are no conflict. */
+import type { Cache } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
+import { describe, expect, it } from 'vitest'
+import { deferred } from '../../../core/src/testing/contract/assert.js'
+import { storeOf } from '../../test-support/cache-files.js'
+import { cachePairs } from '../../test-support/cache-pairs.js'
+import { StoreClient } from '../testing/store-client.js'
+
+const KINDS = cachePairs()
+const SLIDING = { sliding: 10, ttl: 3600, tags: ['t'] }
+
+/** Resolves when the load has been called, with what ends it. */
+async function beginForcedLoad(cache: Cache<any>, key: string) {
+  const source = deferred()
+  const call = cache.getOrSet(key, source.load, { force: true })
+  await source.started
+  return (value: unknown) => {
+    source.resolve(value)
+    return call
+  }
+}
+
+describe.each(KINDS)('a transaction %s', (_, open) => {
+  /** Adds 1 to what `from` holds and writes that to `to`. Does not try again after a conflict. */
+  async function addAround(cache: Cache<any>, from: string, to: string, meanwhile: () => Promise<unknown>) {
+    let runs = 0
+    await cache.transaction(async (txn) => {
+      if (++runs > 1) throw new Error('it has met a conflict')
+      const value = await txn.get(from, 0)
+      await meanwhile()
+      await txn.set(to, value + 1)
+    })
+  }
+
+  it('commits although its key gets new lifetimes, or forced loads of it begin', async () => {
+    const clock = new ManualClock()
+    const [a, b] = await open({ clock })
+    for (const to of ['{k}', '{k}other']) {
+      const starts = [
+        () => a.set('{k}', 1, SLIDING),
+        () => a.delete('{k}').then(() => a.getOrSet('{k}', () => 1, SLIDING)),
+        () => a.getOrSet('{k}', () => 1, { ...SLIDING, force: true }),
+      ]
+      for (const start of starts) {
+        await start()
+        await addAround(a, '{k}', to, async () => {
+          await clock.advance(3000)
+          expect([await b.get('{k}'), await b.ttl('{k}')]).toEqual([1, expect.closeTo(10, 0)])
+          await b.touch('{k}', 100)
+        })
+        expect(await b.get(to), `${start}`).toBe(2)
+      }
+
+      for (const [key, before] of [
+        ['{k}', 1],
+        [`{k}absent for ${to}`, 0],
+      ] as const) {
+        if (before > 0) await a.set(key, before)
+        const written = to === '{k}' ? key : to
+        const ends: ((value: unknown) => Promise<unknown>)[] = []
+        await addAround(a, key, written, async () =>
+          ends.push(await beginForcedLoad(b, key), await beginForcedLoad(a, key)),
+        )
+        for (const end of ends) await end('loaded')
+        expect(await b.get(written)).toBe(before + 1)
+      }
+    }
+  })
+
+  it('still meets a conflict if the value changes beside a renewal or a forced load', async () => {
+    const [a, b] = await open()
+    const ends: ((value: unknown) => Promise<unknown>)[] = []
+    const changes = [
+      () => b.increment('k'),
+      () => b.set('k', 7),
+      () => b.expire('k'),
+      () => b.clear(),
+      async () => {
+        const end = await beginForcedLoad(b, 'k')
+        ends.push(await beginForcedLoad(b, 'k'))
+        await end(7)
+      },
+    ]
+    for (const change of changes) {
+      await a.set('k', 1)
+      const meanwhile = async () => [await b.touch('k', 100), await change(), await b.touch('k', 100)]
+      await expect(addAround(a, 'k', 'k', meanwhile), `${change}`).rejects.toThrow(/conflict|changed/)
+    }
+    for (const end of ends) await end(8)
+  })
+})
+
+it.each(KINDS.slice(1))(
+  'touches that follow the same read %s all succeed, unless the value has changed',
+  async (_, open) => {
+    const [a, b] = (await open()).map((cache) => new StoreClient(storeOf(cache))) as [StoreClient, StoreClient]
+    await Promise.all([a.store.start(a.call), b.store.start(b.call)])
+    const lifetime = { expiresAt: a.after(900_000), staleFor: 0, sliding: undefined, seal: undefined }
+    await a.write('k', 'value')
+    const [first, second] = [await a.read('k', 'change'), await b.read('k', 'change')]
+    expect(await a.space.touch('k', lifetime, first, a.call)).toBe(true)
+    expect(await b.space.touch('k', lifetime, second, b.call)).toBe(true)
+    const sliding = { ...lifetime, expiresAt: a.after(5000), sliding: { window: 5000, limit: a.after(60_000) } }
+    await b.space.touch('k', sliding, second, b.call)
+    expect((await a.read('k')).entry?.expiresAt).toBe(lifetime.expiresAt)
+    await a.write('k', 'value')
+    expect(await b.space.touch('k', lifetime, second, b.call)).toBe(false)
+  },
+)
