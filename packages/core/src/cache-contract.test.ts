@@ -1,5 +1,6 @@
 /** The caches of this package keep the contract, through their synchronous API, too. */
 import { describe, it } from 'vitest'
+import { shortForm } from '../test-support/short-form.js'
 import { throughSync } from '../test-support/through-sync.js'
 import type { RemovalCause } from './cache.js'
 import { TTLCache, TTLFIFOCache, TTLLFUCache, TTLLRUCache } from './local/ttl-cache.js'
@@ -35,7 +36,7 @@ class Observed extends TTLCache {
 const WAITS =
   /^(loading|loading many|fenced loads|loads and tags|aborted loads|stale values): |\b(load(s|er)?|items|stale|refresh(Ahead)?)\b/
 
-for (const Type of [TTLCache, TTLLRUCache, TTLLFUCache, TTLFIFOCache, Hooked, Observed]) {
+for (const Type of [TTLCache, Hooked, Observed]) {
   describe(`${Type.name} keeps the contract`, () => {
     const create = (options: TTLCacheOptions) => {
       const clock = new ManualClock()
@@ -53,6 +54,15 @@ for (const Type of [TTLCache, TTLLRUCache, TTLLFUCache, TTLFIFOCache, Hooked, Ob
     }
   })
 }
+
+// These add only a constructor to `TTLCache`, and their policies have a contract of their own.
+describe.each([TTLLRUCache, TTLLFUCache, TTLFIFOCache])('$name keeps the contract', (Type) => {
+  const create = (options: TTLCacheOptions) => {
+    const clock = new ManualClock()
+    return { cache: new Type({ ...options, clock }), advance: (ms: number) => clock.advance(ms) }
+  }
+  for (const { name, run } of shortForm(cacheContract({ create }))) it(name, run)
+})
 
 describe('cache.sync keeps the synchronous contract', () => {
   const create = (options: TTLCacheOptions) => {

@@ -1,5 +1,5 @@
 /** The contract of every cache, for two clients of a `DistributedCache`. */
-import { cacheContract } from '@mtaio/core/testing'
+import { type ContractCase, cacheContract } from '@mtaio/core/testing'
 import { it } from 'vitest'
 import { DistributedCache, type DistributedCacheOptions } from '../src/index.js'
 
@@ -14,9 +14,8 @@ export async function settle(...caches: readonly DistributedCache[]): Promise<vo
 }
 
 /**
- * Declares one test for each case. The servers are shared: each pair of clients has a namespace and a clock of its own.
+ * Declares one test for each case.
  *
- * @param prepare - is called with the name of the cache before its clients start
  * @param except - the names of cases that do not apply
  */
 export function testContract(
@@ -24,7 +23,19 @@ export function testContract(
   prepare?: (namespace: string) => unknown,
   except: readonly string[] = [],
 ): void {
-  const contract = cacheContract({
+  for (const { name, run } of contractCases(options, prepare)) if (!except.includes(name)) it(name, run)
+}
+
+/**
+ * The servers are shared: each pair of clients has a namespace and a clock of its own.
+ *
+ * @param prepare - is called with the name of the cache before its clients start
+ */
+export function contractCases(
+  options: () => DistributedCacheOptions,
+  prepare?: (namespace: string) => unknown,
+): ContractCase[] {
+  return cacheContract({
     supports: { exactItems: false, exactTime: false },
     create: async (given = {}) => {
       let ahead = 0
@@ -44,5 +55,4 @@ export function testContract(
       }
     },
   })
-  for (const { name, run } of contract) if (!except.includes(name)) it(name, run)
 }

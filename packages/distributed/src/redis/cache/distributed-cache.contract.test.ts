@@ -1,16 +1,39 @@
-/** The contract with two clients, on the most common servers. `engines.contract.deep.test.ts` has the others. */
-import { afterAll, beforeAll, describe } from 'vitest'
-import { testContract } from '../../../test-support/contract.js'
-import { type RedisServer, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+/**
+ * The contract with two clients: all of it on an embedded server, which needs only Node, and its short form on each kind of
+ * real server. `engines.contract.deep.test.ts` runs all of it on those.
+ */
+import { afterAll, beforeAll, describe, it } from 'vitest'
+import { shortForm } from '../../../../core/test-support/short-form.js'
+import { contractCases, testContract } from '../../../test-support/contract.js'
+import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+import { startRedisCluster, startSentinels } from '../../../test-support/redis-topologies.js'
 import { CacheNode } from '../../embedded/index.js'
 
-describe.runIf(requireRedis())('DistributedCache over Redis keeps the contract on one server', () => {
-  let server: RedisServer
+interface Servers {
+  readonly url: string
+  stop(): Promise<unknown>
+}
+
+async function startOneServer(): Promise<Servers> {
+  const { port, stop } = await startRedisServer()
+  return { url: `redis://127.0.0.1:${port}`, stop }
+}
+
+describe.runIf(requireRedis())('DistributedCache over Redis keeps the contract', () => {
+  const kinds = ['one server', 'a Redis Cluster', 'Sentinels']
+  let servers: Servers[] = []
+  // A Cluster and Sentinels each take seconds to find their members.
   beforeAll(async () => {
-    server = await startRedisServer()
+    servers = await Promise.all([startOneServer(), startRedisCluster({ replicas: false }), startSentinels()])
   })
-  afterAll(() => server.stop())
-  testContract(() => ({ nodes: [`127.0.0.1:${server.port}`] }))
+  afterAll(() => Promise.all(servers.map((each) => each.stop())))
+
+  describe.each(kinds)('on %s', (kind) => {
+    const cases = contractCases(() => ({ nodes: servers[kinds.indexOf(kind)].url }))
+    // Redirections and scripts that are sent again can disturb the order, so none of its cases is left out.
+    const order = cases.filter(({ name }) => name.startsWith('the order of calls:'))
+    for (const { name, run } of new Set([...shortForm(cases), ...order])) it(name, run)
+  })
 })
 
 describe('DistributedCache over a CacheNode keeps the contract, with a near cache', () => {

@@ -31,6 +31,10 @@ async function byUrl(starting: Promise<{ url: string; stop(): unknown }>, nearCa
 }
 
 const engines: Record<string, () => Promise<Engine>> = {
+  'one server': async () => {
+    const server = await startRedisServer()
+    return { options: { nodes: [`${HOST}:${server.port}`] }, close: () => server.stop() }
+  },
   'a managed server, which forbids what it does not need, with a near cache': async () => {
     const args = [...IN_MEMORY, ...FORBIDDEN.flatMap((name) => ['--rename-command', name, ''])]
     const server = await startRedisServer({ args })

@@ -1,0 +1,17 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** The short form of the contract on a file. `contract.deep.test.ts` runs all of it. */
+import { describe, it } from 'vitest'
+import { shortForm } from '../../../core/test-support/short-form.js'
+import { storeOf, tempPath } from '../../test-support/cache-files.js'
+import { storeContract } from '../testing/index.js'
+import { SqliteCache } from './index.js'
+
+describe('the SQLite store keeps the contract', () => {
+  const cases = storeContract({
+    create(clock) {
+      const options = { path: tempPath(), clock }
+      return { store: storeOf(new SqliteCache(options)), second: storeOf(new SqliteCache(options)) }
+    },
+  })
+  for (const { name, run } of shortForm(cases)) it(name, run)
+})
