@@ -4,6 +4,7 @@ packages:
   - simulation
   - examples
   - docs
+  - scripts/typescript-7
 # An installation from a git URL runs the user's pnpm here. It must not fetch the version that package.json pins, which fails
 # behind a mirror without signatures. The first setting is that of pnpm 10, the second that of later versions.
 managePackageManagerVersions: false

@@ -51,8 +51,8 @@ export default async function config(): Promise<ViteUserConfig> {
   const generated = '**/{node_modules,dist}/**'
   return {
     test: {
-      // Many tests wait for servers and sockets: one worker a core keeps the cores busy.
-      maxWorkers: availableParallelism(),
+      // Many tests wait for servers and sockets: one more worker than cores keeps the cores busy.
+      maxWorkers: availableParallelism() + 1,
       projects: [
         {
           resolve,

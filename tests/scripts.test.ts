@@ -1,6 +1,6 @@
-/** The count at the end of `npm test`: a failed run never counts as a good one. */
+/** What `npm test` prints at its end. A failed run never counts as a good one. */
 import { describe, expect, it } from 'vitest'
-import { countTests } from '../scripts/lib/tests.mjs'
+import { countTests, slowestFiles } from '../scripts/lib/tests.mjs'
 
 /** A test file as vitest reports it. */
 const file = (isOk: boolean, ...states: string[]) => ({
@@ -26,4 +26,13 @@ describe('the count of tests', () => {
     expect(countTests([], [])).toEqual({ passed: 0, failed: 1, skipped: 0 })
     expect(countTests([file(true, 'skipped')], [])).toEqual({ passed: 0, failed: 1, skipped: 1 })
   })
+})
+
+it('lists the slowest files first, and counts the time for their imports', () => {
+  const timed = (moduleId: string, duration: number, collectDuration: number) => ({
+    moduleId,
+    diagnostic: () => ({ duration, collectDuration }),
+  })
+  const files = [timed('quick.ts', 100, 0), timed('waits.ts', 2000, 0), timed('imports.ts', 500, 2000)]
+  expect(slowestFiles(files, 2)).toEqual(['    2.5 s  imports.ts', '    2.0 s  waits.ts'])
 })

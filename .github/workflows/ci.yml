@@ -14,7 +14,7 @@ concurrency:
 
 jobs:
   quick:
-    name: Build, types, lint and quick tests (Node ${{ matrix.node }})
+    name: Types, lint and quick tests (Node ${{ matrix.node }})
     runs-on: ubuntu-latest
     timeout-minutes: 20
     strategy:
@@ -27,14 +27,17 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       # GitHub sets CI, which makes a test fail if its server is missing.
-      - run: .ci/install redis-server nutcracker
-      - run: npm run build
+      - run: .ci/install redis-server nutcracker postgresql
       - run: npm test
 
   deep:
-    name: Every test, with real servers and a browser
+    name: Everything, with real servers and a browser (${{ matrix.part }})
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [checks, 1/4, 2/4, 3/4, 4/4]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -43,4 +46,4 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      - run: .ci/run
+      - run: .ci/run --part ${{ matrix.part }}

@@ -1,17 +1,32 @@
 /** Runs the tests in this process and counts them. */
-import { availableParallelism } from 'node:os'
+import { relative } from 'node:path'
+
+const SLOWEST_SHOWN = { quick: 5, deep: 20 }
 
 /**
  * @param {readonly string[]} filters parts of the paths of test files; none runs all
- * @param {{ isDeep: boolean }} options whether `*.deep.test.ts` files run, too
+ * @param {{ isDeep: boolean, shard?: string }} options whether `*.deep.test.ts` files run, too, and which share of the files
  */
-export async function runTests(filters, { isDeep }) {
+export async function runTests(filters, { isDeep, shard }) {
   const { startVitest } = await import('vitest/node')
-  // Quick tests spend a third of their time waiting for servers, so one more worker than cores keeps the cores busy.
-  const quick = { project: ['isolated', 'shared'], maxWorkers: availableParallelism() + 1 }
-  const vitest = await startVitest('test', filters, { watch: false, ...(isDeep ? {} : quick) })
+  const projects = isDeep ? {} : { project: ['isolated', 'shared'] }
+  const vitest = await startVitest('test', filters, { watch: false, shard, ...projects })
   await vitest.close()
-  return countTests(vitest.state.getTestModules(), vitest.state.getUnhandledErrors())
+  const modules = vitest.state.getTestModules()
+  console.log(`the slowest files:\n${slowestFiles(modules, SLOWEST_SHOWN[isDeep ? 'deep' : 'quick']).join('\n')}`)
+  return countTests(modules, vitest.state.getUnhandledErrors())
+}
+
+/** Returns a line for each of the files that took longest, with the time for their imports. */
+export function slowestFiles(modules, count) {
+  return modules
+    .map((module) => {
+      const { duration, collectDuration } = module.diagnostic()
+      return { path: relative('', module.moduleId), ms: duration + collectDuration }
+    })
+    .sort((a, b) => b.ms - a.ms)
+    .slice(0, count)
+    .map(({ path, ms }) => `${(ms / 1000).toFixed(1).padStart(7)} s  ${path}`)
 }
 
 /** Counts tests. What fails outside of a test counts as one failure: a file that does not load, an unhandled error, no test at all. */
