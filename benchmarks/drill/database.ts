@@ -2,7 +2,6 @@
 import pg from 'pg'
 
 export const POOL_SIZE = 10
-export const QUERY_SECONDS = 0.035
 /** What `followPostgres` and its migration are given. */
 export const TABLES = { products: ['id'], reviews: ['product_id'] }
 
@@ -45,8 +44,8 @@ export class Database {
   readonly pool: pg.Pool
   /** How often a product or its reviews were asked for. A query counts when it joins the pool's queue. */
   queries = 0
-  /** How long each of those queries takes. */
-  querySeconds = QUERY_SECONDS
+  /** How long each of those queries takes. They are instant until the cache is warm. */
+  querySeconds = 0
 
   constructor(url: string) {
     this.url = url

@@ -16,7 +16,7 @@ const MAX_TOTAL_RATE = 400
 const options = benchmarkCommand('drill', 'Counts what the customers and the database of a shop suffer in each event.')
   .option('--events <names>', 'what happens', someOf(EVENT_NAMES), EVENT_NAMES)
   .option('--contenders <names>', `the caches: ${CONTENDER_NAMES.join(', ')}`, someOf(CONTENDER_NAMES))
-  .option('--rate <number>', 'requests per second; fewer for a slow or busy machine', positiveInteger, 100)
+  .option('--rate <number>', 'requests per second; with fewer, queries take longer in proportion', positiveInteger, 100)
   .parse()
   .opts<{ events: EventName[]; contenders?: ContenderName[]; rate: number }>()
 

@@ -31,6 +31,9 @@ export interface Trial {
   run(): Promise<Outcome>
 }
 
+/** A query takes 35 ms at 100 requests per second. With fewer it takes longer, so that the pool is just as scarce. */
+const QUERY_SECONDS_AT_RATE_1 = 3.5
+
 let databases = 0
 
 /** Resolves once the cache is warm and all customers are logged in. */
@@ -41,7 +44,13 @@ export async function prepareTrial(
 ): Promise<Trial> {
   const databaseUrl = await createDatabase(contender, settings)
   const redis = await startRedisServer()
-  const shopSettings: ShopSettings = { contender, databaseUrl, redisPort: redis.port, productCount: settings.products }
+  const shopSettings: ShopSettings = {
+    contender,
+    databaseUrl,
+    redisPort: redis.port,
+    productCount: settings.products,
+    querySeconds: QUERY_SECONDS_AT_RATE_1 / settings.requestsPerSecond,
+  }
   const shop = await startWorker<ShopProcess>(settings.worker, contender, shopSettings)
   const customers = new Customers(await shop.call('open'), settings.customers)
   await customers.logIn()

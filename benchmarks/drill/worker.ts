@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { serve } from '../measure/worker-process.js'
 import { CONTENDERS, type ContenderName } from './contenders/index.js'
-import { Database, POOL_SIZE, QUERY_SECONDS } from './database.js'
+import { Database, POOL_SIZE } from './database.js'
 import { createShop } from './shop.js'
 
 export interface ShopSettings {
@@ -11,6 +11,7 @@ export interface ShopSettings {
   readonly databaseUrl: string
   readonly redisPort: number
   readonly productCount: number
+  readonly querySeconds: number
 }
 
 export interface ShopProcess {
@@ -21,7 +22,8 @@ export interface ShopProcess {
   queries(): number
 }
 
-await serve(async ({ contender, databaseUrl, redisPort, productCount }: ShopSettings): Promise<ShopProcess> => {
+await serve(async (settings: ShopSettings): Promise<ShopProcess> => {
+  const { contender, databaseUrl, redisPort, productCount, querySeconds } = settings
   const database = new Database(databaseUrl)
   const cache = await CONTENDERS[contender].open({ database, redisPort, productCount })
 
@@ -30,9 +32,8 @@ await serve(async ({ contender, databaseUrl, redisPort, productCount }: ShopSett
     const loadPages = async (): Promise<void> => {
       while (next < productCount) await cache.page(next++)
     }
-    database.querySeconds = 0
     await Promise.all(Array.from({ length: POOL_SIZE }, loadPages))
-    database.querySeconds = QUERY_SECONDS
+    database.querySeconds = querySeconds
   }
 
   return {
