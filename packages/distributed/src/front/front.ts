@@ -317,7 +317,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   set(key: string, value: T, ttl?: Duration | SetOptions): Promise<void> {
     const { entries } = this.#state
     const writes = this.#writes()
-    return this.#change((call) => {
+    // `close` waits for the key's queue, so the most frequent change does without the promise of `#change`.
+    return this.#call((call) => {
       checkValue(key, value)
       const checked = checkSetOptions(ttl, this.#client.options.defaultTtl, entries.now)
       const options = withStaleWindows(checked, ttl, this.#dependencies.defaults.defaults)
@@ -349,7 +350,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { entries } = this.#state
     const writes = this.#writes()
     return this.#change((call) => {
-      const checked = checkEntries(given, ttl, this.#client.options.defaultTtl, entries.now)
+      const calledAt = entries.now()
+      const checked = checkEntries(given, ttl, this.#client.options.defaultTtl, () => calledAt)
       const keys = this.#distinct(checked.map(({ key }) => key))
       for (const { options } of checked) this.#client.checkEntryNames(options)
       // All values are encoded and validated before one is sent: if one is invalid, nothing is stored.
@@ -362,7 +364,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       } catch (error) {
         return writes.refuse(keys, call, error)
       }
-      return writes.setMany(new Map(values), call, this.#validate(values))
+      return writes.setMany(new Map(values), call, this.#validate(values), calledAt)
     })
   }
 

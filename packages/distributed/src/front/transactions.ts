@@ -13,7 +13,7 @@ import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../store/cach
 import { outdatesOldValue } from './clean-up.js'
 import type { CallSettings } from './client.js'
 import type { DeferredChanges } from './deferred-changes.js'
-import type { Entries } from './entries.js'
+import { type Entries, HEAD } from './entries.js'
 import { entryOf, touched } from './lifetime.js'
 import type { NamespaceState } from './namespace-state.js'
 import { validateValues } from './validation.js'
@@ -134,10 +134,13 @@ async function apply<T>(
 ): Promise<void> {
   const { codec, encryption } = entries.client.options
   const now = entries.now()
-  const hasExpired = ([, { value, token }]: [string, { value: T | undefined; token: Lookup }]): boolean =>
-    value !== undefined && token.entry!.expiresAt <= now
-  const expired = [...reads].filter(hasExpired)
-  if (expired.length > 0) throw conflictError(expired.map(([key]) => key))
+  const ended = [...reads].filter(([, { value, token }]) => value !== undefined && token.entry!.expiresAt <= now)
+  if (ended.length > 0)
+    await checkRenewed(
+      entries,
+      ended.map(([key]) => key),
+      call,
+    )
   const toEntry = async (key: string, write: TransactionWrite<T, EncodedValue>): Promise<StoredEntry | undefined> => {
     if (write.kind === 'delete') return undefined
     if (write.kind === 'set')
@@ -155,6 +158,14 @@ async function apply<T>(
   const touchedKeys = new Set([...writes].filter(([, { kind }]) => kind === 'touch').map(([key]) => key))
   const changed = await entries.store.commit(lookups, new Map(stored), call, touchedKeys)
   if (changed !== undefined) throw conflictError(changed)
+}
+
+/** For keys whose entries would have expired by now. Readers may have renewed a sliding one. @throws CacheTransactionError */
+async function checkRenewed<T>(entries: Entries<T>, keys: readonly string[], call: StoreCall): Promise<void> {
+  // A failed read has changed nothing, so it must not look like a commit with an unknown outcome.
+  const found = await Promise.all(keys.map((key) => entries.store.read(key, HEAD, call).catch(() => undefined)))
+  const expired = keys.filter((_, index) => found[index]?.entry === undefined || found[index].staleSince !== undefined)
+  if (expired.length > 0) throw conflictError(expired)
 }
 
 async function report<T>(

@@ -48,13 +48,17 @@ export class WriteCalls<T> {
     return this.#report(key, undefined, await this.entries.writePath.change(key, DELETION, call))
   }
 
-  /** @param validation - the check of all values: if it rejects, nothing is stored */
+  /**
+   * @param validation - the check of all values: if it rejects, nothing is stored
+   * @param calledAt - from when the lifetimes count, ms since the epoch. Encoding many values takes time
+   */
   async setMany(
     values: ReadonlyMap<string, NewValue<T>>,
     call: StoreCall,
     validation: Promise<unknown> | undefined,
+    calledAt: number,
   ): Promise<void> {
-    const writing = this.#overwriteMany([...values.keys()], values, call, validation)
+    const writing = this.#overwriteMany([...values.keys()], values, call, validation, calledAt)
     // The schema's own error says more than a list of all keys.
     const results = await Promise.race([writing, validation?.then(() => writing) ?? writing])
     results.finish('setMany')
@@ -77,11 +81,15 @@ export class WriteCalls<T> {
     values: ReadonlyMap<string, NewValue<T>> | undefined,
     call: StoreCall,
     validation?: Promise<unknown>,
+    calledAt?: number,
   ): Promise<BatchResults<boolean>> {
     const { writePath, client } = this.entries
     const results = new BatchResults<boolean>()
     if (keys.length === 0) return Promise.resolve(results)
-    const submission = { ...writePath.submission(call, validation), window: new Window(client.admission, WINDOW_SIZE) }
+    const submission = {
+      ...writePath.submission(call, validation, calledAt),
+      window: new Window(client.admission, WINDOW_SIZE),
+    }
     return new Promise((resolve) => {
       const note = (key: string, result: PromiseSettledResult<boolean>): void => {
         results.note(key, result)

@@ -20,8 +20,8 @@ export class Lane {
     this.#latest ??= this.#newGroup()
     this.#latest.open++
     this.#open++
-    step.counters ??= []
-    step.counters.push(this.#latest)
+    // Unlike `push`, `concat` reserves no room for more, which adds up in a large `setMany`.
+    step.counters = step.counters?.concat(this.#latest) ?? [this.#latest]
   }
 
   /** Returns a promise for the end of the steps that are open now, or `undefined` if there are none. O(1). */

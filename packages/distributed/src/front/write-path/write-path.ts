@@ -142,10 +142,9 @@ export class WritePath implements QueueOwner {
   // Changing keys.
 
   /** @param validation - an asynchronous schema's check. The steps keep their place meanwhile, and drop out if it rejects */
-  submission(call: StoreCall, validation?: Promise<unknown>): Submission {
+  submission(call: StoreCall, validation?: Promise<unknown>, calledAt = this.entries.now()): Submission {
     const { client, now } = this.entries
     const { admission, store } = client
-    const calledAt = now()
     const preparing = client.whenReady(call)
     const since = preparing && store.clock.now()
     const timeOfCall = (): number => (since === undefined ? calledAt : now() - (store.clock.now() - since))

@@ -56,9 +56,19 @@ export class CurrentFormat extends Format2 {
     return super.decodeMarkers(keys, values)
   }
 
-  override async apply(node: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
-    const applied = await super.apply(node, writes, options)
-    if (applied.error !== undefined || applied.outcomes[0]!.kind !== 'format-changed') return applied
+  override apply(node: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
+    return super.apply(node, writes, options).then((applied) => {
+      const hasChanged = applied.error === undefined && applied.outcomes[0]!.kind === 'format-changed'
+      return hasChanged ? this.#followChange(node, writes, options, applied) : applied
+    })
+  }
+
+  async #followChange(
+    node: RemoteServer,
+    writes: readonly Write[],
+    options: ApplyOptions,
+    applied: Applied,
+  ): Promise<Applied> {
     const { root, oldServers } = this.deps
     // Provisional timestamps are written and removed in this state, too.
     if (writes.every(({ key }) => parseTimestampKey(root, key))) return applyFormat1(node, writes, options, oldServers)

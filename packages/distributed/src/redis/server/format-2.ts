@@ -105,14 +105,15 @@ export class Format2 implements RecordFormat {
     return this.markersForWrite(space, key, tags)
   }
 
-  async apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
+  apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
     // Encoded just before the format changed.
     if (writes[0]!.envelope[0] === 1) {
-      return { outcomes: writes.map(() => ({ kind: 'format-changed' })) }
+      return Promise.resolve({ outcomes: writes.map(() => ({ kind: 'format-changed' })) })
     }
-    const applied = await this.layout.apply(server, writes, options, this.watch?.key)
-    if (applied.error === undefined && applied.outcomes[0]!.kind === 'format-changed') this.watch?.onFound()
-    return applied
+    return this.layout.apply(server, writes, options, this.watch?.key).then((applied) => {
+      if (applied.error === undefined && applied.outcomes[0]!.kind === 'format-changed') this.watch?.onFound()
+      return applied
+    })
   }
 
   async increment(

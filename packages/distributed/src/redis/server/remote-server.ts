@@ -110,22 +110,15 @@ export class RemoteServer {
     return this.announcer.run(script, keys, args, options, run)
   }
 
-  async #evaluate(
-    script: Script,
-    keys: Command,
-    args: Command,
-    options: SendOptions,
-    onSlow?: () => void,
-  ): Promise<Answer> {
+  #evaluate(script: Script, keys: Command, args: Command, options: SendOptions, onSlow?: () => void): Promise<Answer> {
+    const run = (): Promise<Answer> =>
+      this.scripts.run(script, (command, named) =>
+        this.request([command, named, String(keys.length), ...keys, ...args], options, onSlow),
+      )
+    if (!options.once || this.idleFor <= IDLE) return run()
     // What must not run twice is not sent again over another connection, so an idle one is tried first.
-    if (options.once && this.idleFor > IDLE) {
-      const { deadline } = options
-      const { error } = await this.untilDown((onSlow) => this.request(['PING'], { deadline }, onSlow))
-      if (error !== undefined) return { error, mayHaveRun: false }
-    }
-    return this.scripts.run(script, (command, named) =>
-      this.request([command, named, String(keys.length), ...keys, ...args], options, onSlow),
-    )
+    const ping = this.untilDown((onSlow) => this.request(['PING'], { deadline: options.deadline }, onSlow))
+    return ping.then(({ error }) => (error === undefined ? run() : { error, mayHaveRun: false }))
   }
 
   /** The error for a read that has to wait for this server. */

@@ -6,7 +6,7 @@ import { copyVersion } from '../format/version.js'
 import { cannotSave, isTransient } from '../transport/errors.js'
 import { Batcher } from './batcher.js'
 import type { Deliver, Fetch } from './fetch.js'
-import type { Failure, RecordFormat, Write, WriteOutcome } from './format.js'
+import type { Applied, Failure, RecordFormat, Write, WriteOutcome } from './format.js'
 import type { Layout, LayoutChoice } from './layout.js'
 import type { Quorums } from './quorums.js'
 import { RemoteServer, type ServerDependencies } from './remote-server.js'
@@ -36,7 +36,7 @@ export class Replica extends RemoteServer {
   readonly restartCheck: RestartCheck
   readonly #batcher = new Batcher<WriteHandler>(this, {
     sendReads: (fetches) => this.#sendReads(fetches),
-    sendWrites: (handlers) => void this.#sendWrites(handlers),
+    sendWrites: (handlers) => this.#sendWrites(handlers),
   })
 
   constructor(
@@ -166,7 +166,7 @@ export class Replica extends RemoteServer {
     this.layout.fetch(this, this.deps.formats.current, fetches, this.restartCheck.gate(this.#deliver))
   }
 
-  async #sendWrites(handlers: readonly WriteHandler[]): Promise<void> {
+  #sendWrites(handlers: readonly WriteHandler[]): void {
     let deadline = Number.POSITIVE_INFINITY
     let background = true
     for (const handler of handlers) {
@@ -177,7 +177,11 @@ export class Replica extends RemoteServer {
       for (const handler of handlers) handler.onSlow(this)
     }
     const writes = handlers.map(({ write }) => write)
-    const applied = await this.deps.formats.current.apply(this, writes, { deadline, background, onSlow })
+    const applying = this.deps.formats.current.apply(this, writes, { deadline, background, onSlow })
+    void applying.then((applied) => this.#deliverOutcomes(handlers, applied))
+  }
+
+  #deliverOutcomes(handlers: readonly WriteHandler[], applied: Applied): void {
     const { error } = applied
     if (error === undefined) {
       for (let i = 0; i < handlers.length; i++) handlers[i]!.onOutcome(this, applied.outcomes[i]!)
@@ -186,7 +190,7 @@ export class Replica extends RemoteServer {
     // One of the records may be the cause, such as a large one on a server that is full.
     const triesEach = handlers.length > 1 && error.code !== 'NOPERM' && !cannotSave(error) && !isTransient(error)
     for (const handler of handlers) {
-      if (triesEach) void this.#sendWrites([handler])
+      if (triesEach) this.#sendWrites([handler])
       else handler.onWriteError(this, error, applied.mayHaveRun)
     }
   }

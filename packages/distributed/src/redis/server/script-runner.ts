@@ -20,9 +20,12 @@ export class ScriptRunner {
   readonly #fallbacks = new Map<string, string>()
 
   /** The answer is a Lua refusal only if the server knows no release of the script. */
-  async run(script: Script | VersionedScript, send: SendScript): Promise<Answer> {
-    const byDigest = await send('EVALSHA', this.#likeliestDigestOf(script))
-    if (!isUnknownDigest(byDigest)) return byDigest
+  run(script: Script | VersionedScript, send: SendScript): Promise<Answer> {
+    const byDigest = send('EVALSHA', this.#likeliestDigestOf(script))
+    return byDigest.then((answer) => (isUnknownDigest(answer) ? this.#runUnknown(script, send) : answer))
+  }
+
+  async #runUnknown(script: Script | VersionedScript, send: SendScript): Promise<Answer> {
     const byText = await send('EVAL', script.text)
     if (!isLuaRefusal(byText.error) || !('released' in script)) return byText
 

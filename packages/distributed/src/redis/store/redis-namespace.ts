@@ -52,9 +52,10 @@ export class RedisNamespace implements StoreNamespace<Found> {
     return hasChanged(this.#replicas, this.space, name, earlier, later)
   }
 
-  async write(name: string, entry: StoredEntry, call: StoreCall): Promise<void> {
+  write(name: string, entry: StoredEntry, call: StoreCall): Promise<void> {
     this.#noteWrite(name, entry)
-    await overwrite(this.#replicas, this.space, name, entry, callOf(this.#replicas, call), call.isOriginal)
+    const written = overwrite(this.#replicas, this.space, name, entry, callOf(this.#replicas, call), call.isOriginal)
+    return written.then(() => undefined)
   }
 
   watchLoad(name: string, found: Found): () => void {
