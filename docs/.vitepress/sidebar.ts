@@ -19,6 +19,7 @@ const GROUPS: Group[] = [
       ['packages/core', 'Calls'],
       ['loading', 'Loading'],
       ['invalidation', 'Invalidation'],
+      ['transactions', 'Pools, batches and queues'],
       ['packages/decorators', 'Caching functions'],
       ['postgres', 'PostgreSQL tells the cache'],
       ['counters', 'Counters and transactions'],

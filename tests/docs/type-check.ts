@@ -4,7 +4,11 @@ import ts from 'typescript'
 import type { Snippet } from './snippets.js'
 
 /** The compiler's errors for each snippet, beginning with the page and its line. */
-export function typeCheck(root: string, snippets: readonly Snippet[]): Map<Snippet, string[]> {
+export function typeCheck(
+  root: string,
+  snippets: readonly Snippet[],
+  more: ts.CompilerOptions = {},
+): Map<Snippet, string[]> {
   const { config, error } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile)
   if (error) throw new Error(ts.flattenDiagnosticMessageText(error.messageText, '\n'))
   const options: ts.CompilerOptions = {
@@ -15,6 +19,7 @@ export function typeCheck(root: string, snippets: readonly Snippet[]): Map<Snipp
     noEmit: true,
     // `tsc --init` sets it.
     noUncheckedIndexedAccess: true,
+    ...more,
   }
   // Beside the frameworks that pages show; none of these files exists.
   const files = new Map(

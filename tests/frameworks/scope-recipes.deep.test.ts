@@ -1,0 +1,306 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** The recipes of docs/transactions.md under concurrent requests, with the libraries that they are for. */
+import { AsyncResource } from 'node:async_hooks'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { aroundTransaction, type Cache, TTLCache, verifyHits } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
+import { transformSync } from 'esbuild'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { tempPath } from '../../packages/distributed/test-support/cache-files.js'
+import {
+  type RedisServer,
+  requireRedis,
+  startRedisServer,
+} from '../../packages/distributed/test-support/redis-server.js'
+import { type Snippet, snippetsOf } from '../docs/snippets.js'
+import { typeCheck } from '../docs/type-check.js'
+import { gate, turn, until, warningsOf } from '../fresh-data/fixture.js'
+import { HAS_POSTGRES, openPool, requireFramework, usePostgres as startForThisFile } from '../postgres/database.js'
+
+const page = readFileSync(new URL('../../docs/transactions.md', import.meta.url), 'utf8')
+const [drizzle, flag, nest, dataLoader, queue] = snippetsOf(
+  'docs/transactions.md',
+  page.replaceAll('```typescript', '```ts'),
+) as [Snippet, Snippet, Snippet, Snippet, Snippet]
+const withFlag = { ...flag, setup: drizzle.code }
+
+const SHOP = `
+  create table products (id integer primary key, stock integer not null);
+  create table flags (name text primary key, enabled boolean not null);
+  insert into products values (1, 25), (2, 25);
+  insert into flags values ('sale', true);`
+
+const postgres = startForThisFile()
+const range = (length: number) => Array.from({ length }, (_, n) => n)
+let modules = 0
+
+/** Returns what the code exports. Each call makes a module of its own, because the module holds the cache. */
+async function load(code: string, env: Record<string, string> = {}): Promise<any> {
+  for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const folder = fileURLToPath(new URL('dist/recipes', import.meta.url))
+  const path = join(folder, `scopes-${++modules}.ts`)
+  const tsconfigRaw = { compilerOptions: { experimentalDecorators: true } }
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(path, transformSync(code, { loader: 'ts', tsconfigRaw }).code)
+  const exported = await import(path)
+  onTestFinished(() => exported.cache?.close())
+  return exported
+}
+
+/** Ends a pool of a recipe with the test. */
+function endLater(pool: any): void {
+  pool.on('error', () => {})
+  onTestFinished(() => pool.end())
+}
+
+/** Sends 60 orders for 50 items at once, among readers. The pool has ten connections. */
+async function sellOut(shop: { order(id: number): Promise<unknown>; stockOf(id: number): Promise<number> }) {
+  expect([await shop.stockOf(1), await shop.stockOf(2)]).toEqual([25, 25])
+  const sold = [0, 0, 0]
+  const order = async (id: number): Promise<string> => {
+    const outcome = await shop.order(id).then(
+      () => 'sold',
+      ({ message }) => message,
+    )
+    if (outcome === 'sold') sold[id]!++
+    const atMost = 25 - sold[id]!
+    const stock = await shop.stockOf(id)
+    // Neither an old stock, nor one that was rolled back.
+    expect(stock).toBeLessThanOrEqual(atMost)
+    expect(stock).toBeGreaterThanOrEqual(0)
+    return outcome
+  }
+  const outcomes = await Promise.all(range(60).map((n) => order(1 + (n % 2))))
+  expect(outcomes.sort()).toEqual([...Array(50).fill('sold'), ...Array(10).fill('sold out')])
+  expect([await shop.stockOf(1), await shop.stockOf(2)]).toEqual([0, 0])
+}
+
+it('the recipes compile', () => {
+  const root = fileURLToPath(new URL('../..', import.meta.url))
+  const complaints = typeCheck(root, [withFlag, nest, dataLoader, queue], {
+    experimentalDecorators: true,
+    exactOptionalPropertyTypes: false,
+  })
+  expect([...complaints.values()].flat()).toEqual([])
+}, 180_000)
+
+describe.each(['memory', 'a file', ...(requireRedis() ? ['Redis'] : [])])('in %s', (kind) => {
+  let redis: RedisServer | undefined
+  beforeAll(async () => {
+    if (kind === 'Redis') redis = await startRedisServer()
+  })
+  afterAll(() => redis?.stop())
+
+  /** Loads a recipe with an empty cache. */
+  async function open(code: string, env: Record<string, string> = {}): Promise<any> {
+    const url = redis ? `redis://127.0.0.1:${redis.port}` : kind === 'memory' ? 'memory:' : `sqlite:${tempPath()}`
+    const recipe = await load(code, { ...env, CACHE_URL: url })
+    await until(() => recipe.cache.clear())
+    return recipe
+  }
+
+  describe.runIf(HAS_POSTGRES)('loaders inside a transaction', () => {
+    it('do not exhaust the pool, and a flag that stays outside is loaded once', async () => {
+      const { url } = await postgres.open(SHOP, {})
+      const recipe = await open(drizzle.code + flag.code, { DATABASE_URL: url })
+      for (const { $client } of [recipe.pool, recipe.flagPool]) endLater($client)
+      await sellOut(recipe)
+
+      const flagQueries = vi.spyOn(recipe.flagPool.$client, 'query')
+      const answers = await Promise.all(range(30).map(() => recipe.transaction(() => recipe.isEnabled('sale'))))
+      expect([new Set(answers), flagQueries.mock.calls.length]).toEqual([new Set([true]), 1])
+    })
+
+    it('do not exhaust the pool with NestJS', async () => {
+      const { url } = await postgres.open(SHOP, {})
+      const start = `
+        import { ClsPluginTransactional } from '@nestjs-cls/transactional'
+        import { TransactionalAdapterDrizzleOrm as Adapter } from '@nestjs-cls/transactional-adapter-drizzle-orm'
+        import { Module } from '@nestjs/common'
+        import { NestFactory } from '@nestjs/core'
+        import { drizzle } from 'drizzle-orm/node-postgres'
+        import { ClsModule } from 'nestjs-cls'
+        export const db = drizzle(process.env.DATABASE_URL)
+        @Module({ providers: [{ provide: 'DB', useValue: db }], exports: ['DB'] })
+        class Database {}
+        const plugin = new ClsPluginTransactional({ imports: [Database], adapter: new Adapter({ drizzleInstanceToken: 'DB' }) })
+        @Module({ imports: [ClsModule.forRoot({ global: true, plugins: [plugin] })], providers: [Shop] })
+        class App {}
+        export const app = await NestFactory.createApplicationContext(App, { logger: ['error'], abortOnError: false })`
+      const { app, db, Shop } = await open(nest.code + start, { DATABASE_URL: url })
+      endLater(db.$client)
+      onTestFinished(() => app.close())
+      await sellOut(app.get(Shop))
+    })
+  })
+
+  describe('GraphQL with DataLoader', () => {
+    const { buildSchema, graphql } = requireFramework('graphql')
+    const schema = buildSchema('type User { name: String } type Query { user(id: Int): User, card(id: Int): String }')
+    const DATABASE = `
+      export const names = new Map(Array.from({ length: 5 }, (_, id) => [id, '0']))
+      export const batches = []
+      const db = {
+        async findUsers(ids) {
+          batches.push(ids)
+          const rows = ids.map((id) => ({ id, name: names.get(id) }))
+          await new Promise(setImmediate)
+          return rows
+        },
+      }
+    `
+
+    async function openServer(code = dataLoader.code) {
+      const { cache, createContext, names, batches } = await open(DATABASE + code)
+      const rootValue = {
+        user: ({ id }: any, context: any) => context.user(id),
+        // A page without tags of its own.
+        card: ({ id }: any, context: any) => cache.getOrSet(`card:${id}`, async () => (await context.user(id)).name),
+      }
+      const query = async (source: string, contextValue = createContext()) => {
+        const { data, errors } = await graphql({ schema, source, rootValue, contextValue })
+        expect(errors).toBeUndefined()
+        return data
+      }
+      const rename = (id: number, name: string) => {
+        names.set(id, name)
+        return cache.deleteByTag(`user:${id}`)
+      }
+      return { query, rename, batches, createContext }
+    }
+
+    const CARDS = `{ ${range(5).map((id) => `card${id}: card(id: ${id})`)} }`
+
+    it('serves no old page while writers race with readers, and still batches', async () => {
+      const { query, rename, batches } = await openServer()
+      const versions = [0, 0, 0, 0, 0]
+      const write = async (id: number) => {
+        for (let version = 1; version <= 10; version++) {
+          await rename(id, `${version}`)
+          versions[id] = version
+          await query(CARDS)
+        }
+      }
+      const read = async () => {
+        for (let request = 0; request < 20; request++) {
+          const atLeast = [...versions]
+          const cards = Object.values(await query(CARDS)).map(Number)
+          expect(cards.filter((version, id) => version < atLeast[id]!)).toEqual([])
+        }
+      }
+      await Promise.all([...range(5).map(write), ...range(8).map(read)])
+      expect(Object.values(await query(CARDS))).toEqual(Array(5).fill('10'))
+      expect(Math.max(...batches.map((ids: number[]) => ids.length))).toBeGreaterThan(1)
+    })
+
+    it.each([
+      ['cache: false', 'new'],
+      ['cache: true', '0'],
+    ])("with %s, a request that outlasts a write leaves '%s' in the cache", async (option, expected) => {
+      const { query, rename, createContext } = await openServer(dataLoader.code.replace('cache: false', option))
+      const slowRequest = createContext()
+      await query('{ user(id: 1) { name } }', slowRequest)
+      await rename(1, 'new')
+      await query('{ user(id: 1) { name } }', slowRequest)
+      expect(await query('{ card(id: 1) }')).toEqual({ card: expected })
+    })
+  })
+
+  it('tasks of a shared queue stay in their own requests', async () => {
+    const { cache, enqueue } = await open(`${queue.code}
+      import { createCache } from '@mtaio/distributed'
+      export const cache = createCache(process.env.CACHE_URL)`)
+    const request = (n: number) => {
+      const task = () => turn().then(() => cache.set(`${n}`, n))
+      return n % 3 === 0 ? aroundTransaction(cache, () => enqueue(task)) : enqueue(task)
+    }
+    await Promise.all(range(60).map(request))
+    const values = await cache.getMany(range(60).map(String))
+    expect([...values.values()]).toEqual(range(60).map((n) => (n % 3 === 0 ? undefined : n)))
+  })
+})
+
+describe('what the page says of libraries', () => {
+  type Run = ((task: () => Promise<unknown>) => Promise<unknown>) & { queued?(): Promise<unknown> }
+  const QUEUES: Record<string, () => Promise<Run>> = {
+    async 'p-queue 9'() {
+      const queue = new (await load("export { default } from 'p-queue'")).default({ concurrency: 1 })
+      return (task) => queue.add(task)
+    },
+    async 'Bottleneck 2'() {
+      const limiter = new (requireFramework('bottleneck'))({ maxConcurrent: 1 })
+      const queued = () => until(() => expect(limiter.queued()).toBe(1))
+      return Object.assign((task: unknown) => limiter.schedule(task), { queued })
+    },
+    'p-limit 3': async () => requireFramework('p-limit-3')(1),
+    'p-limit 7': async () => (await load("export { default } from 'p-limit'")).default(1),
+  }
+
+  /** Queues a `set` behind the task of another request's transaction. Returns whether the value was stored. */
+  async function isSetStored(cache: Cache, run: Run, bind: (task: () => Promise<void>) => () => Promise<void>) {
+    const [first, commit] = [gate(), gate()]
+    const transaction = aroundTransaction(cache, () => run(first.wait).then(commit.wait))
+    await first.reached
+    const set = run(bind(() => cache.set('k', 1)))
+    await run.queued?.()
+    first.open()
+    await set
+    commit.open()
+    await transaction
+    return cache.has('k')
+  }
+
+  async function expectScopes(open: () => Promise<Run>, keepsScope: boolean): Promise<void> {
+    expect(await isSetStored(new TTLCache(), await open(), (task) => task)).toBe(keepsScope)
+    expect(await isSetStored(new TTLCache(), await open(), (task) => AsyncResource.bind(task))).toBe(true)
+  }
+
+  it.each(Object.keys(QUEUES))('%s runs a bound task in the scope of its caller', (name) =>
+    expectScopes(QUEUES[name]!, name === 'p-limit 7'),
+  )
+
+  it.runIf(HAS_POSTGRES)('pg runs a bound callback in the scope of its caller', async () => {
+    const { url } = await postgres.open(SHOP, {})
+    await expectScopes(async () => {
+      const pool = openPool(url, 1)
+      return (task) => new Promise((resolve) => pool.query('select 1', () => resolve(task())))
+    }, false)
+  })
+
+  it.runIf(HAS_POSTGRES)('ten transactions whose loaders ask the pool deadlock it, and a warning says so', async () => {
+    const clock = new ManualClock()
+    const cache = new TTLCache({ clock })
+    const warnings = warningsOf(/deadlock/)
+    const pool = openPool((await postgres.open(SHOP, {})).url)
+    const clients = await Promise.all(range(10).map(() => pool.connect()))
+    const find = () => cache.getOrSet('k', () => pool.query('select 1'))
+    const transactions = clients.map(() => aroundTransaction(cache, find))
+    await until(() => expect(pool.waitingCount).toBe(10))
+    clock.advance(5000)
+    expect(warnings).toHaveLength(1)
+    for (const client of clients) client.release()
+    await Promise.all(transactions)
+  })
+
+  it("verifyHits loses no invalidation that is next in its loader's p-queue", async () => {
+    const cache = new TTLCache()
+    const run = await QUEUES['p-queue 9']!()
+    const stop = verifyHits(cache, { share: 1 })
+    onTestFinished(stop)
+    const held = gate()
+    await cache.setMany({ checked: 1, other: 'old' })
+    await cache.getOrSet('checked', () =>
+      run(held.wait)
+        .then(turn)
+        .then(() => 1),
+    )
+    await held.reached
+    const write = run(() => cache.delete('other'))
+    held.open()
+    await Promise.all([write, stop.flush()])
+    expect(await cache.has('other')).toBe(false)
+  })
+})
