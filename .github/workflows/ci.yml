@@ -46,4 +46,6 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
+      # .ci/install takes PostgreSQL 18 from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run --part ${{ matrix.part }}

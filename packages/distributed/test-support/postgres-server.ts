@@ -12,6 +12,8 @@ import { closeAfterTest, findProgram, freePort } from './redis-server.js'
 
 /** Debian keeps the server's programs off the PATH, in a folder for each major version. */
 const DEBIAN_FOLDER = '/usr/lib/postgresql'
+/** Where `.ci/install postgresql-18` puts the build of conda-forge. */
+const CONDA_FOLDER_18 = '/opt/mtaio/postgresql-18/bin'
 const START_WITHIN_MS = 60_000
 const SUPERUSER = 'postgres'
 
@@ -21,6 +23,8 @@ export interface PostgresServer {
   url(database?: string, user?: string): string
   /** Runs SQL with `psql`, and returns what that prints: a line per row, with `|` between the columns. */
   psql(sql: string, database?: string, user?: string): Promise<string>
+  /** Runs `pg_dump` with these flags, and returns the SQL. */
+  dump(database: string, ...flags: string[]): Promise<string>
   /** Ends the server and removes its files. */
   stop(): Promise<void>
 }
@@ -30,6 +34,8 @@ export interface PostgresServerOptions {
   readonly settings?: Readonly<Record<string, string>>
   /** Makes the server a streaming standby of this one. `select pg_promote()` promotes it. */
   readonly standbyOf?: PostgresServer
+  /** The folder with the server's programs, such as that of `findPostgres18`. @defaultValue that of `findPostgres` */
+  readonly programs?: string | undefined
 }
 
 /** Returns the folder with PostgreSQL's programs: `MTAIO_POSTGRES_BIN`, else that of `initdb` on the PATH, else Debian's newest. */
@@ -55,6 +61,21 @@ export function requirePostgres(): boolean {
   return false
 }
 
+/** Returns the folder with the programs of PostgreSQL 18: `MTAIO_POSTGRES_18_BIN`, else Debian's, else that of `.ci/install`. */
+export function findPostgres18(): string | undefined {
+  const folders = [join(DEBIAN_FOLDER, '18', 'bin'), CONDA_FOLDER_18]
+  return process.env.MTAIO_POSTGRES_18_BIN || folders.find((folder) => existsSync(join(folder, 'initdb')))
+}
+
+/** The same as `requirePostgres` for tests that need PostgreSQL 18. */
+export function requirePostgres18(): boolean {
+  if (findPostgres18() !== undefined) return true
+  const text = 'PostgreSQL 18 is not installed: run `.ci/install postgresql-18`, or set MTAIO_POSTGRES_18_BIN'
+  if (process.env.CI) throw new Error(text)
+  console.warn(`NOT RUN: ${text}`)
+  return false
+}
+
 /** The same for PgBouncer. */
 export function requirePgBouncer(): boolean {
   if (findPgBouncer() !== undefined) return true
@@ -63,19 +84,30 @@ export function requirePgBouncer(): boolean {
 }
 
 /** Starts a new server and waits until it answers. One that was started within a test ends with it. */
-export async function startPostgres({ settings, standbyOf }: PostgresServerOptions = {}): Promise<PostgresServer> {
+export async function startPostgres(options: PostgresServerOptions = {}): Promise<PostgresServer> {
+  const { settings, standbyOf, programs } = options
+  const program = (name: string) => programNamed(name, programs)
   const folder = ownedFolder()
   const data = join(folder, 'data')
   if (standbyOf === undefined) {
-    await run('initdb', ['-D', data, '-U', SUPERUSER, '--auth=trust', '--encoding=UTF8', '--locale=C', '--no-sync'])
+    await run(program('initdb'), [
+      '-D',
+      data,
+      '-U',
+      SUPERUSER,
+      '--auth=trust',
+      '--encoding=UTF8',
+      '--locale=C',
+      '--no-sync',
+    ])
   } else {
-    await run('pg_basebackup', ['-D', data, '-d', standbyOf.url(), '-R', '--checkpoint=fast', '--no-sync'])
+    await run(program('pg_basebackup'), ['-D', data, '-d', standbyOf.url(), '-R', '--checkpoint=fast', '--no-sync'])
   }
   const port = await freePort()
   const all = { listen_addresses: '127.0.0.1', port, unix_socket_directories: '', fsync: 'off', ...settings }
   const args = ['-D', data, ...Object.entries(all).flatMap(([name, value]) => ['-c', `${name}=${value}`])]
   // SIGQUIT is PostgreSQL's immediate shutdown. SIGKILL would leave its child processes and shared memory behind.
-  return serve({ program: programNamed('postgres'), args, port, folder, signal: 'SIGQUIT' })
+  return serve({ program: program('postgres'), programs, args, port, folder, signal: 'SIGQUIT' })
 }
 
 /** Starts PgBouncer in transaction mode, in front of all databases of a server. It lets in the superuser and `users`. */
@@ -103,6 +135,8 @@ export async function startPgBouncer(server: PostgresServer, users: readonly str
 
 interface Service {
   readonly program: string
+  /** The folder with `psql` and `pg_dump`. */
+  readonly programs?: string | undefined
   readonly args: readonly string[]
   readonly port: number
   /** Removed when the program has ended. */
@@ -111,7 +145,7 @@ interface Service {
   readonly signal: NodeJS.Signals
 }
 
-async function serve({ program, args, port, folder, signal }: Service): Promise<PostgresServer> {
+async function serve({ program, programs, args, port, folder, signal }: Service): Promise<PostgresServer> {
   const child = spawn(program, args, { ...account(), cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] })
   let lastOutput = ''
   child.stderr.on('data', (chunk) => {
@@ -127,7 +161,9 @@ async function serve({ program, args, port, folder, signal }: Service): Promise<
 
   const url = (database = 'postgres', user = SUPERUSER) => `postgres://${user}@127.0.0.1:${port}/${database}`
   const psql = (sql: string, database?: string, user?: string) =>
-    run('psql', ['-XAtq', '-v', 'ON_ERROR_STOP=1', '-d', url(database, user)], sql)
+    run(programNamed('psql', programs), ['-XAtq', '-v', 'ON_ERROR_STOP=1', '-d', url(database, user)], sql)
+  const dump = (database: string, ...flags: string[]) =>
+    run(programNamed('pg_dump', programs), [...flags, '-d', url(database)])
   const stop = async () => {
     process.off('exit', endNow)
     child.kill(signal)
@@ -144,20 +180,19 @@ async function serve({ program, args, port, folder, signal }: Service): Promise<
     await sleep(50)
   }
   closeAfterTest(stop)
-  return { port, url, psql, stop }
+  return { port, url, psql, dump, stop }
 }
 
 /** Runs one of PostgreSQL's programs to its end, and returns its output. */
-async function run(name: string, args: readonly string[], input = ''): Promise<string> {
+async function run(program: string, args: readonly string[], input = ''): Promise<string> {
   const env = { ...process.env, PGCLIENTENCODING: 'UTF8' }
-  const running = promisify(execFile)(programNamed(name), args, { ...account(), cwd: tmpdir(), env })
+  const running = promisify(execFile)(program, args, { ...account(), cwd: tmpdir(), env })
   // A program that fails early does not read its input; its exit code tells why.
   running.child.stdin?.on('error', () => {}).end(input)
   return (await running).stdout.trim()
 }
 
-function programNamed(name: string): string {
-  const folder = findPostgres()
+function programNamed(name: string, folder = findPostgres()): string {
   if (folder === undefined) throw new Error('PostgreSQL is not installed: install it, or set MTAIO_POSTGRES_BIN')
   return join(folder, name)
 }
