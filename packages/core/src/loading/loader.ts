@@ -52,7 +52,7 @@ export class Loader<T, Found = undefined> {
    *
    * @param handle - of the caller's namespace: closing it ends this wait
    */
-  async load(key: string, load: Load<T>, given: CheckedLoading, found: Found, handle?: Handle): Promise<T> {
+  async load(key: string, ownLoad: Load<T>, given: CheckedLoading, found: Found, handle?: Handle): Promise<T> {
     const target = this.#target
     const outer = scopes.current?.load
     const options = outer?.run ? forPart(given) : given
@@ -61,6 +61,8 @@ export class Loader<T, Found = undefined> {
     const usable = this.#ifUsable(key, options, target.stale(key, found))
     const stale = isPromise(usable) ? await usable : usable
     this.#checkOpen(handle)
+    const request = { key, options, found, stale: stale?.value }
+    const load = scopes.tagGuard?.limit(target, request, ownLoad) ?? ownLoad
     if (options.force || target.isDisabled) {
       if (target.isDisabled) target.fences.breakKey(key)
       else if (!options.isPrivate) target.fences.beginForcedLoad(key)
@@ -68,7 +70,6 @@ export class Loader<T, Found = undefined> {
       this.refresh(key, load, options, found, stale.value)
       return this.#serve(key, stale, outer)
     }
-    const request = { key, options, found, stale: stale?.value }
     try {
       return await this.#wait(load, request, handle, outer)
     } catch (error) {
