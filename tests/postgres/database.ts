@@ -1,4 +1,5 @@
 /** A database for each test, owned by a role that is no superuser, and ways to see what a follower invalidates. */
+import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { type Cache, TTLCache } from '@mtaio/core'
 import { followPostgres, type PostgresOptions, type PostgresTables, postgresSetup } from '@mtaio/core/postgres'
@@ -21,6 +22,9 @@ export const BLOG = `
   insert into posts values (10, 1, 'Notes'), (20, 2, 'Compilers');`
 
 export const BLOG_TABLES: PostgresTables = { users: ['id'], posts: ['id', 'author_id'] }
+
+/** The SQL of release 1.1.0 for `BLOG_TABLES`. */
+export const SCHEMA_1 = readFileSync(new URL('schema-1.sql', import.meta.url), 'utf8')
 
 /** For tests in which only `sync()` polls. */
 export const BY_SYNC = { interval: '1h' }

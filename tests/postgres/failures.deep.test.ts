@@ -98,6 +98,38 @@ describe.runIf(HAS_POSTGRES)('a standby', () => {
     expect([await gone(), following.errors]).toEqual([['user 2'], []])
   })
 
+  it('counts each change once while a transaction is open in another database', async () => {
+    const { primary, database, standby, replayed } = await openPair()
+    const elsewhere = await openDatabase(primary, 'select', {})
+    await elsewhere.begin('select pg_current_xact_id()')
+    await replayed()
+    const query = DRIVERS.pg(standby.url(database.name, 'app'))
+    const gone = await probeBlog(await database.follow({ ...BY_SYNC, query }))
+    const slow = await database.begin("savepoint a; update users set name = 'slow' where id = 1; release a")
+    await database.query("update users set name = 'quick' where id = 2")
+    await replayed()
+    expect([await gone(), await gone()]).toEqual([['user 2'], []])
+    await slow('commit')
+    await replayed()
+    expect([await gone(), await gone()]).toEqual([['user 1'], []])
+  })
+
+  it('behind the same address as its primary is reported once', async () => {
+    const { database, standby } = await openPair()
+    const servers = [database.query, DRIVERS.pg(standby.url(database.name, 'app'))]
+    let server = servers[0]!
+    const { db, errors } = await database.follow({ ...BY_SYNC, query: (text, values) => server(text, values) })
+    const switchTo = (index: number) => {
+      server = servers[index]!
+      return db.sync()
+    }
+    // One switch is a failover.
+    await switchTo(1)
+    expect(errors).toEqual([])
+    for (const index of [0, 1, 0]) await switchTo(index)
+    expect(errors).toMatchObject([{ code: 'INVALID_CONFIG', message: expect.stringContaining('several PostgreSQL') }])
+  })
+
   it('that takes over without the last commits leaves nothing of them in the cache', async () => {
     const { primary, database, standby } = await openPair()
     const { proxy, query } = await throughProxy(database, primary)
@@ -113,6 +145,30 @@ describe.runIf(HAS_POSTGRES)('a standby', () => {
     proxy.reset()
     await eventually(() => following.db.sync().then(() => 'synced', String)).toBe('synced')
     expect(await readName(following, reader)).toBe('Ada')
+  })
+})
+
+describe.runIf(HAS_POSTGRES)('after the crash of a server process', () => {
+  it('the follower resets, because recovery reuses the ids of transactions that were rolled back', async () => {
+    const server = await startPostgres({ settings: { wal_writer_delay: '10s', autovacuum: 'off' } })
+    const database = await openDatabase(server)
+    const following = await database.follow()
+    for (const name of ['Augusta', 'Alan']) {
+      await database.query('begin; select pg_current_xact_id(); rollback')
+      await following.db.sync()
+      await readName(following, database)
+      const { resets } = following.db.getStats()
+      // A backend of the server that this test has started.
+      const pid = await database.value('select pg_backend_pid()')
+      const recoveredTo = await server.psql('select pg_last_wal_replay_lsn()')
+      process.kill(pid, 'SIGKILL')
+      await eventually(() => server.psql('select pg_last_wal_replay_lsn()').catch(() => recoveredTo)).not.toBe(
+        recoveredTo,
+      )
+      await server.psql(`update users set name = '${name}' where id = 1`, database.name)
+      await eventually(() => following.db.sync().then(() => 'synced', String)).toBe('synced')
+      expect([await readName(following, database), following.db.getStats().resets]).toEqual([name, resets + 1])
+    }
   })
 })
 

@@ -1,5 +1,4 @@
 /** The SQL for migrations, what it needs and leaves behind, and what a follower says of a database that lacks it. */
-import { readFileSync } from 'node:fs'
 import { CacheConfigError, TTLCache } from '@mtaio/core'
 import { followPostgres, PostgresSetupError, postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it } from 'vitest'
@@ -15,6 +14,7 @@ import {
   openPool,
   probe,
   probeBlog,
+  SCHEMA_1,
   usePostgres,
 } from './database.js'
 
@@ -185,7 +185,7 @@ describe.runIf(HAS_POSTGRES)('a follower', () => {
   })
 
   it('works with version 1 of the schema as it was recorded, and refuses a later one', async () => {
-    const database = await postgres.open(BLOG + readFileSync(new URL('schema-1.sql', import.meta.url), 'utf8'), {})
+    const database = await postgres.open(BLOG + SCHEMA_1, {})
     const options = { ...BY_SYNC, tables: BLOG_TABLES }
     const following = await database.follow(options)
     const gone = await probeBlog(following)

@@ -8,21 +8,21 @@ import type { Spelling } from './spelling.js'
 import type { Table } from './tables.js'
 
 export interface TableState {
-  /** Its name in the log; `undefined` if it does not exist. */
+  /** The table's name in the log; `undefined` if the table does not exist. */
   readonly relation: string | undefined
   /** Differs after each change that fires no trigger. */
   readonly fingerprint: string
-  /** How its triggers spell the followed columns. */
+  /** How the triggers spell the followed columns. */
   readonly spellings: ReadonlyMap<string, Spelling>
-  /** The values of its enum columns. */
+  /** The values of the enum columns. */
   readonly labels: ReadonlyMap<string, readonly string[]>
-  /** Why nothing may be cached from it. */
+  /** Why nothing may be cached from the table. */
   readonly problem: Error | undefined
   /** Whether all that is wrong is a partition without triggers. Scheduled jobs add partitions, which must not keep an application from starting. */
   readonly hasNewPartition: boolean
 }
 
-/** By the names that the application uses. */
+/** The state of each table, by the name that the application uses. */
 export type Catalog = ReadonlyMap<string, TableState>
 
 /** Tables, partitioned tables and materialized views. */
@@ -50,7 +50,7 @@ function stateOf(table: Table, description: Description | null): TableState {
 }
 
 function problemOf(table: Table, description: Description): Error | undefined {
-  const { relation, kind, parent, columns, followed, untriggered } = description
+  const { relation, kind, parent, columns, virtual, followed, untriggered } = description
   const refused = (why: string): Error => new CacheConfigError(`${quoted(table.name)} ${why}`)
   if (!FOLLOWED_KINDS.includes(kind))
     return refused('is no table or materialized view: follow the tables that it reads')
@@ -58,6 +58,11 @@ function problemOf(table: Table, description: Description): Error | undefined {
   if (parent !== null) return refused(`is part of ${parent}: follow that table`)
   for (const column of table.columns) {
     if (!Object.hasOwn(columns, column)) return refused(`has no column ${quoted(column)}: correct the option tables`)
+    if (virtual.includes(column)) {
+      return refused(
+        `cannot be followed by ${quoted(column)}, because triggers cannot see a virtual column: make it stored`,
+      )
+    }
     if (columns[column] === null) {
       return refused(`cannot be followed by ${quoted(column)}, because of its type or collation: leave the column out`)
     }

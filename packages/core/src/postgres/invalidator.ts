@@ -36,6 +36,8 @@ export class Invalidator {
   #latest: Poll
   /** The latest poll before the catalog was read. */
   #atCatalog: Poll
+  /** The source and the digest of the catalog when it was last read. */
+  #digest: string | undefined
   /** Tables whose catalog this process saw change. Until it saw that, it may have spelled their keys in the old way. */
   readonly #altered = new Set<string>()
   /** When polls stopped reaching each earlier server, by its `source`. */
@@ -160,18 +162,25 @@ export class Invalidator {
   }
 
   async #readCatalog(poll: Poll): Promise<void> {
-    const { queries, tables, namespace } = this.#dependencies
+    const { queries, tables } = this.#dependencies
     // Without a commit nothing can have changed. The snapshot of a standby does not show each commit.
     const isIdle = poll.source === this.#atCatalog.source && poll.snapshot === this.#atCatalog.snapshot
     if (isIdle && !poll.isStandby) return
-    const catalog = catalogOf(tables, await queries.describe())
+    // The digest is taken first, so a change between the two queries shows in the next digest.
+    const digest = poll.revision === undefined ? undefined : `${poll.source} ${await queries.catalogDigest()}`
+    if (digest === undefined || digest !== this.#digest) this.#takeCatalog(catalogOf(tables, await queries.describe()))
+    this.#digest = digest
+    this.#atCatalog = poll
+  }
+
+  #takeCatalog(catalog: Catalog): void {
+    const { namespace } = this.#dependencies
     for (const [table, { fingerprint, problem }] of catalog) {
       const before = this.catalog.get(table)
       if (fingerprint !== before?.fingerprint) this.#altered.add(table)
       if (problem !== undefined && problem.message !== before?.problem?.message) namespace.reportError(problem)
     }
     this.catalog = catalog
-    this.#atCatalog = poll
   }
 
   /** Whether a cursor was made on the server and with the catalog that this process knows. */

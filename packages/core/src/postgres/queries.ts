@@ -6,9 +6,9 @@ import { invalid } from '../checks.js'
 import { systemClock, withTimeout } from '../clock.js'
 import { PostgresSetupError } from './errors.js'
 import type { LoadLimit } from './load-limit.js'
-import { SCHEMA_VERSION } from './schema.js'
 import { setupOf } from './setup.js'
 import type { Spelling } from './spelling.js'
+import { SCHEMA_VERSION } from './sql/tables.js'
 import type { Table } from './tables.js'
 
 /** Runs a query with parameters `$1`, `$2` on a pool, outside of any transaction. Resolves to the rows, or to `{ rows }`. */
@@ -16,13 +16,16 @@ export type PostgresQuery = (text: string, values: string[]) => PromiseLike<unkn
 
 /** What `mtaio.poll` returns. */
 export interface Poll {
+  /** `null` if the SQL of release 1.1 finds `mtaio.state` empty. */
   readonly version: number | null
+  /** Missing with the SQL of release 1.1, which has no `mtaio.catalog_digest`. */
+  readonly revision?: number
   /** Stands for the server and its log. Snapshots of different sources cannot be compared. */
   readonly source: string
   readonly snapshot: string
   readonly isStandby: boolean
   readonly isInTransaction: boolean
-  /** The changed keys by relation, with `null` for all rows. `null` itself if it is not known what has changed. */
+  /** The changed keys by relation, with `null` for all rows. The whole record is `null` if the changes are not known. */
   readonly changes: Readonly<Record<string, readonly string[] | null>> | null
 }
 
@@ -32,23 +35,30 @@ export interface Description {
   readonly relation: string
   /** `pg_class.relkind` */
   readonly kind: string
-  /** The table that it is a partition of, or inherits from. */
+  /** The table that this table is a partition of, or inherits from. */
   readonly parent: string | null
+  /** All columns, with `null` for those that cannot be followed. */
   readonly columns: Readonly<Record<string, Spelling | null>>
-  /** The values of its enum columns; `null` if it has none. */
+  /** The virtual generated columns, which the SQL of release 1.1 takes for ordinary ones. */
+  readonly virtual: readonly string[]
+  /** The values of the enum columns; `null` if the table has none. */
   readonly labels: Readonly<Record<string, readonly string[]>> | null
-  /** The columns that its triggers record, and how they spell them. */
+  /** The columns that the triggers record, each with its spelling. */
   readonly followed: Readonly<Record<string, Spelling>> | null
-  /** Itself and its partitions, as far as they lack a trigger. */
+  /** Those among the table and its partitions that lack a trigger. */
   readonly untriggered: readonly string[]
   readonly fingerprint: string
 }
 
-const POLL = `select mtaio.poll(
-  nullif($1::text, '')::pg_snapshot, array(select jsonb_array_elements_text($2::text::jsonb)))::text as answer`
+const POLL = "select mtaio.poll(nullif($1::text, '')::pg_snapshot, $2::text::text[])::text as answer"
 
-const DESCRIBE = `select jsonb_agg(mtaio.describe(to_regclass(name)) order by place)::text as answer
-  from jsonb_array_elements_text($1::text::jsonb) with ordinality as names (name, place)`
+/** Names are resolved outside of the functions, where the follower's own `search_path` applies. */
+const DESCRIBE = `select jsonb_agg(mtaio.describe(to_regclass(name)) || jsonb_build_object('virtual', array(
+    select attname from pg_attribute where attrelid = to_regclass(name) and attgenerated = 'v')) order by place)::text as answer
+  from unnest($1::text::text[]) with ordinality as names (name, place)`
+
+const DIGEST =
+  'select to_json(mtaio.catalog_digest(array(select to_regclass(unnest($1::text::text[])))))::text as answer'
 
 const PRUNE = 'select mtaio.prune($1::text::integer)::text as answer'
 
@@ -75,7 +85,7 @@ export class Queries {
 
   /** Returns what has changed in these relations since a snapshot. */
   async poll(since: string | undefined, relations: readonly string[]): Promise<Poll> {
-    const poll = await this.#askTimed<Poll>(POLL, [since ?? '', JSON.stringify(relations)])
+    const poll = await this.#askTimed<Poll>(POLL, [since ?? '', arrayLiteral(relations)])
     if (poll.version === null) throw this.#notInstalled()
     if (poll.version !== SCHEMA_VERSION) {
       const text = `the schema mtaio has version ${poll.version}, and this release knows ${SCHEMA_VERSION}`
@@ -89,7 +99,12 @@ export class Queries {
 
   /** Returns a description for each table, `null` for one that does not exist. */
   describe(): Promise<(Description | null)[]> {
-    return this.#askTimed(DESCRIBE, [JSON.stringify(this.tables.map(({ identifier }) => identifier))])
+    return this.#askTimed(DESCRIBE, [this.#identifiers()])
+  }
+
+  /** Returns a hash that changes whenever the result of `describe` does. Needs a schema that reports a `revision`. */
+  catalogDigest(): Promise<string> {
+    return this.#askTimed(DIGEST, [this.#identifiers()])
   }
 
   /** Deletes old rows of the log, and returns how many. */
@@ -132,10 +147,19 @@ export class Queries {
     return failed(message || code || String(cause), cause)
   }
 
+  #identifiers(): string {
+    return arrayLiteral(this.tables.map(({ identifier }) => identifier))
+  }
+
   #notInstalled(): PostgresSetupError {
     const text = "the schema mtaio is missing or incomplete. Run postgresSetup(tables), which is this error's `sql`"
     return new PostgresSetupError(`${text} and what \`mtaio postgres sql\` prints`, setupOf(this.tables))
   }
+}
+
+/** Returns the text that PostgreSQL reads as a `text[]`. */
+function arrayLiteral(texts: readonly string[]): string {
+  return `{${texts.map((text) => `"${text.replace(/["\\]/g, '\\$&')}"`).join(',')}}`
 }
 
 function failed(reason: string, cause?: unknown): CacheConnectionError {

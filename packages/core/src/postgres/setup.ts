@@ -19,7 +19,7 @@ export function postgresSetup(tables: PostgresTables): string {
 export function setupOf(tables: readonly Table[]): string {
   return `-- Lets mtaio follow the changes of the tables at the end of this statement. Safe to run again.
 -- To stop for one table:  select mtaio.unfollow('users');
--- To remove all of it:    select mtaio.unfollow(to_regclass(relation)) from mtaio.followed; drop schema mtaio cascade;
+-- To remove all of it:    select mtaio.unfollow(name) from mtaio.followed_tables() name; drop schema mtaio cascade;
 do $mtaio$
 begin
 ${SCHEMA}

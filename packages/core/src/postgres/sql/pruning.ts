@@ -1,0 +1,88 @@
+/**
+ * The functions that delete old rows of the log.
+ *
+ * A row is old if its transaction had ended ten minutes ago. The time at which the row was written would not do, because it may have
+ * been committed just now. So `mtaio.state` notes the oldest running transaction every ten minutes, and rows below the previous note go.
+ */
+import { SCHEMA_VERSION } from './tables.js'
+
+/** A writer looks at this many rows of the log at most: five times what the 256 statements between two prunes add. */
+const MAX_ROWS = 1250
+/** It also looks at this many pages at most. Rows that are deleted or uncommitted take time, too, and no `limit` counts them. */
+const MAX_PAGES = 128
+/** It begins at a multiple of this many pages. `MAX_ROWS` of the smallest rows fill them, so each page has the same chance. */
+const PAGE_STEP = 8
+
+export const PRUNING = `
+  -- Returns the transaction id below which rows may be deleted, and moves it on every ten minutes.
+  -- Returns null if this transaction must not prune.
+  create or replace function mtaio.begin_pruning() returns xid8
+  language plpgsql set search_path = pg_catalog, pg_temp as $$
+  declare
+    snapshot pg_snapshot;
+  begin
+    if current_setting('transaction_read_only')::boolean or not pg_try_advisory_xact_lock(hashtext('mtaio.prune')) then
+      return null;
+    end if;
+    snapshot := pg_current_snapshot();
+    -- A restore leaves no row, a second row, or the transaction ids of another server.
+    if (select count(*) <> 1 or bool_or(prune_next > pg_snapshot_xmax(snapshot)) from mtaio.state) then
+      with restored as (delete from mtaio.state where true returning *), latest as (
+        select pruned_below from restored where prune_next <= pg_snapshot_xmax(snapshot) order by 1 desc limit 1)
+      insert into mtaio.state (version, pruned_below, prune_next)
+      select (select coalesce(max(version), ${SCHEMA_VERSION}) from restored), mark, mark
+      from coalesce((select pruned_below from latest), '0') mark;
+    end if;
+    update mtaio.state
+    set pruned_below = prune_next, prune_next = pg_snapshot_xmin(snapshot), prune_next_since = clock_timestamp()
+    where prune_next_since < clock_timestamp() - interval '10 minutes';
+    return (select pruned_below from mtaio.state);
+  end $$;
+
+  -- For followers: deletes the oldest rows, and returns how many. Rows from the future came with a dump of another server.
+  create or replace function mtaio.prune(max_rows integer) returns integer
+  language plpgsql security definer
+  set search_path = pg_catalog, pg_temp set lock_timeout = '1s' set enable_seqscan = off set jit = off as $$
+  declare
+    old_below xid8 := mtaio.begin_pruning();
+    deleted integer;
+  begin
+    if old_below is null then
+      return 0;
+    end if;
+    delete from mtaio.changes where ctid = any (array(
+      (select ctid from mtaio.changes where xid < old_below order by xid limit max_rows)
+      union all
+      (select ctid from mtaio.changes
+       where xid >= pg_snapshot_xmax(pg_current_snapshot()) and xid is distinct from pg_current_xact_id_if_assigned()
+       order by xid limit max_rows)));
+    get diagnostics deleted = row_count;
+    return deleted;
+  end $$;
+
+  -- For writers: deletes the old rows in a random range of pages. A search by the index would pass over each row that was
+  -- deleted since pg_dump took its snapshot, and over each row of an import that is still open.
+  create or replace function mtaio.prune_some_pages() returns void
+  language plpgsql
+  set search_path = pg_catalog, pg_temp set lock_timeout = '10ms' set enable_seqscan = off set jit = off as $$
+  declare
+    old_below xid8;
+    first_page bigint;
+  begin
+    -- At a stricter isolation level, pruning could make the writer's commit fail.
+    if current_setting('transaction_isolation') = 'read committed' then
+      old_below := mtaio.begin_pruning();
+    end if;
+    if old_below is null then
+      return;
+    end if;
+    first_page := ${PAGE_STEP} * (abs(hashtext(clock_timestamp()::text)::bigint)
+      % (pg_relation_size('mtaio.changes') / current_setting('block_size')::bigint / ${PAGE_STEP} + 1));
+    delete from mtaio.changes where ctid = any (array(
+      select place from (
+        select ctid as place, xid from mtaio.changes
+        where ctid >= format('(%s,0)', first_page)::tid and ctid < format('(%s,0)', first_page + ${MAX_PAGES})::tid
+        limit ${MAX_ROWS}) seen
+      where xid < old_below
+        or xid >= pg_snapshot_xmax(pg_current_snapshot()) and xid is distinct from pg_current_xact_id_if_assigned()));
+  end $$;`
