@@ -1,4 +1,4 @@
-/** What following gains and costs: hits, the writers' commits, an idle follower's CPU time, and a backlog. */
+/** What following gains and costs: hits, the writers' commits, a follower's CPU time, and a backlog. */
 import { execFile } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,7 +10,7 @@ import { seededRandom } from '../measure/random.js'
 import { zipfSequence } from '../measure/zipf.js'
 import { findPostgres, type PostgresServer } from '../test-support.js'
 import { countOf, follow, openPool, ROWS } from './database.js'
-import { type Backlog, IDLE_TABLES, WRITERS, type WriterRounds } from './results.js'
+import { type Backlog, COMMITS_PER_SECOND, FOLLOWED_TABLES, WRITERS, type WriterRounds } from './results.js'
 
 /** So that only `sync()` polls. */
 const NO_POLLS = '1h'
@@ -49,11 +49,9 @@ export async function measureWriters(
   seconds: number,
 ): Promise<WriterRounds> {
   const env = { ...process.env, PGOPTIONS: `-c commit_delay=${flushDelay * 1000} -c commit_siblings=0` }
-  const commitsPerSecond = async (table: string): Promise<number> => {
-    const args = ['-n', '-M', 'extended', '-c', `${WRITERS}`, '-T', `${seconds}`, '-f', '-', server.url()]
-    const running = promisify(execFile)(join(findPostgres()!, 'pgbench'), args, { env })
-    running.child.stdin!.end(`\\set id random(0, ${ROWS - 1})\nupdate ${table} set count = count + 1 where id = :id;\n`)
-    return Number(/tps = ([\d.]+)/.exec((await running).stdout)![1])
+  const commitsPerSecond = (table: string): Promise<number> => {
+    const script = `\\set id random(0, ${ROWS - 1})\nupdate ${table} set count = count + 1 where id = :id;`
+    return pgbench(server, ['-M', 'extended', '-c', `${WRITERS}`, '-T', `${seconds}`], script, env)
   }
   const result = { flushDelay, plain: [] as number[], followed: [] as number[] }
   const pool = openPool(server)
@@ -67,23 +65,44 @@ export async function measureWriters(
   return result
 }
 
-/** Returns the share of a core that the connection of an idle follower takes on the server. It needs Linux's `/proc`. */
-export async function measureIdle(server: PostgresServer, seconds: number): Promise<number> {
-  const names = Array.from({ length: IDLE_TABLES }, (_, index) => `idle_${index}`)
+/**
+ * Returns the share of a core that the connection of a follower takes on the server: without writers, and while others commit
+ * one-row updates to its tables. It needs Linux's `/proc`.
+ */
+export async function measureFollower(
+  server: PostgresServer,
+  seconds: number,
+): Promise<{ idle: number; busy: number }> {
+  const names = Array.from({ length: FOLLOWED_TABLES }, (_, index) => `followed_${index}`)
   const tables = Object.fromEntries(names.map((name) => [name, ['id']]))
-  await server.psql(names.map((name) => `create table ${name} (id integer);`).join('') + postgresSetup(tables))
+  const create = (name: string) => `create table ${name} as select id, 0 as count from generate_series(0, 99) id;`
+  await server.psql(names.map(create).join('') + postgresSetup(tables))
   const pool = openPool(server, 1)
   const db = await followPostgres(new TTLCache(), { tables, query: (text, values) => pool.query(text, values) })
   const [{ pid }] = (await pool.query('select pg_backend_pid() as pid')).rows
   const cpuSeconds = () => Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e9
-  // The first calls of a function plan its queries anew.
-  await sleep(1000)
-  const before = cpuSeconds()
-  await sleep(seconds * 1000)
-  const share = (cpuSeconds() - before) / seconds
+  const shareDuring = async (work: (seconds: number) => Promise<unknown>): Promise<number> => {
+    // The first calls of a function plan its queries.
+    await work(1)
+    const [before, began] = [cpuSeconds(), performance.now()]
+    await work(seconds)
+    return (cpuSeconds() - before) / ((performance.now() - began) / 1000)
+  }
+  const script = `\\set table random(0, ${FOLLOWED_TABLES - 1})\n\\set id random(0, 99)
+    update followed_:table set count = count + 1 where id = :id;`
+  const idle = await shareDuring((time) => sleep(time * 1000))
+  const busy = await shareDuring((time) => pgbench(server, ['-R', `${COMMITS_PER_SECOND}`, '-T', `${time}`], script))
   await db.close()
   await pool.end()
-  return share
+  return { idle, busy }
+}
+
+/** Runs a script with `pgbench`, and returns its commits per second. */
+async function pgbench(server: PostgresServer, flags: string[], script: string, env = process.env): Promise<number> {
+  const args = ['-n', ...flags, '-f', '-', server.url()]
+  const running = promisify(execFile)(join(findPostgres()!, 'pgbench'), args, { env })
+  running.child.stdin!.end(`${script}\n`)
+  return Number(/tps = ([\d.]+)/.exec((await running).stdout)![1])
 }
 
 /** Lets a follower miss so many statements, each on another row, and then catch up. */

@@ -4,7 +4,9 @@ import { markdownTable } from '../report/markdown-table.js'
 import { bytes, count, duration } from '../report/numbers.js'
 
 export const WRITERS = 16
-export const IDLE_TABLES = 20
+export const FOLLOWED_TABLES = 20
+/** What others write while a follower's CPU time is measured. */
+export const COMMITS_PER_SECOND = 100
 
 export interface Reads {
   readonly writes: number
@@ -43,19 +45,25 @@ export interface PostgresResults {
   readonly staleness: Readonly<Record<string, Staleness>>
   readonly hitRate: { readonly row: number; readonly table: number }
   readonly writers: readonly WriterRounds[]
-  /** Share of a core. */
+  /** The share of a core that a follower costs the database without writers. */
   readonly idle: number
+  /** The same while others commit. Runs of release 1.1 did not measure it. */
+  readonly busy?: number
   readonly backlogs: readonly Backlog[]
 }
 
 /** The tables and sentences of the performance page. */
-export function postgresParagraphs({ staleness, hitRate, writers, idle, backlogs }: PostgresResults): string[] {
+export function postgresParagraphs({ staleness, hitRate, writers, idle, busy, backlogs }: PostgresResults): string[] {
+  const whileBusy =
+    busy === undefined
+      ? ''
+      : `, and ${percent(busy, 2)} while others commit ${COMMITS_PER_SECOND} changes per second to them`
   return [
     stalenessTable(staleness),
     writerTable(writers),
     backlogTable(backlogs),
     `Tags by row give ${percent(hitRate.row)} hits, and tags by table ${percent(hitRate.table)}. ` +
-      `An idle follower of ${IDLE_TABLES} tables costs the database ${percent(idle, 2)} of a core.`,
+      `An idle follower of ${FOLLOWED_TABLES} tables costs the database ${percent(idle, 2)} of a core${whileBusy}.`,
   ]
 }
 

@@ -4,13 +4,13 @@ import { benchmarkCommand, hasDefaultOptions } from '../measure/command-line.js'
 import { saveResult } from '../measure/result-file.js'
 import { command, startPostgres, startRedisServer } from '../test-support.js'
 import { CONTENDERS } from './contenders.js'
-import { measureBacklog, measureHitRate, measureIdle, measureWriters } from './costs.js'
+import { measureBacklog, measureFollower, measureHitRate, measureWriters } from './costs.js'
 import { createTables, openPool, PEERS } from './database.js'
 import { type Backlog, type PostgresResults, postgresParagraphs, type Staleness, type WriterRounds } from './results.js'
 import { measureStaleness } from './staleness.js'
 
-const FULL = { writes: 40, requests: 20_000, rounds: 5, seconds: 2, idle: 10, backlogs: [10_000, 50_000, 100_000] }
-const QUICK = { writes: 6, requests: 3000, rounds: 1, seconds: 1, idle: 3, backlogs: [10_000] }
+const FULL = { writes: 40, requests: 20_000, rounds: 5, seconds: 2, follower: 10, backlogs: [10_000, 50_000, 100_000] }
+const QUICK = { writes: 6, requests: 3000, rounds: 1, seconds: 1, follower: 3, backlogs: [10_000] }
 /** ms */
 const FLUSH_DELAYS = [0, 5]
 
@@ -35,18 +35,18 @@ for (const [name, open] of Object.entries(CONTENDERS)) {
 }
 await otherProgram.end()
 
-console.error('hit rate, an idle follower, writers and backlogs …')
+console.error('hit rate, the CPU time of a follower, writers and backlogs …')
 const hitRate = {
   row: await measureHitRate(postgres, 'row', size.requests),
   table: await measureHitRate(postgres, 'table', size.requests),
 }
-const idle = await measureIdle(postgres, size.idle)
+const { idle, busy } = await measureFollower(postgres, size.follower)
 const writers: WriterRounds[] = []
 for (const delay of FLUSH_DELAYS) writers.push(await measureWriters(postgres, delay, size.rounds, size.seconds))
 const backlogs: Backlog[] = []
 for (const statements of size.backlogs) backlogs.push(await measureBacklog(postgres, statements))
 
-const results: PostgresResults = { staleness, hitRate, writers, idle, backlogs }
+const results: PostgresResults = { staleness, hitRate, writers, idle, busy, backlogs }
 console.log(`\n${postgresParagraphs(results).join('\n\n')}`)
 const { dependencies } = JSON.parse(readFileSync(new URL('package.json', PEERS), 'utf8'))
 const peers = ['pg', 'typeorm', 'prisma', 'prisma-extension-redis'].map((name) => [name, dependencies[name]])

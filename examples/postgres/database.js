@@ -2,6 +2,7 @@
 import { postgresSetup } from '@mtaio/core/postgres'
 import { drizzle } from 'drizzle-orm/node-postgres'
 import { integer, pgSchema, text } from 'drizzle-orm/pg-core'
+import pg from 'pg'
 
 const blog = pgSchema('blog')
 
@@ -30,6 +31,13 @@ const MIGRATION = `
   insert into blog.users values (1, 'Ada'), (2, 'Grace') on conflict do nothing;
   insert into blog.posts values (1, 1, 'Notes on the engine'), (2, 2, 'Compilers') on conflict do nothing;
   ${postgresSetup(tables)}`
+
+/** Returns a `query` for the follower, on a connection of its own: its polls must not wait behind the queries of pages. */
+export function openPolls(url) {
+  const pool = new pg.Pool({ connectionString: url, max: 1, connectionTimeoutMillis: 5000, query_timeout: 5000 })
+  pool.on('error', console.error)
+  return (text, values) => pool.query(text, values)
+}
 
 export async function openDatabase(url) {
   const orm = drizzle(url)

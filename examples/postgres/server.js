@@ -4,7 +4,7 @@ import { withCache } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { eq } from 'drizzle-orm'
 import express from 'express'
-import { openDatabase, posts, tables, users } from './database.js'
+import { openDatabase, openPolls, posts, tables, users } from './database.js'
 
 const { DATABASE_URL, CACHE_URL, PORT = '3000' } = process.env
 if (!DATABASE_URL) {
@@ -15,21 +15,23 @@ if (!DATABASE_URL) {
 const orm = await openDatabase(DATABASE_URL)
 const cache = createCache(CACHE_URL, { namespace: 'blog', defaultTtl: '1h', inheritTags: true })
 cache.on('error', console.error)
-const db = await followPostgres(cache, { tables, query: (text, values) => orm.$client.query(text, values) })
+const db = await followPostgres(cache, { tables, query: openPolls(DATABASE_URL) })
 
-const findUser = withCache(cache, { tags: (id) => db.rows('blog.users', { id }) })(async function findUser(id) {
-  const [user = null] = await orm.select().from(users).where(eq(users.id, id))
-  return user
-})
+const findUser = withCache(cache, { namespace: 'user', tags: (id) => db.rows('blog.users', { id }) })(
+  async function findUser(id) {
+    const [user = null] = await orm.select().from(users).where(eq(users.id, id))
+    return user
+  },
+)
 
-const findPostsOf = withCache(cache, { tags: (id) => db.rows('blog.posts', { author_id: id }) })(
+const findPostsOf = withCache(cache, { namespace: 'posts-of', tags: (id) => db.rows('blog.posts', { author_id: id }) })(
   async function findPostsOf(id) {
     return await orm.select().from(posts).where(eq(posts.authorId, id)).orderBy(posts.id)
   },
 )
 
 // It names no tags: it inherits those of its two parts.
-const renderProfile = withCache(cache)(async function renderProfile(id) {
+const renderProfile = withCache(cache, { namespace: 'profile' })(async function renderProfile(id) {
   const [user, list] = await Promise.all([findUser(id), findPostsOf(id)])
   return user && `${user.name} wrote:\n${list.map(({ title }) => `- ${title}\n`).join('')}`
 })

@@ -4,11 +4,13 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { TTLCache } from '@mtaio/core'
 import { followPostgres, postgresSetup } from '@mtaio/core/postgres'
 import { transform } from 'esbuild'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { startPostgres } from '../../packages/distributed/test-support/postgres-server.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
-import { HAS_POSTGRES, openPool, requireFramework, usePostgres } from './database.js'
+import { HAS_POSTGRES, openDatabase, openPool, requireFramework, usePostgres } from './database.js'
 
 const postgres = usePostgres()
 const caches = sharedCaches()
@@ -132,5 +134,40 @@ describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
     await database.asSuperuser(`update "${table}" set name = 'Alan'`)
     await db.sync()
     expect(await name()).toBe('Alan')
+  })
+})
+
+describe.runIf(HAS_POSTGRES)('with a replica that is behind', () => {
+  it('Drizzle and TypeORM show a change after sync()', async () => {
+    const tables = { users: ['id'] }
+    const primary = await startPostgres()
+    const database = await openDatabase(primary, "create table users as select 1 as id, 'Ada' as name", tables)
+    const standby = await startPostgres({ standbyOf: primary })
+    await standby.psql('select pg_wal_replay_pause()')
+    const [url, replicaUrl] = [database.url, standby.url(database.name, 'app')]
+
+    const [drizzle, replica] = [await ORMS.Drizzle!(url), await ORMS.Drizzle!(replicaUrl)]
+    const orm = requireFramework('drizzle-orm/pg-core').withReplicas(drizzle.names.orm, [replica.names.orm])
+    const { User } = (await ORMS.TypeORM!(url)).names
+    const replication = { master: { url }, slaves: [{ url: replicaUrl }] }
+    const { DataSource } = requireFramework('typeorm')
+    const dataSource = await new DataSource({ type: 'postgres', replication, entities: [User] }).initialize()
+    onTestFinished(() => dataSource.destroy())
+
+    const nameAfterChange = async (heading: string) => {
+      const names = { ...drizzle.names, orm, dataSource, User, followPostgres, cache: new TTLCache(), tables }
+      const { db, findUser } = await runRecipe(heading, names)
+      await findUser(1)
+      await database.query('update users set name = $1', [heading])
+      await db.sync()
+      const [{ name }] = [await findUser(1)].flat()
+      await db.close()
+      return name
+    }
+    for (const heading of ['Drizzle with replicas', 'TypeORM with replicas']) {
+      expect(await nameAfterChange(heading)).toBe(heading)
+    }
+    // This is why the page has recipes for replicas.
+    expect(await nameAfterChange('TypeORM')).toBe('Ada')
   })
 })
