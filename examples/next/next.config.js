@@ -6,7 +6,7 @@ export default {
   cacheComponents: true,
   partialPrefetching: true,
   cacheHandler: path('cache-handler.js'),
-  cacheHandlers: { default: path('use-cache-handler.js') },
+  cacheHandlers: { default: path('use-cache-handler.js'), remote: path('use-cache-handler.js') },
   // Next.js keeps nothing in memory beside the cache.
   cacheMaxMemorySize: 0,
   images: { customCacheHandler: true },

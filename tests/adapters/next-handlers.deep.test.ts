@@ -1,50 +1,19 @@
 /** The handlers of Next.js in caches that lose keys, and in races. tests/frameworks runs them in real servers. */
-import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { adaptive, type Cache, EvictionPolicy, s3Fifo, sieve, TTLCache, wTinyLfu } from '@mtaio/core'
-import { createCacheHandler, createUseCacheHandler } from '@mtaio/core/next'
+import { createUseCacheHandler } from '@mtaio/core/next'
 import fc from 'fast-check'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { build, DATA, many, PAGE, page, serverOver, stateOf } from './next-server.js'
 import { KINDS, sharedCaches, twoReplicas } from './shared-cache.js'
 
 const { open } = sharedCaches()
 const { LRU, FIFO, LFU } = EvictionPolicy
 
 const clock = () => performance.timeOrigin + performance.now()
-const page = (html: string, ...tags: string[]) => ({
-  kind: 'APP_PAGE',
-  html,
-  headers: { 'x-next-cache-tags': tags.join(',') },
-})
-const PAGE = { kind: 'APP_PAGE' }
-const DATA = { kind: 'FETCH', data: {}, revalidate: 60 }
-const many = (count: number, prefix: string) => Array.from({ length: count }, (_, at) => `${prefix}${at}`)
-const stateOf = (found: { lastModified: number } | null) => (!found ? 'miss' : found.lastModified < 0 ? 'stale' : 'hit')
-
-/** Returns a server: each call of it makes the handler of one request. */
-function serverOver(cache: Cache, context: object = {}) {
-  const Handler = createCacheHandler(cache)
-  return (more: object = {}) => new Handler({ ...context, ...more })
-}
 
 /** Removes all that a cache holds beside the entries themselves. */
 async function loseBookkeeping(cache: Cache, names = ['next-tags', 'next-log', 'next-summaries']) {
   for (const name of names) await cache.namespace(name).clear()
-}
-
-/** The files of a build with one page, `/built`, and what Next.js passes to a handler to find them. */
-async function build() {
-  const serverDistDir = await mkdtemp(join(tmpdir(), 'mtaio-next-'))
-  onTestFinished(() => rm(serverDistDir, { recursive: true }))
-  await mkdir(join(serverDistDir, 'app'))
-  const meta = JSON.stringify({ headers: { 'x-next-cache-tags': 'built' } })
-  for (const [name, text] of Object.entries({ html: 'of the build', rsc: '', meta })) {
-    await writeFile(join(serverDistDir, `app/built.${name}`), text)
-  }
-  const fs = { existsSync, readFile, stat, writeFile, mkdir: (path: string) => mkdir(path, { recursive: true }) }
-  return { fs, serverDistDir, flushToDisk: true }
 }
 
 it.each(Object.entries({ LRU, FIFO, LFU, sieve, s3Fifo, wTinyLfu, adaptive }))(

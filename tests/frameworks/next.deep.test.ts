@@ -3,7 +3,13 @@ import { execFileSync } from 'node:child_process'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { createCacheHandler } from '@mtaio/core/next'
+import { DistributedCache } from '@mtaio/distributed'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { textOf } from '../../packages/distributed/src/redis/transport/reply.js'
+import { command } from '../../packages/distributed/test-support/redis-topologies.js'
+import { fillMemory } from '../../packages/distributed/test-support/server-trouble.js'
+import { many } from '../adapters/next-server.js'
 import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
 import { startServer } from './server.js'
 
@@ -21,6 +27,8 @@ const answer = async (response: ServerResponse, text: string) => {
 const source = createServer((_, response) => void answer(response, `run ${++runs}`)).listen(0, '127.0.0.1')
 let redis: DistantRedis | undefined
 const stops: (() => void)[] = []
+/** What each server has printed, by its address. */
+const outputs = new Map<string, () => string>()
 
 beforeAll(async () => {
   if (KINDS.includes('Redis')) redis = await startDistantRedis()
@@ -44,13 +52,14 @@ const environment = (nodes = '') => ({
 })
 
 /** Returns the address of a new server. */
-function start(kind: string, cwd = folder): Promise<string> {
+async function start(kind: string, cwd = folder): Promise<string> {
   const args = [next, 'start', '-H', '127.0.0.1', '-p', '0']
-  const { url, stop } = startServer(process.execPath, args, {
+  const { url, stop, output } = startServer(process.execPath, args, {
     cwd,
     env: environment(kind === 'Redis' ? redis!.address : ''),
   })
   stops.push(stop)
+  outputs.set(await url, output)
   return url
 }
 
@@ -88,6 +97,7 @@ const PAGES = [
   ['a page of the pages router', '/old', 'api/renew'],
   ['a response of fetch', '/fetched', 'revalidate?tag=fetched'],
   ["a function with 'use cache'", '/used', 'revalidate?tag=used'],
+  ["a function with 'use cache: remote'", '/remote', 'revalidate?tag=remote'],
 ] as const
 
 describe.each(KINDS)('over %s', (kind) => {
@@ -194,11 +204,105 @@ describe.each(KINDS)('over %s', (kind) => {
   })
 })
 
-it.runIf(KINDS.includes('Redis'))('pages are rendered as on a miss while Redis is down', async () => {
-  const server = await start('Redis')
-  await read(server, '/isr')
-  await redis!.stop()
-  for (const [, path] of PAGES) expect(await read(server, path)).not.toBe(await read(server, path))
-  const image = await fetch(`${server}/_next/image?url=%2Fpicture.png&w=64&q=75`)
-  expect([image.status, image.headers.get('x-nextjs-cache')]).toEqual([200, 'MISS'])
+describe.runIf(KINDS.includes('Redis'))('in operation', () => {
+  let first: string
+  let last: string
+  beforeAll(async () => {
+    ;[first, last] = await Promise.all([start('Redis'), start('Redis')])
+  })
+
+  const stateOf = async (server: string, path: string) => {
+    const response = await fetch(server + path)
+    await response.arrayBuffer()
+    return response.headers.get('x-nextjs-cache')
+  }
+
+  it('two builds have pages of their own, and a revalidation reaches both', async () => {
+    const other = await start('Redis', edgeFolder)
+    expect(await settled(first, '/lazy/deployed')).toMatch(/^next /)
+    const before = await settled(other, '/lazy/deployed')
+    expect(before).toMatch(/^next-edge /)
+    expect(await read(last, '/lazy/deployed')).toMatch(/^next /)
+    await read(first, '/revalidate?path=/lazy/deployed')
+    await expect.poll(() => read(other, '/lazy/deployed'), PATIENCE).not.toBe(before)
+  })
+
+  it('a miss and a revalidation move no more bytes after 1,000 revalidated tags', async () => {
+    const moved = async () => {
+      const stats = textOf(await command(redis!, 'INFO', 'stats'))
+      return [...stats.matchAll(/^total_net_(?:in|out)put_bytes:(\d+)/gm)].reduce((sum, [, bytes]) => sum + +bytes!, 0)
+    }
+    const bytesOf = async (name: string) => {
+      const before = await moved()
+      await read(first, `/lazy/${name}`)
+      await expect.poll(() => stateOf(last, `/lazy/${name}`), { ...PATIENCE, interval: 500 }).toBe('HIT')
+      await read(first, `/revalidate?path=/lazy/${name}`)
+      await expect.poll(() => stateOf(first, `/lazy/${name}`), { ...PATIENCE, interval: 500 }).not.toBe('HIT')
+      return (await moved()) - before
+    }
+    const before = await bytesOf('early')
+    await revalidate(first, `tag=${many(1000, 't')}`)
+    // One copy of all rows would be 25 kB.
+    expect(await bytesOf('later')).toBeLessThan(before + 20_000)
+  })
+
+  it('eight servers that revalidate at once leave other pages alone', async () => {
+    const caches = Array.from(
+      { length: 6 },
+      () => new DistributedCache({ nodes: redis!.address, operationTimeout: '20s' }),
+    )
+    onTestFinished(async () => void (await Promise.all(caches.map((cache) => cache.close()))))
+    const revalidators = [
+      ...[first, last].map((server) => (tag: string) => read(server, `/revalidate?tag=${tag}&profile=max`)),
+      ...caches
+        .map((cache) => new (createCacheHandler(cache))())
+        .map((handler) => (tag: string) => handler.revalidateTag(tag)),
+    ]
+    const kept = await settled(first, '/lazy/kept')
+    await Promise.all(
+      revalidators.map(async (revalidateTag, server) => {
+        for (const tag of many(15, `server-${server}-`)) await revalidateTag(tag)
+      }),
+    )
+    expect(await read(last, '/lazy/kept')).toBe(kept)
+    expect(await read(last, '/built/unread')).toMatch(/^build /)
+  })
+
+  it.each(['away', 'full'])(
+    'revalidations while Redis is %s hold afterwards, also for pages of the build',
+    async (trouble) => {
+      const paths = ['/isr', `/lazy/${trouble}`, `/built/${trouble}-tag`]
+      const before = await Promise.all(paths.map((path) => settled(last, path)))
+      const kept = await settled(last, '/lazy/kept')
+      const cut = { what: 'cut' } as const
+      const mend = trouble === 'full' ? await fillMemory(redis!.server) : () => redis!.proxy.end(cut)
+      onTestFinished(async () => void (await mend()))
+      if (trouble === 'away') redis!.proxy.begin(cut)
+      const printed = outputs.get(first)!().length
+      await read(first, `/revalidate?tag=isr,built-${trouble}-tag&profile=max`)
+      for (const path of [`/lazy/${trouble}`, `/built/${trouble}-path`]) await read(first, `/revalidate?path=${path}`)
+      // Next.js answers first. The trouble lasts until the three revalidations have met it.
+      const failures = () => outputs.get(first)!().slice(printed).split('CacheConnectionError').length - 1
+      if (trouble === 'away') await expect.poll(failures, PATIENCE).toBeGreaterThanOrEqual(3)
+      else await expect.poll(() => read(last, `/built/${trouble}-path`), PATIENCE).toMatch(/^server /)
+      await mend()
+      await expect.poll(() => read(last, '/lazy/kept'), PATIENCE).toBe(kept)
+      for (const [index, path] of paths.entries()) {
+        await expect.poll(() => read(last, path), PATIENCE).not.toBe(before[index])
+      }
+      await expect.poll(() => read(last, `/built/${trouble}-path`), PATIENCE).toMatch(/^server /)
+    },
+  )
+
+  it('pages are rendered as on a miss while Redis is down, with one warning', async () => {
+    const server = await start('Redis')
+    await read(server, '/isr')
+    await redis!.stop()
+    for (const [, path] of PAGES) expect(await read(server, path)).not.toBe(await read(server, path))
+    const image = await fetch(`${server}/_next/image?url=%2Fpicture.png&w=64&q=75`)
+    expect([image.status, image.headers.get('x-nextjs-cache')]).toEqual([200, 'MISS'])
+    const output = outputs.get(server)!()
+    expect(output.match(/MTAIOWarning/g), output).toHaveLength(1)
+    expect(output).not.toMatch(/^\s+at /m)
+  })
 })

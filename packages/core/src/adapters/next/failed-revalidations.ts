@@ -1,8 +1,8 @@
 /**
  * Revalidations that could not reach the cache. Next.js has answered the request by then, so nobody else repeats them.
  *
- * The cache queues the invalidation of the tags, but not the row in the log. Without that row, a page of the build that another
- * server reads just after the outage would count as valid from then on.
+ * The cache's own queue is not enough. It deletes the entries that have the tags, but writes no row to the log, and without that
+ * row a page of the build would stay valid. So the whole revalidation is repeated.
  */
 import { CacheClosedError } from '@mtaio/exceptions'
 import { setBackgroundTimer } from '../../clock.js'
