@@ -29,6 +29,8 @@ async function holder(path: string, library = 'SqliteCache') {
   const { child } = start(
     path,
     `let cache = new (${library})({ path, operationTimeout: 60 })
+    const errors = []
+    cache.on('error', ({ code }) => errors.push(code))
     await cache.setMany(${JSON.stringify(numbered('old', 500))}.map((key) => [key, key.repeat(50)]))
     console.log(null)
     for await (const line of (await import('node:readline')).createInterface(process.stdin)) {
@@ -208,7 +210,7 @@ describe('when the logs are deleted', () => {
     openRaw(path).exec('PRAGMA user_version = 1')
     child.kill('SIGCONT')
     await ask("cache.set('k', 'new')")
-    expect(await openFile(path).get('k')).toBe('new')
+    expect([await openFile(path).get('k'), await ask('errors')]).toEqual(['new', ['FILE_DAMAGED']])
   })
 
   it.each(['-wal', '-shm'])('also only %s, the processes agree', async (suffix) => {
