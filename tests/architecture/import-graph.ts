@@ -74,7 +74,7 @@ function membersReadBy(node: ts.Node): string[] {
   return node.name.elements.map(({ name, propertyName }) => memberOf(object, propertyName ?? name))
 }
 
-/** The specifier of an import, re-export, `import()`, `require()` or `import('…')` type. */
+/** The specifier of an import, re-export, `import()`, `require()`, `builtin()` or `import('…')` type. */
 function specifierOf(node: ts.Node): string | undefined {
   if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {
     return node.moduleSpecifier && ts.isStringLiteral(node.moduleSpecifier) ? node.moduleSpecifier.text : undefined
@@ -84,7 +84,7 @@ function specifierOf(node: ts.Node): string | undefined {
   }
   if (!ts.isCallExpression(node)) return undefined
   const isImport = node.expression.kind === ts.SyntaxKind.ImportKeyword
-  const isRequire = ts.isIdentifier(node.expression) && node.expression.text === 'require'
+  const isRequire = ts.isIdentifier(node.expression) && ['require', 'builtin'].includes(node.expression.text)
   const argument = node.arguments[0]
   return (isImport || isRequire) && argument && ts.isStringLiteralLike(argument) ? argument.text : undefined
 }

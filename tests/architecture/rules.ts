@@ -35,6 +35,7 @@ const LAYERS = [
   'front',
   'codec',
   'store',
+  'builtins',
 ]
 /** Entries of the package, which may import every layer and which no layer imports. */
 const ENTRIES = ['index', 'edge', 'testing', 'deprecated']

@@ -1,9 +1,8 @@
 /** CRC-32, as in zip and PNG: it notices damage, not forgery. */
-import zlib from 'node:zlib'
+import { builtin } from '../builtins.js'
 
 /** From so many bytes on, a call into the runtime costs less than it saves. Its function came with Node 20.15. */
 const LONG = 100
-const native: ((bytes: Uint8Array, seed: number) => number) | undefined = zlib.crc32
 
 /** What each byte leaves. */
 const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
@@ -18,7 +17,8 @@ const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
  * @param seed - where it begins: 0 is the plain CRC-32. Different seeds never give the same for the same bytes
  */
 export function crc32(bytes: Uint8Array, seed: number, end: number, start = 0): number {
-  if (end - start >= LONG && native !== undefined) {
+  const native = end - start >= LONG ? builtin('node:zlib').crc32 : undefined
+  if (native !== undefined) {
     return native(start === 0 && end === bytes.length ? bytes : bytes.subarray(start, end), seed)
   }
   let rest = ~seed

@@ -1,5 +1,5 @@
 /** Why a part of a value cannot be stored, and where in the value it is. */
-import { types } from 'node:util'
+import types from 'node:util/types'
 import { quoted } from '@mtaio/core/engine'
 
 /** Longer paths are cut in messages. */

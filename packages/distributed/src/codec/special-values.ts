@@ -2,7 +2,7 @@
  * What MessagePack would change or lose: `Buffer`, `Set`, `Map`, errors, large BigInts, −0, … Each is written as a map with
  * one entry, its kind and its content. No other value is written as a map.
  */
-import { types } from 'node:util'
+import types from 'node:util/types'
 import { quoted } from '@mtaio/core/engine'
 
 /** A special value as it is stored. */

@@ -2,10 +2,11 @@
  * Encodes and decodes values. Text, numbers and bytes are stored raw, everything else as MessagePack, as JSON or by the
  * user's codec. A record has the number of its format, so a reader needs no setting except that codec and the classes.
  */
-import { promisify } from 'node:util'
-import { deflateRaw, inflateRaw, type ZlibOptions } from 'node:zlib'
+
+import type { ZlibOptions } from 'node:zlib'
 import { quoted } from '@mtaio/core/engine'
 import { CacheSerializationError, CacheValueError } from '@mtaio/exceptions'
+import { builtin } from '../builtins.js'
 import { type CheckedCodecOptions, type CodecOptions, type CustomCodec, checkCodecOptions } from './codec-options.js'
 import * as format from './encoded.js'
 import { type Encoded, MAX_BYTES } from './encoded.js'
@@ -24,9 +25,6 @@ const WORTH_COMPRESSING = 1024
 const LEVEL = 3
 /** The formats that may return something else than what was stored. */
 const CONVERTING = [format.JSON_TEXT, format.CUSTOM_TEXT, format.CUSTOM_BYTES, format.MSGPACK_CLASSES]
-
-const deflate = promisify<Uint8Array, ZlibOptions, Buffer>(deflateRaw)
-const inflate = promisify<Uint8Array, ZlibOptions, Buffer>(inflateRaw)
 
 export class ValueCodec {
   /**
@@ -92,7 +90,7 @@ export class ValueCodec {
     try {
       if (!compressed) return this.decodeAny(codec, payload)
       // No more than a value may have: a few bytes can announce gigabytes.
-      return inflate(payload, { maxOutputLength: MAX_BYTES })
+      return runZlib('inflateRaw', payload, { maxOutputLength: MAX_BYTES })
         .then((inflated) => this.decodeAny(codec, inflated))
         .catch((cause: unknown) => {
           throw undecodable(key, cause)
@@ -169,8 +167,14 @@ function encodeCustom(value: unknown, codec: CustomCodec): Encoded {
   throw new Error('the option codec returned half of a surrogate pair, which UTF-8 lacks: escape it, or return bytes')
 }
 
+function runZlib(method: 'deflateRaw' | 'inflateRaw', bytes: Uint8Array, options: ZlibOptions): Promise<Buffer> {
+  return new Promise((resolve, reject) => {
+    builtin('node:zlib')[method](bytes, options, (error, result) => (error ? reject(error) : resolve(result)))
+  })
+}
+
 async function deflated(encoded: Encoded): Promise<Encoded> {
-  const payload = await deflate(encoded.payload, { level: LEVEL })
+  const payload = await runZlib('deflateRaw', encoded.payload, { level: LEVEL })
   return payload.length < encoded.payload.length ? { ...encoded, compressed: true, payload } : encoded
 }
 

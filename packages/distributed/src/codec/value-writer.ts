@@ -4,7 +4,7 @@
  * A library would need a pass of ours before it, because it changes such values silently. That pass made encoding slower
  * than `JSON.stringify`. The tests hold the output to what msgpackr reads.
  */
-import { types } from 'node:util'
+import types from 'node:util/types'
 import { quoted } from '@mtaio/core/engine'
 import { BY_PROPERTIES, type ClassRegistry, isPlainObject, type RegisteredClass } from './classes.js'
 import { type Encoded, MAX_CONTAINERS, MAX_DEPTH, MSGPACK, MSGPACK_CLASSES, MSGPACK_SPECIAL } from './encoded.js'

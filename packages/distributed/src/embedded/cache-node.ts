@@ -1,9 +1,11 @@
 /** The embedded node: its options, its server and its connections. */
+
 import { type AddressInfo, createServer, isIP, isIPv6, type Server, type Socket } from 'node:net'
-import { createServer as createTlsServer, type TlsOptions } from 'node:tls'
+import type { TlsOptions } from 'node:tls'
 import { checkInteger, checkKnownOptions, invalid, parseBytes } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { createPolicy, type EvictionPolicy, lru, type PolicyName, policyNamed } from '@mtaio/policies'
+import { builtin } from '../builtins.js'
 import { checkTls } from '../redis/transport/node-address.js'
 import { ProtocolError } from '../redis/transport/resp-writer.js'
 import { runRequest } from './commands.js'
@@ -107,7 +109,7 @@ export class CacheNode {
       if (this.#server !== undefined) return
       const { host, tls } = this.#options
       const serve = (socket: Socket): Connection => new Connection(socket, this.#engine)
-      const server = tls === undefined ? createServer(serve) : createTlsServer(tls, serve)
+      const server = tls === undefined ? createServer(serve) : builtin('node:tls').createServer(tls, serve)
       // With TLS there are sockets before the handshake, which may never end.
       server.on('connection', (socket: Socket) => this.#accept(socket))
       server.maxConnections = MAX_CLIENTS

@@ -2,9 +2,10 @@
  * The file at a path: opens it when it is first needed, creates it if it is missing, follows the path when the file or its logs are
  * deleted or replaced, and gives a damaged file up. Only a file that is ours is ever replaced with an empty one.
  */
-import { existsSync, realpathSync, statSync } from 'node:fs'
+
 import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
+import { fs } from '../builtins.js'
 import { Database } from './database.js'
 import { asCacheError, discardedError, fileError, lostLogError } from './errors.js'
 import { createFile, identityOf, inodeOf, LOG_SUFFIXES, sizeOf } from './file-system.js'
@@ -97,13 +98,13 @@ export class CacheFile {
   closeIfReplaced(): void {
     if (this.#open === undefined) return
     const { database, inode, logs } = this.#open
-    const stats = statSync(this.path, { throwIfNoEntry: false })
+    const stats = fs().statSync(this.path, { throwIfNoEntry: false })
     const isFileGone = stats?.ino !== inode
     const isTruncated = stats?.size === 0
     const lostLogs = logs.filter((log) => inodeOf(log.path) !== log.inode)
     if (lostLogs.length === 0) this.#restoreGuard(inode)
     if (!isFileGone && !isTruncated && lostLogs.length === 0) return
-    if (!isFileGone && (isTruncated || lostLogs.some((log) => existsSync(log.path)))) {
+    if (!isFileGone && (isTruncated || lostLogs.some((log) => fs().existsSync(log.path)))) {
       // The log refers to pages that are gone, or another program has begun a second log, and each lacks deletions of the other.
       this.discard(lostLogError(this.path))
       this.database()
@@ -142,7 +143,7 @@ export class CacheFile {
 
   /** Without the guard, a file that is moved in would get the open logs. Cleaners of old files delete it, because it never changes. */
   #restoreGuard(inode: number | undefined): void {
-    if (existsSync(this.realPath + GUARD_SUFFIX)) return
+    if (fs().existsSync(this.realPath + GUARD_SUFFIX)) return
     try {
       guarded(this.realPath, (_, claimLogs) => claimLogs(inode))
     } catch {
@@ -157,7 +158,7 @@ export class CacheFile {
     database.close()
     try {
       // This removes the logs of a file that was replaced, and the guard itself after the last connection.
-      if (existsSync(this.realPath + GUARD_SUFFIX)) guarded(this.realPath, () => undefined)
+      if (fs().existsSync(this.realPath + GUARD_SUFFIX)) guarded(this.realPath, () => undefined)
     } catch {
       // The process that has the guard, or the next one, does it.
     }
@@ -165,11 +166,11 @@ export class CacheFile {
 
   #openNow(): Database {
     const { path, mustExist } = this.options
-    if (!existsSync(path)) {
+    if (!fs().existsSync(path)) {
       if (mustExist) throw fileError(path, 'FILE_NOT_FOUND')
       createFile(path)
     }
-    const realPath = realpathSync(path)
+    const realPath = fs().realpathSync(path)
     this.realPath = realPath
     checkFile(path, realPath)
     return guarded(realPath, (found, claimLogs) => {
@@ -220,7 +221,7 @@ export class CacheFile {
 /** Differs once the file was changed or replaced. */
 function stampOf(path: string): string {
   try {
-    const { ino, size, ctimeNs } = statSync(path, { bigint: true })
+    const { ino, size, ctimeNs } = fs().statSync(path, { bigint: true })
     return `${ino} ${size} ${ctimeNs}`
   } catch {
     return 'missing'

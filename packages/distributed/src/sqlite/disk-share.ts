@@ -4,9 +4,10 @@
  * - A disk with less room than `maxBytes` lowers the limits, so that eviction leaves a margin free.
  * - Another program can take that margin at any moment. The file `-reserve` holds the space that it takes to evict then.
  */
+
 import { randomBytes } from 'node:crypto'
-import { rmSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { fs } from '../builtins.js'
 import type { CacheFile } from './cache-file.js'
 import type { Database } from './database.js'
 import { freeBytesIn, sizeOf } from './file-system.js'
@@ -77,7 +78,7 @@ export class DiskShare {
     if (reserved > 0 || fileBytes < 2 * bytes || this.freeBytes < bytes + wal) return
     try {
       // Zeros would take no room on a file system that compresses.
-      writeFileSync(this.#reservePath, randomBytes(bytes), { mode: 0o600, flag: 'wx' })
+      fs().writeFileSync(this.#reservePath, randomBytes(bytes), { mode: 0o600, flag: 'wx' })
     } catch {
       // Another process was first, or the disk has filled: then the part that was written is the reserve.
     }
@@ -89,7 +90,7 @@ export class DiskShare {
   }
 
   releaseReserve(): void {
-    rmSync(this.#reservePath, { force: true })
+    fs().rmSync(this.#reservePath, { force: true })
   }
 
   get #reservePath(): string {

@@ -1,18 +1,8 @@
 /** What a cache file needs of the file system: the files that belong to it, their identities, and how they are created. */
-import {
-  type BigIntStats,
-  closeSync,
-  fchmodSync,
-  fchownSync,
-  lstatSync,
-  mkdirSync,
-  openSync,
-  readlinkSync,
-  realpathSync,
-  statfsSync,
-  statSync,
-} from 'node:fs'
+
+import type { BigIntStats } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { fs } from '../builtins.js'
 
 /** The write-ahead log and its index. SQLite finds them by their names alone. */
 export const LOG_SUFFIXES = ['-wal', '-shm'] as const
@@ -20,16 +10,16 @@ export const LOG_SUFFIXES = ['-wal', '-shm'] as const
 const MAX_LINKS = 40
 
 export function statOf(path: string): BigIntStats | undefined {
-  return statSync(path, { bigint: true, throwIfNoEntry: false })
+  return fs().statSync(path, { bigint: true, throwIfNoEntry: false })
 }
 
 /** Tells files apart that are open: no other file can get their inodes meanwhile. */
 export function inodeOf(path: string): number | undefined {
-  return statSync(path, { throwIfNoEntry: false })?.ino
+  return fs().statSync(path, { throwIfNoEntry: false })?.ino
 }
 
 export function sizeOf(path: string): number {
-  return statSync(path, { throwIfNoEntry: false })?.size ?? 0
+  return fs().statSync(path, { throwIfNoEntry: false })?.size ?? 0
 }
 
 /** Tells files apart that nobody keeps open. A new file often gets the inode of the one that was just deleted. */
@@ -47,7 +37,7 @@ export function hasBirthTime(path: string): boolean {
 /** How much this user can still write to the disk of a folder; `Infinity` if the file system does not say. */
 export function freeBytesIn(folder: string): number {
   try {
-    const { blocks, bavail, bfree, bsize } = statfsSync(folder)
+    const { blocks, bavail, bfree, bsize } = fs().statfsSync(folder)
     if (blocks > 0) return bsize * (process.geteuid?.() === 0 ? bfree : bavail)
   } catch {
     // A write finds out.
@@ -58,10 +48,14 @@ export function freeBytesIn(folder: string): number {
 /** Creates an empty file and its folders, for their owner only. If the path is a link, its target is created. */
 export function createFile(path: string): void {
   let target = path
-  for (let links = 0; links < MAX_LINKS && lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink(); links++) {
-    target = resolve(realpathSync(dirname(target)), readlinkSync(target))
+  for (
+    let links = 0;
+    links < MAX_LINKS && fs().lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink();
+    links++
+  ) {
+    target = resolve(fs().realpathSync(dirname(target)), fs().readlinkSync(target))
   }
-  mkdirSync(dirname(target), { recursive: true, mode: 0o700 })
+  fs().mkdirSync(dirname(target), { recursive: true, mode: 0o700 })
   createFileLike(target, undefined)
 }
 
@@ -69,18 +63,18 @@ export function createFile(path: string): void {
 export function createFileLike(path: string, model: BigIntStats | undefined): void {
   let descriptor: number
   try {
-    descriptor = openSync(path, 'wx', 0o600)
+    descriptor = fs().openSync(path, 'wx', 0o600)
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return
     throw error
   }
   try {
     if (model === undefined) return
-    fchmodSync(descriptor, Number(model.mode) & 0o777)
-    if (process.geteuid?.() === 0) fchownSync(descriptor, Number(model.uid), Number(model.gid))
+    fs().fchmodSync(descriptor, Number(model.mode) & 0o777)
+    if (process.geteuid?.() === 0) fs().fchownSync(descriptor, Number(model.uid), Number(model.gid))
   } catch {
     // Some file systems have no permissions, and root in a container may lack the right to give a file away.
   } finally {
-    closeSync(descriptor)
+    fs().closeSync(descriptor)
   }
 }

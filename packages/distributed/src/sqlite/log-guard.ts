@@ -10,8 +10,9 @@
  * A database is known by its inode and its time of birth. Once no process has it open, `tar x` or `rm` and `cp` often give the next
  * file the same inode. The time has a table of its own, because release 1.1.0 shares the guard and knows only the table `owner`.
  */
-import { rmSync } from 'node:fs'
+
 import { dirname } from 'node:path'
+import { fs } from '../builtins.js'
 import { type Connection, loadDriver } from './driver.js'
 import { asCacheError, fileError } from './errors.js'
 import { createFileLike, hasBirthTime, identityOf, inodeOf, LOG_SUFFIXES, statOf } from './file-system.js'
@@ -38,7 +39,7 @@ export function guarded<R>(realPath: string, body: (inode: Inode, claimLogs: (op
     owner = ownerIn(guard)
     const birth = owner && birthIn(guard, owner)
     if (owner !== undefined && (owner[0] !== String(inode) || isReborn(realPath, birth))) {
-      for (const log of ownedLogs(realPath, owner)) rmSync(log, { force: true })
+      for (const log of ownedLogs(realPath, owner)) fs().rmSync(log, { force: true })
     }
     return body(inode, (opened) => {
       const current: Owner = [String(opened), ...LOG_SUFFIXES.map((suffix) => identityOf(realPath + suffix) ?? '')]
@@ -71,7 +72,7 @@ function lock(guardPath: string, realPath: string): Connection {
     const isReplaced = inodeOf(guardPath) !== inode
     if (!isReplaced && asCacheError(guardPath, cause).code !== 'FILE_DAMAGED') throw cause
     // The guard is not flushed, so a power failure can damage it. The next attempt makes a new one.
-    if (!isReplaced) rmSync(guardPath, { force: true })
+    if (!isReplaced) fs().rmSync(guardPath, { force: true })
     throw fileError(realPath, 'BUSY', cause)
   }
 }
@@ -100,7 +101,7 @@ function ownedLogs(realPath: string, [, ...identities]: Owner): string[] {
 
 function remove(guardPath: string): void {
   try {
-    rmSync(guardPath, { force: true })
+    fs().rmSync(guardPath, { force: true })
   } catch {
     // Windows does not remove an open file. A guard without logs does no harm.
   }

@@ -3,8 +3,9 @@
  *
  * A file in use is only opened through SQLite: closing any other descriptor of it would drop all POSIX locks of this process on it.
  */
-import { accessSync, closeSync, constants, existsSync, openSync, readSync, renameSync, rmSync, statSync } from 'node:fs'
+
 import { dirname } from 'node:path'
+import { fs } from '../builtins.js'
 import { type Connection, loadDriver } from './driver.js'
 import { asCacheError, fileError } from './errors.js'
 import { createFileLike, inodeOf, LOG_SUFFIXES, sizeOf, statOf } from './file-system.js'
@@ -27,7 +28,7 @@ export interface Target {
 export function connect(target: Target, mustHoldCache: boolean): Connection {
   const { path, realPath } = target
   // A connection that may write copies the log into the file when it closes, also in the database of another application.
-  if (existsSync(`${realPath}-wal`)) checkOwner(target)
+  if (fs().existsSync(`${realPath}-wal`)) checkOwner(target)
   const connection = openExactly(target, false)
   try {
     const isNew = !hasTables(connection, path)
@@ -45,13 +46,13 @@ export function connect(target: Target, mustHoldCache: boolean): Connection {
 }
 
 export function checkFile(path: string, realPath: string): void {
-  const stats = statSync(realPath)
+  const stats = fs().statSync(realPath)
   if (!stats.isFile()) throw fileError(path, 'FILE_IO', new Error('it is a folder or a device, not a file'))
   // SQLite takes a file of one byte for an empty one, and would overwrite it.
   if (stats.size === 1) throw fileError(path, 'FILE_DAMAGED')
   // SQLite would open it for reading only. A cache that cannot delete must not answer either.
-  accessSync(realPath, constants.R_OK | constants.W_OK)
-  accessSync(dirname(realPath), constants.W_OK)
+  fs().accessSync(realPath, fs().constants.R_OK | fs().constants.W_OK)
+  fs().accessSync(dirname(realPath), fs().constants.W_OK)
 }
 
 /** Only reads. @throws CacheConnectionError unless the database is empty or ours */
@@ -78,7 +79,7 @@ export function checkOwner(target: Target): void {
  */
 export function isUsedWithoutLog(target: Target): boolean {
   const { path, realPath } = target
-  if (existsSync(`${realPath}-wal`) || sizeOf(realPath) === 0) return false
+  if (fs().existsSync(`${realPath}-wal`) || sizeOf(realPath) === 0) return false
   const connection = openExactly(target, false)
   try {
     connection.exec('PRAGMA locking_mode = EXCLUSIVE; PRAGMA user_version')
@@ -94,11 +95,11 @@ export function isUsedWithoutLog(target: Target): boolean {
 /** For a file that SQLite cannot open. */
 export function hasOurHeader(realPath: string): boolean {
   const header = Buffer.alloc(HEADER_BYTES)
-  const descriptor = openSync(realPath, 'r')
+  const descriptor = fs().openSync(realPath, 'r')
   try {
-    readSync(descriptor, header, 0, HEADER_BYTES, 0)
+    fs().readSync(descriptor, header, 0, HEADER_BYTES, 0)
   } finally {
-    closeSync(descriptor)
+    fs().closeSync(descriptor)
   }
   return isOurHeader(header)
 }
@@ -106,11 +107,11 @@ export function hasOurHeader(realPath: string): boolean {
 /** Puts an empty file with the same permissions in its place. Other processes see that the file was replaced, and follow. */
 export function replaceWithEmpty(realPath: string): void {
   const draft = `${realPath}-new`
-  rmSync(draft, { force: true })
+  fs().rmSync(draft, { force: true })
   createFileLike(draft, statOf(realPath))
   // The file goes first: if this process is killed in between, the old file must not be left without the deletions in its log.
-  renameSync(draft, realPath)
-  for (const suffix of LOG_SUFFIXES) rmSync(realPath + suffix, { force: true })
+  fs().renameSync(draft, realPath)
+  for (const suffix of LOG_SUFFIXES) fs().rmSync(realPath + suffix, { force: true })
 }
 
 /** SQLite opens the database at once, and its log only with the first statement. So a file that was just moved in gets no wrong log. */

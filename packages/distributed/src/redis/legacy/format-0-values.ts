@@ -5,8 +5,9 @@
  *          5 Latin-1 · 8–15 codecs of the user
  *   compressed payload: the algorithm (1 deflate, 2 brotli), the length before compression (32 bits), the stream
  */
-import { brotliDecompressSync, inflateRawSync } from 'node:zlib'
+
 import { CacheSerializationError } from '@mtaio/exceptions'
+import { builtin } from '../../builtins.js'
 import { type Encoded, MAX_BYTES } from '../../codec/encoded.js'
 import { fromJson } from '../../codec/json-text.js'
 import { messageOf } from '../../codec/refusal.js'
@@ -32,7 +33,10 @@ const DECODERS: Readonly<Record<number, (payload: Buffer) => unknown>> = {
   },
   5: (payload) => payload.toString('latin1'),
 }
-const DECOMPRESSORS: Readonly<Record<number, typeof inflateRawSync>> = { 1: inflateRawSync, 2: brotliDecompressSync }
+const DECOMPRESSORS: Readonly<Record<number, 'inflateRawSync' | 'brotliDecompressSync'>> = {
+  1: 'inflateRawSync',
+  2: 'brotliDecompressSync',
+}
 
 /**
  * Returns what a client of format 0 read from a payload. The result holds no part of the payload.
@@ -60,7 +64,8 @@ function decompress(payload: Buffer): Buffer {
   if (decompressor === undefined) throw new Error(`format 0 has no compression ${payload[0]}`)
   const length = payload.readUInt32BE(1)
   if (length > MAX_BYTES) throw new Error(`it has ${length} bytes when inflated, and at most ${MAX_BYTES} are stored`)
-  const bytes = decompressor(payload.subarray(COMPRESSION_HEADER_BYTES), { maxOutputLength: Math.max(1, length) })
+  const compressed = payload.subarray(COMPRESSION_HEADER_BYTES)
+  const bytes = builtin('node:zlib')[decompressor](compressed, { maxOutputLength: Math.max(1, length) })
   if (bytes.length !== length) throw new Error('it is not as long as it says')
   return bytes
 }

@@ -1,8 +1,10 @@
 /** The address and credentials of a node, from what users write. */
+
 import { isIP } from 'node:net'
-import { type ConnectionOptions, createSecureContext, type SecureContextOptions } from 'node:tls'
+import type { ConnectionOptions, SecureContextOptions } from 'node:tls'
 import { checkKnownOptions, invalid, isRecord, quoted } from '@mtaio/core/engine'
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
+import { builtin } from '../../builtins.js'
 import { DEFAULT_PORT, type HostAndPort, parseNodeUrl, splitNodeList } from './node-url.js'
 import { type ClientTraits, isRedisClient, isSlottedClient, keyPrefixOf, type RedisClient } from './redis-client.js'
 import type { Command, Reply } from './reply.js'
@@ -256,7 +258,7 @@ function addressOf(own: NodeOptions, shared: Credentials): NodeAddress {
 /** @throws CacheConfigError for keys and certificates that cannot be used, and unknown versions or ciphers */
 export function checkTls(tls: SecureContextOptions): void {
   try {
-    createSecureContext(tls)
+    builtin('node:tls').createSecureContext(tls)
   } catch (cause) {
     const text = `tls cannot be used: ${(cause as Error).message}; key, cert and ca have to be PEM, and key and cert a pair`
     throw new CacheConfigError(text, { cause })

@@ -1,9 +1,9 @@
 /** One connection to one node: commands are sent together at the end of a tick, and replies arrive in the same order. */
 
 import { connect as connectTcp, isIP, Socket } from 'node:net'
-import { connect as connectTls } from 'node:tls'
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
+import { builtin } from '../../builtins.js'
 import { IS_WORKERD } from '../../front/workerd.js'
 import { connectionError, errorOfReply, isInterruptedScript, protocolError, SPEAKS_PLAIN } from './errors.js'
 import { checkedSteps, loginStep, PasswordCall } from './handshake.js'
@@ -173,7 +173,7 @@ export class RespConnection {
     let socket: Socket
     try {
       // A server name must not be an address (RFC 6066).
-      socket = connectTls({ ...to, ...(isIP(host) === 0 && { servername: host }), ...tls })
+      socket = builtin('node:tls').connect({ ...to, ...(isIP(host) === 0 && { servername: host }), ...tls })
     } catch (error) {
       // An option that Node refuses.
       return new Socket().destroy(error as Error)

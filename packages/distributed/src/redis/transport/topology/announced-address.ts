@@ -1,6 +1,8 @@
 /** Addresses that servers name, in redirects, slot maps and the answers of Sentinels. They are written `host:port`, IPv6 too. */
+
 import { isIP } from 'node:net'
-import { type ConnectionOptions, checkServerIdentity } from 'node:tls'
+import type { ConnectionOptions } from 'node:tls'
+import { builtin } from '../../../builtins.js'
 import type { NodeAddress } from '../node-address.js'
 import type { HostAndPort } from '../node-url.js'
 
@@ -37,7 +39,7 @@ function tlsFor(host: string, candidates: readonly (string | undefined)[], tls: 
     ...tls,
     servername: names[0]!,
     checkServerIdentity: (_, certificate) => {
-      const errors = [...names, host].map((name) => checkServerIdentity(name, certificate))
+      const errors = [...names, host].map((name) => builtin('node:tls').checkServerIdentity(name, certificate))
       return errors.includes(undefined) ? undefined : errors[0]
     },
   }

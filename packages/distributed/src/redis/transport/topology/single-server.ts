@@ -1,8 +1,8 @@
 /** One address: a server, or a proxy or managed endpoint in front of several. After a failover the name leads to the successor. */
 
-import dns from 'node:dns'
 import { isIP } from 'node:net'
 import { LONG_AGO } from '@mtaio/core/engine'
+import { builtin } from '../../../builtins.js'
 import { Endpoint } from '../endpoint.js'
 import { changedError } from '../errors.js'
 import type { NodeAddress } from '../node-address.js'
@@ -78,7 +78,7 @@ export class SingleServer implements Topology {
     const connected = this.server.remoteAddress
     if (connected === undefined || isIP(host) !== 0 || now < this.lookedUpAt + LOOKUP_INTERVAL) return
     this.lookedUpAt = now
-    dns.lookup(host, { all: true, family }, (error, found) => {
+    builtin('node:dns').lookup(host, { all: true, family }, (error, found) => {
       if (error || this.server.remoteAddress !== connected || found.some(({ address }) => address === connected)) return
       this.server.renew(changedError(id, `no longer leads to ${connected}`))
     })
