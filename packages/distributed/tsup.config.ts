@@ -1,6 +1,7 @@
 import { copyFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { defineConfig } from 'tsup'
+import { sharedChunk } from '../../scripts/lib/shared-chunk.mjs'
 
 const { resolve } = createRequire(import.meta.url)
 
@@ -18,6 +19,10 @@ export default defineConfig([
     },
     // As CommonJS each entry has its own copy of what it imports, unless it imports the package by its name.
     external: ['@mtaio/distributed'],
+    // The entries `sqlite` and `node` are left out, so that they load nothing of Redis.
+    esbuildPlugins: [
+      sharedChunk(['src/index.ts'], ['src/cli/index.ts', 'src/testing/index.ts', 'src/deprecated/deprecated-otel.ts']),
+    ],
     format: ['esm', 'cjs'],
     // For import.meta.url, in what is required.
     shims: true,

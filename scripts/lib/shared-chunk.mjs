@@ -1,0 +1,31 @@
+/**
+ * An esbuild plugin that puts what a package's main entries use into one file.
+ *
+ * esbuild makes a chunk for each set of entries that share a module, and Node spends about 2 ms on finding and linking each file. If
+ * every entry imports the main entries, all their modules have the same set, and so share one chunk.
+ */
+import { readFile } from 'node:fs/promises'
+import { resolve } from 'node:path'
+
+/**
+ * @param {readonly string[]} mains - the sources of the entries whose code is shared
+ * @param {readonly string[]} entries - the sources of all entries that use some of that code
+ * @returns {import('esbuild').Plugin}
+ */
+export function sharedChunk(mains, entries) {
+  const paths = new Set(entries.map((entry) => resolve(entry)))
+  const imports = mains.map((main) => `import ${JSON.stringify(resolve(main))}`).join('\n')
+  return {
+    name: 'shared-chunk',
+    setup(build) {
+      // The CommonJS build has no chunks.
+      if (!build.initialOptions.splitting) return
+      // The packages say that they have no side effects, for which esbuild warns of these imports.
+      build.initialOptions.logOverride = { ...build.initialOptions.logOverride, 'ignored-bare-import': 'silent' }
+      build.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
+        if (!paths.has(path)) return undefined
+        return { contents: `${await readFile(path, 'utf8')}\n${imports}\n`, loader: 'ts' }
+      })
+    },
+  }
+}
