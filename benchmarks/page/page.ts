@@ -13,6 +13,7 @@ import { type PostgresResults, postgresParagraphs } from '../postgres/results.js
 import { chartOf } from '../redis/chart.js'
 import { cpuTable, entrySizeTable, hitTable, type RedisResults, speedTable } from '../redis/results.js'
 import { count } from '../report/numbers.js'
+import { type StartResults, startTable } from '../start/results.js'
 import { type TagResults, tagTable } from '../tags/results.js'
 import { localTable } from './local-table.js'
 
@@ -44,6 +45,7 @@ function blocksOf(results: <R>(name: string) => Saved<R>): Record<string, readon
   const local = results<LocalResults>('local-node20')
   const memoized = results<MemoizedResults>('memoized')
   const estimates = results<EstimateResults>('memory-estimate')
+  const start = results<StartResults>('start')
   const file = results<FileResults>('file')
   const redis = results<RedisResults>('redis')
   const tags = results<TagResults>('tags')
@@ -55,6 +57,7 @@ function blocksOf(results: <R>(name: string) => Saved<R>): Record<string, readon
   return {
     local: [localTable(local), localSourceOf('local', local)],
     memoized: [memoizedTable(memoized), localSourceOf('local/memoized', memoized)],
+    start: [startTable(start), `Medians of ${start.rounds} processes each. ${sourceOf(start.environment)}`],
     'memory-estimate': [estimateSummary(estimates), estimateTable(estimates), sourceOf(estimates.environment)],
     file: [fileTable(file.scattered)],
     'file-counted': [fileTable(file.counted)],
