@@ -4,9 +4,7 @@ import type { Cache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
 import { deferred } from '../../../core/src/testing/contract/assert.js'
-import { storeOf } from '../../test-support/cache-files.js'
 import { cachePairs } from '../../test-support/cache-pairs.js'
-import { StoreClient } from '../testing/store-client.js'
 
 const KINDS = cachePairs()
 const SLIDING = { sliding: 10, ttl: 3600, tags: ['t'] }
@@ -91,21 +89,3 @@ describe.each(KINDS)('a transaction %s', (_, open) => {
     for (const end of ends) await end(8)
   })
 })
-
-it.each(KINDS.slice(1))(
-  'touches that follow the same read %s all succeed, unless the value has changed',
-  async (_, open) => {
-    const [a, b] = (await open()).map((cache) => new StoreClient(storeOf(cache))) as [StoreClient, StoreClient]
-    await Promise.all([a.store.start(a.call), b.store.start(b.call)])
-    const lifetime = { expiresAt: a.after(900_000), staleFor: 0, sliding: undefined, seal: undefined }
-    await a.write('k', 'value')
-    const [first, second] = [await a.read('k', 'change'), await b.read('k', 'change')]
-    expect(await a.space.touch('k', lifetime, first, a.call)).toBe(true)
-    expect(await b.space.touch('k', lifetime, second, b.call)).toBe(true)
-    const sliding = { ...lifetime, expiresAt: a.after(5000), sliding: { window: 5000, limit: a.after(60_000) } }
-    await b.space.touch('k', sliding, second, b.call)
-    expect((await a.read('k')).entry?.expiresAt).toBe(lifetime.expiresAt)
-    await a.write('k', 'value')
-    expect(await b.space.touch('k', lifetime, second, b.call)).toBe(false)
-  },
-)

@@ -159,9 +159,7 @@ export class SqliteNamespace implements StoreNamespace<Found> {
     return this.#change(call, (database, now) => {
       const current = findUnchanged(database, key, found, now, { isHeadEnough: false })
       const entry = current && liveEntryIn(current)
-      if (current === undefined || entry === undefined) return false
-      // A sliding renewal must not undo the lifetime that another client has given since.
-      if (current.version !== found.version && lifetime.sliding !== undefined) return true
+      if (current?.version !== found.version || entry === undefined) return false
       storeRow(database, newRow(this.names, key, { ...entry, ...lifetime }), now, renewalOf(current))
       return true
     })

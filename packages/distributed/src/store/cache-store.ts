@@ -150,10 +150,7 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
   remove(key: string, call: StoreCall, options?: RemoveOptions): Promise<boolean>
   /** Stores an entry, or deletes the key for `undefined`, if it is still as it was found. Of concurrent calls one returns `true`. */
   replace(key: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean>
-  /**
-   * Gives the live entry that was found another lifetime; returns `false` if the key has changed since. If another `touch` has come
-   * in between, a store may let that one stand and return `true`.
-   */
+  /** Gives the live entry that was found another lifetime; returns `false` if the key has changed since. */
   touch(key: string, lifetime: Lifetime, found: Found, call: StoreCall): Promise<boolean>
   /**
    * Adds to a number in one step. Without this method, and where it returns `undefined` as the entry is no plain number, the front

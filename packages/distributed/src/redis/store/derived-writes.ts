@@ -6,7 +6,7 @@ import type { KeySpace } from '../format/keys.js'
 import { Action, type MarkerGroup } from '../format/plan.js'
 import { compareVersions, isWithinRenewals, newest, successorOf, type Version, versionAt } from '../format/version.js'
 import { decide } from '../replicas/decision.js'
-import { compareCopies, readRecord } from '../replicas/read.js'
+import { compareCopies } from '../replicas/read.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import { type WriteResult, writeRecord } from '../replicas/write.js'
 import type { Call } from '../server/call.js'
@@ -100,31 +100,9 @@ export async function touch(
     { entry: { ...record, ...lifetime }, version, markers },
     call,
   )
-  if (kind === 'changed') return isRenewedSince(replicas, space, name, lifetime, found, call)
   if (kind !== 'stored' || !isPartial) return kind === 'stored'
   // A replica lacks the record to patch, so read repair copies the whole record from another replica.
   return compareVersions((await compareCopies(replicas, space, name, call)).version, version) === 0
-}
-
-/**
- * Whether another client has given the entry a lifetime since it was found. The refused `touch` then counts as having come just before
- * that one, so the clients that keep one entry alive do not compete. A sliding renewal cannot stand in for a fixed lifetime.
- */
-async function isRenewedSince(
-  replicas: ReplicaSet,
-  space: KeySpace,
-  name: string,
-  lifetime: Lifetime,
-  found: Found,
-  call: Call,
-): Promise<boolean> {
-  const later = await readRecord(
-    replicas,
-    { space, name, key: space.keyOf(name), tags: found.entry!.tags, isHeadOnly: true },
-    call,
-  )
-  if (!later.isLive || !later.isRenewalOf(found)) return false
-  return lifetime.sliding !== undefined || later.entry!.sliding === undefined
 }
 
 interface Rewrite {
