@@ -190,6 +190,21 @@ describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
   })
 })
 
+describe.runIf(CAN_RUN)('a follower that is closed while its poll hangs', () => {
+  it('does not let the stale entries be served again', async () => {
+    const database = await postgres.open()
+    const following = await followWithPause(database, new TTLCache())
+    await readName(following, database)
+    following.pause()
+    await lagReported(following)
+    const closed = following.db.close()
+    expect(await following.cache.get('name')).toBeUndefined()
+    following.resume()
+    await closed
+    expect(await following.cache.get('name')).toBeUndefined()
+  })
+})
+
 describe.runIf(CAN_RUN)('of the processes that share a cache', () => {
   it('one whose poll hangs costs nobody an entry, and stays current through the other', async () => {
     const database = await postgres.open()

@@ -27,6 +27,7 @@ export interface Guarded {
 export interface GuardHandle {
   /** While a follower lags, the entries of its tables count as stale in this process. */
   setLagging(isLagging: boolean): void
+  /** From now on, loads with the tags of these tables are not stored. */
   unregister(): void
 }
 
@@ -58,15 +59,11 @@ class FollowedTags implements TagGuard, Lag {
     const registration = { shared, path, tables, follower }
     cache.registrations.add(registration)
     const setLagging = (isLagging: boolean): void => {
-      if (isLagging && cache.registrations.has(registration)) this.#lagging.add(registration)
+      if (isLagging) this.#lagging.add(registration)
       else this.#lagging.delete(registration)
       scopes.lag = this.#lagging.size > 0 ? this : undefined
     }
-    const unregister = (): void => {
-      cache.registrations.delete(registration)
-      setLagging(false)
-    }
-    return { setLagging, unregister }
+    return { setLagging, unregister: () => cache.registrations.delete(registration) }
   }
 
   beforeLookup({ shared }: NamespaceName): void {

@@ -124,7 +124,8 @@ export class Poller implements Guarded {
       this.#cancelTick?.()
       this.#guard?.unregister()
       this.loadLimit.lift()
-      void this.#enqueue(() => this.invalidator.close())
+      // The step under way may hang, and entries that count as stale must stay so until they are removed.
+      void this.#enqueue(() => this.invalidator.close().finally(() => this.#guard?.setLagging(false)))
     }
     await withTimeout(systemClock, this.#queue, FOREVER, () => undefined)
   }
