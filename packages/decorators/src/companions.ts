@@ -1,6 +1,6 @@
 /** `cachePut` and `cacheEvict`: keep the results of `withCache` up to date where a function writes. */
-import { isPromise, tagsOf, tagsOfChangedParts, tagsOfRemovedParts } from '@mtaio/core/engine'
-import { CacheConfigError } from '@mtaio/exceptions'
+import { findNamespace, isPromise, tagsOf, tagsOfChangedParts, tagsOfRemovedParts } from '@mtaio/core/engine'
+import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
 import { decorator } from './decorate.js'
 import { type Decorated, unlessUncacheable } from './decorated.js'
 import {
@@ -66,7 +66,8 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
   const keyBefore = decorated.keyIfAny(cache, self, args)
   const result = await decorated.original.apply(self, args)
   const outdated = new Set(keyBefore === undefined ? [] : [keyBefore])
-  let storedKey: string | undefined
+  /** The key whose old result `set` has replaced or removed. */
+  let settledKey: string | undefined
   const store = async (): Promise<void> => {
     const keys = decorated.keysToRemove(cache, self, args)
     for (const each of keys) outdated.add(each)
@@ -77,13 +78,19 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
     const storing = await storingOf(decorated, { cache, self, args, key, result })
     // If the key has changed, the caller may have reused the arguments, and nothing tells whose result this is.
     if (storing === undefined || (keyBefore ?? key) !== key || decorated.keyIfAny(cache, self, args) !== key) return
-    await cache.set(key, result, fingerprint === undefined ? storing : { ...storing, fingerprint })
-    storedKey = key
+    try {
+      await cache.set(key, result, fingerprint === undefined ? storing : { ...storing, fingerprint })
+      settledKey = key
+    } catch (error) {
+      // A shared cache of mtaio has seen to the old result. Another deletion would add a tombstone to a server that is full.
+      if (error instanceof CacheConnectionError && findNamespace(cache) !== undefined) settledKey = key
+      throw error
+    }
   }
   // Whatever keeps the new result out of the cache, the old one goes.
   const stored = store()
   await Promise.allSettled([stored])
-  const others = [...outdated].filter((key) => key !== storedKey)
+  const others = [...outdated].filter((key) => key !== settledKey)
   const change = takeAllSteps([() => stored, ...deletionsOf(cache, others)])
   await thenRemovePages(cache, change, () => tagsOfChangedParts(outdated))
   return result

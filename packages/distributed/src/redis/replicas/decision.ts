@@ -76,6 +76,10 @@ export async function runExclusively<R>(
   const majority = majorityOf(copies)
   // If all replicas are needed, or no script can have the lock together with the keys, the first replica decides.
   const isSimple = majority === copies || replicas.layout.groupsOf([lock, key]).length > 1
+  if (owners.length === 1 && !owners[0]!.isUp) {
+    await awaitAnswer(replicas, owners, call)
+    return run(owners)
+  }
   if (isSimple && owners.every(({ isUp }) => isUp)) return run(owners.slice(0, 1))
   for (let round = 0; ; round++) {
     // A new one each time: a release of the last round's lock may arrive late.
@@ -120,6 +124,20 @@ export async function runExclusively<R>(
     const isChanged = conflicts.slice(0, -1).some(({ kind }) => kind !== 'done')
     if (isChanged || call.deadline - replicas.deps.clock.now() <= 2 * LOCK_PAUSE) return conflicts
     await replicas.timers.pause(LOCK_PAUSE * replicas.deps.random())
+  }
+}
+
+/**
+ * Waits for a server that counts as down, for as long as any call does. A commit that was sent to it now could end with an unknown
+ * outcome, which costs its keys.
+ */
+async function awaitAnswer(replicas: ReplicaSet, owners: readonly Replica[], call: Call): Promise<void> {
+  const ping = async (replica: Replica): Promise<CacheError | undefined> =>
+    (await replica.untilDown((onSlow) => replica.request(['PING'], { deadline: call.deadline }, onSlow))).error
+  try {
+    await firstAnswer(replicas, owners, call, ping)
+  } catch (error) {
+    throw markRefused(error as CacheError)
   }
 }
 

@@ -41,8 +41,10 @@ export async function fill(
   const watched = found.entry?.tags.filter((tag) => !entry.tags.includes(tag)) ?? NO_TAGS
   const fence = new Fence(found, space, name, replicas.known, call.deadline)
   const seen = newestSeen(replicas, space, key, found, [...entry.tags, ...watched])
+  // Only a forced load outdates the older value. A full server that refuses any other load goes on serving that value.
+  const flags = found.isForced ? undefined : Flag.KEEPS_OLDER
   const writeFor = (version: Version, expected: Version): Write =>
-    writeOf(replicas, space, key, entry, version, { expected, fence }, watched)
+    writeOf(replicas, space, key, entry, version, { expected, fence, flags }, watched)
   for (let expected = found.version, passed = 0; ; passed++) {
     const over = expected
     const make = (version: Version): Write => writeFor(version, over)
