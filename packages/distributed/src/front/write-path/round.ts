@@ -162,6 +162,9 @@ export class Round implements DraftCodec {
     const options = { withValue, purpose: 'change', tags: tagsOf(steps) } as const
     let firstFound: Lookup | undefined
     for (let attempt = 1; ; attempt++) {
+      // The conflict may have been with a `deleteByPrefix` whose walk has begun since.
+      const walking = attempt > 1 ? this.context.deleteAhead(key) : undefined
+      if (walking !== undefined) return this.#wait(walking)
       const startedAt = clock.now()
       const wasDeleting = invalidations.effectOn(key, NO_TAGS, 0, first.position) !== undefined
       const hasMissed = invalidations.watchTags()

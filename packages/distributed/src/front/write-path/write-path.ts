@@ -255,10 +255,11 @@ export class WritePath implements QueueOwner {
       if (turn !== undefined) await turn
     } catch (error) {
       // The caller has waited long enough. The store still has to hear of the invalidation, so that it can apply or queue it.
-      const send = (): Promise<void> =>
-        store.invalidate(invalidation, cleanUpCall(admission.afterLate(call, options.operationTimeout, error)))
+      const limits = (): StoreCall => admission.afterLate(call, options.operationTimeout, error)
+      const send = (): Promise<void> => store.invalidate(invalidation, cleanUpCall(limits()))
       const sent = Promise.resolve(earlier).then(send).then(end, end)
-      if (earlier === undefined) await sent
+      // With time of its own, it would keep the caller beyond the deadline.
+      if (earlier === undefined && limits() === call) await sent
       throw error
     }
     try {
