@@ -19,10 +19,8 @@ export default defineConfig([
     },
     // As CommonJS each entry has its own copy of what it imports, unless it imports the package by its name.
     external: ['@mtaio/distributed'],
-    // The entries `sqlite` and `node` are left out, so that they load nothing of Redis.
-    esbuildPlugins: [
-      sharedChunk(['src/index.ts'], ['src/cli/index.ts', 'src/testing/index.ts', 'src/deprecated/deprecated-otel.ts']),
-    ],
+    // The entries that are left out load nothing of Redis.
+    esbuildPlugins: [sharedChunk(['src/index.ts'], ['node', 'sqlite', 'edge', 'prometheus'])],
     format: ['esm', 'cjs'],
     // For import.meta.url, in what is required.
     shims: true,

@@ -9,17 +9,18 @@ import { resolve } from 'node:path'
 
 /**
  * @param {readonly string[]} mains - the sources of the entries whose code is shared
- * @param {readonly string[]} entries - the sources of all entries that use some of that code
+ * @param {readonly string[]} [except] - the names of entries that must not load all of that code
  * @returns {import('esbuild').Plugin}
  */
-export function sharedChunk(mains, entries) {
-  const paths = new Set(entries.map((entry) => resolve(entry)))
+export function sharedChunk(mains, except = []) {
   const imports = mains.map((main) => `import ${JSON.stringify(resolve(main))}`).join('\n')
   return {
     name: 'shared-chunk',
     setup(build) {
       // The CommonJS build has no chunks.
       if (!build.initialOptions.splitting) return
+      const entries = Object.entries(build.initialOptions.entryPoints).filter(([name]) => !except.includes(name))
+      const paths = new Set(entries.map(([, source]) => resolve(source)))
       // The packages say that they have no side effects, for which esbuild warns of these imports.
       build.initialOptions.logOverride = { ...build.initialOptions.logOverride, 'ignored-bare-import': 'silent' }
       build.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
