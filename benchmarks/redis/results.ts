@@ -45,6 +45,7 @@ export const OPERATION_TITLES: Readonly<Record<Operation, string>> = {
   cold: 'getOrSet, miss',
   set: 'set',
   tagged: 'get, two tags',
+  'tagged-set': 'set, two tags',
   get: 'get',
 }
 

@@ -40,6 +40,10 @@ export const SUITES = {
       cold: all('cold', { ...ON_ONE_SERVER, 'mtaio-no-wait': 'mtaio, waitForWrite: false' }),
       set: all('set', ON_ONE_SERVER),
       tagged: tagged({ mtaio: 'mtaio', bentocache: 'BentoCache' }),
+      'tagged-set': [
+        ...all('set', { ioredis: 'ioredis' }),
+        ...all('tagged-set', { mtaio: 'mtaio', bentocache: 'BentoCache' }),
+      ],
     },
     ...ALL_LOADS,
   },

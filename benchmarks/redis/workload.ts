@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import type { Client } from './clients.js'
 import { createUser, type Shape, type User } from './values.js'
 
-/** `warm` and `cold` are `getOrSet` of a stored key and of an absent one. `tagged` is `get` of an entry with two tags. */
-export const OPERATIONS = ['get', 'warm', 'cold', 'set', 'tagged'] as const
+/** `warm` and `cold` are `getOrSet` of a stored key and of an absent one. `tagged` and `tagged-set` read and write an entry with two tags. */
+export const OPERATIONS = ['get', 'warm', 'cold', 'set', 'tagged', 'tagged-set'] as const
 export type Operation = (typeof OPERATIONS)[number]
 
 export interface Slice {
@@ -19,6 +19,8 @@ export const COLD_PREFIX = 'new:'
 
 /** More than are in flight, so that no two calls can share a fetch. */
 const KEYS = 128
+/** For each key: a tag of its own, and one that it shares. */
+const TAGS: readonly string[][] = Array.from({ length: KEYS }, (_, id) => [`user:${id}`, `team:${id % 8}`])
 /** Reading the clock costs as much as a near hit. */
 const CALLS_PER_CLOCK_READ = 16
 /** With fewer, a slice of large values would be mostly its start and its end. */
@@ -52,10 +54,11 @@ export class Workload {
 
   /** Stores what reads expect. */
   async fill(): Promise<void> {
-    if (this.operation === 'cold' || this.operation === 'set') return
-    const tagsOf = (id: number): string[] | undefined =>
-      this.operation === 'tagged' ? [`user:${id}`, `team:${id % 8}`] : undefined
-    await Promise.all(this.#values.map((value) => this.client.set(this.#keys[value.id], value, tagsOf(value.id))))
+    if (this.operation === 'cold' || this.#isWrite) return
+    const isTagged = this.operation === 'tagged'
+    await Promise.all(
+      this.#values.map((value) => this.client.set(this.#keys[value.id], value, isTagged ? TAGS[value.id] : undefined)),
+    )
   }
 
   /**
@@ -65,7 +68,7 @@ export class Workload {
    */
   async run(inFlight: number, ms: number, maxCalls: number): Promise<Slice> {
     const call = this.#callOf(this.operation)
-    const isRead = this.operation !== 'set'
+    const isRead = !this.#isWrite
     if (!isRead) this.#shift++
     this.#loads = 0
     let calls = 0
@@ -101,6 +104,10 @@ export class Workload {
     }
   }
 
+  get #isWrite(): boolean {
+    return this.operation === 'set' || this.operation === 'tagged-set'
+  }
+
   #callOf(operation: Operation): (index: number) => Promise<unknown> {
     const { client } = this
     switch (operation) {
@@ -109,6 +116,8 @@ export class Workload {
         return (index) => client.getOrSet(this.#keyOf(index), this.#loaders[index % KEYS])
       case 'set':
         return (index) => client.set(this.#keyOf(index), this.#valueOf(index))
+      case 'tagged-set':
+        return (index) => client.set(this.#keyOf(index), this.#valueOf(index), TAGS[index % KEYS])
       case 'tagged':
       case 'get':
         return (index) => client.get(this.#keyOf(index))
