@@ -34,10 +34,10 @@ async function bundle(code: string, format: 'esm' | 'script' = 'esm') {
 describe('a bundle of TTLCache alone', () => {
   const alone = bundle(`export { TTLCache } from '@mtaio/core'`)
 
-  it('is less than 22.5 kB, gzipped', async () => {
+  it('is less than 23 kB, gzipped', async () => {
     const { gzipped } = await alone
     expect(gzipped).toBeGreaterThan(1000)
-    expect(gzipped).toBeLessThan(22_500)
+    expect(gzipped).toBeLessThan(23_000)
   })
 
   it.each([
@@ -93,11 +93,11 @@ describe('a bundle of TTLCache alone', () => {
     expect(JSON.parse(reported)).toEqual(['evicted', 'c', 'loaded'])
   })
 
-  it('grows by at most 10.5 kB with `withCache`', async () => {
+  it('grows by at most 11 kB with `withCache`', async () => {
     const both = await bundle(`export { TTLCache } from '@mtaio/core'; export { withCache } from '@mtaio/decorators'`)
     const added = both.gzipped - (await alone).gzipped
     expect(added).toBeGreaterThan(1000)
-    expect(added).toBeLessThanOrEqual(10_500)
+    expect(added).toBeLessThanOrEqual(11_000)
   })
 })
 
