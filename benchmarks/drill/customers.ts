@@ -11,7 +11,8 @@ interface Answer {
 }
 
 /** A request that takes longer has failed. */
-export const PATIENCE_MS = 10_000
+const PATIENCE_MS = 10_000
+const CAUSE_LENGTH = 80
 
 export class Customers {
   readonly #port: number
@@ -38,8 +39,8 @@ export class Customers {
       const prices = await this.#pricesFrom(customer, route)
       return { began, ended: performance.now(), prices }
     } catch (error) {
-      // Ports and durations would make each failure a cause of its own.
-      const failure = (error as Error).message.replace(/\d[\d.:]*/g, 'N')
+      // Addresses and details would make each failure a cause of its own.
+      const failure = (error as Error).message.replace(/127\.0\.0\.1:\d+/g, 'the server').slice(0, CAUSE_LENGTH)
       return { began, ended: performance.now(), prices: [], failure }
     }
   }
