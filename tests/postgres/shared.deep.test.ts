@@ -286,6 +286,27 @@ describe.runIf(CAN_RUN)('the cursor', () => {
     await eventually(() => gone().catch(String)).toEqual(['user 1'])
   })
 
+  it('is kept in the memory of each process while Redis is full', async () => {
+    const database = await postgres.open()
+    const { port } = await startRedisServer()
+    const processes = [await database.follow(BY_SYNC, connect(port)), await database.follow(BY_SYNC, connect(port))]
+    const [one, two] = processes as [Following, Following]
+    await probeBlog(one)
+    const usersAfterSync = async ({ cache, db }: Following) => {
+      await db.sync()
+      return [...(await cache.getMany(['user 1', 'user 2'])).values()]
+    }
+    await command({ port }, 'CONFIG', 'SET', 'maxmemory-policy', 'noeviction')
+    await command({ port }, 'CONFIG', 'SET', 'maxmemory', '1')
+    // Open transactions make the cursor longer, and a full server takes no longer value.
+    for (let count = 0; count < 10; count++) await database.begin('select pg_current_xact_id()')
+    await database.query("update users set name = 'Augusta' where id = 1")
+    for (const each of [one, two, one]) expect(await usersAfterSync(each)).toEqual([undefined, 'user 2'])
+    expect(await one.cache.namespace('mtaio-postgres').keys({ prefix: 'cursor:' }).next()).toMatchObject({ done: true })
+    await command({ port }, 'CONFIG', 'SET', 'maxmemory', '0')
+    for (const each of [one, two]) expect(await usersAfterSync(each)).toEqual([undefined, 'user 2'])
+  })
+
   it('moves in a Redis Cluster, where it is on another shard than most tags', async () => {
     const database = await postgres.open()
     const { url } = await startRedisCluster({ replicas: false })

@@ -77,6 +77,10 @@ export class SharedCursorStore implements CursorStore {
   /** A namespace has no part in the schema, keys, events and statistics of the cache. Values are text, which suits most codecs. */
   readonly #cursors: Cache<string>
   readonly #id = Math.random().toString(36).slice(2)
+  /** The latest cursor that this process has made or read. */
+  #latest: { readonly key: string; readonly cursor: Cursor } | undefined
+  /** Whether the server was too full for the last cursor that this process has made. */
+  #wasRefused = false
 
   constructor(cache: Cache) {
     this.#cache = cache
@@ -93,25 +97,23 @@ export class SharedCursorStore implements CursorStore {
    */
   async advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void> {
     const key = keyOf('cursor', scope)
-    const count = (): Promise<number> => this.#cursors.increment('steps', 1, { ttl: CURSOR_TTL })
-    const store = (cursor: Cursor): Promise<void> =>
-      this.#cursors.set(key, JSON.stringify({ ...cursor, by: this.#id }), CURSOR_TTL)
-    const before = await count()
-    await store(await step(await this.#read(key)))
-    if ((await count()) <= before) await store(await step(undefined))
+    const before = await this.#countStep()
+    await this.#store(key, await step((await this.#read(key)) ?? (await this.#keptWhileFull(key))))
+    const after = await this.#countStep()
+    if (before !== undefined && after !== undefined && after <= before) await this.#store(key, await step(undefined))
   }
 
   async foreign(scope: string): Promise<AgedCursor | undefined> {
-    const cursor = await this.#read(keyOf('cursor', scope))
+    const key = keyOf('cursor', scope)
+    const cursor = await this.#read(key)
+    if (cursor !== undefined) this.#latest = { key, cursor }
     return cursor?.by === this.#id ? undefined : cursor
   }
 
-  announce(scope: string, tables: readonly string[]): Promise<void> {
+  async announce(scope: string, tables: readonly string[]): Promise<void> {
     const key = keyOf('cursor', scope)
-    return this.#cursors.setMany(
-      tables.map((table) => [keyOf('table', table), key] as const),
-      CURSOR_TTL,
-    )
+    const pointers = tables.map((table) => [keyOf('table', table), key] as const)
+    await this.#cursors.setMany(pointers, CURSOR_TTL).catch(ignoreFull)
   }
 
   announced(scope: string, tables: readonly string[]): Promise<(AgedCursor | undefined)[]> {
@@ -135,6 +137,27 @@ export class SharedCursorStore implements CursorStore {
     return this.#cursors.close()
   }
 
+  /** Returns `undefined` if the server is full. */
+  #countStep(): Promise<number | undefined> {
+    return this.#cursors.increment('steps', 1, { ttl: CURSOR_TTL }).catch(ignoreFull)
+  }
+
+  async #store(key: string, cursor: Cursor): Promise<void> {
+    this.#wasRefused = await isRefused(this.#cursors.set(key, JSON.stringify({ ...cursor, by: this.#id }), CURSOR_TTL))
+    this.#latest = { key, cursor }
+  }
+
+  /**
+   * A full server refuses a new cursor and drops the old one, but still serves and invalidates entries. Each process then goes on
+   * from the cursor in its memory. A reset would remove entries that cannot be stored again.
+   */
+  async #keptWhileFull(key: string): Promise<Cursor | undefined> {
+    const latest = this.#latest
+    if (latest?.key !== key) return undefined
+    const isFull = this.#wasRefused || (await isRefused(this.#cursors.set(key, 'no cursor yet', CURSOR_TTL)))
+    return isFull ? latest.cursor : undefined
+  }
+
   /** `getEntry` reads past the near cache. */
   async #read(key: string): Promise<(StoredCursor & AgedCursor) | undefined> {
     const entry = await this.#cursors.getEntry(key).catch(ignoreUnreadable)
@@ -147,6 +170,15 @@ export class SharedCursorStore implements CursorStore {
 /** Scopes that collide only cost loads: a cursor names its source, and has a fingerprint for each table that it covers. */
 function keyOf(kind: 'cursor' | 'table', scope: string): string {
   return `${kind}:${(hashString(scope, 1) >>> 0).toString(36)}`
+}
+
+/** Whether a write fails because the server is full. */
+async function isRefused(write: Promise<void>): Promise<boolean> {
+  return (await write.then(() => 'stored', ignoreFull)) === undefined
+}
+
+function ignoreFull(error: unknown): undefined {
+  if (Object(error).code !== 'OOM') throw error
 }
 
 /** The cursor was stored with another codec or encryption key. */
