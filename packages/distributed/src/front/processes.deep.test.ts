@@ -92,6 +92,33 @@ describe.runIf(requireRedis())('a process', () => {
     expect(printed).toBe('loaded')
   })
 
+  it('runs 80,000 sets at once in a heap of 256 MB', async () => {
+    const printed = await run(`
+      const cache = ${await onRedis(0, '{ operationTimeout: 30 }')}
+      await Promise.all(Array.from({ length: 80_000 }, (_, i) => cache.set('n' + i, { i })))
+      console.log((await cache.get('n79999')).i)`)
+    expect(printed).toBe('79999')
+  })
+
+  it('makes at most 14 promises for a set on Redis', async () => {
+    const printed = await run(`
+      const { promiseHooks } = await import('node:v8')
+      const cache = ${await onRedis(0, '{ operationTimeout: 30 }')}
+      // The fewest of many calls, because work in the background makes promises, too.
+      let fewest = Infinity
+      for (let i = 0; i < 200; i++) {
+        let count = 0
+        const stop = promiseHooks.onInit(() => count++)
+        await cache.set('k', i)
+        stop()
+        // One is for the await above.
+        fewest = Math.min(fewest, count - 1)
+      }
+      console.log(fewest)`)
+    expect(Number(printed)).toBeGreaterThan(0)
+    expect(Number(printed)).toBeLessThanOrEqual(14)
+  })
+
   it('runs batches of 100,000 keys in a heap of 256 MB, in order with other calls', async () => {
     const printed = await run(`
       const cache = ${await onRedis(0, '{ operationTimeout: 30 }')}

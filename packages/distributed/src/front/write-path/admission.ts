@@ -4,9 +4,9 @@
  */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { setWaitingTimer } from '@mtaio/core/engine'
-import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
+import { CacheTimeoutError } from '@mtaio/exceptions'
 import type { StoreCall } from '../../store/cache-store.js'
-import { markRefused, outcomeOf } from '../../store/outcome.js'
+import { markRefused } from '../../store/outcome.js'
 
 /** The limit for the calls of one key each. A call for many keys has a smaller window of its own, so that it delays no other call. */
 const MAX_KEYS_AT_ONCE = 10_000
@@ -66,12 +66,11 @@ export class Admission {
   }
 
   /**
-   * Returns the limits for the clean-up of a call that has failed before its turn. If the store is not to blame, the clean-up gets
+   * Returns the limits for the clean-up of a call that has failed before its turn. If the store answers, the clean-up gets
    * time of its own: the store would take a deadline that has passed for an outage.
    */
-  afterLate(call: StoreCall, timeout: number, error: unknown): StoreCall {
-    const isOutage = !this.isStoreAnswering || (error instanceof CacheConnectionError && outcomeOf(error) !== 'refused')
-    return isOutage ? call : { ...call, timeout, deadline: this.clock.now() + timeout }
+  afterLate(call: StoreCall, timeout: number): StoreCall {
+    return this.isStoreAnswering ? { ...call, timeout, deadline: this.clock.now() + timeout } : call
   }
 }
 

@@ -30,15 +30,9 @@ export class WriteCalls<T> {
 
   /** @param validation - an asynchronous schema's check of the value */
   set(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<void> {
-    const { writePath } = this.entries
     this.#breakLoads(key)
-    return new Promise((resolve, reject) => {
-      const onStored = (wasThere: unknown): void => {
-        this.#report(key, next, wasThere)
-        resolve()
-      }
-      writePath.submit(key, overwriteOf(next), writePath.submission(call, validation), { resolve: onStored, reject })
-    })
+    const stored = this.entries.writePath.change(key, overwriteOf(next), call, validation)
+    return stored.then((wasThere) => void this.#report(key, next, wasThere))
   }
 
   /** Returns whether the key had a live value. */
@@ -95,9 +89,11 @@ export class WriteCalls<T> {
         results.note(key, result)
         if (results.size === keys.length) resolve(results)
       }
+      const report = (key: string, wasThere: unknown): void =>
+        note(key, { status: 'fulfilled', value: this.#report(key, values?.get(key), wasThere) })
       const caller: Caller = {
-        resolve: (wasThere, key) =>
-          note(key, { status: 'fulfilled', value: this.#report(key, values?.get(key), wasThere) }),
+        // The other calls report after one promise, too, so the events of a round keep their order.
+        resolve: (wasThere, key) => void Promise.resolve().then(() => report(key, wasThere)),
         reject: (reason, key) => note(key, { status: 'rejected', reason }),
       }
       for (const key of keys) {

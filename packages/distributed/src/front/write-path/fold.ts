@@ -42,7 +42,7 @@ export function fold(
     if (step?.isEnded) continue
     const position = step?.position ?? Number.POSITIVE_INFINITY
     const effect = draft.entry && invalidations.effectOn(key, draft.entry.tags, draft.createdBy, position)
-    if (effect !== undefined) draft.invalidate(effect, (step ?? last!).calledAt)
+    if (effect !== undefined) draft.invalidate(effect, (step?.isReady ? step : last!).calledAt)
     const joins = step !== undefined && index < limit && canJoin(first, step, draft)
     if (last !== undefined && (!joins || step.request.kind !== 'read')) {
       const { entry } = draft.write
@@ -68,7 +68,7 @@ export function isOverwrite({ kind }: Request): boolean {
 }
 
 function canJoin(first: Step, { request, call, isReady }: Step, { write }: Draft): boolean {
-  if (request.kind === 'read') return true
+  if (request.kind === 'read') return isReady
   if (!isReady || call.consistency !== first.call.consistency) return false
   // A conditional write joins only to be told that the store would refuse it.
   if (request.kind === 'conditional') {

@@ -2,9 +2,12 @@
 import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
 import { outdatesOldValue } from '../clean-up.js'
 import { type Applicant, lateError, type Window } from './admission.js'
-import type { Outcome } from './fold.js'
-import { type QueueContext, Round, type RoundQueue } from './round.js'
+import { ConditionalRound } from './conditional-round.js'
+import { isOverwrite, type Outcome } from './fold.js'
+import { OverwriteRound } from './overwrite-round.js'
+import type { QueueContext, Round, RoundQueue } from './round.js'
 import type { Step } from './step.js'
+import { UpdateRound } from './update-round.js'
 
 export interface QueueOwner extends QueueContext {
   /** Called when the last step of a queue has ended. */
@@ -55,8 +58,12 @@ export class KeyQueue implements RoundQueue, Applicant {
     }
     ready.then(onReady, (error: unknown) => {
       // An invalid value is a mistake of the caller, and says nothing about the old one.
-      if (error instanceof InvalidValue) this.end(step, { error: error.cause })
-      else this.abandon(step, error)
+      if (error instanceof InvalidValue) {
+        this.end(step, { error: error.cause })
+      } else {
+        this.owner.entries.client.admission.isStoreAnswering = false
+        this.abandon(step, error)
+      }
       this.#wake()
     })
   }
@@ -102,7 +109,7 @@ export class KeyQueue implements RoundQueue, Applicant {
       this.owner.forget(this.key)
       this.#leaveWindow(false)
     } else if (first.isReady) {
-      this.#run(new Round(this, this.owner))
+      this.#run(this.#roundFor(first))
     } else {
       this.#state = 'idle'
       this.limitWait(first)
@@ -126,6 +133,11 @@ export class KeyQueue implements RoundQueue, Applicant {
     return steps[0]
   }
 
+  #roundFor({ request }: Step): Round {
+    if (isOverwrite(request)) return new OverwriteRound(this, this.owner)
+    return request.kind === 'conditional' ? new ConditionalRound(this, this.owner) : new UpdateRound(this, this.owner)
+  }
+
   #run(round: Round): void {
     const { admission } = this.owner.entries.client
     const next = (isAnswered: boolean): void => {
@@ -133,10 +145,14 @@ export class KeyQueue implements RoundQueue, Applicant {
       this.#leaveWindow(round.hasAskedStore && isAnswered)
       this.#advance()
     }
+    const succeed = (): void => {
+      round.succeed()
+      next(true)
+    }
     const fail = (error: unknown): Promise<void> =>
       round.fail(error).then(() => next(!(error instanceof CacheConnectionError)))
     try {
-      round.run().then(() => next(true), fail)
+      round.run().then(succeed, fail)
     } catch (error) {
       void fail(error)
     }

@@ -31,6 +31,19 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
     expect(await Promise.all(calls)).toEqual([undefined, 1, undefined, undefined, undefined])
   })
 
+  it('share round trips, and so all succeed: sets with deleteByPrefix, commits, and increments with touch', async () => {
+    const { cache, other } = await setUp()
+    const calls = Array.from({ length: 300 }, (_, i) => [
+      cache.deleteByPrefix('p'),
+      cache.set('p', i),
+      cache.transaction((txn) => txn.set('commit', i)),
+      cache.increment('n'),
+      cache.touch('n', 600),
+    ])
+    await Promise.all(calls.flat())
+    expect([...(await other.getMany(['p', 'commit', 'n'])).values()]).toEqual([299, 299, 300])
+  })
+
   it('come after a long deleteByPrefix without waiting for its end', async () => {
     const { cache, other, redis } = await setUp()
     const keys = Array.from({ length: 60 }, (_, i) => `k${i}`)

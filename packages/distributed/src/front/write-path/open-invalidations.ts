@@ -165,6 +165,13 @@ export class OpenInvalidations {
     }
   }
 
+  /** The same, also for the `clear` and `deleteByPrefix` of the key that were called before the position. */
+  watch(key: string, position: number): (tags: readonly string[]) => boolean {
+    const isDeleting = (): boolean => this.effectOn(key, NONE, 0, position) !== undefined
+    const [wasDeleting, hasMissed] = [isDeleting(), this.watchTags()]
+    return (tags) => (wasDeleting && !isDeleting()) || hasMissed?.(tags) === true
+  }
+
   #noteEnd(tag: string): void {
     if (this.#stretch === undefined) return
     this.#stretchWithAtMost(MAX_TAGS_PER_STRETCH).tags.add(tag)

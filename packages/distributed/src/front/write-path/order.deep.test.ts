@@ -98,6 +98,19 @@ describe('over a store that reorders its calls', () => {
     }
   })
 
+  it('calls that share a round emit their events in their order', async () => {
+    const { cache } = openGatedCache()
+    const events: unknown[] = []
+    cache.on('set', (_, value) => events.push(value))
+    cache.on('delete', () => events.push('deleted'))
+    // biome-ignore format: a list
+    await Promise.all([
+      cache.set('k', 0), cache.set('k', 1), cache.delete('k'), cache.add('k', 2), cache.setMany({ k: 3 }),
+      cache.increment('k'), cache.take('k'), cache.set('k', 5),
+    ])
+    expect(events).toEqual([0, 1, 'deleted', 2, 3, 4, 'deleted', 5])
+  })
+
   it('a write keeps its place while an asynchronous schema checks it, and drops out if that refuses', async () => {
     const { cache } = openGatedCache()
     const validate = async (value: any) => {

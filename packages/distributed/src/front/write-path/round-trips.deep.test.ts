@@ -3,6 +3,7 @@
 import { promisify } from 'node:util'
 import { SessionStore } from '@mtaio/core/express-session'
 import { RateLimitStore } from '@mtaio/core/rate-limit'
+import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
 import { tempPath } from '../../../test-support/cache-files.js'
 import { openGatedCache, turnsOfTheLoop } from '../../../test-support/gated-store.js'
@@ -65,7 +66,8 @@ describe('a call waits for a few round trips, at any rate:', () => {
     const line = new Line()
     const { cache } = openGatedCache(line.gate)
     const tooSlow: string[] = []
-    for (const [other, call] of Object.entries(CALLS)) {
+    // Calls that keep coming meet in both orders, so each pair is tried once.
+    for (const [other, call] of Object.entries(CALLS).slice(Object.keys(CALLS).indexOf(name))) {
       for (const perTrip of [3, 90]) {
         const space = cache.namespace(`${Object.keys(CALLS).indexOf(other)}-${perTrip}`)
         const trips = await line.slowest(90, perTrip, (i) => Promise.all([CALLS[name]!(space, i), call(space, i)]))
@@ -177,8 +179,10 @@ describe('one session', () => {
 
 it('processes that all increment and touch one key lose no count, and none of them starves', async () => {
   const [line, path] = [new Line(), tempPath()]
-  const caches = Array.from({ length: 4 }, () => openGatedCache(line.gate, { path }).cache)
-  const pair = (i: number) => Promise.all([caches[i % 4]!.increment('k'), caches[i % 4]!.touch('k', 600)])
-  expect(await line.slowest(400, 8, pair)).toBeLessThanOrEqual(40)
+  // While the clock stands still, no client pauses after a conflict.
+  const clock = new ManualClock()
+  const caches = Array.from({ length: 4 }, () => openGatedCache(line.gate, { path, clock }).cache)
+  const pair = (i: number) => Promise.all([caches[i % 4]!.increment('k'), caches[i % 4]!.touch('k', 600 + i / 1000)])
+  expect(await line.slowest(400, 8, pair)).toBeLessThanOrEqual(MAX_TRIPS)
   await line.slowest(1, 1, async () => expect(await caches[0]!.get('k')).toBe(400))
 })

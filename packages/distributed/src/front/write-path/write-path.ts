@@ -28,7 +28,9 @@
  * | `calls.ts`              | turns `set`, `add`, `take` and the others into steps, and reports them      |
  * | this file               | gives reads, changes and invalidations of a namespace their place           |
  * | `key-queue.ts`          | holds the steps of one key (`step.ts`), and their deadlines                 |
- * | `round.ts`              | talks to the store                                                          |
+ * | `overwrite-round.ts`    | sends a round that begins with `set` or `delete`                            |
+ * | `update-round.ts`       | sends a round that depends on the stored entry                              |
+ * | `conditional-round.ts`  | sends fills and commits; `round.ts` has what all three share                |
  * | `fold.ts`               | applies steps to a `draft.ts`, and decides where a round ends               |
  * | `open-invalidations.ts` | finds the invalidations that concern a change; `lane.ts` does the reverse   |
  * | `prefix-walk.ts`        | lets calls pass a long `deleteByPrefix`                                     |
@@ -119,7 +121,10 @@ export class WritePath implements QueueOwner {
         else resolve({ ...folded, entry: folded.entry && entries.encrypt(key, folded.entry) })
       }
       const caller = { resolve: onTurn as Caller['resolve'], reject }
-      queue.push(new Step({ kind: 'read', needsStore }, call, position, entries.now(), caller))
+      const { calledAt, ready } = this.submission(call)
+      const step = new Step({ kind: 'read', needsStore }, call, position, calledAt, caller)
+      if (ready !== undefined) queue.holdUntil(step, ready)
+      queue.push(step)
     })
   }
 
@@ -255,11 +260,9 @@ export class WritePath implements QueueOwner {
       if (turn !== undefined) await turn
     } catch (error) {
       // The caller has waited long enough. The store still has to hear of the invalidation, so that it can apply or queue it.
-      const limits = (): StoreCall => admission.afterLate(call, options.operationTimeout, error)
-      const send = (): Promise<void> => store.invalidate(invalidation, cleanUpCall(limits()))
-      const sent = Promise.resolve(earlier).then(send).then(end, end)
-      // With time of its own, it would keep the caller beyond the deadline.
-      if (earlier === undefined && limits() === call) await sent
+      const send = async (limits: StoreCall): Promise<void> => store.invalidate(invalidation, cleanUpCall(limits))
+      if (earlier === undefined) await send(call).then(end, end)
+      else earlier.then(() => send(admission.afterLate(call, options.operationTimeout))).then(end, end)
       throw error
     }
     try {

@@ -1,0 +1,67 @@
+/** A round that begins with `set` or `delete`. The entry is known from there on, so only the last `set`, or a deletion, is sent. */
+import type { StoreCall, StoredEntry } from '../../store/cache-store.js'
+import { deleteOldValues } from '../clean-up.js'
+import { entryOf } from '../lifetime.js'
+import { Draft } from './draft.js'
+import type { Outcome } from './fold.js'
+import { HEAD, leading, NO_TAGS, Round } from './round.js'
+import type { SetRequest } from './step.js'
+
+const ONE_SUCCESS: Outcome[] = [{ result: undefined }]
+
+export class OverwriteRound extends Round {
+  run(): Promise<unknown> {
+    const { request } = this.first
+    if (request.kind === 'set') return this.#set(request)
+    return request.kind === 'clean-up' ? this.#cleanUp(request.error) : this.#delete()
+  }
+
+  #set(request: SetRequest): Promise<unknown> {
+    const { key, first, context } = this
+    // The common case has nothing to fold.
+    if (this.queue.steps.length === 1 && context.invalidations.isEmpty && context.deleteAhead(key) === undefined) {
+      this.finished = { steps: [first], outcomes: ONE_SUCCESS }
+      const entry = entryOf(request.encoded, request.options, first.calledAt)
+      return this.#write(request, entry, this.send(this.finished.steps, first.call.isOriginal))
+    }
+    const plan = this.fold(new Draft(key, this))
+    if (plan === undefined) return this.awaitInvalidations()
+    const ahead = plan.isSuperseded ? undefined : context.deleteAhead(key)
+    if (ahead !== undefined) return this.wait(ahead)
+    const { steps, write, last } = plan
+    const call = this.send(steps, last.call.isOriginal)
+    this.finished = plan
+    if (write.entry === undefined) return this.entries.store.remove(key, call)
+    return this.#write(last.request as SetRequest, write.entry, call)
+  }
+
+  #write({ write }: SetRequest, entry: StoredEntry, call: StoreCall): Promise<unknown> {
+    return this.withStored(entry, (stored) => write?.(stored, call) ?? this.entries.store.write(this.key, stored, call))
+  }
+
+  async #delete(): Promise<void> {
+    const [key, first, { store }] = [this.key, this.first, this.entries]
+    const { invalidations } = this.context
+    // The store would count an entry as live whose tag this client has invalidated. If the read fails, the deletion meets the same failure.
+    const found = invalidations.hasTags
+      ? await store.read(key, HEAD, this.take([first])).catch(() => undefined)
+      : undefined
+    const ahead = this.context.deleteAhead(key)
+    if (ahead !== undefined) return this.wait(ahead)
+    if (first.request.kind !== 'delete') return
+    const isInvalidated = invalidations.effectOn(key, found?.entry?.tags ?? NO_TAGS, 0, first.position) !== undefined
+    const plan = this.fold(new Draft(key, this))!
+    const wasLive = await store.remove(key, this.send(plan.steps))
+    plan.outcomes[0] = { result: wasLive && !isInvalidated }
+    this.finished = plan
+  }
+
+  async #cleanUp(error: unknown): Promise<void> {
+    const { client, store } = this.entries
+    const steps = leading(this.queue.steps, ({ request, isEnded }) => isEnded || request.kind === 'clean-up')
+    this.hasAskedStore = false
+    const call = client.admission.afterLate(this.first.call, client.options.operationTimeout)
+    await deleteOldValues(store, [this.key], call, error)
+    for (const step of steps) this.queue.end(step, { result: undefined })
+  }
+}

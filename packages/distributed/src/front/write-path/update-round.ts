@@ -1,0 +1,164 @@
+/**
+ * A round that begins with a call that depends on the stored entry. Its steps share one read and one conditional write, so they do not
+ * conflict with each other. Increments alone need no read, because the store adds by itself.
+ */
+import { setWaitingTimer } from '@mtaio/core/engine'
+import { CacheTransactionError } from '@mtaio/exceptions'
+import type { Lookup, ReadOptions, StoreCall, StoredEntry } from '../../store/cache-store.js'
+import { expiryAfter } from '../lifetime.js'
+import { Draft } from './draft.js'
+import { isOverwrite, type Plan } from './fold.js'
+import { leading, NO_TAGS, Round } from './round.js'
+import type { IncrementRequest, Step } from './step.js'
+
+export class UpdateRound extends Round {
+  /** The value of a compressed entry that was found. */
+  #decompressed: PromiseSettledResult<unknown> | undefined
+
+  async run(): Promise<void> {
+    const { key, first, entries, context } = this
+    const steps = leading(this.queue.steps, ({ request, call, isReady }) => {
+      const isAlike = isReady && !isOverwrite(request) && call.consistency === first.call.consistency
+      return isAlike || request.kind === 'read'
+    })
+    const onlyAdds = entries.store.increment !== undefined && !steps.some(({ request }) => request.kind === 'update')
+    if (onlyAdds && context.invalidations.isEmpty && context.deleteAhead(key) === undefined) {
+      if (await this.#addInStore(this.fold(new Draft(key, this), steps.length)!)) return
+    }
+    return this.#readModifyWrite(steps)
+  }
+
+  override decode(entry: StoredEntry): unknown {
+    if (!entry.compressed) return super.decode(entry)
+    if (this.#decompressed!.status === 'rejected') throw this.#decompressed!.reason
+    return this.#decompressed!.value
+  }
+
+  /** @throws CacheTransactionError `'CONFLICT'` if other clients keep changing the key until the time of the calls is over */
+  async #readModifyWrite(steps: readonly Step[]): Promise<void> {
+    const { key, first, entries, context } = this
+    const { store, dependencies } = entries.client
+    const { clock } = store
+    const withValue = steps.some(({ request }) => request.kind !== 'update' || request.needsValue)
+    const tags = [...new Set(steps.flatMap(({ request }) => request.tags ?? NO_TAGS))]
+    const options: ReadOptions = { withValue, purpose: 'change', tags }
+    let firstFound: Lookup | undefined
+    for (let attempt = 1; !first.isEnded; attempt++) {
+      const ahead = context.deleteAhead(key)
+      if (ahead !== undefined) return this.wait(ahead)
+      const startedAt = clock.now()
+      const hasMissed = context.invalidations.watch(key, first.position)
+      const found = await entries.store.read(key, options, this.take(steps))
+      const draft = await this.#draftOf(found, withValue)
+      if (first.isEnded || first.request.kind === 'clean-up') return
+      // The fold applies the invalidations that are still open. After one that has ended during the read, the next round reads again.
+      if (hasMissed(found.entry?.tags ?? NO_TAGS)) return this.queue.limitWait(first)
+      const plan = this.fold(draft, steps.length)
+      if (plan === undefined) return this.awaitInvalidations()
+      firstFound ??= found
+      if (await this.#writeIfUnchanged(plan, found, firstFound)) return
+      for (const step of plan.steps) step.sentUntil = undefined
+      // Two clients that both repeat at once can keep their rhythm, so that the same one loses each time.
+      const pause = attempt === 1 ? 0 : (clock.now() - startedAt) * (dependencies.random ?? Math.random)()
+      if (clock.now() + pause >= this.call.deadline) throw starvedError(key)
+      if (pause >= 1) await new Promise<void>((resolve) => void setWaitingTimer(clock, resolve, pause))
+    }
+  }
+
+  /** @throws CacheSerializationError if the key holds something that this client cannot read */
+  async #draftOf(found: Lookup, withValue: boolean): Promise<Draft> {
+    const { key, entries } = this
+    const isLive = entries.liveIn(key, found, withValue) !== undefined
+    let { entry } = found
+    try {
+      if (entry !== undefined && withValue) entry = entries.decrypt(key, entry)
+    } catch (error) {
+      if (isLive) throw error
+      entry = undefined
+    }
+    if (entry?.compressed && isLive && withValue)
+      this.#decompressed = (await Promise.allSettled([super.decode(entry)]))[0]
+    return new Draft(key, this, entry, found.staleSince, isLive && entries.isCounter(found.entry!))
+  }
+
+  /**
+   * Writes with the weakest call of the store that does the job, because that is the least likely to conflict. Each of these calls
+   * takes effect once at most. Returns `false` after a conflict.
+   */
+  async #writeIfUnchanged(plan: Plan, found: Lookup, firstFound: Lookup): Promise<boolean> {
+    const { entry, value, isRenewed } = plan.write
+    const isCounter = plan.write.isCounter && this.entries.store.increment !== undefined
+    const renews = isRenewed && !isRenewedByOthers(entry!, found, firstFound, this.call.timeout)
+    if (value === 'sum' && isCounter && !renews && (await this.#addInStore(plan))) return true
+    const isStored = (value === 'same' && !renews) || (await this.#replace(plan, found, isCounter))
+    if (isStored) this.finished = plan
+    return isStored
+  }
+
+  #replace({ steps, write, last }: Plan, found: Lookup, isCounter: boolean): Promise<boolean> {
+    const { key, entries } = this
+    const { entry, value } = write
+    const call = this.send(steps, last.call.isOriginal)
+    if (value === 'same') return entries.touch(key, entry!, found, call)
+    const replace = (stored: StoredEntry | undefined): Promise<boolean> =>
+      entries.store.replace(key, stored, found, call)
+    return entry === undefined || isCounter ? replace(entry) : this.withStored(entry, replace)
+  }
+
+  /** Lets the store add the increments of a plan, which no other client can disturb. Returns `false` if the value is no counter. */
+  async #addInStore(plan: Plan): Promise<boolean> {
+    const increments = plan.steps.filter(({ request, isEnded }) => request.kind === 'increment' && !isEnded)
+    const call = this.send(plan.steps)
+    // A sum of fractions depends on the order of its terms, so those are added one by one.
+    const isExact =
+      increments.every((step) => Number.isInteger(amountOf(step))) && Number.isSafeInteger(totalOf(increments))
+    const groups = isExact ? [increments] : increments.map((step) => [step])
+    const sums = await Promise.allSettled(groups.map((group) => this.#addTogether(group, call)))
+    for (const step of plan.steps) step.sentUntil = undefined
+    const failure = sums.find((sum) => sum.status === 'rejected')
+    if (failure !== undefined) throw failure.reason
+    if (!increments.some(({ isEnded }) => isEnded)) return false
+    // The draft did not have the increments of other clients, so it answers no read.
+    for (const [index, step] of plan.steps.entries()) {
+      const { kind } = step.request
+      if (kind !== 'increment' && kind !== 'read') this.queue.end(step, plan.outcomes[index]!)
+    }
+    return true
+  }
+
+  /** Gives each increment the sum that it would have got alone. */
+  async #addTogether(steps: readonly Step[], call: StoreCall): Promise<void> {
+    const { request, calledAt } = steps[0]!
+    const total = totalOf(steps)
+    const expiresAt = expiryAfter((request as IncrementRequest).ttlMs, calledAt)
+    const counter = await this.entries.store.increment!(this.key, total, expiresAt, call)
+    if (counter === undefined) return
+    let later = total
+    for (const step of steps) {
+      later -= amountOf(step)
+      this.queue.end(step, { result: { value: counter.value - later, expiresAt: counter.expiresAt } })
+    }
+  }
+}
+
+/**
+ * True if another client has given the entry about the wanted expiry while this round was under way. The round's `touch` then counts
+ * as the earlier of the two, and needs no write. So processes that all renew one key do not take turns.
+ */
+function isRenewedByOthers(wanted: StoredEntry, { entry }: Lookup, firstFound: Lookup, tolerance: number): boolean {
+  if (entry === undefined || entry.sliding !== undefined || firstFound.entry === undefined) return false
+  return entry.expiresAt !== firstFound.entry.expiresAt && Math.abs(entry.expiresAt - wanted.expiresAt) <= tolerance
+}
+
+function amountOf({ request }: Step): number {
+  return (request as IncrementRequest).by
+}
+
+function totalOf(increments: readonly Step[]): number {
+  return increments.reduce((sum, step) => sum + amountOf(step), 0)
+}
+
+function starvedError(key: string): Error {
+  const text = `'${key}' was changed by others again and again: try it again`
+  return new CacheTransactionError(text, { key, keys: [key], code: 'CONFLICT' })
+}
