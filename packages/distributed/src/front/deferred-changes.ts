@@ -4,7 +4,7 @@ import type { StoreCall } from '../store/cache-store.js'
 import { windowsOf } from './batch.js'
 import { HEAD } from './entries.js'
 import type { NamespaceState } from './namespace-state.js'
-import type { NewValue, WriteCalls } from './write-path/calls.js'
+import type { NewValue, WriteCalls } from './write-calls.js'
 
 /** The calls of `WriteCalls`, which a transaction keeps for its end. */
 export type DeferrableWrites<T> = Pick<WriteCalls<T>, 'set' | 'setMany' | 'delete' | 'deleteMany' | 'refuse'>

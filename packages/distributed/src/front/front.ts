@@ -71,7 +71,7 @@ import type { Events, Reporter } from './reporter.js'
 import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
 import { validateValues } from './validation.js'
-import type { NewValue } from './write-path/calls.js'
+import type { NewValue } from './write-calls.js'
 
 /** What one handle is made of. */
 export interface FrontDependencies<T> {

@@ -5,7 +5,7 @@ import { Entries } from './entries.js'
 import { Loads } from './loading/loads.js'
 import { Reads } from './reads.js'
 import { Reporter } from './reporter.js'
-import { WriteCalls } from './write-path/calls.js'
+import { WriteCalls } from './write-calls.js'
 
 /** This many namespaces without an open handle keep their statistics, near entries and background loads. Each takes about 4 KB. */
 const MAX_IDLE_NAMESPACES = 1000

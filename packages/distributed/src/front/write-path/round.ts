@@ -1,16 +1,36 @@
 /** What all kinds of rounds share. A round is one trip of a key's queue to the store, and the kind of its first step decides its kind. */
 import { CacheValueError } from '@mtaio/exceptions'
-import type { EncodedValue, Lookup, StoreCall, StoredEntry, StoreNamespace } from '../../store/cache-store.js'
+import type {
+  CacheStore,
+  EncodedValue,
+  Lookup,
+  StoreCall,
+  StoredEntry,
+  StoreNamespace,
+} from '../../store/cache-store.js'
 import { deleteOldValues, outdatesOldValue } from '../clean-up.js'
-import type { Client } from '../client.js'
+import type { CheckedSharedOptions } from '../options.js'
+import type { Admission } from './admission.js'
 import type { Draft, DraftCodec } from './draft.js'
 import { fold, type Outcome, type Plan } from './fold.js'
 import type { OpenInvalidations } from './open-invalidations.js'
 import type { Step } from './step.js'
 
+/** What the write path needs of `Client`. */
+interface ClientAccess {
+  readonly store: Pick<CacheStore, 'clock'>
+  readonly options: Pick<CheckedSharedOptions<unknown>, 'codec' | 'operationTimeout'>
+  readonly dependencies: { readonly random?: (() => number) | undefined }
+  readonly admission: Admission
+  whenReady(call: StoreCall): Promise<void> | undefined
+  track<R>(result: Promise<R>): Promise<R>
+  beginChange(): void
+  endChange(): void
+}
+
 /** What the write path needs of `Entries`. */
 export interface EntryAccess {
-  readonly client: Client
+  readonly client: ClientAccess
   readonly store: StoreNamespace
   readonly near: { drop(key: string): void } | undefined
   now(): number

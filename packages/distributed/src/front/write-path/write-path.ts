@@ -25,7 +25,7 @@
  *
  * | file                    | its job                                                                     |
  * | ----------------------- | --------------------------------------------------------------------------- |
- * | `calls.ts`              | turns `set`, `add`, `take` and the others into steps, and reports them      |
+ * | `../write-calls.ts`     | turns `set`, `add`, `take` and the others into steps, and reports them      |
  * | this file               | gives reads, changes and invalidations of a namespace their place           |
  * | `key-queue.ts`          | holds the steps of one key (`step.ts`), and their deadlines                 |
  * | `overwrite-round.ts`    | sends a round that begins with `set` or `delete`                            |

@@ -1,13 +1,13 @@
 /** The calls that change keys, as steps of the write path, with their statistics and events. Arguments have been checked. */
 import type { CheckedSetOptions, Fences } from '@mtaio/core/engine'
-import type { Counter, EncodedValue, StoreCall } from '../../store/cache-store.js'
-import { BatchResults, WINDOW_SIZE } from '../batch.js'
-import { outdatesOldValue } from '../clean-up.js'
-import type { Entries } from '../entries.js'
-import type { Reporter } from '../reporter.js'
-import { Window } from './admission.js'
-import type { Draft } from './draft.js'
-import type { Caller, Request, UpdateRequest } from './step.js'
+import type { Counter, EncodedValue, StoreCall } from '../store/cache-store.js'
+import { BatchResults, WINDOW_SIZE } from './batch.js'
+import { outdatesOldValue } from './clean-up.js'
+import type { Entries } from './entries.js'
+import type { Reporter } from './reporter.js'
+import { Window } from './write-path/admission.js'
+import type { Draft } from './write-path/draft.js'
+import type { Caller, Request, UpdateRequest } from './write-path/step.js'
 
 /** A value that is ready to be stored. */
 export interface NewValue<T> {
