@@ -135,14 +135,14 @@ export class Entries<T> {
         return this.store.fill(key, entry, found, limits)
       })
     const refuse = (): FillResult => 'changed'
-    return this.writePath.change(key, { kind: 'conditional', refusedAfter: 'new-value', cleanUp, send, refuse }, call)
+    return this.writePath.change(key, { kind: 'conditional', hasRead: true, cleanUp, send, refuse }, call)
   }
 
   /** Deletes a key, unless it has changed since `found` was read. */
   removeIfUnchanged(key: string, found: Lookup, call: StoreCall, cleanUp?: ChangeKind): Promise<boolean> {
     const send = (limits: StoreCall): Promise<boolean> => this.store.replace(key, undefined, found, limits)
     const refuse = (): boolean => false
-    return this.writePath.change(key, { kind: 'conditional', refusedAfter: 'new-value', cleanUp, send, refuse }, call)
+    return this.writePath.change(key, { kind: 'conditional', hasRead: true, cleanUp, send, refuse }, call)
   }
 
   /** Deletes a key, and returns whether it had a live value. */

@@ -117,7 +117,7 @@ function requestFor<T>(key: string, { reads, writes }: Changes<T>): Omit<Conditi
   const newTags = write?.kind === 'set' ? write.options.tags : undefined
   return {
     kind: 'conditional',
-    refusedAfter: read === undefined ? 'none' : 'any-change',
+    hasRead: read !== undefined,
     cleanUp: write === undefined || write.kind === 'touch' ? 'original' : 'commit',
     tags: [...new Set([...(read?.token.entry?.tags ?? []), ...(newTags ?? [])])],
     refuse() {

@@ -19,13 +19,13 @@ export class ConditionalRound extends Round {
   /** Returns the steps that may be with the store at the same time. */
   #sideBySide(): Step[] {
     const { invalidations } = this.context
-    const hasRead = (this.first.request as ConditionalRequest).refusedAfter !== 'none'
+    const { hasRead } = this.first.request as ConditionalRequest
     const changes = this.queue.steps.filter(({ request, isEnded }) => request.kind !== 'read' && !isEnded)
     const steps = leading(changes, ({ request, isReady, position }, index) => {
       // An `add` or `touch` that leaves the value as it is refuses no write, so such calls would split the round again and again.
       // They are passed, unless an invalidation is open: it could wait for them while a commit of this round waits for it.
       if (request.kind === 'update') return hasRead && !request.needsValue && invalidations.isEmpty
-      if (request.kind !== 'conditional' || !isReady || (request.refusedAfter !== 'none') !== hasRead) return false
+      if (request.kind !== 'conditional' || !isReady || request.hasRead !== hasRead) return false
       const next = changes[index + 1]?.position ?? Number.POSITIVE_INFINITY
       return invalidations.allowsWrite(this.key, request.tags ?? NO_TAGS, position, next)
     }).filter(({ request }) => request.kind === 'conditional')

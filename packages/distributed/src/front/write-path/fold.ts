@@ -71,10 +71,7 @@ function canJoin(first: Step, { request, call, isReady }: Step, { write }: Draft
   if (request.kind === 'read') return isReady
   if (!isReady || call.consistency !== first.call.consistency) return false
   // A conditional write joins only to be told that the store would refuse it.
-  if (request.kind === 'conditional') {
-    if (request.refusedAfter === 'none') return false
-    return write.value !== 'same' || (write.isRenewed && request.refusedAfter === 'any-change')
-  }
+  if (request.kind === 'conditional') return request.hasRead && write.value !== 'same'
   // An overwrite stays out of a round that has to read, in which the changes of other clients could make it fail.
   return isOverwrite(first.request) || !isOverwrite(request)
 }

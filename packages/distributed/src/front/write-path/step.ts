@@ -40,8 +40,8 @@ export interface UpdateRequest extends BaseRequest {
 /** A write that only the store can decide, by what its caller has read: the fill of a load, or one key of a commit. */
 export interface ConditionalRequest extends BaseRequest {
   readonly kind: 'conditional'
-  /** Which earlier change of the key makes the store refuse the write. `'none'` for a key that a commit has not read. */
-  readonly refusedAfter: 'any-change' | 'new-value' | 'none'
+  /** False for a key that a commit writes without having read it. Otherwise the store refuses the write after a new value. */
+  readonly hasRead: boolean
   send(call: StoreCall, calledAt: number): Promise<unknown>
   /** Returns or throws what `send` does when the store refuses the write. */
   refuse(): unknown
