@@ -1,5 +1,6 @@
 /** Bugs that simulated histories have found, each as the few calls that show it. */
-import type { GetOrSetOptions } from '@mtaio/core'
+import type { Cache, GetOrSetOptions } from '@mtaio/core'
+import { cachePut } from '@mtaio/decorators'
 import { describe, expect, it } from 'vitest'
 import { APPLY } from '../../packages/distributed/src/redis/format/scripts.js'
 import type { Command } from '../../packages/distributed/src/redis/transport/reply.js'
@@ -32,6 +33,11 @@ class Cluster {
 
   client(name: string, settings: Settings = {}, skew = 0): SimulatedClient {
     return new SimulatedClient(name, settings, NODES, this.time, this.network, this.#random, skew)
+  }
+
+  /** A client that has the first node only. */
+  clientOfOne(name: string): SimulatedClient {
+    return new SimulatedClient(name, {}, NODES.slice(0, 1), this.time, this.network, this.#random, 0)
   }
 
   /** Lets time go on until a call has ended. */
@@ -376,4 +382,70 @@ it('a deletion that a read began ahead of a `deleteByPrefix` does not remove wha
     await cluster.sleep(100)
     expect(await cluster.run(writer.get(key)), key).toBe('new')
   }
+})
+
+describe('one server', () => {
+  const LONGER = 'a value that is longer than the old one'
+
+  it('that is full gets no tombstone from a `cachePut` that it refuses, and loses the old result', async () => {
+    const cluster = new Cluster()
+    const [node, { cache }] = [cluster.node(NODES[0]!), cluster.clientOfOne('c')]
+    const save = cachePut(cache, { namespace: 'user', key: (id: string) => id })(async (_id: string) => LONGER)
+    await cluster.run(cache.set('user:old', 'old'))
+    node.refusal = 'OOM'
+    for (const id of ['new', 'old']) await expect(cluster.run(save(id))).rejects.toMatchObject({ code: 'OOM' })
+    expect([node.addedTombstones, await cluster.run(cache.get('user:old'))]).toEqual([[], undefined])
+  })
+
+  it('that is full keeps a value whose refresh in the background it refuses', async () => {
+    const cluster = new Cluster()
+    const { cache } = cluster.clientOfOne('c')
+    const options = { ttl: 60, refreshAhead: 50, jitter: 0 }
+    await cluster.run(cache.getOrSet('k', () => 'old', options))
+    await cluster.sleep(40_000)
+    cluster.node(NODES[0]!).refusal = 'OOM'
+    let loads = 0
+    await cluster.run(cache.getOrSet('k', () => LONGER + loads++, options))
+    await cluster.sleep(1000)
+    expect([loads, await cluster.run(cache.get('k'))]).toEqual([1, 'old'])
+  })
+
+  it('that stalls is waited for by a commit with a longer timeout, also once it counts as down', async () => {
+    const cluster = new Cluster()
+    const [{ process }, { cache }] = [cluster.node(NODES[0]!), cluster.clientOfOne('c')]
+    await cluster.run(cache.set('k', 'old'))
+    process.stop()
+    await cluster.run(cache.get('other').catch(() => undefined))
+    cluster.time.schedule(() => process.goOn(), 2000)
+    await cluster.run(cache.with({ timeout: 5 }).transaction((txn) => txn.setMany({ k: 'new', other: 'new' })))
+    expect(await cluster.run(cache.get('k'))).toBe('new')
+  })
+
+  it('that loses messages during the first contact ends an invalidation within its timeout', async () => {
+    const cluster = new Cluster()
+    cluster.network.conditions = { loss: 0.3, repetition: 0, tail: 0, longest: 0 }
+    for (let client = 0; client < 20; client++) {
+      const { cache, process } = cluster.clientOfOne(`c${client}`)
+      const calledAt = cluster.time.now
+      await cluster.run(Promise.allSettled([cache.deleteByTag('t')]))
+      expect(cluster.time.now - calledAt).toBeLessThanOrEqual(2001)
+      process.die()
+    }
+  })
+
+  it('counts from 0 between two `deleteByPrefix` calls that are not awaited', async () => {
+    const cluster = new Cluster()
+    const cache = cluster.clientOfOne('c').cache as unknown as Cache<number>
+    for (let round = 0; round < 40; round++) {
+      await cluster.run(cache.set('count', 100))
+      const calls = [cache.deleteByPrefix('c'), cache.increment('count'), cache.deleteByPrefix('c')]
+      expect((await cluster.run(Promise.all(calls)))[1]).toBe(1)
+    }
+  })
+})
+
+it('a client whose date is ahead reads what it has just set, also before it knows the time of the nodes', async () => {
+  const cluster = new Cluster()
+  const { cache } = cluster.client('c', {}, 3_600_000)
+  expect((await cluster.run(Promise.all([cache.set('k', 'v', 60), cache.get('k')])))[1]).toBe('v')
 })

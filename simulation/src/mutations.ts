@@ -1,9 +1,13 @@
 /** Deliberate bugs in the protocol. The checkers must find each of them. */
+import type { GetOrSetOptions, LoadContext } from '@mtaio/core'
 import { CacheTimeoutError } from '@mtaio/exceptions'
+import { scopes } from '../../packages/core/src/scope.js'
 import { isTombstone } from '../../packages/distributed/src/redis/format/envelope.js'
 import { Action } from '../../packages/distributed/src/redis/format/plan.js'
 import { makeVersion, timeOf, writerOf } from '../../packages/distributed/src/redis/format/version.js'
+import { deletionOf } from '../../packages/distributed/src/redis/replicas/removal.js'
 import type { Write } from '../../packages/distributed/src/redis/server/format.js'
+import { ReplyError } from '../../packages/distributed/src/redis/transport/reply.js'
 import type { Settings, SimulatedClient } from './deployments/client.js'
 import type { SimulatedNode } from './deployments/node.js'
 
@@ -27,6 +31,49 @@ const onStore =
     const changed = (write: Write): Write => (write.action === Action.store ? change(write) : write)
     format.apply = (node, writes, options) => apply(node, writes.map(changed), options)
   }
+
+/** Deletes the keys of the writes that a server has refused: of commits, or of the others. */
+const deleteWhenRefused =
+  (ofCommits: boolean) =>
+  ({ set }: SimulatedClient): void => {
+    const format = set.formats.current
+    const apply = format.apply.bind(format)
+    format.apply = async (node, writes, options) => {
+      const applied = await apply(node, writes, options)
+      if (applied.error?.code !== 'OOM' || (options.isAtomic === true) !== ofCommits) return applied
+      const deletions = writes.map(({ key }) => deletionOf(set, key, set.time.nextVersion()))
+      await apply(node, deletions, { deadline: options.deadline })
+      return applied
+    }
+  }
+
+/** Replaces a method of the cache. */
+const onCall =
+  <Name extends keyof Cache>(name: Name, change: (original: Cache[Name], client: SimulatedClient) => unknown) =>
+  (client: SimulatedClient): void => {
+    const original = (client.cache[name] as () => unknown).bind(client.cache) as Cache[Name]
+    Object.assign(client.cache, { [name]: change(original, client) })
+  }
+
+/** Returns the value of a forced load without storing it, if a later one has begun. */
+function givingWay(getOrSet: Cache['getOrSet']): unknown {
+  let begun = 0
+  return (key: string, load: (context: LoadContext<string>) => Promise<string>, options: GetOrSetOptions) => {
+    if (!options.force) return getOrSet(key, load, options)
+    const own = ++begun
+    return new Promise((resolve, reject) => {
+      const loadOrGiveWay = async (context: LoadContext<string>): Promise<string> => {
+        const value = await load(context)
+        if (own === begun) return value
+        resolve(value)
+        throw new Error('a later load has begun')
+      }
+      getOrSet(key, loadOrGiveWay, options).then(resolve, reject)
+    })
+  }
+}
+
+type Cache = SimulatedClient['cache']
 
 const NEWEST = makeVersion(2 ** 47 - 1, 0, 0)
 
@@ -156,6 +203,81 @@ export const MUTATIONS: readonly Mutation[] = [
       transport.send = (node, command, options, handler) =>
         send(node, command, { ...options, deadline: options.deadline + 240_000 }, handler)
     },
+  },
+  {
+    name: 'clean up after a refused commit',
+    says: 'a full server costs the sessions and balances that it refuses to change',
+    scenario: 'originals: one server, refusals',
+    client: deleteWhenRefused(true),
+  },
+  {
+    name: 'bury what is refused',
+    says: 'each value that a full server refuses leaves a tombstone',
+    scenario: 'originals: one server, refusals',
+    client: deleteWhenRefused(false),
+  },
+  {
+    name: 'take a refusal for an outage',
+    says: 'a full server is not read',
+    scenario: 'originals: one server, refusals',
+    node: (node) => {
+      node.intercept = (command, execute) =>
+        node.refusal === 'OOM' && command[0] === 'MGET' ? new ReplyError('OOM') : execute(command)
+    },
+  },
+  {
+    name: 'give up in a stall',
+    says: 'a call does not get the longer timeout that it asks for',
+    scenario: 'originals: one server, stalls',
+    client: onCall(
+      'with',
+      (_, { cache }) =>
+        () =>
+          cache,
+    ),
+  },
+  {
+    name: 'give way to a later refresh',
+    says: 'a finished refresh is not stored if another has begun',
+    scenario: 'refreshes: one server',
+    client: onCall('getOrSet', givingWay),
+  },
+  {
+    name: 'repeat an increment',
+    says: 'an increment whose answer was lost is sent again',
+    scenario: 'hot key: one server, lost answers',
+    client: ({ set }) => {
+      const format = set.formats.current
+      const increment = format.increment.bind(format)
+      format.increment = async (...args) => {
+        const first = await increment(...args)
+        return first.kind === 'failed' ? increment(...args) : first
+      }
+    },
+  },
+  {
+    name: 'take out of turn',
+    says: 'a `take` comes after the later calls of its client',
+    scenario: 'hot key: one server',
+    client: onCall('take', (take) => (key: string) => Promise.resolve(key).then(take)),
+  },
+  {
+    name: 'keep the pages of a part',
+    says: 'the writers of the decorators change a result, and not the pages that are made of it',
+    scenario: 'pages: one server',
+    client: onCall('deleteByTag', (deleteByTag) => async (tags: string | string[]) => {
+      const ofUsers = [tags].flat().filter((tag) => !tag.startsWith('mtaio:part'))
+      if (ofUsers.length > 0) await deleteByTag(ofUsers)
+    }),
+  },
+  {
+    name: 'forget a rollback',
+    says: 'a branch that outlives its failed transaction stores its value',
+    scenario: 'pages: one server',
+    client: onCall('set', (set) => (...args: Parameters<typeof set>) => {
+      const isOpen = scopes.current?.transaction?.innermostOpen !== undefined
+      return isOpen ? set(...args) : scopes.run({ load: scopes.current?.load }, () => set(...args))
+    }),
   },
 ]
 

@@ -16,13 +16,27 @@ export type Promised = 'regular' | 'converging'
  * - `'storm'`: also messages are lost or take seconds, connections are cut in either direction, nodes are slow or down and
  *   come back with their data, nodes and clients stop for seconds.
  * - `'outage'`: as calm, and for some seconds all nodes are down, a client reaches none, or the file is locked. Its queue may overflow.
+ * - `'refusals'`: as calm, and for some seconds all nodes are full under `noeviction`, or cannot save to disk.
+ * - `'stalls'`: as calm, and for some seconds all nodes stop. Then they answer all that has come.
+ * - `'lost answers'`: as calm, and up to a quarter of the commands run without an answer.
  * - `'loss'`: as calm, and fewer nodes than a write quorum restart empty.
  * - `'snapshot'`: as calm, and fewer nodes than a write quorum restart from a snapshot.
  * - `'shards'`: as a storm, and shards of a Redis Cluster are down. An entry whose tag is there is a miss.
  * - `'one-node'`: one node at a time is down, cut off or slow, and there is one client.
  * - `'anything'`: all of it.
  */
-export type Faults = 'calm' | 'outage' | 'storm' | 'loss' | 'snapshot' | 'shards' | 'one-node' | 'anything'
+export type Faults =
+  | 'calm'
+  | 'outage'
+  | 'refusals'
+  | 'stalls'
+  | 'lost answers'
+  | 'storm'
+  | 'loss'
+  | 'snapshot'
+  | 'shards'
+  | 'one-node'
+  | 'anything'
 
 export interface Scenario {
   readonly name: string
@@ -41,6 +55,10 @@ export interface Scenario {
   readonly loadsApart?: boolean
   /** Whether nodes are full, and evict entries and markers at any time: then any key may be absent. @defaultValue false */
   readonly isFull?: boolean
+  /** Whether clients make up to 30 calls at once, all on one key. @defaultValue false */
+  readonly isHot?: boolean
+  /** Whether pages are made of parts with `inheritTags`, among database transactions. @defaultValue now and then */
+  readonly hasPages?: boolean
   /** Whether the one node is a Redis Cluster. @defaultValue false */
   readonly isSlotted?: boolean
   /** Whether record format 1 has used the key space. @defaultValue false */
@@ -67,6 +85,30 @@ const TAGS = { get: 40, set: 25, clear: 4, deleteByTag: 12, expireByTag: 4, touc
 const TAGGED_LOADS = { ...TAGS, set: 10, deleteByPrefix: 4, getOrSet: 30 }
 const SHARED_LOADS = { get: 25, set: 8, delete: 8, getOrSet: 50 }
 const SHARED = { operations: SHARED_LOADS, loading: { singleFlight: 'cluster' } } as const
+const ORIGINALS = {
+  session: 30,
+  get: 15,
+  set: 10,
+  add: 8,
+  increment: 8,
+  touch: 8,
+  transaction: 8,
+  commit: 8,
+  delete: 2,
+}
+const HOT = {
+  increment: 4,
+  set: 3,
+  take: 3,
+  add: 3,
+  delete: 2,
+  touch: 2,
+  commit: 1,
+  has: 1,
+  expire: 1,
+  deleteByPrefix: 1,
+}
+const REFRESHES = { force: 45, get: 40, getOrSet: 8, set: 4, delete: 3 }
 const MAJORITY = { replicationFactor: 3, readQuorum: 2, quorum: 'strict' } as const
 
 export const SCENARIOS: readonly Scenario[] = [
@@ -104,10 +146,34 @@ export const SCENARIOS: readonly Scenario[] = [
   { ...scenario(1, 'format 1, majority', 3, MAJORITY, 'storm'), hasFormat1: true },
   { ...scenario(1, 'format 1, one server', 1, {}, 'storm'), hasFormat1: true },
 
+  originals(2, 'one server, refusals', 1, 'refusals'),
+  originals(2, 'one server, stalls', 1, 'stalls'),
+  originals(1, 'one server, outages', 1, 'outage'),
+  originals(1, 'one server, lost answers', 1, 'lost answers'),
+  originals(1, 'two servers, refusals', 2, 'refusals'),
+  originals(1, 'file, outages', 'file', 'outage'),
+
+  { ...scenario(1, 'refreshes: one server', 1, {}, 'calm'), operations: REFRESHES },
+  { ...scenario(1, 'refreshes: two servers', 2, {}, 'calm'), operations: REFRESHES },
+  { ...scenario(0.5, 'refreshes: file', 'file', {}, 'calm'), operations: REFRESHES },
+
+  pages(1, 'in memory', 'memory', 'calm'),
+  pages(2, 'one server', 1, 'calm'),
+  pages(1, 'one server, outages', 1, 'outage'),
+  pages(0.5, 'file', 'file', 'calm'),
+
+  hotKey(2, 'one server', 1, 'calm'),
+  hotKey(4, 'one server, lost answers', 1, 'lost answers'),
+  hotKey(1, 'one server, refusals', 1, 'refusals'),
+  hotKey(1, 'two servers', 2, 'calm'),
+  hotKey(0.5, 'file, outages', 'file', 'outage'),
+
   allCalls(3, 'in memory', 'memory', {}, 'calm'),
   allCalls(1, 'the reference', 'reference', {}, 'calm'),
   allCalls(8, 'one server', 1, {}, 'calm'),
   allCalls(6, 'one server, outages', 1, {}, 'outage'),
+  allCalls(3, 'one server, refusals', 1, {}, 'refusals'),
+  allCalls(2, 'one server, stalls', 1, {}, 'stalls'),
   allCalls(2, 'one server, storm', 1, {}, 'storm'),
   allCalls(4, 'near cache', 1, { nearCache: true }, 'calm'),
   allCalls(2, 'near cache, outages', 1, { nearCache: true }, 'outage'),
@@ -127,6 +193,18 @@ function scenario(weight: number, name: string, store: Store, settings: Settings
   // No entry without a TTL of its own expires within a history.
   const withTtl = { defaultTtl: '1d', ...settings }
   return { name, weight, store, settings: withTtl, promise: 'regular', faults, operations: COMMON }
+}
+
+function originals(weight: number, name: string, store: Store, faults: Faults): Scenario {
+  return { ...scenario(weight, `originals: ${name}`, store, {}, faults), operations: ORIGINALS }
+}
+
+function pages(weight: number, name: string, store: Store, faults: Faults): Scenario {
+  return { ...scenario(weight, `pages: ${name}`, store, {}, faults), operations: 'all', hasPages: true }
+}
+
+function hotKey(weight: number, name: string, store: Store, faults: Faults): Scenario {
+  return { ...scenario(weight, `hot key: ${name}`, store, {}, faults), operations: HOT, isHot: true }
 }
 
 function allCalls(weight: number, name: string, store: Store, settings: Settings, faults: Faults): Scenario {

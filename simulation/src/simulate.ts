@@ -55,12 +55,12 @@ export async function simulate(options: SimulationOptions): Promise<SimulationRe
   }
   const start = (seed: number) => new SimulationRun(seed, scenarioOf(seed, options), { mutation })
   const count = (run: SimulationRun) => {
-    const { scenario, recorder, deployment, time, troubles, violations, seed } = run
+    const { scenario, recorder, deployment, time, faults, violations, seed } = run
     report.histories++
     report.scenarios[scenario.name] = (report.scenarios[scenario.name] ?? 0) + 1
     report.calls += recorder.calls.length
     report.commands += deployment.counts.commands
-    report.faults += troubles
+    report.faults += faults
     report.mishaps += deployment.counts.mishaps
     report.events += time.happened
     if (violations.length > 0) report.broken.push({ seed, scenario: scenario.name, violations })
@@ -154,7 +154,7 @@ function scenarioOf(seed: number, { mutation, scenario: name = mutation?.scenari
   if (exact !== undefined) return exact
   // Mutations are bugs of replication, which plain calls among failing servers find soonest.
   const isWanted = (each: Scenario): boolean =>
-    name === undefined ? mutation === undefined || each.operations !== 'all' : each.name.startsWith(name)
+    name === undefined ? mutation === undefined || !each.name.includes(': ') : each.name.startsWith(name)
   const scenarios = SCENARIOS.filter(isWanted)
   if (scenarios.length === 0)
     throw new Error(`there is no scenario '${name}': ${SCENARIOS.map((each) => each.name).join(', ')}`)

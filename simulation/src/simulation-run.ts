@@ -3,11 +3,12 @@ import { type Mismatch, verifyHits } from '@mtaio/core'
 import { INVALIDATION_TTL } from '../../packages/distributed/src/redis/format/marker.js'
 import { AHEAD } from '../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
 import { MAX_STALENESS } from '../../packages/distributed/src/store/cache-store.js'
-import { COUNTER, KEYS } from './calls/keys.js'
+import { COUNTER, KEYS, PROBE } from './calls/keys.js'
 import { manyOf } from './calls/loading-operations.js'
-import { perform } from './calls/operations.js'
+import { perform, withTimeout } from './calls/operations.js'
 import { drawProfile, type Profile } from './calls/profile.js'
-import type { Actor } from './calls/step.js'
+import { Sessions } from './calls/sessions.js'
+import type { Actor, Step } from './calls/step.js'
 import { drawWorkload, type Turn, type Workload } from './calls/workload.js'
 import type { Settings } from './deployments/client.js'
 import type { Deployment, Fault, Member, Members } from './deployments/deployment.js'
@@ -17,12 +18,17 @@ import { Servers } from './deployments/servers.js'
 import type { Mutation } from './mutations.js'
 import { RecordedClient } from './recording/recorded-client.js'
 import { recordGetOrSet, type ScriptedLoad } from './recording/recorded-load.js'
-import { HistoryRecorder } from './recording/recorder.js'
+import { HistoryRecorder, OPERATION_TIMEOUT } from './recording/recorder.js'
+import { RECOVERY, type Trouble } from './recording/trouble.js'
+import { doubtCrossedLoads } from './rules/crossed-loads.js'
 import { overdue, unexpectedErrors } from './rules/deadlines.js'
 import { disagreements } from './rules/disagreements.js'
 import { hungLoads } from './rules/hung-loads.js'
 import { overlappingLoads } from './rules/loads-apart.js'
 import { lostUpdates, lostWrites } from './rules/lost-writes.js'
+import { needlessFailures } from './rules/needless-failures.js'
+import { needlessTombstones } from './rules/needless-tombstones.js'
+import { overtakenCalls, repeatedIncrements } from './rules/once-in-order.js'
 import { staleReads } from './rules/stale-reads.js'
 import { broken, type Violation } from './rules/violation.js'
 import type { Scenario } from './scenarios.js'
@@ -34,7 +40,8 @@ import { VirtualTime } from './virtual-time.js'
 const HEALING = 25_000
 /** Maximum number of events in one history: more means an endless loop. */
 const MOST_EVENTS = 100_000
-const OPERATION_TIMEOUT = 2000
+/** How far the versions of a client may be ahead after a `clear` or a failure, ms. */
+const LEAD = 1100
 
 export interface RunOptions {
   readonly mutation?: Mutation | undefined
@@ -49,17 +56,17 @@ export class SimulationRun implements Members {
   readonly recorder: HistoryRecorder
   readonly violations: Violation[] = []
   readonly trace: Trace | undefined
-  /** How many calls and troubles were drawn. */
+  /** How many calls and faults were drawn. */
   parts = 0
-  troubles = 0
+  /** How many faults have happened. */
+  faults = 0
   isOver = false
   readonly #profile: Profile
   readonly #workload: Workload
-  readonly #clients: (Member & Actor)[] = []
+  readonly #clients: (Member & Actor & { readonly sessions: Sessions | undefined })[] = []
   /** With those that were replaced. */
   readonly #started: Member[] = []
-  /** Whether a fault has happened after which any entry may be gone. */
-  #mayHaveLostEntries = false
+  readonly #troubles: Trouble[] = []
 
   constructor(
     readonly seed: number,
@@ -142,7 +149,10 @@ export class SimulationRun implements Members {
     if (this.#profile.verifiesHits) verifyHits(cache, { share: 1, onMismatch })
     for (const namespace of this.#profile.namespaces) client.within(namespace)
     const sleep = (ms: number): Promise<void> => new Promise((resolve) => process.clock.setTimer(resolve, ms))
-    this.#clients[place] = Object.assign(member, { client, sleep, loads })
+    const { operations, sessionTimeout } = this.#profile
+    const sessions = 'session' in operations ? new Sessions(withTimeout(client, sessionTimeout)) : undefined
+    const request = (step: Step): Promise<void> => sessions!.request(step)
+    this.#clients[place] = Object.assign(member, { client, sleep, loads, sessions, request })
     this.#started.push(member)
   }
 
@@ -157,10 +167,12 @@ export class SimulationRun implements Members {
     }
     for (const fault of faults) if (!fault.isTrouble || happens()) time.schedule(() => this.#happen(fault), fault.at)
     const last = Math.max(span, ...faults.map(({ at }) => at))
+    if (this.deployment.isUnreliable) this.#troubles.push({ kind: 'outage', from: 0, until: last })
     time.schedule(() => {
       this.trace?.note('all faults have ended')
       this.deployment.heal()
       for (const place of this.#clients.keys()) this.resume(place)
+      if (this.#troubles.length > 0) time.schedule(() => void this.#probe(last), RECOVERY + 1)
       time.schedule(() => this.#concludeWhenQuiet(), HEALING)
     }, last)
   }
@@ -169,15 +181,25 @@ export class SimulationRun implements Members {
     const actor = this.#clients[client]!
     actor.process.run(() => {
       for (const step of steps) this.trace?.step(actor.name, step)
-      void perform({ client: actor.client, sleep: actor.sleep, loads: actor.loads }, steps)
+      void perform({ client: actor.client, sleep: actor.sleep, loads: actor.loads, request: actor.request }, steps)
     })
   }
 
   #happen(fault: Fault): void {
     this.trace?.note(fault.says)
-    if (fault.isTrouble) this.troubles++
-    this.#mayHaveLostEntries ||= fault.losesEntries === true
+    if (fault.isTrouble) this.faults++
+    for (const { kind, until, place } of fault.effects ?? []) {
+      this.#troubles.push({ kind, from: fault.at, until, client: place === undefined ? place : this.at(place).name })
+    }
     fault.apply(this)
+  }
+
+  /** Soon after the last fault all is normal: the queues are delivered, and every client reads what one of them writes. */
+  async #probe(healedAt: number): Promise<void> {
+    const clients = this.#clients.map(({ client }) => client)
+    for (const { name } of clients) this.recorder.noteDelivery(name, healedAt)
+    await clients[this.seed % clients.length]!.set(PROBE, 'probe')
+    await Promise.all(clients.map((client) => client.getMany([PROBE, ...this.#profile.keys])))
   }
 
   /** Waits for the calls and loads that may still be under way. What has outlasted its time is left to the checkers. */
@@ -204,7 +226,8 @@ export class SimulationRun implements Members {
       this.violations.push(broken('convergence', `no fault is left, and the repair fails: ${String(error)}`))
     }
     const { keys, namespaces, operations } = this.#profile
-    const all = 'increment' in operations ? [...KEYS, COUNTER] : KEYS
+    const all = 'increment' in operations || keys.includes(COUNTER) ? [...KEYS, COUNTER] : KEYS
+    await Promise.all(clients.map(({ sessions }) => sessions?.check()))
     for (const namespace of new Set(namespaces)) {
       await Promise.all(clients.map(({ client }) => client.within(namespace).getMany(all, true)))
       if (this.scenario.operations !== 'all') continue
@@ -226,8 +249,10 @@ export class SimulationRun implements Members {
   }
 
   #judge(): Violation[] {
-    const { promise, isFull, faults, loadsApart, hasFormat1, store } = this.scenario
+    const { promise, isFull, faults, loadsApart, hasFormat1, isSlotted, store } = this.scenario
     const { calls } = this.recorder
+    const servers = this.deployment instanceof Servers ? this.deployment : undefined
+    const longLeads = servers?.longLeads ?? []
     const tolerances = {
       skew: this.deployment.skew,
       // In format 1 a `deleteByPrefix` puts versions ahead, so they no longer tell what was written after it.
@@ -237,16 +262,24 @@ export class SimulationRun implements Members {
       mayDeclineLoads: hasFormat1 || faults === 'loss' || faults === 'snapshot',
       hasLateWalks: Number(store) > 1 && faults !== 'calm',
       mayRestoreTombstones: faults === 'snapshot',
-      gapsSeen: this.deployment instanceof Servers ? this.deployment.gapsSeen : undefined,
+      gapsSeen: servers?.gapsSeen,
+      failureReach: hasFormat1 || longLeads.length > 0 ? AHEAD : LEAD,
+      longLeads,
+      refusals: faults === 'refusals' ? this.#troubles : [],
+      tagOutages: isSlotted ? this.#troubles.map(({ from, until }) => ({ from, until: until + RECOVERY })) : [],
+      losses: this.#troubles.filter(({ kind }) => kind === 'loss'),
     }
-    const stale = staleReads(calls, tolerances)
+    const certain = Number(store) > 1 ? doubtCrossedLoads(calls) : calls
+    const stale = staleReads(certain, tolerances)
     const isRegular = promise === 'regular'
-    const mayMiss = faults === 'shards' || this.#mayHaveLostEntries
     return [
       ...overdue(calls, OPERATION_TIMEOUT + (this.deployment.lateness ?? 0)),
       ...unexpectedErrors(calls),
       ...(isRegular ? stale : stale.filter(({ rule }) => rule === 'invention')),
-      ...(isRegular && !mayMiss ? [...lostWrites(calls, tolerances), ...lostUpdates(calls, tolerances)] : []),
+      ...needlessFailures(calls, this.#troubles),
+      ...needlessTombstones(calls, servers?.addedTombstones ?? []),
+      ...(isRegular ? [...repeatedIncrements(calls), ...overtakenCalls(calls)] : []),
+      ...(isRegular ? [...lostWrites(certain, tolerances), ...lostUpdates(calls, tolerances)] : []),
       ...(isRegular ? hungLoads(calls, tolerances) : []),
       ...(loadsApart ? overlappingLoads(calls) : []),
       ...(isFull ? [] : disagreements(calls)),

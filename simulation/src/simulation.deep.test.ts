@@ -14,8 +14,8 @@ it('every guarantee holds in 300 histories', async () => {
 }, 120_000)
 
 it('waits for a function that runs without the cache, though its client has closed the cache', async () => {
-  const { trace, violations } = await replay(13431)
-  expect(trace.join('\n')).toMatch(/c2 calls +withCache v3 .*takes: 33000.*client 1 closes its cache/s)
+  const { trace, violations } = await replay(3178, { scenario: 'all calls: one server' })
+  expect(trace.join('\n')).toMatch(/c2 calls +withCache v1 .*takes: 33000.*client 1 closes its cache/s)
   expect(violations).toEqual([])
 })
 

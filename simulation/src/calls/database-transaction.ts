@@ -6,19 +6,23 @@ import { CallerLeft, RecordedClient, WALK_BUDGETS } from '../recording/recorded-
 import type { CallStart } from '../recording/recorder.js'
 import { LOADING_OPERATIONS } from './loading-operations.js'
 import { type Operation, PLAIN_OPERATIONS } from './plain-operations.js'
-import type { Actor, Step } from './step.js'
+import { type Actor, formOf, type Step } from './step.js'
 
 const { set, setMany, expire, clear, deleteMany, deleteByPrefix, deleteByTag, expireByTag } = PLAIN_OPERATIONS
-const { getOrSet, getOrSetMany, withCache, cachePut, cacheEvict } = LOADING_OPERATIONS
+const { getOrSet, getOrSetMany, withCache, cachePut, cacheEvict, invalidate } = LOADING_OPERATIONS
 
 const CHANGES: Record<string, Operation> = {
   ...{ set, setMany, expire, clear, deleteMany, deleteByPrefix, deleteByTag, expireByTag, cachePut, cacheEvict },
   delete: PLAIN_OPERATIONS.delete,
+  invalidate,
 }
 const LOADS: Record<string, Operation> = { getOrSet, getOrSetMany, withCache }
 
-/** The calls that a history makes inside a transaction. */
-export const INNER_OPERATIONS = Object.keys({ ...CHANGES, ...LOADS })
+/** The calls that a history makes inside a transaction. Those that have a value to roll back come more often. */
+export const INNER_OPERATIONS = [...Object.keys({ ...CHANGES, ...LOADS }), 'set', 'set', 'set', 'cachePut']
+
+/** What holds for the changes at the end. An error event does not name its call, so their failures need no cause. */
+const AT_END = { isOrdered: false, budgets: WALK_BUDGETS, patience: 0 }
 
 /** Makes changes without recording them, and collects what they are to do at the end. */
 class DeferringClient extends RecordedClient {
@@ -28,11 +32,11 @@ class DeferringClient extends RecordedClient {
     starts: readonly CallStart[],
     run: (calls: readonly Call[]) => Promise<unknown>,
   ): Promise<void> {
-    const changes = starts.map((start) => (start.kind === 'write' ? deletionOf(start) : start))
+    const changes = starts.map(withoutValue)
     await run([]).catch((error: unknown) => {
       // The transaction ends here. This change may have been collected before its caller left, and the earlier ones were.
       for (const start of [...this.deferred, ...changes]) {
-        this.recorder.fail(this.begin({ ...start, isOrdered: false, budgets: WALK_BUDGETS }), error)
+        this.recorder.fail(this.begin({ ...start, ...AT_END }), error)
       }
       throw error
     })
@@ -40,42 +44,84 @@ class DeferringClient extends RecordedClient {
   }
 }
 
-function deletionOf({ key }: CallStart): CallStart {
-  return { kind: 'delete', key }
+/** Makes the changes of a branch that has outlived a rollback. Its values never reached the database, so they count as deletions. */
+class RolledBackClient extends RecordedClient {
+  constructor(private readonly actor: Actor) {
+    const { recorder, name, cache, traits } = actor.client
+    super(recorder, name, cache, traits)
+  }
+
+  override async record(
+    starts: readonly CallStart[],
+    run: (calls: readonly Call[]) => Promise<unknown>,
+  ): Promise<void> {
+    // That fails only if the cache is closed.
+    await this.actor.client.record([], () => {
+      const end = beginDeferred(this.actor, starts.map(withoutValue))
+      return run([]).then(() => end(), end)
+    })
+  }
 }
 
-/** Makes the inner calls, waits, and commits or rolls back. */
+/** Records that changes begin which report a failure as an event. Returns the function that records their end. */
+function beginDeferred({ client, sleep }: Actor, starts: readonly CallStart[]): (rejection?: unknown) => Promise<void> {
+  let failure: unknown
+  // The failures of other calls' loads are events, too.
+  const stopListening = client.cache.on('error', (error) => {
+    if (!(error instanceof CacheLoadError || error instanceof CacheSerializationError)) failure ??= error
+  })
+  const changes = starts.map((start) => client.begin({ ...start, ...AT_END }))
+  return async (rejection) => {
+    // Listeners run after the call that has caused their event.
+    await sleep(0)
+    stopListening()
+    failure ??= rejection
+    for (const call of changes) {
+      if (failure === undefined) client.recorder.end(call)
+      else client.recorder.fail(call, failure)
+    }
+  }
+}
+
+function withoutValue(start: CallStart): CallStart {
+  return start.kind === 'write' ? { kind: 'delete', key: start.key } : start
+}
+
+/** Makes the inner calls, waits, and commits or rolls back. The last call may be a branch that the transaction does not wait for. */
 export async function databaseTransaction(actor: Actor, step: Step): Promise<void> {
   const { client } = actor
   const { cache, recorder, name } = client
-  const deferring = new DeferringClient(recorder, name, cache)
+  const deferring = new DeferringClient(recorder, name, cache, client.traits)
   const rollback = new CallerLeft('the transaction is rolled back')
-  let changes: Call[] = []
-  let failure: unknown
-  let stopListening = (): void => undefined
+  let endChanges = async (): Promise<void> => undefined
+  const branch = formOf(step, undefined, step.inside.at(-1))
+  let hasFailed = true
+  let noteEnd = (): void => undefined
+  const ended = new Promise<void>((resolve) => {
+    noteEnd = resolve
+  })
+  const changeLate = async (inner: Step): Promise<void> => {
+    await ended
+    await CHANGES[inner.operation]!({ ...actor, client: hasFailed ? new RolledBackClient(actor) : client }, inner)
+  }
   const body = async (): Promise<void> => {
     for (const inner of step.inside) {
-      if (inner.operation in CHANGES) await CHANGES[inner.operation]!({ ...actor, client: deferring }, inner)
-      else await LOADS[inner.operation]!(actor, { ...inner, load: { ...inner.load, isPrivate: true } })
+      if (inner.operation in LOADS) {
+        const loading = LOADS[inner.operation]!(actor, { ...inner, load: { ...inner.load, isPrivate: true } })
+        if (inner !== branch) await loading
+      } else if (inner === branch) void changeLate(inner)
+      else await CHANGES[inner.operation]!({ ...actor, client: deferring }, inner)
     }
     await actor.sleep(Math.min(step.load.takes, 100))
-    // A change that fails at the end is reported as an event, as are the failures of other calls' loads.
-    stopListening = cache.on('error', (error) => {
-      if (!(error instanceof CacheLoadError || error instanceof CacheSerializationError)) failure ??= error
-    })
-    changes = deferring.deferred.map((start) => client.begin({ ...start, isOrdered: false, budgets: WALK_BUDGETS }))
-    if (step.load.outcome === 'failure') throw rollback
+    endChanges = beginDeferred(actor, deferring.deferred)
+    if (formOf(step, step.load.outcome === 'failure', false, true)) throw rollback
+    hasFailed = false
   }
   await client.record([], () =>
     aroundTransaction(cache, body).catch((error) => {
       if (error !== rollback) throw error
     }),
   )
-  // Listeners run after the call that has caused their event.
-  await actor.sleep(0)
-  stopListening()
-  for (const call of changes) {
-    if (failure === undefined) recorder.end(call)
-    else recorder.fail(call, failure)
-  }
+  await endChanges()
+  noteEnd()
 }

@@ -5,8 +5,10 @@
  * decorated functions and plain calls meet.
  */
 export const KEYS = ['one:a', '{t}two:b', '{t}two:c'] as const
-/** The key that `increment` adds to. */
+/** The key that `increment` adds to, and the hot key. Its values are numbers. */
 export const COUNTER = 'count'
+/** The key that shows whether all is normal after the faults. */
+export const PROBE = '{t}probe'
 export const PREFIXES = ['{t}', '{t}two:b', 'one'] as const
 export const TAGS = ['red', 'blue'] as const
 /** The cache itself, two namespaces, and one within the first. */

@@ -40,9 +40,8 @@ export const LOADING_OPERATIONS = {
     return load.run((run) => cachedFunction(actor, step, run).refresh(idOf(step)))
   },
   invalidate: (actor, step) =>
-    actor.client.record([{ kind: 'delete', key: step.key }], () => cachedFunction(actor, step).invalidate(idOf(step))),
-  // With `inheritTags` the tags of the old entry decide what `cachePut` stores, and a history does not know them.
-  cachePut: (actor, step) => (actor.client.traits.inheritsTags ? evict : put)(actor, step),
+    actor.client.record([removalOf(actor, step)], () => cachedFunction(actor, step).invalidate(idOf(step))),
+  cachePut: put,
   cacheEvict: evict,
 } satisfies Record<string, Operation>
 
@@ -78,7 +77,9 @@ export function manyOf(load: ScriptedLoad): LoadMany<unknown> {
 /** A call without a loader of its own. Only the cache itself has one. */
 function loadByCache(actor: Actor, step: Step, keys: readonly string[], call: () => Promise<unknown>): Reads {
   if (step.namespace !== '') return getOrSet(actor, step)
-  return new RecordedLoad(actor.client, keys, { ...scriptOf(actor, step), isOfCache: true }, {}).run((load) => {
+  // The loader may get the key of a part in the same batch, so it has no parts.
+  const script = scriptOf(actor, { ...step, load: { ...step.load, part: undefined } })
+  return new RecordedLoad(actor.client, keys, { ...script, isOfCache: true }, {}).run((load) => {
     for (const key of keys) actor.loads.set(key, load)
     return call()
   })
@@ -94,14 +95,14 @@ function scriptOf(actor: Actor, step: Step): LoadScript {
   return { ...script, value: `v${step.number}`, work, isCheck }
 }
 
-/** `verifyHits` runs its loads as in a database transaction. Nothing else tells them from those of a refresh. */
+/** Only their scope tells the loads of `verifyHits` from those of a refresh. */
 function isCheck(): boolean {
-  return scopes.current?.transaction !== undefined
+  return scopes.current?.check !== undefined
 }
 
 /** A decorated function has no context by which it could name tags or a TTL. */
 function plainScriptOf(actor: Actor, step: Step): LoadScript {
-  return { ...scriptOf(actor, step), lateTags: undefined, lateTtl: undefined }
+  return { ...scriptOf(actor, step), lateTags: undefined, lateTtl: undefined, isDecorated: true }
 }
 
 function optionsOf(actor: Actor, step: Step): GetOrSetOptions {
@@ -150,26 +151,37 @@ function put(actor: Actor, step: Step): Promise<void> {
   // A writer takes the options of the readers that its process has wrapped.
   cachedFunction(actor, step)
   const save = cachePut(client.cache, { ...addressOf(step), ttl, tags: () => tags })
-  const start: CallStart = { ...(hasRow ? write : { kind: 'delete', key }), isOrdered: false, budgets: 2 }
-  return client.record([start], () => save(async (_id: string) => (hasRow ? value : undefined))(idOf(step)))
+  const removal = removalOf(actor, step)
+  // With `inheritTags` the tags of the old entry decide whether `cachePut` stores or removes, and a history does not know them.
+  const changes = hasRow ? [write, ...(client.traits.inheritsTags ? [removal] : [])] : [removal]
+  const starts = changes.map((start) => ({ ...start, isOrdered: false, budgets: 3 }))
+  return client.record(starts, () => save(async (_id: string) => (hasRow ? value : undefined))(idOf(step)))
 }
 
-function evict({ client }: Actor, step: Step): Promise<void> {
-  const { key, tags } = step
+function evict(actor: Actor, step: Step): Promise<void> {
+  const { client } = actor
+  const { tags } = step
   const { namespace } = addressOf(step)
-  const ofKey: CallStart = { kind: 'delete', key }
+  const ofKey = removalOf(actor, step)
   const [options, starts] = formOf<[object, CallStart[]]>(
     step,
     [addressOf(step), [ofKey]],
     [{ tags: () => tags }, invalidationsOf(tags)],
     [{ ...addressOf(step), tags: () => tags }, [ofKey, ...invalidationsOf(tags)]],
-    [{ namespace, all: true }, [{ kind: 'clear', prefix: `${namespace}:` }]],
+    [{ namespace, all: true }, [{ kind: 'clear', prefix: `${namespace}:`, reachesPages: client.traits.inheritsTags }]],
   )
   const remove = cacheEvict(client.cache, options)(async (_id: string) => undefined)
   return client.record(
     starts.map((start) => ({ ...start, isOrdered: false, budgets: WALK_BUDGETS })),
     () => remove(idOf(step)),
   )
+}
+
+/** A decorator's removal of the step's key. */
+function removalOf({ client }: Actor, { key }: Step): CallStart {
+  const reachesPages = client.traits.inheritsTags
+  // The pages go in a second step.
+  return { kind: 'delete', key, reachesPages, budgets: reachesPages ? 2 : 1 }
 }
 
 /** The options by which a decorator arrives at the step's key. */

@@ -5,7 +5,7 @@ import type { RecordedClient } from '../recording/recorded-client.js'
 import { databaseTransaction } from './database-transaction.js'
 import { LOADING_OPERATIONS, signalOf } from './loading-operations.js'
 import { type Operation, PLAIN_OPERATIONS, prepareCommit } from './plain-operations.js'
-import type { Actor, Step } from './step.js'
+import { type Actor, type Step, TIMEOUTS } from './step.js'
 
 const OPERATIONS = { ...PLAIN_OPERATIONS, ...LOADING_OPERATIONS, aroundTransaction: databaseTransaction }
 
@@ -37,13 +37,21 @@ function handleOf(actor: Actor, { namespace, view, leavesAfter = 1 }: Step): Rec
     if (namespace === '' || namespace.includes('/')) return client
     const handle = actor.client.cache.namespace(namespace, { schema: view === 'schema' ? SCHEMA : ASYNC_SCHEMA })
     // A write takes its place among the other calls only when its schema has answered.
-    return client.through(handle, view === 'schema')
+    return client.through(handle, { isOrdered: view === 'schema' })
   }
   // A cache in memory has no such options.
   if (!('with' in client.cache)) return client
   const cache = client.cache as SharedCache
   if (view === 'signal') return client.through(cache.with({ signal: signalOf(actor, leavesAfter) }))
-  return client.through(cache.with(view === 'timeout' ? { timeout: 1 } : { consistency: 'all' }))
+  return view === 'consistency'
+    ? client.through(cache.with({ consistency: 'all' }))
+    : withTimeout(client, TIMEOUTS[view])
+}
+
+/** The client with another time for the store, in seconds. A cache in memory has none. */
+export function withTimeout(client: RecordedClient, timeout: number): RecordedClient {
+  if (!('with' in client.cache)) return client
+  return client.through((client.cache as SharedCache).with({ timeout }), { patience: timeout * 1000 })
 }
 
 function schemaOf(validate: StandardSchema['~standard']['validate']): StandardSchema {

@@ -1,6 +1,6 @@
 /** The calls that load nothing: how each is made, and what the history records of it. */
 import type { Cache, Transaction } from '@mtaio/core'
-import { CacheKeyError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
+import { CacheConnectionError, CacheKeyError, CacheTransactionError } from '@mtaio/exceptions'
 import { type Call, SOME_VALUE } from '../recording/call.js'
 import {
   CallerLeft,
@@ -13,8 +13,9 @@ import {
   writeOf,
 } from '../recording/recorded-client.js'
 import type { CallStart } from '../recording/recorder.js'
+import { amountOf, MOST_INCREMENTS } from '../recording/sums.js'
 import { COUNTER, KEYS } from './keys.js'
-import { type Actor, formOf, keyIn, type Step, valueFor } from './step.js'
+import { type Actor, formOf, keyIn, type Step, storedBy } from './step.js'
 
 /** Never rejects. */
 export type Operation = (actor: Actor, step: Step) => Promise<unknown>
@@ -54,10 +55,10 @@ export const PLAIN_OPERATIONS = {
     (value) => [keyIn(nameOf(value)!), value],
   ),
 
-  set: ({ client }, step) => client.set(step.key, valueFor(step, step.key), step.writing),
-  add: ({ client }, step) => client.add(step.key, valueFor(step, step.key), step.writing),
+  set: ({ client }, step) => client.set(step.key, storedBy(step, step.key), step.writing),
+  add: ({ client }, step) => client.add(step.key, storedBy(step, step.key), step.writing),
   setMany({ client }, step) {
-    const pairs = step.keys.map((key) => [key, valueFor(step, key)] as const)
+    const pairs = step.keys.map((key) => [key, storedBy(step, key)] as const)
     const starts = pairs.map(([key, value]) => writeOf(key, value, step.writing))
     return client.record(starts, () => client.cache.setMany(pairs, step.writing))
   },
@@ -81,7 +82,8 @@ export const PLAIN_OPERATIONS = {
     client.record(
       [
         { kind: 'read', key },
-        { kind: 'delete', key },
+        // One that is refused changes nothing.
+        { kind: 'delete', key, isQueued: false },
       ],
       async ([read]) => {
         const value = await client.cache.take(key)
@@ -98,6 +100,7 @@ export const PLAIN_OPERATIONS = {
   expireByTag: ({ client }, { tags }) => client.expireByTag(...tags),
 
   transaction,
+  session: (actor, step) => actor.request(step),
   /** The calls that must not change any entry. */
   upkeep: ({ client }) =>
     client.record([], async () => {
@@ -133,10 +136,12 @@ function walking<Item>(
   }
 }
 
-/** Each step adds another power of two, so a sum names the sum that it has replaced. */
+/** Each one adds another amount, so a sum names the sum that it has replaced. */
 function increment({ client }: Actor, step: Step): Promise<void> {
-  const by = 2 ** step.number
-  const write: CallStart = { kind: 'write', key: COUNTER, value: SOME_VALUE, isQueued: false }
+  const place = client.recorder.calls.filter(({ amount }) => amount !== undefined).length
+  if (place === MOST_INCREMENTS) return client.get(COUNTER)
+  const by = amountOf(place)
+  const write: CallStart = { kind: 'write', key: COUNTER, value: SOME_VALUE, amount: by, isOriginal: true }
   // It outlasts the history.
   const ttl = '1h'
   return client.record([{ kind: 'read', key: COUNTER }, write], async ([read, written]) => {
@@ -154,7 +159,7 @@ function increment({ client }: Actor, step: Step): Promise<void> {
 
 /** The keys that one transaction may use with this one in any store. */
 function keysBeside(key: string): readonly string[] {
-  return key === KEYS[0] ? [key] : KEYS.slice(1)
+  return key === KEYS[0] || key === COUNTER ? [key] : KEYS.slice(1)
 }
 
 /** Reads a key, waits, and then replaces it and changes the key beside it. */
@@ -187,34 +192,37 @@ async function transaction({ client, sleep }: Actor, step: Step): Promise<void> 
     read!.isAtomic = true
     for (const call of changes) recorder.end(call)
   } catch (error) {
-    for (const call of changes) recorder.fail(call, commitFailureOf(error))
+    failCommit(client, changes, error)
   }
 }
 
-/**
- * A commit that finds too few replicas, for its lock or for the read before that, applies nothing. Unlike other changes it does not
- * remove the old values.
- */
-function commitFailureOf(error: unknown): unknown {
-  const isRefused = error instanceof CacheQuorumError && /nothing was applied$|answered a read/.test(error.message)
-  return isRefused ? new CacheTransactionError(error.message, { keys: [], code: 'CONFLICT' }) : error
+/** A commit that the store fails has applied nothing and removes nothing, unless its error says that the outcome is unknown. */
+function failCommit({ recorder }: RecordedClient, changes: readonly Call[], error: unknown): void {
+  const isOfStore = error instanceof CacheConnectionError || error instanceof CacheTransactionError
+  for (const call of changes) {
+    if (isOfStore && error.code !== 'UNKNOWN_OUTCOME') recorder.refuse(call, error)
+    else recorder.fail(call, error)
+  }
 }
 
 /** Resolves to what a commit is going to do. */
 async function stage(txn: Transaction<unknown>, step: Step): Promise<CallStart[]> {
   const { key, writing } = step
-  await txn.set(key, valueFor(step, key), writing)
-  const write = writeOf(key, valueFor(step, key), writing)
+  await txn.set(key, storedBy(step, key), writing)
+  const write = writeOf(key, storedBy(step, key), writing)
   const other = keysBeside(key).find((each) => each !== key)
   if (other === undefined) return [write]
   const changeOther = formOf<() => Promise<CallStart>>(
     step,
-    () => txn.setMany([[other, valueFor(step, other)]]).then(() => writeOf(other, valueFor(step, other))),
+    () => txn.setMany([[other, storedBy(step, other)]]).then(() => writeOf(other, storedBy(step, other))),
     () =>
       txn
-        .setMany({ [other]: valueFor(step, other) }, writing)
-        .then(() => writeOf(other, valueFor(step, other), writing)),
-    () => txn.touch(other, writing.ttl).then(() => ({ kind: 'touch', key: other, life: msOf(writing.ttl) })),
+        .setMany({ [other]: storedBy(step, other) }, writing)
+        .then(() => writeOf(other, storedBy(step, other), writing)),
+    () =>
+      txn
+        .touch(other, writing.ttl)
+        .then(() => ({ kind: 'touch', key: other, life: msOf(writing.ttl), isOriginal: true })),
     () => txn.delete(other).then(() => ({ kind: 'delete', key: other })),
   )
   return [write, await changeOther()]
@@ -226,7 +234,15 @@ export async function prepareCommit(client: RecordedClient, step: Step): Promise
     const txn = client.cache.transaction()
     const starts = await stage(txn, step)
     if (step.load.outcome === 'failure') return () => client.record([], () => txn.rollback())
-    return () => client.record(starts, () => txn.commit().catch((error) => Promise.reject(commitFailureOf(error))))
+    return async () => {
+      const changes = starts.map((start) => client.begin(start))
+      try {
+        await txn.commit()
+        for (const call of changes) client.recorder.end(call)
+      } catch (error) {
+        failCommit(client, changes, error)
+      }
+    }
   } catch (error) {
     return () => client.record([{ kind: 'read', key: step.key }], () => Promise.reject(error))
   }

@@ -7,18 +7,22 @@ import type { Settings } from '../deployments/client.js'
 import type { Outcome } from '../recording/recorded-load.js'
 import type { Scenario } from '../scenarios.js'
 import type { SeededRandom } from '../seeded-random.js'
-import { KEYS, NAMESPACES, TAGS } from './keys.js'
+import { COUNTER, KEYS, NAMESPACES, TAGS } from './keys.js'
 import { OPERATION_NAMES, type OperationName, SCHEMA } from './operations.js'
-import type { View } from './step.js'
+import { TIMEOUTS, type View } from './step.js'
 
 export interface Profile {
   /** Options of all clients, beside those of the scenario. */
   readonly settings: Settings
   /** Whether `verifyHits` loads every hit again. */
   readonly verifiesHits: boolean
+  /** The time that `SessionStore` has for the store, in seconds. */
+  readonly sessionTimeout: number
   /** How often each is drawn. */
   readonly operations: Readonly<Partial<Record<OperationName, number>>>
   readonly keys: readonly string[]
+  /** The most calls in one turn. */
+  readonly burst: number
   readonly namespaces: readonly string[]
   readonly views: readonly (View | undefined)[]
   readonly writing: readonly SetOptions[]
@@ -85,16 +89,35 @@ export const SETTINGS: Choices<Settings> = {
   loading: [{ staleIfError: 3600 }, { timeout: 0.3 }],
 }
 
-const VIEWS: readonly View[] = ['timeout', 'signal', 'consistency', 'schema', 'async schema']
+const VIEWS: readonly View[] = ['timeout', 'hasty', 'patient', 'signal', 'consistency', 'schema', 'async schema']
 const OUTCOMES: readonly Outcome[] = ['no row', 'failure', 'noStore', 'unstorable']
+const DECORATORS_WRITERS: readonly OperationName[] = ['invalidate', 'refresh', 'cachePut', 'cacheEvict']
 const SHORT_LOADS = [0, 5, 100, 1000]
 
 export function drawProfile(random: SeededRandom, scenario: Scenario): Profile {
   // With one key, calls conflict all the time.
   const keys = random.chance(0.6) ? [random.pick(KEYS)] : KEYS
-  return scenario.operations === 'all'
-    ? drawFeatures(random, scenario, keys)
-    : plainProfile(scenario, scenario.operations, keys)
+  const { operations, isHot, faults } = scenario
+  if (operations === 'all') return drawFeatures(random, scenario, keys)
+  const plain = plainProfile(scenario, operations, keys)
+  if (isHot) return drawHotKey(random, plain)
+  if (faults !== 'stalls') return plain
+  return { ...plain, views: [undefined, 'patient'], sessionTimeout: random.pick([2, TIMEOUTS.patient]) }
+}
+
+/** Turns of many calls on one key, of a few kinds. */
+function drawHotKey(random: SeededRandom, plain: Profile): Profile {
+  const draw = (): OperationName => random.weighted(plain.operations as Record<OperationName, number>)
+  const kinds = Array.from({ length: 2 + random.integer(4) }, draw)
+  return {
+    ...plain,
+    settings: drawOptions(random, SETTINGS, 0.08),
+    operations: { get: 0.3, ...Object.fromEntries(kinds.map((kind) => [kind, 1])) },
+    keys: [COUNTER],
+    burst: random.pick([4, 10, 30]),
+    views: [undefined, ...(random.chance(0.3) ? (['timeout', 'patient'] as const) : [])],
+    shares: { ...plain.shares, unawaited: 0.95 },
+  }
 }
 
 /** For the scenarios that are about failing servers: plain calls, one after the other. */
@@ -103,6 +126,8 @@ function plainProfile({ loading = {} }: Scenario, operations: Profile['operation
   return {
     settings: {},
     verifiesHits: false,
+    sessionTimeout: 2,
+    burst: 1,
     operations,
     keys,
     namespaces: [''],
@@ -111,7 +136,7 @@ function plainProfile({ loading = {} }: Scenario, operations: Profile['operation
     loading: [loading],
     cached: {},
     loadTimes: SHORT_LOADS,
-    outcomes: ['value'],
+    outcomes: 'force' in operations ? ['value', 'value', 'value', 'failure'] : ['value'],
     shares: {
       tagged: deleteByTag > 0 ? Math.min(0.8, 0.3 + deleteByTag / set) : 0,
       unawaited: 0,
@@ -122,18 +147,21 @@ function plainProfile({ loading = {} }: Scenario, operations: Profile['operation
   }
 }
 
-function drawFeatures(random: SeededRandom, { store }: Scenario, keys: readonly string[]): Profile {
+function drawFeatures(random: SeededRandom, { store, hasPages = false }: Scenario, keys: readonly string[]): Profile {
   const sometimes = (share: number, value: number): number => (random.chance(share) ? value : 0)
   const some = <V>(values: readonly V[], share: number): V[] => values.filter(() => random.chance(share))
-  const nested = store === 'reference' ? 0 : sometimes(0.2, 0.6)
+  const nested = store === 'reference' ? 0 : sometimes(hasPages ? 1 : 0.2, 0.6)
   // The reference has the calls of `Cache`, and none of the functions that reach into a cache.
   const isReal = store !== 'reference'
-  const inheritTags = isReal && nested > 0 && random.chance(0.5)
-  const { aroundTransaction = sometimes(0.05, 1), ...operations } = drawOperations(random)
+  const inheritTags = isReal && nested > 0 && (hasPages || random.chance(0.5))
+  const { aroundTransaction = sometimes(hasPages ? 0.5 : 0.05, 1), ...operations } = drawOperations(random)
+  if (inheritTags) Object.assign(operations, { withCache: 2, [random.pick(DECORATORS_WRITERS)]: 1.5 })
   const { fingerprint, allowUndefined, ...cached } = drawLoading(random)
   return {
     settings: { ...drawOptions(random, SETTINGS, 0.08), ...(inheritTags && { inheritTags }) },
     verifiesHits: isReal && random.chance(0.1),
+    sessionTimeout: random.pick([2, TIMEOUTS.patient]),
+    burst: 4,
     operations: isReal ? { ...operations, ...(aroundTransaction && { aroundTransaction }) } : operations,
     keys: nested > 0 ? KEYS : keys,
     namespaces: random.chance(0.75) ? [''] : [random.pick(NAMESPACES), random.pick(NAMESPACES)],

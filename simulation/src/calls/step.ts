@@ -2,9 +2,14 @@
 import type { GetOrSetOptions, SetOptions } from '@mtaio/core'
 import type { RecordedClient } from '../recording/recorded-client.js'
 import type { Outcome, ScriptedLoad } from '../recording/recorded-load.js'
+import { baseFor } from '../recording/sums.js'
+import { COUNTER } from './keys.js'
+
+/** The timeouts of views, in seconds: one that is shorter than a round trip, and one that outlasts a stall. */
+export const TIMEOUTS = { timeout: 1, hasty: 0.002, patient: 5 } as const
 
 /** How a call reaches the cache, if not directly: by `cache.with` and this option, or by a namespace with a schema. */
-export type View = 'timeout' | 'signal' | 'consistency' | 'schema' | 'async schema'
+export type View = keyof typeof TIMEOUTS | 'signal' | 'consistency' | 'schema' | 'async schema'
 
 /** It has arguments for every operation. Each takes those that it needs. */
 export interface Step<Name extends string = string> {
@@ -49,10 +54,17 @@ export interface Actor {
   sleep(ms: number): Promise<void>
   /** What the constructor's `load` and `loadMany` run for each key. */
   readonly loads: Map<string, ScriptedLoad>
+  /** Makes a request of the history's user. */
+  request(step: Step): Promise<void>
 }
 
 export function valueFor({ number }: Step, key: string): string {
   return `v${number}@${key}`
+}
+
+/** What `set`, `add` and a commit store. */
+export function storedBy(step: Step, key: string): string | number {
+  return key === COUNTER ? baseFor(step.number) : valueFor(step, key)
 }
 
 export function isValueOf({ number }: Step, value: unknown): boolean {

@@ -2,7 +2,7 @@
 
 import type { SeededRandom } from '../seeded-random.js'
 import { INNER_OPERATIONS } from './database-transaction.js'
-import { KEYS, PREFIXES, TAGS } from './keys.js'
+import { COUNTER, KEYS, PREFIXES, TAGS } from './keys.js'
 import { PART_OPERATIONS } from './loading-operations.js'
 import type { OperationName } from './operations.js'
 import { LONG_LOAD, type Profile } from './profile.js'
@@ -35,7 +35,7 @@ const REPETITIONS = 9
 const VARIANTS = 60
 
 export function drawWorkload(random: SeededRandom, profile: Profile, clients: number): Workload {
-  const { shares, loadTimes, loadShares } = profile
+  const { shares, loadTimes, loadShares, burst } = profile
   const steps = new StepSource(random, profile)
   const turns: Turn[] = []
   const pace = random.pick(PACES)
@@ -46,9 +46,9 @@ export function drawWorkload(random: SeededRandom, profile: Profile, clients: nu
     const pause = longest === LONG_LOAD && random.chance(0.2) ? LONG_LOAD : 4000
     at += random.chance(0.05) ? random.between(500, pause) : random.between(0, 2 * pace)
   }
-  for (const count = FEWEST + random.integer(MOST - FEWEST); steps.count < count; ) {
+  for (const count = Math.max(2 * burst, FEWEST + random.integer(MOST - FEWEST)); steps.count < count; ) {
     const own = [steps.draw()]
-    while (own.length < 4 && random.chance(shares.unawaited)) own.push(steps.draw())
+    while (own.length < burst && random.chance(shares.unawaited)) own.push(steps.draw())
     addTurn(own)
     if (random.chance(shares.repeated)) for (let i = 1; i < REPETITIONS; i++) addTurn([steps.repeat(own[0]!)])
   }
@@ -81,7 +81,8 @@ class StepSource {
     const isPage = step.key === KEYS[0] && !operation.endsWith('Many') && random.chance(profile.loadShares.nested)
     if (!isPage) return step
     const keys = KEYS.slice(1)
-    const part = { ...this.#stepOf(random.pick(PART_OPERATIONS), random.pick(keys), step.namespace), keys }
+    const reader = 'withCache' in profile.operations && random.chance(0.5) ? 'withCache' : random.pick(PART_OPERATIONS)
+    const part = { ...this.#stepOf(reader, random.pick(keys), step.namespace), keys }
     return { ...step, load: { ...step.load, part } }
   }
 
@@ -100,7 +101,7 @@ class StepSource {
       namespace,
       view: random.pick(profile.views),
       key,
-      keys: KEYS.filter((each) => each === key || random.chance(0.7)),
+      keys: key === COUNTER ? [key] : KEYS.filter((each) => each === key || random.chance(0.7)),
       prefix: random.chance(0.6) ? key.slice(0, 3) : random.pick(PREFIXES),
       tags,
       number: this.count++,

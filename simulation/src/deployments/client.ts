@@ -9,6 +9,8 @@ import {
   type DistributedCacheOptions,
 } from '../../../packages/distributed/src/redis/cache/options.js'
 import { slotOf } from '../../../packages/distributed/src/redis/format/slot.js'
+import type { Version } from '../../../packages/distributed/src/redis/format/version.js'
+import { AHEAD } from '../../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
 import type { ReplicaSet } from '../../../packages/distributed/src/redis/replicas/replica-set.js'
 import { ClusterClock } from '../../../packages/distributed/src/redis/server/cluster-clock.js'
 import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/server/missed-writes.js'
@@ -32,7 +34,24 @@ const FLOOD = Array.from({ length: MAX_MISSED_WRITES }, (_, number) => `other ${
 
 export type Settings = Omit<DistributedCacheOptions, 'nodes' | 'clock'>
 
+/** Tells when it puts its versions as far ahead as record format 1 needs. */
+class WatchedClock extends ClusterClock {
+  onLongLead = (): void => undefined
+
+  override versionAhead(ahead: number): Version {
+    if (ahead >= AHEAD) this.onLongLead()
+    return super.versionAhead(ahead)
+  }
+
+  override versionAheadOnceKnown(ahead: number): () => Version {
+    if (ahead >= AHEAD) this.onLongLead()
+    return super.versionAheadOnceKnown(ahead)
+  }
+}
+
 export class SimulatedClient {
+  /** When it has acted as if the servers held record format 1, ms. It does so until it knows their format. */
+  readonly longLeads: number[] = []
   readonly process: Process
   readonly set: ReplicaSet
   readonly cache: ClusterCache<string>
@@ -51,10 +70,12 @@ export class SimulatedClient {
     const process = new Process(time)
     this.process = process
     const { clock } = process
+    const shared = new WatchedClock(clock, () => EPOCH + time.now + this.skew, random.integer(2 ** 32))
+    shared.onLongLead = () => void this.longLeads.push(time.now)
     const { root, store } = assemble(checkDistributedOptions({ ...settings, nodes, clock }), {
       transport: network.transportOf(name, process),
       clock,
-      time: new ClusterClock(clock, () => EPOCH + time.now + this.skew, random.integer(2 ** 32)),
+      time: shared,
       random: () => random.next(),
       slots: SLOTS,
     })

@@ -1,5 +1,6 @@
 /** Where the entries of a history are, and what can go wrong there: on servers, in a file, or in memory. */
 import type { Cache } from '@mtaio/core'
+import type { TroubleKind } from '../recording/trouble.js'
 import type { Settings } from './client.js'
 import type { Process } from './process.js'
 
@@ -19,13 +20,21 @@ export interface Members {
   resume(place: number): void
 }
 
+export interface Effect {
+  readonly kind: TroubleKind
+  /** ms */
+  readonly until: number
+  /** Of the one client that it concerns. @defaultValue all */
+  readonly place?: number | undefined
+}
+
 export interface Fault {
   /** ms */
   readonly at: number
   readonly says: string
   readonly isTrouble: boolean
-  /** Whether it excuses any miss. */
-  readonly losesEntries?: boolean
+  /** What it does to the callers. @defaultValue nothing */
+  readonly effects?: readonly Effect[] | undefined
   apply(members: Members): void
 }
 
@@ -34,6 +43,8 @@ export interface Deployment {
   readonly counts: { readonly commands: number; readonly mishaps: number }
   /** How far the times of its clients are apart at most, ms. */
   readonly skew: number
+  /** Whether messages are lost or take long until the faults end. @defaultValue false */
+  readonly isUnreliable?: boolean
   /** How long after its deadline a call may end, ms. */
   readonly lateness?: number
   start(name: string, settings: Settings): Member

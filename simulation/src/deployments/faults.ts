@@ -1,11 +1,13 @@
 /** The faults of one history and their times, drawn from its seed within the limits of its scenario. */
 import type { Quorums } from '../../../packages/distributed/src/redis/server/quorums.js'
+import type { TroubleKind } from '../recording/trouble.js'
 import type { Scenario } from '../scenarios.js'
 import type { SeededRandom } from '../seeded-random.js'
 import type { SimulatedClient } from './client.js'
-import type { Fault, Member, Members } from './deployment.js'
+import type { Effect, Fault, Member, Members } from './deployment.js'
 import type { Cut, NetworkConditions, SimulatedNetwork } from './network.js'
 import type { SimulatedNode } from './node.js'
+import type { Refusal } from './refusals.js'
 
 /** What the faults of servers are drawn for. */
 export interface Targets {
@@ -20,10 +22,13 @@ export interface Targets {
 /** A time in which the store takes no change. */
 export interface Outage {
   readonly says: string
+  readonly kind: TroubleKind
+  /** Of the one client that it concerns. @defaultValue all */
+  readonly place?: number
   begin(members: Members): void
   end(members: Members): void
   /** Makes a client queue more changes than it can keep. */
-  flood(member: Member): void
+  flood?(member: Member): void
 }
 
 /** The maximum error of a client's date, ms. */
@@ -35,8 +40,8 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
   const nodes = [...targets.nodes.values()]
   const drawn: Fault[] = []
   const at = () => random.between(0, span)
-  const add = (when: number, says: string, apply: Fault['apply'], isTrouble = true) =>
-    drawn.push({ at: when, says, apply, isTrouble })
+  const add = (when: number, says: string, apply: Fault['apply'], isTrouble = true, effects?: Effect[]) =>
+    drawn.push({ at: when, says, apply, isTrouble, effects })
 
   for (let jumps = random.integer(3); jumps > 0; jumps--) {
     const [place, skew] = [random.integer(clients), random.between(-SKEW, SKEW)]
@@ -52,6 +57,8 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
   if (operations === 'all' && faults !== 'one-node' && !isStormy(faults))
     drawn.push(...drawClosing(random, clients, span))
   if (faults === 'outage') drawn.push(...drawOutages(random, clients, span, () => drawOutage(random, targets), 0.1))
+  if (faults === 'refusals') drawn.push(...drawOutages(random, clients, span, () => drawRefusal(random, nodes), 0))
+  if (faults === 'stalls') drawn.push(...drawOutages(random, clients, span, () => stallOf(nodes), 0))
 
   const trouble = (from: number, until: number, canStop: boolean) => {
     const node = random.pick(nodes)
@@ -70,7 +77,7 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
     ]
     if (canStop) pairs.push([`client ${place} stops`, (on) => on.at(place).process.stop(), (on) => on.resume(place)])
     const [says, begin, end] = random.pick(pairs)
-    add(from, says, begin)
+    add(from, says, begin, true, [{ kind: 'outage', until }])
     add(until, `no more: ${says}`, end, false)
   }
   if (isStormy(faults)) {
@@ -86,8 +93,9 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
       () => {
         nodes[0]!.downShard = down
       }
-    add(from, `shard ${shard} is down`, setDown(shard))
-    add(from + random.between(1, 4000), 'all shards are up', setDown(undefined), false)
+    const until = from + random.between(1, 4000)
+    add(from, `shard ${shard} is down`, setDown(shard), true, [{ kind: 'outage', until }])
+    add(until, 'all shards are up', setDown(undefined), false)
   }
   if (faults === 'one-node') {
     let from = at() / 2
@@ -104,7 +112,8 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
     const hasLoads = operations === 'all' || 'getOrSet' in operations
     const says = `${node.id} evicts ${share * 100} % of its keys`
     const apply = (): void => node.evict(() => chooser.chance(share), hasLoads)
-    drawn.push({ at: at(), says, apply, isTrouble: true, losesEntries: true })
+    const when = at()
+    add(when, says, apply, true, [lossUntil(when)])
   }
   const losses =
     faults === 'anything' ? nodes.length : faults === 'loss' || faults === 'snapshot' ? quorums.write - 1 : 0
@@ -113,10 +122,11 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
     for (let more = 1 + random.integer(3); more > 0; more--) {
       const node = random.pick(losable)
       const when = at()
-      add(when, `${node.id} is down`, () => node.goDown())
+      const until = when + random.between(1, 1500)
+      add(when, `${node.id} is down`, () => node.goDown(), true, [{ kind: 'outage', until }])
       const hasSnapshot = faults === 'snapshot'
       if (hasSnapshot) add(random.between(0, when), `${node.id} saves a snapshot`, () => node.takeSnapshot(), false)
-      add(when + random.between(1, 1500), `${node.id} restarts ${hasSnapshot ? 'from it' : 'empty'}`, () => {
+      add(until, `${node.id} restarts ${hasSnapshot ? 'from it' : 'empty'}`, () => {
         if (hasSnapshot) node.restartFromSnapshot()
         else node.restartEmpty()
         node.comeBack()
@@ -145,15 +155,17 @@ export function drawOutages(
   const faults: Fault[] = []
   let from = random.between(0, span)
   for (let more = 1 + random.integer(2); more > 0; more--) {
-    const { says, begin, end, flood } = draw()
+    const { says, kind, place, begin, end, flood } = draw()
     const until = from + (random.chance(0.2) ? random.between(1, 2000) : random.between(2000, 6000))
-    faults.push({ at: from, says, isTrouble: true, apply: begin })
+    faults.push({ at: from, says, isTrouble: true, effects: [{ kind, until, place }], apply: begin })
     if (random.chance(floodShare)) {
-      const place = random.integer(clients)
-      const overflow = `the queue of client ${place} overflows`
-      const apply = (on: Members): void => flood(on.at(place))
+      const flooded = random.integer(clients)
+      const overflow = `the queue of client ${flooded} overflows`
+      const apply = (on: Members): void => flood!(on.at(flooded))
       const at = random.chance(0.5) ? from : random.between(from, until)
-      faults.push({ at, says: overflow, isTrouble: true, losesEntries: true, apply })
+      // The client discards all entries when it reaches the store, which a second outage may put off. It reads none until then.
+      const effects: Effect[] = [lossUntil(Number.POSITIVE_INFINITY), { kind: 'outage', until, place: flooded }]
+      faults.push({ at, says: overflow, isTrouble: true, effects, apply })
     }
     faults.push({ at: until, says: `no more: ${says}`, isTrouble: false, apply: end })
     from = until + random.between(0, 3000)
@@ -169,25 +181,53 @@ function drawOutage(random: SeededRandom, { nodes, network, clients }: Targets):
   }
   if (random.chance(0.4)) {
     const [begin, end] = [forEachNode((node) => node.goDown()), forEachNode((node) => node.comeBack())]
-    return { says: 'all nodes are down', begin, end, flood }
+    return { says: 'all nodes are down', kind: 'outage', begin, end, flood }
   }
   const place = random.integer(clients)
   const cut = (how: Cut | undefined) => forEachNode((node, on) => network.cut(on.at(place).name, node.id, how))
   return {
     says: `client ${place} is cut off`,
+    kind: 'outage',
+    place,
     begin: cut(random.pick<Cut>(['both', 'both', 'back'])),
     end: cut(undefined),
     flood,
   }
 }
 
+/** All servers are full, or cannot save to disk. */
+function drawRefusal(random: SeededRandom, nodes: readonly SimulatedNode[]): Outage {
+  const refusal = random.chance(0.75) ? 'OOM' : 'MISCONF'
+  const setTo = (value: Refusal | undefined) => (): void => {
+    for (const node of nodes) node.refusal = value
+  }
+  const kind = refusal === 'OOM' ? 'full' : 'read-only'
+  return { says: `all nodes refuse writes with ${refusal}`, kind, begin: setTo(refusal), end: setTo(undefined) }
+}
+
+function stallOf(nodes: readonly SimulatedNode[]): Outage {
+  const forEachNode = (change: (node: SimulatedNode) => unknown) => (): void => {
+    for (const node of nodes) change(node)
+  }
+  const [begin, end] = [forEachNode(({ process }) => process.stop()), forEachNode(({ process }) => process.goOn())]
+  return { says: 'all nodes stall', kind: 'stall', begin, end }
+}
+
+function lossUntil(until: number): Effect {
+  return { kind: 'loss', until }
+}
+
 function isStormy(faults: Scenario['faults']): boolean {
   return faults === 'storm' || faults === 'shards' || faults === 'anything'
 }
 
-export function drawConditions(random: SeededRandom, { faults }: Scenario): NetworkConditions {
+export function drawConditions(random: SeededRandom, { faults, isHot }: Scenario): NetworkConditions {
   const repetition = random.chance(0.5) ? 0.05 : 0
   const tail = random.chance(0.7) ? random.between(0, 0.4) : 0
+  if (faults === 'lost answers')
+    return { loss: 0, lostAnswers: random.between(0.03, 0.25), repetition, tail, longest: 30 }
+  // So far away, calls that take a round trip each run out of time.
+  if (isHot && faults === 'calm' && random.chance(0.5)) return { loss: 0, repetition, tail: 1, longest: 35 }
   // Otherwise an answer is there before another node is asked in its place.
   if (!isStormy(faults)) return { loss: 0, repetition, tail, longest: 30 }
   const loss = random.chance(0.4) ? random.between(0, 0.1) : 0

@@ -13,7 +13,7 @@ import type { SeededRandom } from '../seeded-random.js'
 import type { VirtualTime } from '../virtual-time.js'
 import { EPOCH, type Settings } from './client.js'
 import type { Deployment, Fault, Member } from './deployment.js'
-import { drawClosing, drawOutages } from './faults.js'
+import { drawClosing, drawOutages, type Outage } from './faults.js'
 import { Process } from './process.js'
 
 /** How long a turn of the event loop takes at most, and the pause between two attempts to get the lock, ms. Real pauses are shorter. */
@@ -60,7 +60,13 @@ export class SharedFile implements Deployment {
     const { random } = this
     const closing = drawClosing(random, clients, span)
     if (this.scenario.faults === 'calm') return closing
-    const outage = { says: 'the file is locked', begin: () => this.#takeLock(), end: () => this.heal(), flood }
+    const outage: Outage = {
+      says: 'the file is locked',
+      kind: 'read-only',
+      begin: () => this.#takeLock(),
+      end: () => this.heal(),
+      flood,
+    }
     return [...closing, ...drawOutages(random, clients, span, () => outage, 0.03)]
   }
 

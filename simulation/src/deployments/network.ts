@@ -23,6 +23,8 @@ import { SimulatedPushConnection } from './push-connection.js'
 export interface NetworkConditions {
   /** Messages that are lost. */
   loss: number
+  /** Answers that are lost, half of them with their connection, which the client notices at once. @defaultValue 0 */
+  lostAnswers?: number
   /** Commands that arrive a second time, later. */
   repetition: number
   /** Messages that take long, and how long at most, ms. */
@@ -178,6 +180,13 @@ export class SimulatedNetwork {
       if (isLate) return
       const back = this.#delay(node)
       if (!this.#passes(client, node, 'back') || time.now + back >= limit) return tooLate()
+      if (this.#losesAnswer()) {
+        if (random.chance(0.5)) return tooLate()
+        cancelLate?.()
+        trace?.command(client, node.id, command, 'lost with its connection')
+        const error = new CacheConnectionError(`lost the connection to ${node.id}`, { node: node.id, code: 'HANG_UP' })
+        return void time.schedule(() => fail(error, true), back)
+      }
       cancelLate?.()
       time.schedule(() => process.run(() => handler.onReply(reply)), back)
     }
@@ -197,6 +206,13 @@ export class SimulatedNetwork {
     if (this.conditions.loss === 0 || !this.random.chance(this.conditions.loss)) return true
     this.counts.mishaps++
     return false
+  }
+
+  #losesAnswer(): boolean {
+    const { lostAnswers = 0 } = this.conditions
+    if (lostAnswers === 0 || !this.random.chance(lostAnswers)) return false
+    this.counts.mishaps++
+    return true
   }
 
   #delay(node: SimulatedNode): number {

@@ -1,13 +1,15 @@
-/** A simulated node: the real engine without a socket, with a clock of its own, that can be down, slow, stopped, emptied or restarted from a snapshot. */
+/** A simulated node: the real engine without a socket, with a clock of its own, that can be down, slow, stopped, full, emptied or restarted from a snapshot. */
 
-import { hasVersion } from '../../../packages/distributed/src/redis/format/envelope.js'
+import { hasVersion, isTombstone } from '../../../packages/distributed/src/redis/format/envelope.js'
 import { decodeMarker } from '../../../packages/distributed/src/redis/format/marker.js'
 import { slotOf } from '../../../packages/distributed/src/redis/format/slot.js'
 import { timeOf } from '../../../packages/distributed/src/redis/format/version.js'
 import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type { AddedTombstone } from '../rules/needless-tombstones.js'
 import type { VirtualTime } from '../virtual-time.js'
 import { DirectNode } from './direct-node.js'
 import { Process } from './process.js'
+import { executeRefusing, type Refusal } from './refusals.js'
 
 /** Enough for any history, and fast to allocate. */
 const MEMORY = 2 ** 20
@@ -16,6 +18,8 @@ const RECENT = 2000
 /** How long a load takes at most, with its read and its write, ms. */
 const LONGEST_LOAD = 2000
 const SHARDS = 3
+/** How the key of an entry begins, with the path of its namespace. */
+const ENTRY = /^mtaio(?:\/([^:#]+))?:/
 
 export type Execute = (command: Command) => Reply
 
@@ -28,6 +32,9 @@ export class SimulatedNode {
   isDown = false
   /** How many times longer than usual everything takes on it. */
   slowness = 1
+  /** Why it refuses writes, if it does. */
+  refusal: Refusal | undefined
+  readonly addedTombstones: AddedTombstone[] = []
   /** Counts up whenever its connections end. */
   life = 1
   /** What a mutation does instead of running a command. */
@@ -124,13 +131,27 @@ export class SimulatedNode {
   heal(): void {
     this.isDown = false
     this.downShard = undefined
+    this.refusal = undefined
     this.slowDown(1)
     this.process.goOn()
   }
 
   execute(command: Command): Reply {
-    const run: Execute = (each) => (this.isSlotted && this.#refusalOf(each)) || this.engine.execute(each)
+    const run: Execute = (each) => (this.isSlotted && this.#refusalOf(each)) || this.#run(each)
     return this.intercept === undefined ? run(command) : this.intercept(command, run)
+  }
+
+  #run(command: Command): Reply {
+    const { engine, refusal } = this
+    if (refusal === undefined) return engine.execute(command)
+    const absent = command.filter((part): part is string => ENTRY.test(String(part)) && !engine.peek(part as string))
+    const reply = executeRefusing(engine, command, refusal)
+    for (const key of absent) {
+      const record = engine.peek(key)
+      if (record === undefined || !isTombstone(record)) continue
+      this.addedTombstones.push({ key: key.replace(ENTRY, (_, path) => (path ? `${path}/` : '')), at: this.time.now })
+    }
+    return reply
   }
 
   #refusalOf([name, ...words]: Command): ReplyError | undefined {

@@ -1,7 +1,11 @@
 /** Simulated servers, their network and their clients. */
+
+import { AHEAD } from '../../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
 import { repair } from '../../../packages/distributed/src/redis/replicas/repair.js'
 import { resolveQuorums } from '../../../packages/distributed/src/redis/server/quorums.js'
 import type { Mutation } from '../mutations.js'
+import type { Period } from '../recording/trouble.js'
+import type { AddedTombstone } from '../rules/needless-tombstones.js'
 import type { Scenario } from '../scenarios.js'
 import type { SeededRandom } from '../seeded-random.js'
 import type { Trace } from '../trace.js'
@@ -14,10 +18,13 @@ import { SimulatedNode } from './node.js'
 
 /** Maximum error of the nodes' dates, ms. */
 const NODE_SKEW = 50
+/** A network whose messages take no longer than this is no cause for a failure, ms. */
+const LONGEST_HEALTHY = 35
 
 export class Servers implements Deployment {
   /** Clients measure the time of the nodes over a network that delays. */
   readonly skew = 800
+  readonly isUnreliable: boolean
   readonly #nodes = new Map<string, SimulatedNode>()
   readonly #network: SimulatedNetwork
   readonly #clients: SimulatedClient[] = []
@@ -37,7 +44,10 @@ export class Servers implements Deployment {
       this.#nodes.set(node.id, node)
     }
     this.#network = new SimulatedNetwork(time, random, this.#nodes, trace)
-    this.#network.conditions = drawConditions(random, scenario)
+    const conditions = drawConditions(random, scenario)
+    this.#network.conditions = conditions
+    const { loss, lostAnswers = 0, tail, longest } = conditions
+    this.isUnreliable = loss + lostAnswers > 0 || (tail > 0 && longest > LONGEST_HEALTHY)
   }
 
   get counts(): Deployment['counts'] {
@@ -46,6 +56,20 @@ export class Servers implements Deployment {
 
   get gapsSeen(): SimulatedNetwork['gapsSeen'] {
     return this.#network.gapsSeen
+  }
+
+  /** The times in which versions ran ten seconds ahead, because a client did not know the format of the servers yet. */
+  get longLeads(): Period[] {
+    if (this.scenario.hasFormat1) return []
+    return this.#clients.flatMap(({ longLeads }) =>
+      longLeads.map((from) => ({ from, until: from + AHEAD + this.skew })),
+    )
+  }
+
+  /** Among several servers, one that has missed a value gets a tombstone in its place. */
+  get addedTombstones(): AddedTombstone[] {
+    const [node, other] = this.#nodes.values()
+    return other === undefined ? node!.addedTombstones : []
   }
 
   start(name: string, settings: Settings): Member {

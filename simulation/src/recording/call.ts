@@ -35,6 +35,16 @@ export interface CallFacts {
   readonly isOrdered: boolean
   /** Whether a change that fails in an outage is queued, and removes the old value later. */
   readonly isQueued: boolean
+  /** Whether it changes what has no source, such as a session or a counter. If it fails, it removes nothing. */
+  readonly isOriginal: boolean
+  /** Whether a write stores nothing if its key is absent, and no other write brings that key back: the save of a session. */
+  readonly isUpdate: boolean
+  /** Whether a decorator makes it with `inheritTags`. Such a change removes the pages that were made of such a read. */
+  readonly reachesPages: boolean
+  /** What an increment adds. */
+  readonly amount: number | undefined
+  /** Its time for the store: `operationTimeout`, or that of `with({ timeout })`. */
+  readonly patience: number
   /** Whether it was made at the end, without faults: then all clients must read the same. */
   readonly isFinal: boolean
   /** How many times the budget of one operation it may take. */
@@ -85,7 +95,7 @@ export interface Call extends CallFacts {
   error: unknown
   /** For a read: whether its call replaced in the same step what it had read. */
   isAtomic: boolean
-  /** For a read that may load: whether it went on without the cache. */
+  /** For a read that may load: whether it went on without the cache. For a fill: whether it did so before its load. */
   isDegraded: boolean
 }
 

@@ -26,7 +26,8 @@ export class RecordedClient {
   readonly traits: ClientTraits
   /** What the history puts before the keys and tags of this handle: `''`, or a namespace and `/`. */
   #scope = ''
-  #isOrdered = true
+  /** What holds for all calls through this handle. */
+  #facts: Partial<CallStart> = {}
   readonly #namespaces = new Map<string, RecordedClient>()
 
   constructor(
@@ -50,11 +51,11 @@ export class RecordedClient {
     return inner
   }
 
-  /** The same client with another handle of its entries. @param isOrdered - whether its calls take their places at once */
-  through(handle: Cache, isOrdered = true): RecordedClient {
+  /** The same client with another handle of its entries. @param facts - of all its calls */
+  through(handle: Cache, facts: Partial<CallStart> = {}): RecordedClient {
     const other = Object.assign(new RecordedClient(this.recorder, this.name, handle), { traits: this.traits })
     other.#scope = this.#scope
-    other.#isOrdered = isOrdered
+    other.#facts = { ...this.#facts, ...facts }
     return other
   }
 
@@ -63,11 +64,7 @@ export class RecordedClient {
     const scope = this.#scope
     const { key, prefix = '', tags = [] } = start
     const scoped = { key: key && scope + key, prefix: scope + prefix, tags: tags.map((tag) => scope + tag) }
-    return this.recorder.begin(
-      this.name,
-      { lag: this.traits.lag, isOrdered: this.#isOrdered, ...start, ...scoped },
-      beganWith,
-    )
+    return this.recorder.begin(this.name, { lag: this.traits.lag, ...this.#facts, ...start, ...scoped }, beganWith)
   }
 
   /**
@@ -98,13 +95,13 @@ export class RecordedClient {
     return this.record(starts, () => this.cache.getMany(keys))
   }
 
-  set(key: string, value: string, options: SetOptions = {}): Promise<void> {
+  set(key: string, value: string | number, options: SetOptions = {}): Promise<void> {
     return this.record([writeOf(key, value, options)], () => this.cache.set(key, value, options))
   }
 
-  add(key: string, value: string, options: SetOptions = {}): Promise<void> {
+  add(key: string, value: string | number, options: SetOptions = {}): Promise<void> {
     const { expiresAt, ...living } = options
-    const write = { ...writeOf(key, value, living), isQueued: false }
+    const write = { ...writeOf(key, value, living), isOriginal: true }
     return this.record([{ kind: 'read', key }, write], async ([read, written]) => {
       const isStored = await this.cache.add(key, value, living)
       read!.isAtomic = isStored
@@ -123,7 +120,7 @@ export class RecordedClient {
     const { ttl, expiresAt } = options
     const run = (): Promise<boolean> => this.cache.touch(key, expiresAt === undefined ? ttl : { expiresAt })
     if (isPast(expiresAt)) return this.record([{ kind: 'delete', key }], run)
-    const touch: CallStart = { kind: 'touch', key, life: msOf(ttl), isQueued: false }
+    const touch: CallStart = { kind: 'touch', key, life: msOf(ttl), isOriginal: true }
     return this.record([{ kind: 'read', key }, touch], async () => presence(await run()))
   }
 
@@ -149,10 +146,10 @@ export class RecordedClient {
 }
 
 /** What storing a value with these options does. An `expiresAt` is in the past, or after the end of every history. */
-export function writeOf(key: string, value: string, options: SetOptions = {}): CallStart {
+export function writeOf(key: string, value: string | number, options: SetOptions = {}): CallStart {
   const { ttl, expiresAt, sliding, tags = [], fingerprint } = options
   if (isPast(expiresAt)) return { kind: 'delete', key }
-  return { kind: 'write', key, value, tags, life: msOf(ttl), sliding: msOf(sliding), fingerprint }
+  return { kind: 'write', key, value: String(value), tags, life: msOf(ttl), sliding: msOf(sliding), fingerprint }
 }
 
 export function invalidationsOf(tags: readonly string[], isExpiry = false): CallStart[] {

@@ -28,6 +28,8 @@ export interface LoadScript {
   isCheck?(): boolean
   /** Whether the constructor's loader runs it, which may do so for another caller. */
   readonly isOfCache?: boolean
+  /** Whether it is a function that `withCache` wraps. */
+  readonly isDecorated?: boolean
 }
 
 /** What a decorated function knows of its load. */
@@ -87,7 +89,7 @@ export class RecordedLoad {
 
   #beginRead(key: string): Call {
     const { timeout, singleFlight, fingerprint, staleWhileRevalidate, staleIfError, force } = this.#options
-    const { loadTime } = this.client.traits
+    const { loadTime, inheritsTags } = this.client.traits
     const waits =
       singleFlight === 'cluster' ? { budgets: 6, spare: loadTime + LEASES } : { budgets: 2, spare: loadTime }
     return this.client.begin({
@@ -97,6 +99,7 @@ export class RecordedLoad {
       staleFor: Math.max(force ? 0 : msOf(staleWhileRevalidate, 0), msOf(staleIfError, 0)),
       timeout: msOf(timeout),
       isForced: force === true,
+      reachesPages: this.script.isDecorated === true && inheritsTags,
       budgets: waits.budgets,
       spare: Math.min(msOf(timeout), waits.spare),
     })
@@ -143,6 +146,7 @@ export class RecordedLoad {
       fingerprint,
       isOrdered: false,
       isForced: caller.isForced,
+      reachesPages: caller.isForced && caller.reachesPages,
       load: {
         caller,
         result,
@@ -153,6 +157,7 @@ export class RecordedLoad {
         inheritsTags: client.traits.inheritsTags,
       },
     })
+    fill.isDegraded = this.#isDegraded
     this.#fills.push(fill)
     return fill
   }

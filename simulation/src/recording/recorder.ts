@@ -11,6 +11,8 @@ export interface Witness {
   ended(call: Call): void
 }
 
+/** The default of the option, ms. */
+export const OPERATION_TIMEOUT = 2000
 const FOREVER = Number.POSITIVE_INFINITY
 
 const PLAIN: Omit<CallFacts, 'kind'> = {
@@ -25,6 +27,11 @@ const PLAIN: Omit<CallFacts, 'kind'> = {
   fingerprint: undefined,
   isOrdered: true,
   isQueued: true,
+  isOriginal: false,
+  isUpdate: false,
+  reachesPages: false,
+  amount: undefined,
+  patience: OPERATION_TIMEOUT,
   isFinal: false,
   budgets: 1,
   lag: 0,
@@ -86,7 +93,7 @@ export class HistoryRecorder {
     // An `expire` that fails for any reason deletes its key.
     const isRefused = error instanceof CacheTransactionError && WITHOUT_EFFECT.has(error.code) && !call.isExpiry
     call.isVoid = call.kind === 'read' || isRefused
-    if (call.isQueued && error instanceof CacheConnectionError) call.queued = this.#instant++
+    if (call.isQueued && !call.isOriginal && error instanceof CacheConnectionError) call.queued = this.#instant++
     this.stopClock(call)
     this.witness?.ended(call)
   }
@@ -115,10 +122,18 @@ export class HistoryRecorder {
     }
   }
 
-  /** The client has had the time to deliver all that it has queued. */
-  noteDelivery(client: string): void {
+  /** A commit that fails now, and has applied nothing. */
+  refuse(call: Call, error: unknown): void {
+    this.fail(call, error)
+    call.isVoid = true
+    call.queued = FOREVER
+  }
+
+  /** The client has had the time to deliver all that it had queued by that time, ms. */
+  noteDelivery(client: string, queuedBy = FOREVER): void {
     for (const call of this.calls) {
-      if (call.client === client && call.queued < FOREVER) call.delivered = this.#instant++
+      const isWaiting = call.client === client && call.queued < FOREVER && call.delivered === FOREVER
+      if (isWaiting && call.endedAt <= queuedBy) call.delivered = this.#instant++
     }
   }
 

@@ -1,10 +1,16 @@
 /** The rules, each on the smallest history that breaks it and on one beside it that does not. */
-import { CacheLoadError } from '@mtaio/exceptions'
+import { CacheConnectionError, CacheLoadError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
 import { type Call, type CallKind, type LoadFacts, NO_ROW, SOME_VALUE } from '../recording/call.js'
 import { HistoryRecorder } from '../recording/recorder.js'
+import { baseFor } from '../recording/sums.js'
+import { RECOVERY, type Trouble, type TroubleKind } from '../recording/trouble.js'
+import { doubtCrossedLoads } from './crossed-loads.js'
 import { hungLoads } from './hung-loads.js'
 import { lostUpdates, lostWrites } from './lost-writes.js'
+import { needlessFailures } from './needless-failures.js'
+import { needlessTombstones } from './needless-tombstones.js'
+import { overtakenCalls, repeatedIncrements } from './once-in-order.js'
 import { staleReads } from './stale-reads.js'
 
 const never = Number.POSITIVE_INFINITY
@@ -26,8 +32,16 @@ function load(value: string, start: number, end: number, more: Partial<Call> = {
   return [caller, fill]
 }
 
+/** A call that fails a millisecond after it began. */
+function failed(kind: CallKind, start: number, more: Partial<Call> = {}): Call {
+  const error = new CacheConnectionError('no memory', { code: 'OOM' })
+  return call(kind, undefined, start, never, { error, endedAt: start + 1, isVoid: kind === 'read', ...more })
+}
+
 const rulesOf = (...calls: Call[]) =>
-  [staleReads, lostWrites, lostUpdates, hungLoads].flatMap((check) => check(calls).map(({ rule }) => rule))
+  [staleReads, lostWrites, lostUpdates, hungLoads, repeatedIncrements, overtakenCalls].flatMap((check) =>
+    check(calls).map(({ rule }) => rule),
+  )
 
 describe('plain calls', () => {
   it('lets a read see the latest write, and one that overlaps it', () => {
@@ -173,10 +187,27 @@ describe('loads', () => {
     expect(rulesOf(...calls, left(5004))).toEqual(['lost-write'])
   })
 
-  it('replace the old value if they are forced, unless they give way to a later forced load', () => {
+  it('replace the old value if they are forced, also if a later forced load has begun', () => {
     const calls = [call('write', 'old', 0, 1), ...load('new', 2, 4, { isForced: true }), call('read', 'old', 5, 6)]
     expect(rulesOf(...calls)).toEqual(['stale-read'])
-    expect(rulesOf(...calls, ...load('newer', 3, 7, { isForced: true }))).toEqual([])
+    expect(rulesOf(...calls, ...load('newer', 3, 7, { isForced: true }))).toEqual(['stale-read'])
+  })
+
+  it('may cross on replicas only if they write at about the same time', () => {
+    const refresh = (value: string, start: number, end: number) => load(value, start, end, { isForced: true })
+    const rulesIfEarlierEndsAt = (end: number) =>
+      rulesOf(
+        ...doubtCrossedLoads([...refresh('a', 0, end), ...refresh('b', 500, 1000), call('read', 'a', 3000, 3001)]),
+      )
+    expect(rulesIfEarlierEndsAt(1001)).toEqual([])
+    expect(rulesIfEarlierEndsAt(2000)).toEqual(['stale-fill'])
+  })
+
+  it('are stored if they are forced, also if a later forced load fails', () => {
+    const later = load('newer', 1, never, { isForced: true }, { result: 'failure' })
+    const miss = call('read', undefined, 4, 5)
+    expect(rulesOf(...load('new', 0, 3, { isForced: true }), ...later, miss)).toEqual(['lost-write'])
+    expect(rulesOf(...load('new', 0, 3), ...later, miss)).toEqual([])
   })
 
   it('answer no caller that came after a change, not even with the lack of a row', () => {
@@ -209,11 +240,123 @@ describe('loads', () => {
     expect(rulesWith([], false)).toEqual([])
   })
 
+  it('store no page that outlasts the change of its part by a decorator', () => {
+    const rulesWith = (read: Partial<Call>, change: Partial<Call>, seen: string | undefined) => {
+      const part = call('read', 'part', 3, 4, { key: 'p', ...read })
+      return rulesOf(
+        call('write', 'part', 0, 1, { key: 'p' }),
+        ...load('page', 2, 5, {}, { parts: [part], inheritsTags: true }),
+        part,
+        call('delete', undefined, 6, 7, { key: 'p', ...change }),
+        call('read', seen, 8, 9),
+      )
+    }
+    const decorated = { reachesPages: true }
+    expect(rulesWith(decorated, decorated, 'page')).toEqual(['stale-part'])
+    expect(rulesWith(decorated, decorated, undefined)).toEqual([])
+    expect(rulesWith(decorated, {}, 'page')).toEqual([])
+    expect(rulesWith({}, decorated, 'page')).toEqual([])
+  })
+
   it('get a second one beside them when they hang', () => {
     const own = { client: 'c', timeout: 10 }
     const late = (start: number) =>
       call('read', undefined, start, never, { ...own, endedAt: start + 10, error: new CacheLoadError('late') })
     expect(rulesOf(...load('a', 0, never, own), late(20))).toEqual(['hung-load'])
     expect(rulesOf(...load('a', 0, never, own), late(5))).toEqual([])
+  })
+})
+
+describe('losses', () => {
+  const write = call('write', 'a', 0, 1)
+  const missAt = (at: number) => call('read', undefined, at, at + 1)
+
+  it('follow from the failed change of a copy, and never from that of an original or from a refused commit', () => {
+    expect(rulesOf(write, failed('write', 2), missAt(5))).toEqual([])
+    expect(rulesOf(write, failed('write', 2, { isOriginal: true }), missAt(5))).toEqual(['lost-write'])
+    expect(rulesOf(write, failed('write', 2, { isVoid: true }), missAt(5))).toEqual(['lost-write'])
+  })
+
+  it('do not reach what is written long after the failure', () => {
+    const lostIfWrittenAt = (at: number) =>
+      lostWrites([failed('write', 2), call('write', 'b', at, at + 1), missAt(9000)], { failureReach: 1000 })
+    expect(lostIfWrittenAt(500)).toHaveLength(0)
+    expect(lostIfWrittenAt(8000)).toHaveLength(1)
+  })
+
+  it('follow from an eviction only for what was there', () => {
+    const lostIfEvictedAt = (at: number) => lostWrites([write, missAt(5)], { losses: [{ from: at, until: at }] })
+    expect([-1, 3, 7].map((at) => lostIfEvictedAt(at).length)).toEqual([1, 0, 1])
+  })
+
+  it('are final after a logout, whatever is saved later', () => {
+    const calls = [write, call('delete', undefined, 2, 3), call('write', 'b', 4, 5, { isUpdate: true })]
+    expect(rulesOf(...calls, missAt(6))).toEqual([])
+    expect(rulesOf(...calls, call('read', 'b', 6, 7))).toEqual(['resurrection'])
+  })
+})
+
+describe('failures', () => {
+  const during = (kind: TroubleKind, more: Partial<Trouble> = {}): Trouble => ({ kind, from: 0, until: 3000, ...more })
+  const isNeedless = (trouble: Trouble, ...calls: Call[]) => needlessFailures(calls, [trouble]).length > 0
+
+  it('need an outage of their client, or one that has just ended', () => {
+    expect(isNeedless(during('outage'), failed('read', 10))).toBe(false)
+    expect(isNeedless(during('outage'), failed('read', 3000 + RECOVERY))).toBe(false)
+    expect(isNeedless(during('outage'), failed('read', 3001 + RECOVERY))).toBe(true)
+    expect(isNeedless(during('outage'), failed('read', -10))).toBe(true)
+    expect(isNeedless(during('outage', { client: 'other' }), failed('read', 10))).toBe(true)
+    expect(isNeedless(during('loss'), failed('read', 10))).toBe(true)
+  })
+
+  it('follow from a stall only if it outlasts their own timeout, and from a timeout that is too short for any call', () => {
+    expect(isNeedless(during('stall'), failed('read', 10))).toBe(false)
+    expect(isNeedless(during('stall'), failed('read', 10, { patience: 5000 }))).toBe(true)
+    expect(isNeedless(during('loss'), failed('read', 10, { patience: 2 }))).toBe(false)
+  })
+
+  it('on a full server concern values, and neither reads nor deletions', () => {
+    const kinds = ['write', 'read', 'delete'] as const
+    expect(kinds.map((kind) => isNeedless(during('full'), failed(kind, 10)))).toEqual([false, true, true])
+    const [caller, fill] = load('a', 10, 20)
+    expect(isNeedless(during('full'), caller!, { ...fill!, isDegraded: true })).toBe(true)
+    expect(isNeedless(during('outage'), caller!, { ...fill!, isDegraded: true })).toBe(false)
+  })
+
+  it('of changes hold back only the reads of their key', () => {
+    const deletion = failed('delete', 5, { client: 'c' })
+    expect(isNeedless(during('read-only'), deletion, failed('read', 10, { client: 'c' }))).toBe(false)
+    expect(isNeedless(during('read-only'), deletion, failed('read', 10, { client: 'c', key: 'other' }))).toBe(true)
+  })
+
+  it('leave no tombstone on a full server, unless a call was to remove the key', () => {
+    const added = [{ key: 'k', at: 9 }]
+    expect(needlessTombstones([failed('write', 2)], added)).toHaveLength(1)
+    expect(needlessTombstones([failed('write', 2), call('delete', undefined, 8, 10)], added)).toHaveLength(0)
+  })
+
+  it('need not stop the load of another process if they are refusals', () => {
+    const refused = failed('write', 2, { client: 'c', queued: 3, delivered: 4 })
+    const calls = [...load('old', 0, 6), refused, call('read', 'old', 7, 8)]
+    expect(staleReads(calls, { refusals: [{ from: 1, until: 5 }] })).toHaveLength(0)
+    expect(staleReads(calls)).toHaveLength(1)
+  })
+})
+
+describe('a hot key', () => {
+  const unanswered = call('write', SOME_VALUE, 0, never, { amount: 4 })
+  const sum = (value: number, start: number) => call('read', String(value), start, start + 1)
+
+  it('has an increment of unknown outcome in one sum at most, and once', () => {
+    expect(repeatedIncrements([unanswered, sum(4, 2), sum(5, 4)])).toHaveLength(0)
+    expect(repeatedIncrements([unanswered, sum(8, 2)])).toHaveLength(1)
+    expect(repeatedIncrements([unanswered, sum(4, 2), sum(baseFor(0) + 4, 4)])).toHaveLength(1)
+    expect(rulesOf(unanswered, sum(16, 2))).toEqual(['invention'])
+  })
+
+  it('lets a later write overtake a plain read, and no atomic call', () => {
+    const later = call('write', 'a', 1, 3, { client: 'c' })
+    expect(rulesOf(call('read', 'a', 0, 2, { client: 'c' }), later)).toEqual([])
+    expect(rulesOf(call('read', 'a', 0, 2, { client: 'c', isAtomic: true }), later)).toEqual(['overtaken'])
   })
 })

@@ -3,6 +3,7 @@ import { CacheClosedError, CacheConnectionError, CacheError, CacheTransactionErr
 import { type Call, describeCall } from '../recording/call.js'
 import { CallerLeft } from '../recording/recorded-client.js'
 import { isNoRow, SourceError } from '../recording/recorded-load.js'
+import { OPERATION_TIMEOUT } from '../recording/recorder.js'
 import type { Violation } from './violation.js'
 
 /** A timer may be late by so much in the machine's own terms, ms. */
@@ -13,7 +14,8 @@ export function overdue(calls: readonly Call[], operationTimeout: number): Viola
   return calls.flatMap((call) => {
     if (call.kind === 'fill') return []
     const took = call.endedAt - call.startedAt
-    if (took <= call.budgets * operationTimeout + call.spare + GRACE) return []
+    const budget = operationTimeout + Math.max(0, call.patience - OPERATION_TIMEOUT)
+    if (took <= call.budgets * budget + call.spare + GRACE) return []
     const says = took < Number.POSITIVE_INFINITY ? `took ${took} ms` : 'never ended'
     return [{ rule: 'deadline', says: `${describeCall(call)} ${says}` }]
   })

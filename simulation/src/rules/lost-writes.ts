@@ -1,10 +1,11 @@
 /**
- * Checks that a read finds a value unless something excuses the miss: a removal, the end of a TTL, or a failure. The same holds for the
- * stale value of a reader that takes one. Also checks that atomic calls take turns. O(reads · changes²) per key.
+ * Checks that a read finds a value unless something excuses the miss: a removal, the end of a TTL, an eviction, or the failed change
+ * of a copy. The same holds for the stale value of a reader that takes one. Also checks that atomic calls take turns. O(reads · changes²) per key.
  */
 import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from '../recording/call.js'
+import { meets, type Period } from '../recording/trouble.js'
 import { beginningOf, isOlder, mustReflect, precedes } from './order.js'
-import { hits, LONGEST_WAIT, type Tolerances } from './stale-reads.js'
+import { hits, isDecoratorsChange, LONGEST_WAIT, type Tolerances } from './stale-reads.js'
 import { broken, type Violation } from './violation.js'
 
 /** How long before a load an invalidation of a tag that the load names late may still keep it from being stored, ms. */
@@ -16,7 +17,7 @@ const EXPIRY_MARGIN = 250
 export function lostWrites(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
   return keysIn(calls).flatMap((key) => {
     const own = callsOn(key, calls).filter(hasSaid)
-    const history = new MissHistory(doubtAfterWalks(callsOn(key, calls), tolerances), tolerances)
+    const history = new MissHistory(doubtAfterWalks(concerning(key, calls), tolerances), tolerances)
     return own.flatMap((call) => (call.kind === 'read' && call.value === undefined && history.judge(call)) || [])
   })
 }
@@ -54,19 +55,28 @@ class MissHistory {
     const mayMatter = (call: Call): boolean => call.kind !== 'invalidate' || mayHaveAnyTag || hits(call, tags)
     this.#changes = calls.filter((call) => call.kind !== 'read' && mayMatter(call))
     const keepsLoads = !mayDeclineLoads && !(hasLateWalks && calls.some(isWalk))
-    this.#stored = this.#changes.filter((call) => call.kind === 'write' || (keepsLoads && this.#isStoredFill(call)))
+    this.#stored = this.#changes.filter(
+      (call) => (call.kind === 'write' && !call.isUpdate) || (keepsLoads && this.#isStoredFill(call)),
+    )
   }
 
   /** A miss is right before the first value, and after a change that may leave nothing and was not followed by a value. */
   judge(read: Call): Violation | undefined {
     const standing = this.#stored.filter((call) => call.end < Number.POSITIVE_INFINITY && mustReflect(read, call))
     if (standing.length === 0 || this.#hasMetMissedWrite(read)) return undefined
+    const losses = [...(this.tolerances.losses ?? []), ...this.#hastyInvalidations()]
+    const hasNoValueAfter = (at: number): boolean =>
+      standing.every((call) => (call.load?.caller ?? call).startedAt <= at)
+    if (losses.some(({ from, until }) => from <= read.endedAt && hasNoValueAfter(until))) return undefined
+    const hasTags = this.#changes.some((change) => change.tags.length > 0 || mayInherit(change))
+    if (hasTags && meets(this.tolerances.tagOutages, read)) return undefined
     const mayBeRestored = (change: Call): boolean =>
       this.tolerances.mayRestoreTombstones === true && (change.kind === 'delete' || isWalk(change))
     const isLast = (change: Call): boolean =>
-      mayHaveFailed(change) ||
       mayBeRestored(change) ||
-      !standing.some((later) => later !== change && isOlder(change, later))
+      (mayHaveFailed(change)
+        ? hasNoValueAfter(this.#endOfReach(change))
+        : !standing.some((later) => later !== change && isOlder(change, later)))
     if (this.#changes.some((change) => this.#mayLeaveNothing(change, read) && isLast(change))) return undefined
     return broken('lost-write', `${describeCall(read)}: ${describeCall(standing.at(-1)!)} was there`)
   }
@@ -74,9 +84,24 @@ class MissHistory {
   /** Whether the key may have been in the state that both reads saw again, after one of them had replaced it. */
   mayRecur(one: Call, other: Call): boolean {
     const mayBeAbsent = (change: Call): boolean => [one, other].some((read) => this.#mayLeaveNothing(change, read))
+    if (this.tolerances.losses?.some(({ from }) => from <= Math.max(one.endedAt, other.endedAt))) return true
     if (one.value === undefined) return this.#changes.some(mayBeAbsent)
     // A write that is under way may be tried again.
     return this.#changes.some(({ value, end }) => value === one.value && end > Math.min(one.start, other.start))
+  }
+
+  /** An invalidation by a client that does not know the format of the servers yet also hides what is written in the next seconds. */
+  #hastyInvalidations(): Period[] {
+    const invalidations = this.#changes.filter(({ key }) => key === undefined)
+    const { longLeads = [] } = this.tolerances
+    return longLeads.filter(({ from }) => invalidations.some((call) => call.startedAt <= from && from <= call.endedAt))
+  }
+
+  /** Until when a value may be written that the clean-up after a failed change removes, ms. */
+  #endOfReach(change: Call): number {
+    const { failureReach = Number.POSITIVE_INFINITY } = this.tolerances
+    // The change goes on if its caller leaves, and its clean-up has a time of its own.
+    return change.endedAt + change.spare + 2 * Math.max(LONGEST_WAIT, change.patience) + failureReach + this.#skew
   }
 
   /** One replica may say that it has missed a write, after the others have answered with the value that this write replaces. */
@@ -92,8 +117,8 @@ class MissHistory {
 
   #mayLeaveNothing(change: Call, read: Call): boolean {
     if (change.start > read.end) return false
-    // A change that has failed removes the old value when the store is back.
-    if (change.error !== undefined && change.kind !== 'invalidate') return true
+    // The failed change of a copy removes the old value when the store is back.
+    if (change.error !== undefined && change.kind !== 'invalidate' && !change.isOriginal) return true
     switch (change.kind) {
       case 'delete':
       case 'clear':
@@ -135,16 +160,29 @@ class MissHistory {
   #isStoredFill(fill: Call): boolean {
     if (fill.kind !== 'fill' || fill.end === Number.POSITIVE_INFINITY || !isPlainValue(fill)) return false
     const { caller, namesTagsLate } = fill.load!
+    if (meets(this.tolerances.refusals, caller)) return false
     const mayRefuse = ({ start, endedAt }: Call): boolean =>
       start < fill.end && endedAt + LONGEST_WAIT >= caller.startedAt
-    if (this.#abandoned.some(mayRefuse)) return false
+    if (!fill.isForced && this.#abandoned.some(mayRefuse)) return false
     const isOverBefore = (other: Call): boolean => {
+      // Only a value takes the place of a refresh. It is not enough that another load has begun.
+      if (fill.isForced && other.kind === 'fill' && (isPlainValue(other) || other.load!.result === 'failure'))
+        return true
       if (other.kind === 'fill' && other.end > fill.end) return other.endedAt + LONGEST_WAIT < caller.startedAt
       const isRecent = other.endedAt + LATE_TAG_MARGIN + this.#skew > caller.startedAt
       return other.end < caller.start && !(namesTagsLate && other.kind === 'invalidate' && isRecent)
     }
     return this.#changes.every((other) => other === fill || beginningOf(other) > fill.end || isOverBefore(other))
   }
+}
+
+/** The calls that concern a key. For a page, a decorator's change of another key is like the invalidation of a tag that it inherits. */
+function concerning(key: string, calls: readonly Call[]): Call[] {
+  const asInvalidation = (call: Call): Call => ({ ...call, kind: 'invalidate', key: undefined, prefix: '', tags: [''] })
+  return callsOn(
+    key,
+    calls.flatMap((call) => (isDecoratorsChange(call) && call.key !== key ? [call, asInvalidation(call)] : call)),
+  )
 }
 
 /** A write that a late `deleteByPrefix` may remove counts as one whose outcome is unknown. */

@@ -21,6 +21,8 @@ export function precedes(first: Call, second: Call): boolean {
 
 /** Whether the value of a write or a load is older than a change. */
 export function isOlder(source: Call, change: Call): boolean {
+  // A logout is final, also for the saves that come after it.
+  if (source.isUpdate && change.kind === 'delete') return true
   return source.kind === 'fill' ? source.start < beginningOf(change) : precedes(source, change)
 }
 

@@ -6,6 +6,8 @@
  * Multiwriter consistency conditions for shared memory registers, 2011, the weakest of theirs). O(reads · changes) per key.
  */
 import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from '../recording/call.js'
+import { timesIn } from '../recording/sums.js'
+import { meets, type Period } from '../recording/trouble.js'
 import { isOlder, mustReflect, precedes } from './order.js'
 import { broken, type Violation } from './violation.js'
 
@@ -25,6 +27,16 @@ export interface Tolerances {
   readonly hasLateWalks?: boolean | undefined
   /** Whether a replica may restart from a snapshot, and so with the tombstone of a key that was written since. @defaultValue false */
   readonly mayRestoreTombstones?: boolean | undefined
+  /** For how long after its failure a change may remove what others write, ms. @defaultValue Infinity */
+  readonly failureReach?: number | undefined
+  /** The times in which any entry may have gone, as by an eviction. @defaultValue none */
+  readonly losses?: readonly Period[] | undefined
+  /** The times in which servers refused writes. @defaultValue none */
+  readonly refusals?: readonly Period[] | undefined
+  /** The times in which versions ran further ahead than other clients expect. @defaultValue none */
+  readonly longLeads?: readonly Period[] | undefined
+  /** The times in which the shard of a tag may be out of reach, so that the entries with that tag are misses. @defaultValue none */
+  readonly tagOutages?: readonly Period[] | undefined
   /** When a replica has told a client that it has missed a write. @defaultValue none */
   readonly gapsSeen?: readonly { readonly client: string; readonly at: number }[] | undefined
 }
@@ -43,14 +55,20 @@ export class ValueHistory {
   readonly #changes: Call[]
   readonly #skew: number
   readonly #tombstoneLife: number
+  readonly #refusals: readonly Period[]
+  readonly #longLeads: readonly Period[]
+  readonly #hasLosses: boolean
 
   constructor(
     key: string,
     private readonly calls: readonly Call[],
-    { skew = 0, tombstoneLife = Number.POSITIVE_INFINITY }: Tolerances,
+    { skew = 0, tombstoneLife = Number.POSITIVE_INFINITY, refusals = [], losses = [], longLeads = [] }: Tolerances,
   ) {
     this.#skew = skew
     this.#tombstoneLife = tombstoneLife
+    this.#refusals = refusals
+    this.#longLeads = longLeads
+    this.#hasLosses = losses.length > 0
     this.#changes = callsOn(key, calls).filter((call) => call.kind !== 'read' && !call.isVoid)
   }
 
@@ -77,7 +95,11 @@ export class ValueHistory {
     const tags = tagsOf(source, this.calls)
     for (const part of partsOf(source, this.calls)) {
       const shared = tagsOf(part, this.calls).filter((tag) => tags.includes(tag))
-      const by = this.#changes.find((change) => hits(change, shared) && this.#outdates(change, part, read))
+      const isFollowed = source.load!.parts.some(({ key, reachesPages }) => key === part.key && reachesPages)
+      const concerns = (change: Call): boolean =>
+        hits(change, shared) ||
+        (isFollowed && isDecoratorsChange(change) && change !== part && callsOn(part.key!, [change]).length > 0)
+      const by = this.calls.find((change) => !change.isVoid && concerns(change) && this.#outdates(change, part, read))
       if (by === undefined) continue
       return broken('stale-part', says(`was made of ${describeCall(part)}, which ${describeCall(by)} overruled`))
     }
@@ -90,29 +112,22 @@ export class ValueHistory {
     if (change.kind === 'delete' && read.endedAt >= change.startedAt + this.#tombstoneLife - this.#skew) return false
     // Without the cache, a caller cannot know what other clients have done to a load that it joins.
     if (read.isDegraded && change.client !== read.client && mayShareLoad(read, source)) return false
+    if (source.kind === 'fill' && change.client !== source.client && this.#mayLeaveNoTrace(change, source)) return false
+    if (change.error !== undefined && change.client !== source.client && meets(this.#longLeads, change)) return false
     if (change.isForced && read.staleFor > 0 && this.#wasExpiredAgain(source, change)) return false
-    const changes = change.isForced ? this.#rivalsOf(change) : [change]
-    return changes.every((each) => each !== undefined && this.#outdates(each, source, read))
+    return this.#outdates(change, source, read)
   }
 
-  /**
-   * A forced load gives way to one that is called before it ends, and the old value stays until that one has replaced it.
-   * Returns the fill with all that it may have given way to; `undefined` for a call that has not loaded.
-   */
-  #rivalsOf(fill: Call): (Call | undefined)[] {
-    const forced = this.calls.filter((call) => call.kind === 'read' && call.isForced && call.key === fill.key)
-    const rivals = new Set<Call | undefined>([fill])
-    for (const each of rivals) {
-      if (each === undefined) continue
-      const { caller } = each.load!
-      for (const other of forced) {
-        const own = this.#changes.find(({ load }) => load?.caller === other)
-        const isEarlier = own === undefined ? other.endedAt + LONGEST_WAIT < caller.startedAt : own.start < caller.start
-        const endedAt = caller.endedAt + (each.error === undefined ? 0 : LONGEST_WAIT)
-        if (!isEarlier && other.startedAt <= endedAt) rivals.add(own)
-      }
+  /** Whether a failed change may be unable to stop a load that is under way in another process. */
+  #mayLeaveNoTrace(change: Call, fill: Call): boolean {
+    if (change.error === undefined || change.startedAt > fill.endedAt + LONGEST_WAIT) return false
+    // A refused value leaves no tombstone.
+    if (change.kind === 'write' || change.isForced || change.isExpiry) {
+      if (meets(this.#refusals, change)) return true
     }
-    return [...rivals]
+    // A queue that has overflowed deletes the marker of the cache, and a cache that never had a value has none.
+    const hadValue = this.calls.some(({ kind, end }) => (kind === 'write' || kind === 'fill') && end < fill.start)
+    return this.#hasLosses && !hadValue
   }
 
   /** A store cannot tell `expire` of a stale entry from the beginning of a later forced load, so the stale value stays. */
@@ -139,8 +154,10 @@ export class ValueHistory {
   }
 }
 
-function maySee(read: Call, { kind, start, value }: Call): boolean {
+function maySee(read: Call, { kind, start, value, amount }: Call): boolean {
   if ((kind !== 'write' && kind !== 'fill') || start > read.end) return false
+  // The sum of an increment that has failed is not known, but has its amount.
+  if (amount !== undefined && read.value !== SOME_VALUE && !(timesIn(read.value ?? '', amount) > 0)) return false
   return value === read.value || value === SOME_VALUE || read.value === SOME_VALUE
 }
 
@@ -158,8 +175,15 @@ function mayShareLoad(read: Call, source: Call): boolean {
 }
 
 /** From when the TTL of a value counts at the latest, ms. */
-function storedAt({ kind, startedAt, endedAt, spare }: Call): number {
-  return (kind === 'fill' ? endedAt + LONGEST_WAIT : Math.min(startedAt + LONGEST_WAIT, endedAt)) + spare
+function storedAt({ kind, startedAt, endedAt, spare, patience }: Call): number {
+  return (
+    (kind === 'fill' ? endedAt + LONGEST_WAIT : Math.min(startedAt + Math.max(LONGEST_WAIT, patience), endedAt)) + spare
+  )
+}
+
+/** Whether it is an `invalidate`, `refresh`, `cachePut` or `cacheEvict` of one key that has to remove the pages made of that key. */
+export function isDecoratorsChange({ kind, reachesPages }: Call): boolean {
+  return reachesPages && kind !== 'read'
 }
 
 export function hits(change: Call, tags: readonly string[]): boolean {

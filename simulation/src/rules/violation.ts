@@ -16,6 +16,14 @@ export type Rule =
   | 'lost-write'
   /** Two atomic calls have replaced the same value. */
   | 'lost-update'
+  /** An increment has taken effect twice. */
+  | 'repeated'
+  /** An atomic call took effect after a later call of its client. */
+  | 'overtaken'
+  /** A call has failed, or gone on without the cache, and no fault explains that. */
+  | 'needless-failure'
+  /** A full server has grown by a value that it refused. */
+  | 'needless-tombstone'
   /** No second load began beside one that was overdue. */
   | 'hung-load'
   /** `verifyHits` has reported an entry that it cannot know to be stale. */

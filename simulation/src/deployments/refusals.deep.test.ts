@@ -1,0 +1,54 @@
+/** The commands of simulated histories on a simulated full node and on a full Redis: the same replies, and so the same records. */
+import { expect, it } from 'vitest'
+import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
+import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { requireRedis, startRedisServer } from '../../../packages/distributed/test-support/redis-server.js'
+import { plain, RespClient } from '../../../packages/distributed/test-support/resp-client.js'
+import { simulate } from '../simulate.js'
+import { EPOCH } from './client.js'
+import { DirectNode } from './direct-node.js'
+import type { SimulatedNode } from './node.js'
+import { executeRefusing } from './refusals.js'
+
+const COMPARED = new Set(['EVALSHA', 'MGET', 'SET', 'DEL'])
+
+async function historiesOf(scenario: string, seeds: number) {
+  const histories: { command: Command; isFull: boolean }[][] = []
+  const listen = (node: SimulatedNode) => {
+    const history: (typeof histories)[number] = []
+    histories.push(history)
+    node.intercept = (command, execute) => {
+      const copy = command.map((part) => (typeof part === 'string' ? part : Uint8Array.from(part)))
+      if (COMPARED.has(command[0] as string)) history.push({ command: copy, isFull: node.refusal !== undefined })
+      return execute(command)
+    }
+  }
+  await simulate({ seeds, most: seeds, scenario, mutation: { name: 'listen', says: 'nothing is wrong', node: listen } })
+  return histories
+}
+
+const shown = (reply: Reply) => (reply instanceof ReplyError && /OOM/.test(reply.message) ? 'OOM' : plain(reply))
+
+it.runIf(requireRedis()).each(['originals', 'all calls'])(
+  'a full node answers the commands of %s as Redis does',
+  async (calls) => {
+    const redis = await RespClient.open((await startRedisServer()).port)
+    await redis.pipeline([APPLY, INCREMENT].map(({ text }) => ['SCRIPT', 'LOAD', text]))
+    let refused = 0
+    for (const history of await historiesOf(`${calls}: one server, refusals`, 60)) {
+      const node = new DirectNode({ now: () => EPOCH, maxMemory: 2 ** 20 })
+      const simulated = history.map(({ command, isFull }) =>
+        shown(isFull ? executeRefusing(node, command, 'OOM') : node.execute(command)),
+      )
+      const real = await redis.pipeline([
+        ['FLUSHALL'],
+        ...history.flatMap(({ command, isFull }) => [['CONFIG', 'SET', 'maxmemory', isFull ? '1' : '0'], command]),
+      ])
+      for (const [index, reply] of simulated.entries()) expect(reply).toEqual(shown(real[2 + 2 * index]!))
+      refused += simulated.filter((reply) => reply === 'OOM').length
+    }
+    await redis.close()
+    expect(refused).toBeGreaterThan(20)
+  },
+  120_000,
+)

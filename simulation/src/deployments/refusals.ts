@@ -1,0 +1,154 @@
+/**
+ * Makes a node refuse writes as Redis does when it is full under `noeviction` (`OOM`), or cannot save to disk (`MISCONF`).
+ *
+ * A node has no Lua, and its native scripts never meet such a refusal. So this file repeats what the scripts in
+ * `redis/format/scripts.ts` do about one. A full Redis refuses a script's first write if that may need memory, and allows all later
+ * ones. `refusals.deep.test.ts` compares the result with a real server.
+ */
+import type { NodeEngine } from '../../../packages/distributed/src/embedded/engine.js'
+import { type ParsedStep, PlanRun } from '../../../packages/distributed/src/embedded/plan-run.js'
+import type { RequestReader } from '../../../packages/distributed/src/embedded/protocol.js'
+import { isTombstone } from '../../../packages/distributed/src/redis/format/envelope.js'
+import { Action, Answer, Flag } from '../../../packages/distributed/src/redis/format/plan.js'
+import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
+import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type { DirectNode } from './direct-node.js'
+
+export type Refusal = 'OOM' | 'MISCONF'
+
+const MESSAGES: Readonly<Record<Refusal, string>> = {
+  OOM: "OOM command not allowed when used memory > 'maxmemory'.",
+  MISCONF: "MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk.",
+}
+/** The writes that need no memory. */
+const FREEING = new Set(['DEL', 'UNLINK', 'PEXPIRE', 'PERSIST'])
+/** The place of a script's first key in its command. */
+const FIRST_KEY = 3
+
+/** Ends a command at the write that is refused. */
+class Refused extends Error {}
+
+/** Runs a command on a node that refuses writes. */
+export function executeRefusing(node: DirectNode, command: Command, refusal: Refusal): Reply {
+  const name = command[0] as string
+  if (name === 'SET' || (refusal === 'MISCONF' && FREEING.has(name))) return new ReplyError(MESSAGES[refusal])
+  const { engine } = node
+  const { write, signal } = engine
+  const { delete: remove, claim } = PlanRun.prototype
+  const run = new RefusingRun(engine, command, refusal)
+  engine.write = (request, part, value, expiresAt) =>
+    !run.admits(request, part, value) || write.call(engine, request, part, value, expiresAt)
+  engine.signal = (request, part) => {
+    run.force()
+    signal.call(engine, request, part)
+  }
+  PlanRun.prototype.delete = function (part) {
+    run.free()
+    remove.call(this, part)
+  }
+  PlanRun.prototype.claim = function (...args) {
+    if (!run.isPostponing) claim.apply(this, args)
+  }
+  try {
+    return run.withPostponed(node.execute(command), node)
+  } catch (error) {
+    if (!(error instanceof Refused)) throw error
+    engine.tracking.flush()
+    return new ReplyError(MESSAGES[refusal])
+  } finally {
+    Object.assign(engine, { write, signal })
+    Object.assign(PlanRun.prototype, { delete: remove, claim })
+  }
+}
+
+/** The writes of one command. Each method throws `Refused` where the command ends. */
+class RefusingRun {
+  /** Whether the last value was not stored, so that its markers stay as they are. */
+  isPostponing = false
+  #hasWritten = false
+  /** Whether the script has noticed that the server is full. */
+  #knowsIsFull = false
+  #plan: PlanRun | undefined
+  /** The steps that the client is to send again, by their places. */
+  readonly #postponed = new Set<number>()
+
+  constructor(
+    private readonly engine: NodeEngine,
+    private readonly command: Command,
+    private readonly refusal: Refusal,
+  ) {}
+
+  /** A write that needs no memory. */
+  free(): void {
+    if (this.refusal === 'MISCONF') throw new Refused()
+    this.#hasWritten = true
+  }
+
+  /** A write that the script repeats after a `DEL` if it is refused. */
+  force(): void {
+    this.#knowsIsFull ||= !this.#hasWritten
+    this.free()
+  }
+
+  /** Whether the value is stored under the key that is this part of the request. */
+  admits(request: RequestReader, part: number, value: Uint8Array): boolean {
+    const { engine, command } = this
+    this.isPostponing = false
+    if (this.refusal === 'MISCONF') throw new Refused()
+    if (command[1] === APPLY.sha1) return this.#admitsInPlan(request, part, value)
+    // The sum of a counter that exists replaces it.
+    const slot = command[1] === INCREMENT.sha1 ? engine.find(request, part) : -1
+    if (slot >= 0 && isSameCounter(engine.store.valueOf(slot), value)) this.free()
+    if (!this.#hasWritten) throw new Refused()
+    return true
+  }
+
+  /** Returns the reply with the answer `full` for the steps that were postponed. */
+  withPostponed(reply: Reply, node: DirectNode): Reply {
+    if (this.#postponed.size === 0) return reply
+    const answers = Array.isArray(reply)
+      ? reply
+      : [...this.#plan!.steps.map(() => Answer.done), ...this.#markersOn(node)]
+    return answers.map((answer, place) => (this.#postponed.has(place) ? Answer.full : answer))
+  }
+
+  #admitsInPlan(request: RequestReader, part: number, value: Uint8Array): boolean {
+    this.#plan ??= new PlanRun(request, Number(this.command[2]), this.engine)
+    const { steps, isAtomic } = this.#plan
+    const step = steps.find(({ key }) => key === part)
+    if (step === undefined) {
+      // A marker. The steps that maintain one delete their own key first.
+      if (steps.some(({ action }) => action > Action.logPrefix)) this.free()
+    } else if (step.action === Action.patch) this.free()
+    else if (step.action === Action.logPrefix || (isTombstone(value) && (step.flags & Flag.KEEPS_OLDER) === 0))
+      this.force()
+    else if (this.#knowsIsFull && !isAtomic) {
+      this.#postponed.add(steps.indexOf(step))
+      this.isPostponing = true
+      return false
+    } else if (!this.#hasWritten && steps.length === 1 && !isAtomic) this.#makeRoom(request, step, value)
+    if (!this.#hasWritten) throw new Refused()
+    return true
+  }
+
+  /** A single value takes the place of the older one if it is no longer. Otherwise it deletes that one, unless it has `KEEPS_OLDER`. */
+  #makeRoom(request: RequestReader, { key, flags }: ParsedStep, value: Uint8Array): void {
+    const { store } = this.engine
+    const slot = this.engine.find(request, key)
+    if (slot < 0) return
+    this.#hasWritten = store.valueLength(slot) >= value.length
+    if (this.#hasWritten || (flags & Flag.KEEPS_OLDER) === 0) store.delete(slot)
+  }
+
+  #markersOn(node: DirectNode): Reply[] {
+    const { command } = this
+    const head = Buffer.from(command[FIRST_KEY + Number(command[2])] as Uint8Array)
+    const first = FIRST_KEY + head.readUInt8(2)
+    return command.slice(first, first + head.readUInt32BE(11)).map((key) => node.peek(key as string) ?? null)
+  }
+}
+
+/** A sum keeps the lifetime of the number that it was added to. */
+function isSameCounter(stored: Uint8Array, sum: Uint8Array): boolean {
+  return !isTombstone(stored) && Buffer.compare(stored.subarray(16, 24), sum.subarray(16, 24)) === 0
+}

@@ -1,0 +1,31 @@
+/** What a fault does to the callers, and for how long. Failed calls and misses need one of these as their cause. */
+import type { Call } from './call.js'
+
+/**
+ * - `'outage'`: a server or its answers may be out of reach, so any call may fail.
+ * - `'stall'`: a server answers everything, but only at the end.
+ * - `'read-only'`: the store takes no change, and answers reads.
+ * - `'full'`: the store takes no new value. It answers reads, and deletes.
+ * - `'loss'`: any entry that is there may go.
+ */
+export type TroubleKind = 'outage' | 'stall' | 'read-only' | 'full' | 'loss'
+
+/** Times are in ms. */
+export interface Period {
+  readonly from: number
+  readonly until: number
+}
+
+/** Whether a call was under way during one of the periods. */
+export function meets(periods: readonly Period[] | undefined, { startedAt, endedAt }: Call): boolean {
+  return periods?.some(({ from, until }) => from <= endedAt && startedAt <= until) === true
+}
+
+export interface Trouble extends Period {
+  readonly kind: TroubleKind
+  /** The one client that it concerns. @defaultValue all */
+  readonly client?: string | undefined
+}
+
+/** How long after a fault calls may still fail, ms: a client pings a server that is down once a second, and then delivers its queue. */
+export const RECOVERY = 3000

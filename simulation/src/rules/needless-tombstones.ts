@@ -1,0 +1,27 @@
+/** Checks that a full server does not grow by what it refuses: a key that is absent gets no tombstone for a refused value. */
+import { CacheError } from '@mtaio/exceptions'
+import { type Call, callsOn, describeCall } from '../recording/call.js'
+import { broken, type Violation } from './violation.js'
+
+/** A tombstone that a full server has stored under a key that it did not have. */
+export interface AddedTombstone {
+  /** As the history spells it. */
+  readonly key: string
+  /** ms */
+  readonly at: number
+}
+
+/** Returns the tombstones of keys that never had a value, and that no call was to remove. */
+export function needlessTombstones(calls: readonly Call[], added: readonly AddedTombstone[]): Violation[] {
+  return added.flatMap(({ key, at }) => {
+    const changes = callsOn(key, calls).filter(
+      (call) => call.startedAt <= at && (call.kind !== 'read' || call.isForced),
+    )
+    if (changes.length === 0 || !changes.every(isRefusedValue)) return []
+    return [broken('needless-tombstone', `the full server has stored a tombstone for ${describeCall(changes.at(-1)!)}`)]
+  })
+}
+
+function isRefusedValue({ kind, error }: Call): boolean {
+  return kind === 'write' && error instanceof CacheError && error.code === 'OOM'
+}

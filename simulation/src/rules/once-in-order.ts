@@ -1,0 +1,26 @@
+/** Checks that a call takes effect once at most, also if its answer is lost, and not before the earlier calls of its client. */
+import { type Call, describeCall, hasSaid, SOME_VALUE } from '../recording/call.js'
+import { baseIn, timesIn } from '../recording/sums.js'
+import { broken, type Violation } from './violation.js'
+
+/** Returns the increments that are in one sum twice, or were added to two numbers. */
+export function repeatedIncrements(calls: readonly Call[]): Violation[] {
+  return calls.flatMap((increment) => {
+    const { key, amount } = increment
+    if (amount === undefined) return []
+    const sums = calls.filter((call) => call.key === key && hasSaid(call) && timesIn(call.value ?? '', amount) > 0)
+    const again = sums.find(({ value }) => timesIn(value!, amount) > 1 || baseIn(value!) !== baseIn(sums[0]!.value!))
+    if (again === undefined) return []
+    return [broken('repeated', `${describeCall(again)}: ${describeCall(increment)} has added ${amount} more than once`)]
+  })
+}
+
+/** Returns the atomic calls that have replaced what their own client was to write after them. Only a plain read may be overtaken. */
+export function overtakenCalls(calls: readonly Call[]): Violation[] {
+  return calls.flatMap((read) => {
+    if (!read.isAtomic || !read.isOrdered || !hasSaid(read) || (read.value ?? SOME_VALUE) === SOME_VALUE) return []
+    const source = calls.find(({ kind, key, value }) => kind === 'write' && key === read.key && value === read.value)
+    if (source?.client !== read.client || !source.isOrdered || source.start < read.start) return []
+    return [broken('overtaken', `${describeCall(read)} took effect after ${describeCall(source)}`)]
+  })
+}
