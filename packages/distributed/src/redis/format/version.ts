@@ -117,6 +117,11 @@ export function successorOf(version: Version, random: number, derivation: Deriva
   )
 }
 
+/** Whether `later` is a successor of `earlier`, or of one of its successors. */
+export function isDerivedFrom(later: Version, earlier: Version): boolean {
+  return instantOf(later) === instantOf(earlier) && tailOf(later) > tailOf(earlier)
+}
+
 /** Whether two versions are fills of the same one. */
 export function areSiblings(a: Version, b: Version): boolean {
   return instantOf(a) === instantOf(b) && Math.abs(tailOf(a) - tailOf(b)) < MAX_SPREAD

@@ -17,6 +17,7 @@ import {
   areSiblings,
   compareVersions,
   type Derivation,
+  isDerivedFrom,
   NO_VERSION,
   newest,
   predecessorOf,
@@ -55,6 +56,11 @@ export interface WriteRequest {
   readonly isNew?: boolean | undefined
   /** For a fill: how its next version follows from that of an earlier invalidation. @defaultValue `'fill'` */
   readonly derivation?: Derivation | undefined
+  /**
+   * The first replica decides, and the others get the record only after that. Conditional writes that go to all replicas at once can
+   * arrive in different orders, and are then all refused. This costs a round trip if there are several replicas.
+   */
+  readonly isOrdered?: boolean | undefined
   /** For all servers: keeps it for a server that has missed it. */
   readonly queue?: ((replica: Replica, version: Version) => void) | undefined
 }
@@ -127,12 +133,7 @@ class QuorumWrite implements WriteHandler {
 
   start(): void {
     this.#next = 0
-    const needed = this.call.quorums.isStrict ? this.#needed : 1
-    for (let i = this.#stored.length; i < this.#owners.length; i++) {
-      // For a replica that is down the write is queued instead, unless the quorum needs that replica.
-      if (i >= needed && this.#targets[this.#next]?.isUp === false) break
-      this.#sendNext()
-    }
+    this.#sendUpTo(this.request.isOrdered && this.#stored.length === 0 ? 1 : this.#owners.length)
     // In a later round, all that are missing may be down.
     if (this.#pending.length === 0) this.#checkExhausted()
   }
@@ -145,6 +146,7 @@ class QuorumWrite implements WriteHandler {
     if (this.#state === 'replaced') return this.#takeBack(replica)
     if (!this.#stored.includes(replica)) this.#stored.push(replica)
     if (this.#state !== 'open') return
+    if (this.request.isOrdered && this.#stored.length === 1) this.#sendUpTo(this.#owners.length)
     if (this.#stored.length >= this.#needed) this.#settle()
     else this.#checkExhausted()
   }
@@ -166,16 +168,28 @@ class QuorumWrite implements WriteHandler {
     this.#checkExhausted()
   }
 
+  /** Sends the record until so many replicas have it or are about to. */
+  #sendUpTo(count: number): void {
+    const needed = this.call.quorums.isStrict ? this.#needed : 1
+    for (let i = this.#stored.length + this.#pending.length; i < count; i++) {
+      // For a replica that is down the write is queued instead, unless the quorum needs that replica.
+      if (i >= needed && this.#targets[this.#next]?.isUp === false) break
+      this.#sendNext()
+    }
+  }
+
   #missed(): void {
     this.#isPartial = true
     if (this.#state === 'settled') compareInBackground(this.replicas, this.request.space, this.request.name)
   }
 
   #countsAsStored(replica: Replica, outcome: WriteOutcome): boolean {
-    const { kind, isNew } = this.request
+    const { kind, isNew, isOrdered } = this.request
     if (outcome.kind === 'format-changed') return false
     if (kind === 'copy') return true
     if (outcome.kind === 'newer') {
+      // What the first replica has accepted after this record has overtaken it on the way to this one.
+      if (isOrdered && this.#stored.length > 0 && isDerivedFrom(outcome.version, this.version)) return true
       // Another client has loaded the value at the same time, and the newer one stays.
       if (kind === 'fill') return isNew === true && areSiblings(outcome.version, this.version)
       // What the server has stamped since its first answer was written during this call.
@@ -200,7 +214,8 @@ class QuorumWrite implements WriteHandler {
     // The invalidation happened before our read, so the loaded value is valid. Retry with a newer version.
     this.#hasSuccessor = request.kind === 'fill' && outcome.kind === 'older' && !isLast
     // Any target may have stored the value in an earlier round.
-    for (const each of this.#targets) {
+    const asked = request.isOrdered && this.#rounds === 0 ? this.#targets.slice(0, this.#next) : this.#targets
+    for (const each of asked) {
       if (each !== replica && !this.#pending.includes(each)) this.#takeBack(each)
     }
     if (outcome.kind === 'older' && this.#hasSuccessor)

@@ -111,6 +111,8 @@ interface Rewrite {
   readonly version: Version
   /** Those that a patch checks and prolongs. */
   readonly markers: MarkerGroup
+  /** See `WriteRequest`. */
+  readonly isOrdered?: boolean
 }
 
 /** Stores the value that was found under a new version: by replacing the head of its record, if the format allows that. */
@@ -119,7 +121,7 @@ export function rewrite(
   space: KeySpace,
   name: string,
   found: Found,
-  { entry, version, markers }: Rewrite,
+  { entry, version, markers, isOrdered }: Rewrite,
   call: Call,
 ): Promise<WriteResult> {
   const key = space.keyOf(name)
@@ -133,7 +135,7 @@ export function rewrite(
     const fence = new Fence(found, space, name, replicas.known, call.deadline)
     return writeOf(replicas, space, key, entry, version, { expected, fence })
   }
-  return writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
+  return writeRecord(replicas, { kind: 'change', space, name, version, make, isOrdered }, call)
 }
 
 /** The newest version that a read has seen of a key and of its markers. A successor of it loses to any later change. */

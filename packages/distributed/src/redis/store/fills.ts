@@ -51,7 +51,7 @@ export async function fill(
     const version = successorOf(newest(seen, expected)!, replicas.deps.random(), 'fill')
     const { kind } = await writeRecord(
       replicas,
-      { kind: 'fill', space, name, version, make, isNew: !found.isLive },
+      { kind: 'fill', space, name, version, make, isNew: !found.isLive, isOrdered: found.isForced },
       call,
     )
     if (kind !== 'changed') return kind
@@ -115,10 +115,11 @@ function supersede(
   const { entry, state, version: expected } = found
   const version = successorOf(expected, replicas.deps.random(), 'forced-load')
   // The record keeps its instant, stamps and lifetime, so its markers go on judging it as before.
-  if (entry !== undefined) return rewrite(replicas, space, name, found, { entry, version, markers: NO_MARKERS }, call)
+  if (entry !== undefined)
+    return rewrite(replicas, space, name, found, { entry, version, markers: NO_MARKERS, isOrdered: true }, call)
   const key = space.keyOf(name)
   const tombstoneOf = state === 'deleted' ? deletionOf : gapOf
   // A full server must not grow with each load.
   const make = (): Write => ({ ...tombstoneOf(replicas, key, version, expected), flags: Flag.KEEPS_OLDER })
-  return writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
+  return writeRecord(replicas, { kind: 'change', space, name, version, make, isOrdered: true }, call)
 }

@@ -12,6 +12,7 @@
  * 5. B ends, and does the same.
  *
  * A load reads the key before step 3 and expects that version in step 4, so a later value that arrives in between is not replaced.
+ * With several replicas, the first one puts the starts and the values in order (`isOrdered`).
  */
 import type { FillResult } from '../../store/cache-store.js'
 import { NO_TAGS } from '../format/envelope.js'
@@ -70,7 +71,8 @@ export async function storeAmongForcedLoads(
     const derivation = 'forced-load'
     const version = successorOf(newest(result.after, expected)!, replicas.deps.random(), derivation)
     const make = (own: Version): Write => result.make(own, expected)
-    const { kind } = await writeRecord(replicas, { kind: 'fill', space, name, version, make, derivation }, call)
+    const request = { kind: 'fill', space, name, version, make, derivation, isOrdered: true } as const
+    const { kind } = await writeRecord(replicas, request, call)
     if (kind !== 'changed' || attempt === MAX_ATTEMPTS) return kind
     // The replicas that had accepted the result must have dropped it before they are read.
     for (const replica of replicas.all) replica.flushWrites()
