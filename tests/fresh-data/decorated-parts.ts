@@ -118,6 +118,12 @@ export function testDecoratedParts(open: Open): void {
       expect(await cache.has('page:7')).toBe(true)
     })
 
+    it('is returned and not stored if its loader changes a result that it reads', async () => {
+      const { cache, find } = await site()
+      const page = await cache.getOrSet('page', () => find.invalidate(7).then(() => find(7)))
+      expect([page, await cache.has('page')]).toEqual(['Ada', false])
+    })
+
     it('is not replaced by cachePut, which cannot learn of its new parts', async () => {
       const { cache, box } = await site()
       await box(7)
