@@ -2,6 +2,7 @@
 import { TTLCache } from '@mtaio/core'
 import { createUseCacheHandler } from '@mtaio/core/next'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { command } from '../../packages/distributed/test-support/redis-topologies.js'
 import { fillMemory } from '../../packages/distributed/test-support/server-trouble.js'
 import { oldBuild } from '../releases/old-build.js'
 import { build, DATA, many, PAGE, page, serverOver, stateOf } from './next-server.js'
@@ -141,6 +142,32 @@ describe.runIf(KINDS.includes('Redis'))('on Redis', () => {
       expect(await states()).toEqual(['miss', 'miss', 'hit'])
     },
   )
+
+  it('a revalidation waits for a server that refuses the client for a while', async () => {
+    const [first, second] = await twoServers()
+    await first().set('/a', page('a', 'a'), PAGE)
+    const scripts = (rule: string) => command(redis().server, 'ACL', 'SETUSER', 'default', rule)
+    onTestFinished(async () => void (await scripts('+@all')))
+    await scripts('-@scripting')
+    await expect(first().revalidateTag('a', MAX)).rejects.toThrow()
+    await scripts('+@all')
+    await expect.poll(async () => stateOf(await second().get('/a', PAGE)), PATIENCE).toBe('stale')
+  })
+
+  it('a log whose shards were evicted costs one render, and not one for each shard', async () => {
+    const [first, second, [cache]] = await twoServers()
+    await first().revalidateTag('built')
+    await cache.namespace('next-log').deleteMany(many(256, 'shard:'))
+    const states: string[] = []
+    for (const key of many(10, '/')) {
+      const request = first()
+      await request.get(key, PAGE)
+      await request.set(key, page('new', key), PAGE)
+      states.push(stateOf(await second().get(key, PAGE)))
+    }
+    expect(states).toEqual(['miss', ...Array(9).fill('hit')])
+    expect(await second().get('/built', PAGE)).toBeNull()
+  })
 
   it('eight servers that revalidate one tag at once leave its neighbours in the log alone', async () => {
     const [first, , [cache]] = await twoServers()

@@ -4,9 +4,8 @@
  * The cache's own queue is not enough. It deletes the entries that have the tags, but writes no row to the log, and without that
  * row a page of the build would stay valid. So the whole revalidation is repeated.
  */
-import { CacheClosedError } from '@mtaio/exceptions'
+import { CacheBatchError, CacheConnectionError } from '@mtaio/exceptions'
 import { setBackgroundTimer } from '../../clock.js'
-import { isOutage } from '../failures.js'
 import { type Durations, expireOf, type History, now, revalidationAt } from './history.js'
 
 /** ms */
@@ -80,6 +79,8 @@ export class FailedRevalidations {
   }
 }
 
+/** A server that refuses the client counts, too: its pages are still there when the password or the ACL has been corrected. */
 function isPassing(error: unknown): boolean {
-  return isOutage(error) && !(error instanceof CacheClosedError)
+  if (error instanceof CacheBatchError) return [...error.failed.values()].every(isPassing)
+  return error instanceof CacheConnectionError
 }

@@ -43,6 +43,7 @@ export class RevalidationLog {
   /** When the oldest log was created that this process has evidence of. */
   #oldest = Number.POSITIVE_INFINITY
   #creating: Promise<Head> | undefined
+  #isRestoring = false
   /** Revalidations that wait for the write under way. They are written together. */
   #batch: { revalidations: Revalidation[][]; written: Promise<void> } | undefined
   #lastWrite: Promise<unknown> = Promise.resolve()
@@ -72,6 +73,7 @@ export class RevalidationLog {
       this.#cache.getMany<Shard>(new Set([...hashes].map(shardKeyOf))),
     ])
     const shards = await Promise.all([...found].map(([key, shard]) => shard ?? this.#replaceLost(key)))
+    if ([...found.values()].includes(undefined)) await this.#restoreAll()
     const histories = shards.flatMap(({ forgotten, rows }) => [
       forgotten,
       ...rows.filter(([hash]) => hashes.has(hash)).map(historyOfRow),
@@ -126,6 +128,18 @@ export class RevalidationLog {
     const shard = shardAfterLoss()
     if (await this.#cache.add(key, shard, FOREVER)) return shard
     return (await this.#cache.get<Shard>(key)) ?? shardAfterLoss()
+  }
+
+  /**
+   * A lost shard costs the render that finds it, and a server that has evicted one is about to evict the others. So all are read,
+   * which counts as a use, and the lost ones are replaced before a render needs them. Never rejects.
+   */
+  async #restoreAll(): Promise<void> {
+    if (this.#isRestoring) return
+    this.#isRestoring = true
+    const found = await this.#cache.getMany<Shard>(SHARD_KEYS).catch(() => [])
+    await Promise.allSettled([...found].map(([key, shard]) => shard ?? this.#replaceLost(key)))
+    this.#isRestoring = false
   }
 
   async #write(key: string, revalidations: readonly Revalidation[]): Promise<void> {
