@@ -18,12 +18,18 @@ it.runIf(requireRedis())(
     const reader = openCache([server], { operationTimeout: 60 })
     let source = 0
     const behind: unknown[] = []
+    /** The refreshes whose loads have ended. */
+    const storing: Promise<unknown>[] = []
     await reader.set('k', source)
     const refreshAgainAndAgain = async () => {
       const cache = openCache([proxy], { operationTimeout: 60 })
       for (let i = 0; i < 15; i++) {
         const changed = ++source
-        await cache.getOrSet('k', () => sleep(10 + 60 * random(), source), { force: true })
+        const load = () => sleep(10 + random(60), source).finally(() => storing.push(refresh))
+        const refresh: Promise<unknown> = cache.getOrSet('k', load, { force: true })
+        await refresh
+        // A refresh gives way to a later one whose value is on its way to the server.
+        if (Number(await reader.get('k')) < changed) await Promise.all(storing)
         const read = await reader.get('k')
         if (!(Number(read) >= changed)) behind.push({ changed, read })
       }
