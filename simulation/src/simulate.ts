@@ -141,10 +141,14 @@ async function watchRejections(run: (rejections: unknown[]) => Promise<void>): P
   // Stacks of expected errors would take more time than everything else.
   const { stackTraceLimit } = Error
   Error.stackTraceLimit = 0
+  // The histories do on purpose what the library warns of.
+  const { emitWarning } = process
+  process.emitWarning = () => undefined
   try {
     await run(rejections)
   } finally {
     Error.stackTraceLimit = stackTraceLimit
+    process.emitWarning = emitWarning
     process.off('unhandledRejection', onRejection)
   }
 }

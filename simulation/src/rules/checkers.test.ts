@@ -324,9 +324,9 @@ describe('failures', () => {
   })
 
   it('of changes hold back only the reads of their key', () => {
-    const deletion = failed('delete', 5, { client: 'c' })
-    expect(isNeedless(during('read-only'), deletion, failed('read', 10, { client: 'c' }))).toBe(false)
-    expect(isNeedless(during('read-only'), deletion, failed('read', 10, { client: 'c', key: 'other' }))).toBe(true)
+    const before = [call('write', 'a', -2, -1), failed('delete', 5, { client: 'c' })]
+    expect(isNeedless(during('read-only'), ...before, failed('read', 10, { client: 'c' }))).toBe(false)
+    expect(isNeedless(during('read-only'), ...before, failed('read', 10, { client: 'c', key: 'other' }))).toBe(true)
   })
 
   it('leave no tombstone on a full server, unless a call was to remove the key', () => {

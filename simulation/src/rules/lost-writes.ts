@@ -156,6 +156,13 @@ class MissHistory {
     return read.endedAt >= removal.startedAt + read.staleFor - EXPIRY_MARGIN - this.#skew
   }
 
+  /** Whether a load may end by removing the old value. A forced one does so if an expiry has overtaken it. */
+  #mayRemove(fill: Call): boolean {
+    if (fill.load!.result === 'failure') return false
+    const overtakes = (call: Call): boolean => call.isExpiry && call.end > beginningOf(fill) && call.start < fill.end
+    return !isPlainValue(fill) || (fill.isForced && this.#changes.some(overtakes))
+  }
+
   /** A loaded value has to be stored if nothing else happened to its key during its call. */
   #isStoredFill(fill: Call): boolean {
     if (fill.kind !== 'fill' || fill.end === Number.POSITIVE_INFINITY || !isPlainValue(fill)) return false
@@ -166,8 +173,7 @@ class MissHistory {
     if (!fill.isForced && this.#abandoned.some(mayRefuse)) return false
     const isOverBefore = (other: Call): boolean => {
       // Only a value takes the place of a refresh. It is not enough that another load has begun.
-      if (fill.isForced && other.kind === 'fill' && (isPlainValue(other) || other.load!.result === 'failure'))
-        return true
+      if (fill.isForced && other.kind === 'fill' && !this.#mayRemove(other)) return true
       if (other.kind === 'fill' && other.end > fill.end) return other.endedAt + LONGEST_WAIT < caller.startedAt
       const isRecent = other.endedAt + LATE_TAG_MARGIN + this.#skew > caller.startedAt
       return other.end < caller.start && !(namesTagsLate && other.kind === 'invalidate' && isRecent)
