@@ -77,7 +77,6 @@ const API: Record<string, string[][]> = {
 /** What histories leave out, and why. */
 const LEFT_OUT: Record<string, string> = {
   'cache.resetStats': 'the recorder tells by a counter whether a call went on without the cache',
-  'context.signal': 'loads ignore it, which is the harder case',
   'withCache.allowUndefined': 'it is no option there: a function may always return undefined',
   'withCache.keyThis': 'it only spells the key',
   'constructor.namespace': 'it only spells the keys',
