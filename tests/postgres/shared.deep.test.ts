@@ -212,7 +212,7 @@ describe.runIf(CAN_RUN)('the cursor', () => {
     expect([await gone(), db.getStats().resets]).toEqual([['user 1'], 1])
   })
 
-  it('that is evicted, damaged or unreadable costs the followed entries, and no others', async () => {
+  it('that is evicted, damaged or unreadable costs a new process the followed entries, and no others', async () => {
     const database = await postgres.open()
     const { port } = await startRedisServer()
     const following = await database.follow(BY_SYNC, connect(port))
@@ -230,6 +230,9 @@ describe.runIf(CAN_RUN)('the cursor', () => {
           .set(key, 'secret'),
     ]) {
       await damage()
+      expect(await gone(), String(damage)).toEqual([])
+      await damage()
+      await database.follow(BY_SYNC, connect(port))
       expect([await gone(), await gone()], String(damage)).toEqual([ALL_FOLLOWED, []])
     }
     await following.cache.clear()
@@ -305,6 +308,31 @@ describe.runIf(CAN_RUN)('the cursor', () => {
     expect(await one.cache.namespace('mtaio-postgres').keys({ prefix: 'cursor:' }).next()).toMatchObject({ done: true })
     await command({ port }, 'CONFIG', 'SET', 'maxmemory', '0')
     for (const each of [one, two]) expect(await usersAfterSync(each)).toEqual([undefined, 'user 2'])
+  })
+
+  it.each([
+    ['still full', '1'],
+    ['with more room', '0'],
+  ])('is not trusted after Redis has gone back to a time when it was full, %s', async (_name, maxmemory) => {
+    const database = await postgres.open()
+    const args = [...IN_MEMORY, '--dir', temporaryFolder(), '--maxmemory-policy', 'noeviction']
+    const redis = await startRedisServer({ args })
+    const following = await database.follow(BY_SYNC, connect(redis.port))
+    const { cache, db } = following
+    await readName(following, database)
+    await command(redis, 'CONFIG', 'SET', 'maxmemory', '1')
+    for (let count = 0; count < 10; count++) await database.begin('select pg_current_xact_id()')
+    await database.query("update users set name = 'Hopper' where id = 2")
+    await db.sync()
+    await command(redis, 'SAVE')
+    await database.query("update users set name = 'Augusta' where id = 1")
+    await db.sync()
+    await redis.kill()
+    await startRedisServer({ port: redis.port, args })
+    await eventually(() => cache.get('name').catch(String)).toBe('Ada')
+    await command(redis, 'CONFIG', 'SET', 'maxmemory', maxmemory)
+    await db.sync()
+    expect(await readName(following, database)).toBe('Augusta')
   })
 
   it('moves in a Redis Cluster, where it is on another shard than most tags', async () => {

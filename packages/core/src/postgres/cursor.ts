@@ -3,7 +3,7 @@
  *
  * The cursor lives and dies with the entries that it speaks of: in the process for a local cache, and in the cache itself for a shared
  * one. A Redis that is restored from a snapshot thus gets back the cursor that belongs to its entries. A cursor that is missing or
- * cannot be read costs the followed entries, and nothing else.
+ * cannot be read costs at most the followed entries.
  */
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { Cache } from '../cache.js'
@@ -29,6 +29,15 @@ export interface AgedCursor extends Cursor {
 interface StoredCursor extends Cursor {
   /** The id of the follower that has stored the cursor. */
   readonly by: string
+  /** What the counter of steps showed when the cursor's step began. Release 1.1 stores none. */
+  readonly step?: number | undefined
+}
+
+/** A cursor in the memory of a process. It holds only while the server's counter of steps has not fallen below `count`. */
+interface RememberedCursor {
+  readonly scope: string
+  readonly cursor: Cursor
+  readonly count: number
 }
 
 /** `scope` names what is followed. Followers of other tables or of another server keep a cursor of their own. */
@@ -77,10 +86,11 @@ export class SharedCursorStore implements CursorStore {
   /** A namespace has no part in the schema, keys, events and statistics of the cache. Values are text, which suits most codecs. */
   readonly #cursors: Cache<string>
   readonly #id = Math.random().toString(36).slice(2)
-  /** The latest cursor that this process has made or read. */
-  #latest: { readonly key: string; readonly cursor: Cursor } | undefined
-  /** Whether the server was too full for the last cursor that this process has made. */
-  #wasRefused = false
+  /**
+   * The latest cursor that this process has made or read. A full server refuses a new cursor and drops the old one, but still
+   * counts, serves and invalidates. A reset would then remove entries that cannot be stored again.
+   */
+  #remembered: RememberedCursor | undefined
 
   constructor(cache: Cache) {
     this.#cache = cache
@@ -96,18 +106,21 @@ export class SharedCursorStore implements CursorStore {
    * A counter that has gone backwards shows this. A transaction would not: it only conflicts with newer records.
    */
   async advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void> {
-    const key = keyOf('cursor', scope)
-    const before = await this.#countStep()
-    await this.#store(key, await step((await this.#read(key)) ?? (await this.#keptWhileFull(key))))
-    const after = await this.#countStep()
-    if (before !== undefined && after !== undefined && after <= before) await this.#store(key, await step(undefined))
+    const before = await this.#countStep(scope)
+    const remembered = this.#remembered?.cursor
+    const from = (await this.#read(keyOf('cursor', scope))) ?? remembered
+    const after = await this.#store(scope, await step(from), before)
+    if (before === undefined || after === undefined || after > before) return
+    this.#remembered = undefined
+    await this.#store(scope, await step(undefined), after)
   }
 
   async foreign(scope: string): Promise<AgedCursor | undefined> {
-    const key = keyOf('cursor', scope)
-    const cursor = await this.#read(key)
-    if (cursor !== undefined) this.#latest = { key, cursor }
-    return cursor?.by === this.#id ? undefined : cursor
+    const cursor = await this.#read(keyOf('cursor', scope))
+    if (cursor === undefined || cursor.by === this.#id) return undefined
+    // The step has counted once more after its invalidations.
+    if (cursor.step !== undefined) this.#remembered = { scope, cursor, count: cursor.step + 1 }
+    return cursor
   }
 
   async announce(scope: string, tables: readonly string[]): Promise<void> {
@@ -137,25 +150,24 @@ export class SharedCursorStore implements CursorStore {
     return this.#cursors.close()
   }
 
-  /** Returns `undefined` if the server is full. */
-  #countStep(): Promise<number | undefined> {
-    return this.#cursors.increment('steps', 1, { ttl: CURSOR_TTL }).catch(ignoreFull)
-  }
-
-  async #store(key: string, cursor: Cursor): Promise<void> {
-    this.#wasRefused = await isRefused(this.#cursors.set(key, JSON.stringify({ ...cursor, by: this.#id }), CURSOR_TTL))
-    this.#latest = { key, cursor }
-  }
-
   /**
-   * A full server refuses a new cursor and drops the old one, but still serves and invalidates entries. Each process then goes on
-   * from the cursor in its memory. A reset would remove entries that cannot be stored again.
+   * Forgets the remembered cursor if the server has gone back behind it, because invalidated entries may be back, too.
+   * Returns `undefined` if the server has no room for a new counter.
    */
-  async #keptWhileFull(key: string): Promise<Cursor | undefined> {
-    const latest = this.#latest
-    if (latest?.key !== key) return undefined
-    const isFull = this.#wasRefused || (await isRefused(this.#cursors.set(key, 'no cursor yet', CURSOR_TTL)))
-    return isFull ? latest.cursor : undefined
+  async #countStep(scope: string): Promise<number | undefined> {
+    const count = await this.#cursors.increment(keyOf('steps', scope), 1, { ttl: CURSOR_TTL }).catch(ignoreFull)
+    const remembered = this.#remembered
+    if (remembered?.scope !== scope || count === undefined || count <= remembered.count) this.#remembered = undefined
+    return count
+  }
+
+  /** Stores and remembers the cursor of a step that began at the count `step`. Returns the count after that. */
+  async #store(scope: string, cursor: Cursor, step: number | undefined): Promise<number | undefined> {
+    const stored: StoredCursor = { ...cursor, by: this.#id, step }
+    await this.#cursors.set(keyOf('cursor', scope), JSON.stringify(stored), CURSOR_TTL).catch(ignoreFull)
+    const count = await this.#countStep(scope)
+    if (count !== undefined) this.#remembered = { scope, cursor, count }
+    return count
   }
 
   /** `getEntry` reads past the near cache. */
@@ -168,13 +180,8 @@ export class SharedCursorStore implements CursorStore {
 }
 
 /** Scopes that collide only cost loads: a cursor names its source, and has a fingerprint for each table that it covers. */
-function keyOf(kind: 'cursor' | 'table', scope: string): string {
+function keyOf(kind: 'cursor' | 'steps' | 'table', scope: string): string {
   return `${kind}:${(hashString(scope, 1) >>> 0).toString(36)}`
-}
-
-/** Whether a write fails because the server is full. */
-async function isRefused(write: Promise<void>): Promise<boolean> {
-  return (await write.then(() => 'stored', ignoreFull)) === undefined
 }
 
 function ignoreFull(error: unknown): undefined {
