@@ -53,6 +53,7 @@ describe('the limit on loads', () => {
       const poll = async () => {
         const began = clock.now()
         await limit.measure(() => query(1))
+        limit.endPoll()
         waits.push(clock.now() - began)
         setTimeout(poll, 100)
       }
@@ -70,10 +71,27 @@ describe('the limit on loads', () => {
   it('does not apply to a database that is only far away', async () => {
     const limit = new LoadLimit(clock, 500)
     for (let round = 0; round < 2; round++) {
-      void limit.measure(() => pass(800))
+      void limit.measure(() => pass(800)).then(() => limit.endPoll())
       await vi.advanceTimersByTimeAsync(800)
     }
     expect(limit.isActive()).toBe(false)
+  })
+
+  it('starts no waiting load between the queries of a poll that catches up', async () => {
+    const limit = new LoadLimit(clock, 500)
+    await limit.measure(async () => {})
+    void limit.measure(() => pass(600))
+    await vi.advanceTimersByTimeAsync(600)
+    let started = 0
+    for (let count = 0; count < 300; count++) void limit.take(false).granted.then(() => started++)
+    const startedAfter = async (work: () => unknown) => {
+      await work()
+      await vi.advanceTimersByTimeAsync(0)
+      return started
+    }
+    const [query, endPoll] = [() => limit.measure(async () => {}), () => limit.endPoll()]
+    for (const work of [query, endPoll, query, query]) expect(await startedAfter(work)).toBe(32)
+    expect(await startedAfter(endPoll)).toBe(64)
   })
 
   it('widens when loads overtake a poll that hangs on a connection of its own', async () => {

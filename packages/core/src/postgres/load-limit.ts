@@ -36,6 +36,8 @@ export class LoadLimit {
   readonly #waiting = { parts: new Set<() => void>(), others: new Set<() => void>() }
   /** The poll that has not answered yet. */
   #poll: Poll | undefined
+  /** Whether a query has been late since `endPoll`. */
+  #wasLate = false
   /** The duration of the fastest poll, ms. A distant database is slow without being busy. */
   #roundTrip: number | undefined
   /** How many loads have finished without holding the poll up, since it was sent or the limit doubled. */
@@ -54,7 +56,7 @@ export class LoadLimit {
     return this.#limit < FOREVER
   }
 
-  /** Runs a query of the follower, and adjusts the limit to how long it takes. The follower runs one at a time. */
+  /** Runs a query of the follower, and narrows the limit if it takes long. The follower runs one at a time. */
   async measure<R>(query: () => Promise<R>): Promise<R> {
     const poll = { sentAt: this.clock.now(), isLate: false }
     this.#poll = poll
@@ -66,8 +68,17 @@ export class LoadLimit {
     } finally {
       this.#checkPoll()
       this.#poll = undefined
-      if (!poll.isLate) this.#widen()
+      this.#wasLate ||= poll.isLate
     }
+  }
+
+  /**
+   * Widens the limit if all queries of a poll were on time. The caller has updated the lag: loads that start before that ask the
+   * database for entries that are about to be served again.
+   */
+  endPoll(): void {
+    if (!this.#wasLate) this.#widen()
+    this.#wasLate = false
   }
 
   /** @param isPart - whether another load waits for this one */

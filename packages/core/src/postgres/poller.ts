@@ -147,7 +147,7 @@ export class Poller implements Guarded {
 
   async #poll(): Promise<void> {
     const began = systemClock.now()
-    if (await this.#isPolledByOther()) return
+    if (await this.#isPolledByOther()) return this.loadLimit.endPoll()
     await this.#step(began >= this.#catalogDueAt)
     // A poll that has waited for long is out of date when it answers, and each further moment of lag costs loads.
     if (this.#isWithholding) await this.#step(false)
@@ -179,10 +179,14 @@ export class Poller implements Guarded {
 
   async #step(comparesCatalog: boolean): Promise<void> {
     const began = systemClock.now()
-    await this.invalidator.step(comparesCatalog)
-    if (comparesCatalog) this.#catalogDueAt = began + CATALOG_INTERVAL
-    this.#failure = undefined
-    this.#advanceTo(began)
+    try {
+      await this.invalidator.step(comparesCatalog)
+      if (comparesCatalog) this.#catalogDueAt = began + CATALOG_INTERVAL
+      this.#failure = undefined
+      this.#advanceTo(began)
+    } finally {
+      this.loadLimit.endPoll()
+    }
   }
 
   /** Runs beside the polls, which must not wait for it. Never rejects. */
