@@ -190,6 +190,31 @@ describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
   })
 })
 
+describe.runIf(CAN_RUN)('loads of two namespaces that wait with one load function', () => {
+  it('never get the entry of the other namespace', async () => {
+    const database = await postgres.open()
+    const root = new TTLCache()
+    const tenants = await Promise.all(['a', 'b'].map((name) => followWithPause(database, root.namespace(name))))
+    for (const [index, { cache, db, pause }] of tenants.entries()) {
+      await cache.set('name', index, { tags: db.table('users') })
+      pause()
+    }
+    await Promise.all(tenants.map(lagReported))
+    const gate = new Gate()
+    const loadSlowly = () => gate.pass().then(() => 'slow')
+    const others = tenants.flatMap(({ cache, db }) =>
+      Array.from({ length: 200 }, (_, id) => cache.getOrSet(`other:${id}`, loadSlowly, { tags: db.table('users') })),
+    )
+    const load = () => 'loaded'
+    const names = Promise.all(tenants.map(({ cache }) => cache.getOrSet('name', load)))
+    for (const { resume } of tenants) resume()
+    await Promise.all(tenants.map(({ db }) => db.sync()))
+    gate.open()
+    await Promise.all(others)
+    expect(await names).toEqual([0, 1])
+  })
+})
+
 describe.runIf(CAN_RUN)('a follower that is closed while its poll hangs', () => {
   it('does not let the stale entries be served again', async () => {
     const database = await postgres.open()

@@ -11,6 +11,7 @@ import type { LoadLimit, Slot } from './load-limit.js'
 
 /** The loads that share a slot: one load, or the keys of one `getOrSetMany`, which have to start together to share one query. */
 interface Group<T> {
+  readonly namespace: ScopedNamespace
   readonly load: Load<T>
   readonly tags: readonly string[] | undefined
   readonly slot: Slot
@@ -66,14 +67,14 @@ export class LimitedLoads {
     isPart: boolean,
   ): Group<T> {
     const newest = this.#newest as Group<T> | undefined
-    if (newest?.load === load && newest.tags === tags) return newest
+    if (newest?.namespace === namespace && newest.load === load && newest.tags === tags) return newest
     queueMicrotask(() => {
       this.#newest = undefined
     })
     const slot = limit.take(isPart)
     const requests: Group<T>['requests'] = []
     const ready = slot.granted.then(() => Promise.all(requests.map((each) => servableEntry(namespace, each))))
-    const group = { load, tags, slot, requests, ready, open: 0 }
+    const group = { namespace, load, tags, slot, requests, ready, open: 0 }
     this.#newest = group as unknown as Group<never>
     return group
   }
