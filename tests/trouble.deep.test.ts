@@ -145,6 +145,24 @@ it.runIf(requireRedis())('a full one of two independent servers gets no keys, an
   expect(await openCache([full, free], PATIENT).get('outdated')).toBe(LONG)
 })
 
+it.runIf(requireRedis())('a server that refuses writes until the calls time out keeps their keys', async () => {
+  const server = await startRedisServer()
+  const proxy = await FaultProxy.open(server.port)
+  const cache = openCache([proxy], PATIENT)
+  const keys = numbered(20)
+  await cache.setMany(keys.map((key) => [key, 'once'] as const))
+  // Calls are repeated after this refusal. Over a slow line, an attempt just before the deadline would get no answer in time.
+  await command(server, 'CONFIG', 'SET', 'min-replicas-to-write', '1')
+  proxy.delay = 50
+  const hurried = cache.with({ timeout: 3 })
+  const calls = keys.flatMap((key, i) => [sleep(10 * i).then(() => hurried.take(key)), hurried.increment(`n${key}`)])
+  const codes = await Promise.all(calls.map((call) => call.catch(({ code }) => code)))
+  expect(codes).toContain('NOREPLICAS')
+  expect(codes).not.toContain('UNKNOWN_OUTCOME')
+  await command(server, 'CONFIG', 'SET', 'min-replicas-to-write', '0')
+  expect([...(await cache.getMany(keys)).values()]).toEqual(keys.map(() => 'once'))
+})
+
 describe.runIf(requireRedis())('a server that stalls', () => {
   it('keeps the sessions whose save has timed out, and loses the copies', async () => {
     const server = await startRedisServer()

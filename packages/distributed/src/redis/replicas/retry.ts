@@ -46,6 +46,8 @@ export async function firstAnswer<R>(
   call: Call,
   ask: (replica: Replica) => Promise<R | CacheError>,
 ): Promise<R> {
+  const { clock } = replicas.deps
+  let timeForAnswer: number | undefined
   for (let round = 0; ; round++) {
     const errors = new Map<string, CacheError>()
     for (const replica of candidates) {
@@ -55,6 +57,12 @@ export async function firstAnswer<R>(
     }
     const pause = pauseBeforeRetry(replicas, errors, call, round, false)
     if (pause === undefined) throw unreachable(replicas, errors)
+    timeForAnswer ??= Math.min(
+      Math.max(...candidates.map((each) => each.slowAfter())),
+      (call.deadline - clock.now()) / 2,
+    )
     await pause
+    // An attempt that is answered after the deadline would turn a refusal into an unknown outcome, which costs a commit its keys.
+    if (call.deadline - clock.now() < timeForAnswer) throw unreachable(replicas, errors)
   }
 }

@@ -165,7 +165,7 @@ export class RemoteServer {
     }
     this.inFlight++
     transport.send(this.id, command, options, {
-      slowAt: sentAt + this.#slowAfter(),
+      slowAt: sentAt + this.slowAfter(),
       onReply: (reply) => {
         const answeredAt = clock.now()
         // The handler throws if the reply was damaged: `onError` follows.
@@ -195,7 +195,8 @@ export class RemoteServer {
     this.#cancelProbe?.()
   }
 
-  #slowAfter(): number {
+  /** How long an answer may take before it counts as late, ms. */
+  slowAfter(): number {
     const usual = this.latency.quantile(0.95)
     return usual === undefined ? SLOW.unknown : Math.max(SLOW.least, usual * SLOW.times)
   }
@@ -210,7 +211,7 @@ export class RemoteServer {
 
   /** Finds out soon whether the server is down, even if calls are rare. */
   #pingIfDue(): void {
-    if (this.deps.clock.now() - this.#pingedAt >= this.#slowAfter()) void this.#ping()
+    if (this.deps.clock.now() - this.#pingedAt >= this.slowAfter()) void this.#ping()
   }
 
   #answered(at: number, took: number, isDecisive: boolean): void {
