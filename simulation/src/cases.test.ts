@@ -449,3 +449,20 @@ it('a client whose date is ahead reads what it has just set, also before it know
   const { cache } = cluster.client('c', {}, 3_600_000)
   expect((await cluster.run(Promise.all([cache.set('k', 'v', 60), cache.get('k')])))[1]).toBe('v')
 })
+
+it('of two refreshes of an absent key that cross on its replicas, the later one stays', async () => {
+  const cluster = new Cluster()
+  const [earlier, later] = [cluster.client('earlier').cache, cluster.client('later').cache]
+  for (let round = 0; round < 100; round++) {
+    const key = `k${round}`
+    const endsAt = cluster.time.now + 1000
+    const loadUntil = (at: number, value: string) => () =>
+      new Promise<string>((resolve) => void cluster.time.schedule(() => resolve(value), at - cluster.time.now))
+    const first = earlier.getOrSet(key, loadUntil(endsAt, 'earlier'), { force: true })
+    await cluster.sleep(100)
+    // The earlier one needs three round trips to get past the start of the later one.
+    const second = later.getOrSet(key, loadUntil(endsAt + 5 + (round % 5), 'later'), { force: true })
+    await cluster.run(Promise.all([first, second]))
+    expect(await cluster.run(earlier.with({ consistency: 'all' }).get(key))).toBe('later')
+  }
+})

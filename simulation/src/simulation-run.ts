@@ -20,7 +20,6 @@ import { RecordedClient } from './recording/recorded-client.js'
 import { recordGetOrSet, type ScriptedLoad } from './recording/recorded-load.js'
 import { HistoryRecorder, OPERATION_TIMEOUT } from './recording/recorder.js'
 import { RECOVERY, type Trouble } from './recording/trouble.js'
-import { doubtCrossedLoads } from './rules/crossed-loads.js'
 import { overdue, unexpectedErrors } from './rules/deadlines.js'
 import { disagreements } from './rules/disagreements.js'
 import { hungLoads } from './rules/hung-loads.js'
@@ -269,8 +268,7 @@ export class SimulationRun implements Members {
       tagOutages: isSlotted ? this.#troubles.map(({ from, until }) => ({ from, until: until + RECOVERY })) : [],
       losses: this.#troubles.filter(({ kind }) => kind === 'loss'),
     }
-    const certain = Number(store) > 1 ? doubtCrossedLoads(calls) : calls
-    const stale = staleReads(certain, tolerances)
+    const stale = staleReads(calls, tolerances)
     const isRegular = promise === 'regular'
     return [
       ...overdue(calls, OPERATION_TIMEOUT + (this.deployment.lateness ?? 0)),
@@ -279,7 +277,7 @@ export class SimulationRun implements Members {
       ...needlessFailures(calls, this.#troubles),
       ...needlessTombstones(calls, servers?.addedTombstones ?? []),
       ...(isRegular ? [...repeatedIncrements(calls), ...overtakenCalls(calls)] : []),
-      ...(isRegular ? [...lostWrites(certain, tolerances), ...lostUpdates(calls, tolerances)] : []),
+      ...(isRegular ? [...lostWrites(calls, tolerances), ...lostUpdates(calls, tolerances)] : []),
       ...(isRegular ? hungLoads(calls, tolerances) : []),
       ...(loadsApart ? overlappingLoads(calls) : []),
       ...(isFull ? [] : disagreements(calls)),

@@ -5,7 +5,6 @@ import { type Call, type CallKind, type LoadFacts, NO_ROW, SOME_VALUE } from '..
 import { HistoryRecorder } from '../recording/recorder.js'
 import { baseFor } from '../recording/sums.js'
 import { RECOVERY, type Trouble, type TroubleKind } from '../recording/trouble.js'
-import { doubtCrossedLoads } from './crossed-loads.js'
 import { hungLoads } from './hung-loads.js'
 import { lostUpdates, lostWrites } from './lost-writes.js'
 import { needlessFailures } from './needless-failures.js'
@@ -191,16 +190,6 @@ describe('loads', () => {
     const calls = [call('write', 'old', 0, 1), ...load('new', 2, 4, { isForced: true }), call('read', 'old', 5, 6)]
     expect(rulesOf(...calls)).toEqual(['stale-read'])
     expect(rulesOf(...calls, ...load('newer', 3, 7, { isForced: true }))).toEqual(['stale-read'])
-  })
-
-  it('may cross on replicas only if they write at about the same time', () => {
-    const refresh = (value: string, start: number, end: number) => load(value, start, end, { isForced: true })
-    const rulesIfEarlierEndsAt = (end: number) =>
-      rulesOf(
-        ...doubtCrossedLoads([...refresh('a', 0, end), ...refresh('b', 500, 1000), call('read', 'a', 3000, 3001)]),
-      )
-    expect(rulesIfEarlierEndsAt(1001)).toEqual([])
-    expect(rulesIfEarlierEndsAt(2000)).toEqual(['stale-fill'])
   })
 
   it('are stored if they are forced, also if a later forced load fails', () => {
