@@ -261,9 +261,11 @@ export function checkEntries<T>(
   now?: () => number,
 ): { readonly key: string; readonly value: T; readonly options: CheckedSetOptions }[] {
   const ofCall = mergeSetOptions(given, {}, now)
+  const shared = withTtl(ofCall, defaultTtl)
   return pairsOf(entries).map(([key, value, own]) => {
     checkKey(key)
     checkValue(key, value)
+    if (own === undefined) return { key, value, options: shared }
     return { key, value, options: withTtl(mergeSetOptions(own as SetOptions | undefined, ofCall, now), defaultTtl) }
   })
 }
