@@ -17,6 +17,9 @@ export interface NewValue<T> {
 }
 
 const DELETION: Request = { kind: 'delete', cleanUp: 'deletion' }
+/** In ms. A cookie states its expiry in whole seconds. */
+const MAX_RENEWAL_TOLERANCE = 1000
+const RENEWAL_TOLERANCE_FRACTION = 0.01
 
 export class WriteCalls<T> {
   /** @param loads - a change of the value breaks them, because a store that is away cannot tell a load that it is out of date */
@@ -136,7 +139,9 @@ export class WriteCalls<T> {
 
   /** Gives a live entry a fixed TTL above 0. */
   touch(key: string, ttlMs: number, call: StoreCall): Promise<boolean> {
-    return this.#update(key, { needsValue: false, apply: (draft) => draft.touch(ttlMs) }, call)
+    // Each request renews its session. If each renewal were a write, the saves of other processes would keep conflicting with them.
+    const tolerance = call.isOriginal ? Math.min(MAX_RENEWAL_TOLERANCE, ttlMs * RENEWAL_TOLERANCE_FRACTION) : 0
+    return this.#update(key, { needsValue: false, apply: (draft) => draft.touch(ttlMs, tolerance) }, call)
   }
 
   /** Deletes a key and returns its value. A value that this client cannot decode is left for a client that can. */

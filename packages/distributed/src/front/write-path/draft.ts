@@ -88,10 +88,17 @@ export class Draft {
     return isLive
   }
 
-  /** Gives a live entry a fixed TTL, and returns whether there was one. */
-  touch(ttlMs: number): boolean {
+  /**
+   * Gives a live entry a fixed TTL, and returns whether there was one.
+   *
+   * @param tolerance - ms. An entry whose expiry would move by less than this is left as it is
+   */
+  touch(ttlMs: number, tolerance: number): boolean {
     if (!this.isLive) return false
-    this.entry = touched(this.entry!, ttlMs, this.#now)
+    const { expiresAt, sliding } = this.entry!
+    const renewed = touched(this.entry!, ttlMs, this.#now)
+    if (sliding === undefined && Math.abs(renewed.expiresAt - expiresAt) < tolerance) return true
+    this.entry = renewed
     this.write = { ...this.write, entry: this.entry, isRenewed: true }
     return true
   }

@@ -134,8 +134,8 @@ describe('a rate limit with one key', () => {
 
 describe('one session', () => {
   const cookie = () => ({ originalMaxAge: 60_000, expires: new Date(Date.now() + 60_000) })
-  function openSessions(line: Line, path = tempPath()) {
-    const { cache, calls } = openGatedCache(line.gate, { path })
+  function openSessions(line: { gate: any }, path = tempPath(), clock?: ManualClock) {
+    const { cache, calls } = openGatedCache(line.gate, { path, clock })
     const store: any = new SessionStore(cache)
     const [get, set, touch, destroy] = ['get', 'set', 'touch', 'destroy'].map((name) =>
       promisify(store[name].bind(store)),
@@ -174,6 +174,43 @@ describe('one session', () => {
     )
     expect(await line.slowest(8, 8, (i) => processes[i].touch('id', { cookie: cookie() }))).toBeLessThanOrEqual(3)
     expect(await line.slowest(240, 8, (i) => processes[i % 8].touch('id', { cookie: cookie() }))).toBeLessThanOrEqual(8)
+  })
+
+  it('is not written for a renewal of less than a second or a hundredth of its lifetime', async () => {
+    const line = new Line()
+    const { set, touch, calls } = openSessions(line, tempPath(), new ManualClock())
+    const writesFor = async (before: number, after: number) => {
+      await line.slowest(1, 1, () => set('id', { cookie: { maxAge: before } }))
+      calls.length = 0
+      await line.slowest(1, 1, () => touch('id', { cookie: { maxAge: after } }))
+      return calls.filter(({ method }: any) => method === 'touch').length
+    }
+    expect(await writesFor(600_000, 600_999)).toBe(0)
+    expect(await writesFor(600_000, 601_001)).toBe(1)
+    expect(await writesFor(10_000, 10_200)).toBe(1)
+  })
+
+  it('whose save keeps losing to another process has the waiting saves join it', async () => {
+    const path = tempPath()
+    const other = openGatedCache(() => undefined, { path }).cache.namespace('session')
+    const session = JSON.stringify({ cookie: cookie() })
+    await other.set('id', session)
+    let writes = 0
+    let later: Promise<unknown> | undefined
+    const { get, set } = openSessions(
+      {
+        gate: ({ method }: any) => {
+          if (method !== 'replace' || ++writes > 3) return undefined
+          later ??= Promise.resolve().then(() => set('id', Object.assign(second, { i: 2 })))
+          return other.set('id', session)
+        },
+      },
+      path,
+    )
+    const [first, second] = [await get('id'), await get('id')]
+    await set('id', Object.assign(first, { i: 1 }))
+    await later
+    expect([writes, (await get('id')).i]).toEqual([4, 2])
   })
 })
 

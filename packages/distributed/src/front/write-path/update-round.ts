@@ -42,6 +42,7 @@ export class UpdateRound extends Round {
     const withValue = steps.some(({ request }) => request.kind !== 'update' || request.needsValue)
     const tags = [...new Set(steps.flatMap(({ request }) => request.tags ?? NO_TAGS))]
     const options: ReadOptions = { withValue, purpose: 'change', tags }
+    const queued = this.queue.steps.length
     let firstFound: Lookup | undefined
     for (let attempt = 1; !first.isEnded; attempt++) {
       const ahead = context.deleteAhead(key)
@@ -62,6 +63,8 @@ export class UpdateRound extends Round {
       const pause = attempt === 1 ? 0 : (clock.now() - startedAt) * (dependencies.random ?? Math.random)()
       if (clock.now() + pause >= this.call.deadline) throw starvedError(key)
       if (pause >= 1) await new Promise<void>((resolve) => void setWaitingTimer(clock, resolve, pause))
+      // The next round takes along the calls that have come meanwhile. They would otherwise have to win a second contest after this one.
+      if (attempt > 1 && this.queue.steps.length > queued) return this.queue.limitWait(first)
     }
   }
 
