@@ -49,8 +49,9 @@ export class KeyQueue implements RoundQueue, Applicant {
   }
 
   /** Keeps a step and those behind it waiting until `ready` resolves with the time of its call. */
-  holdUntil(step: Step, ready: Promise<number>): void {
+  holdUntil(step: Step, ready: Promise<number>, preparing: Promise<void> | undefined): void {
     step.isReady = false
+    step.preparing = preparing
     const onReady = (calledAt: number): void => {
       step.calledAt = calledAt
       step.isReady = true
@@ -90,10 +91,15 @@ export class KeyQueue implements RoundQueue, Applicant {
 
   limitWait(step: Step): void {
     if (step.caller === undefined || step.cancelTimer !== undefined) return
-    step.cancelTimer = this.owner.entries.client.admission.setDeadlineTimer(step.call, (deadline) => {
+    const onLate = (deadline: number): void => {
       if (step.sentUntil === undefined) this.abandon(step, lateError())
       // If the write has the step's own deadline, the store ends it now, and names the cause.
       else if (step.sentUntil > deadline) this.#answer(step, { error: unansweredError(this.key, step) })
+    }
+    step.cancelTimer = this.owner.entries.client.admission.setDeadlineTimer(step.call, (deadline) => {
+      if (step.preparing === undefined) return onLate(deadline)
+      // A store that cannot get ready gives up at this deadline, too. Its error names the cause, and `holdUntil` passes it on.
+      void step.preparing.then(() => onLate(deadline)).catch(() => undefined)
     })
   }
 
@@ -124,7 +130,8 @@ export class KeyQueue implements RoundQueue, Applicant {
     for (; count < steps.length; count++) {
       const step = steps[count]!
       if (step.isEnded) continue
-      if (step.hasWaited && admission.deadlineOf(step.call) <= store.clock.now()) this.abandon(step, lateError())
+      const isLate = step.hasWaited && step.isReady && admission.deadlineOf(step.call) <= store.clock.now()
+      if (isLate) this.abandon(step, lateError())
       if (step.request.kind === 'read') this.end(step, { result: undefined })
       if (!step.isEnded) break
     }

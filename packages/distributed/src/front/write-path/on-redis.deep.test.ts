@@ -1,4 +1,5 @@
 /** The order of calls where Redis itself would not keep it: scripts that are sent again, and walks over many keys. */
+import { type AddressInfo, createServer } from 'node:net'
 import { describe, expect, it } from 'vitest'
 import { FaultProxy } from '../../../test-support/fault-proxy.js'
 import { openCache } from '../../../test-support/open-cache.js'
@@ -64,4 +65,16 @@ describe.runIf(requireRedis())('calls that are not awaited', () => {
     expect([...(await other.getMany(keys)).values()]).toEqual(keys.map((_, i) => (i < 30 ? 1 : undefined)))
     expect(cache.getStats().deletes).toBe(60)
   })
+})
+
+it('the first changes of a client name the server that does not answer, and not their wait', async () => {
+  const silent = createServer((socket) => void socket.on('error', () => {}).resume())
+  await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve))
+  closeAfterTest(() => void silent.close())
+  const { port } = silent.address() as AddressInfo
+  const cache = openCache([{ port }], { operationTimeout: '200ms' })
+  cache.on('error', () => {})
+  const calls = [cache.set('a', 1), cache.delete('b'), cache.increment('c'), cache.increment('c'), cache.take('d')]
+  const messages = await Promise.all(calls.map((call) => call.catch((error) => error.message)))
+  expect(messages).toEqual(calls.map(() => expect.stringContaining(`127.0.0.1:${port}`)))
 })

@@ -73,6 +73,8 @@ export interface StepCounter {
 export class Step {
   /** False while the store prepares, or an asynchronous schema checks the value. */
   isReady = true
+  /** The store's preparation, if the step has had to wait for it. */
+  preparing: Promise<void> | undefined
   /** The deadline of the write that carries the step; `undefined` while the step is not with the store. */
   sentUntil: number | undefined
   isEnded = false

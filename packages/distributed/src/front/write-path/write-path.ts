@@ -54,6 +54,8 @@ export interface Submission {
   readonly calledAt: number
   /** Set while the store prepares or a schema checks the values. Resolves with `calledAt`, which an unprepared store does not know. */
   readonly ready: Promise<number> | undefined
+  /** The store's part of that. */
+  readonly preparing: Promise<void> | undefined
   readonly window: Window
 }
 
@@ -121,9 +123,9 @@ export class WritePath implements QueueOwner {
         else resolve({ ...folded, entry: folded.entry && entries.encrypt(key, folded.entry) })
       }
       const caller = { resolve: onTurn as Caller['resolve'], reject }
-      const { calledAt, ready } = this.submission(call)
+      const { calledAt, ready, preparing } = this.submission(call)
       const step = new Step({ kind: 'read', needsStore }, call, position, calledAt, caller)
-      if (ready !== undefined) queue.holdUntil(step, ready)
+      if (ready !== undefined) queue.holdUntil(step, ready, preparing)
       queue.push(step)
     })
   }
@@ -154,11 +156,16 @@ export class WritePath implements QueueOwner {
     const since = preparing && store.clock.now()
     const timeOfCall = (): number => (since === undefined ? calledAt : now() - (store.clock.now() - since))
     const ready = (preparing ?? validation) && Promise.all([preparing, validation?.catch(asInvalid)]).then(timeOfCall)
-    return { call, calledAt, ready, window: admission.window }
+    return { call, calledAt, ready, preparing, window: admission.window }
   }
 
   /** Gives a change of one key its place in the order. */
-  submit(key: string, request: Request, { call, calledAt, ready, window }: Submission, caller: Caller): void {
+  submit(
+    key: string,
+    request: Request,
+    { call, calledAt, ready, preparing, window }: Submission,
+    caller: Caller,
+  ): void {
     const { client, near } = this.entries
     const step = new Step(request, call, client.admission.nextPosition(), calledAt, caller)
     // The near cache drops the key now, and at the end of the step drops what was read in between.
@@ -166,7 +173,7 @@ export class WritePath implements QueueOwner {
     this.#addToLanes(key, step)
     const waiting = this.#queues.get(key)
     const queue = waiting ?? new KeyQueue(key, step, this)
-    if (ready !== undefined) queue.holdUntil(step, ready)
+    if (ready !== undefined) queue.holdUntil(step, ready, preparing)
     if (waiting !== undefined) {
       queue.push(step)
     } else {
