@@ -87,7 +87,7 @@ export function checkOptions<O extends object>(given: unknown, defaults: O, chec
  */
 export function assignOptions<O extends object>(checked: O, given: unknown, checks: OptionChecks<O>, what: string): O {
   // A literal has few options. An instance may have getters, which are not listed: it is asked for every option.
-  const isLiteral = given?.constructor === Object && Object.getPrototypeOf(given) === Object.prototype
+  const isLiteral = isObjectLiteral(given)
   if (!isLiteral) checkKnownOptions(given, Object.keys(checked), what)
   for (const name of Object.getOwnPropertyNames(isLiteral ? given : checked) as (keyof O & string)[]) {
     const value = (given as O)[name]
@@ -161,6 +161,10 @@ export function isPromise<R>(value: R | Promise<R>): value is Promise<R> {
 
 export function isText(value: unknown): value is string {
   return typeof value === 'string' && value !== ''
+}
+
+export function isObjectLiteral(value: unknown): value is Record<string, unknown> {
+  return value?.constructor === Object && Object.getPrototypeOf(value) === Object.prototype
 }
 
 export function isRecord(value: unknown): value is object {

@@ -4,7 +4,7 @@ import type { GetOrSetOptions, Load, LoadMany } from '../cache.js'
 import { checkFunction, checkLimit, neededFunction } from '../checks.js'
 import type { TTLCacheOptions } from '../options.js'
 import { batched } from './batches.js'
-import { type CheckedLoading, checkLoading } from './options.js'
+import { type CheckedLoading, checkLoading, isForMissOnly } from './options.js'
 
 /** `load` below is the call's second argument: a function, or options. */
 export class DefaultLoading<T> {
@@ -38,7 +38,18 @@ export class DefaultLoading<T> {
 
   /** Returns the options of a call, with the defaults where it says nothing. */
   options(load: unknown, more: GetOrSetOptions | undefined): CheckedLoading {
-    const given = typeof load === 'function' ? more : (more ?? (load as GetOrSetOptions | undefined))
+    const given = givenOptions(load, more)
     return given === undefined ? this.defaults : checkLoading(given, this.defaults)
   }
+
+  /** Whether a call may look for its hit with the `defaults`, and build its options afterwards. @throws as `options` does */
+  suitsHit(load: unknown, more: GetOrSetOptions | undefined): boolean {
+    const given = givenOptions(load, more)
+    // Whether a refresh is due can depend on the call's `ttl`.
+    return this.defaults.refreshAhead === 0 && (given === undefined || isForMissOnly(given))
+  }
+}
+
+function givenOptions(load: unknown, more: GetOrSetOptions | undefined): GetOrSetOptions | undefined {
+  return typeof load === 'function' ? more : (more ?? (load as GetOrSetOptions | undefined))
 }

@@ -1,10 +1,12 @@
 /** The options of calls that load: checked, with every default in one place. Times become milliseconds. */
-import type { GetOrSetOptions, LoadingOptions, StandardSchema } from '../cache.js'
+import type { Duration, GetOrSetOptions, LoadingOptions, StandardSchema } from '../cache.js'
 import {
   assignOptions,
   checkBoolean,
   checkFunction,
   checkText,
+  isObjectLiteral,
+  isText,
   numberOf,
   type OptionChecks,
   tagsOf,
@@ -53,8 +55,8 @@ const CHECKS: OptionChecks<CheckedLoading> = {
   tags: tagsOf,
   timeout: parseDuration,
   softTimeout: parseDuration,
-  staleWhileRevalidate: parseDurationOrZero,
-  staleIfError: parseDurationOrZero,
+  staleWhileRevalidate: checkStaleWindow,
+  staleIfError: checkStaleWindow,
   refreshAhead: parseDurationOrZero,
   errorTtl: parseDurationOrZero,
   jitter(value, name) {
@@ -75,11 +77,47 @@ const CHECKS: OptionChecks<CheckedLoading> = {
   schema: checkSchema,
 }
 
+/** Beside `tags`, the common options that no hit depends on. A call that names another one has its options built first. */
+const FOR_MISS = new Set([
+  'ttl',
+  'sliding',
+  'timeout',
+  'softTimeout',
+  'staleWhileRevalidate',
+  'staleIfError',
+  'errorTtl',
+  'jitter',
+])
+
+function checkStaleWindow(value: Duration, name: string): number {
+  const ms = parseDurationOrZero(value, name)
+  // A load must learn of the stale values that it uses, also after an `await`.
+  if (ms > 0) scopes.follow?.()
+  return ms
+}
+
+/**
+ * Whether the options are valid, and only a miss needs them. This builds nothing: building them takes longer than a hit does.
+ *
+ * @throws CacheConfigError as `checkLoading` does. For some invalid options it returns `false` instead.
+ */
+export function isForMissOnly(given: unknown): boolean {
+  if (!isObjectLiteral(given)) return false
+  for (const name of Object.getOwnPropertyNames(given)) {
+    const value = given[name]
+    if (name === 'tags') {
+      // Another iterable may give its tags only once.
+      if (!Array.isArray(value)) return false
+      for (const tag of value) if (!isText(tag)) return false
+    } else if (!FOR_MISS.has(name)) return false
+    else if (value !== undefined) CHECKS[name as keyof CheckedLoading]!(value, name)
+  }
+  return true
+}
+
 /** @throws CacheConfigError that names the option and its value */
 export function checkLoading(options: GetOrSetOptions = {}, defaults: CheckedLoading = DEFAULTS): CheckedLoading {
   const checked = assignOptions({ ...defaults }, options, CHECKS, 'getOrSet')
-  // A load must learn of the stale values that it uses, also after an `await`.
-  if (checked.staleWhileRevalidate > 0 || checked.staleIfError > 0) scopes.follow?.()
   // The earlier name of `errorTtl`.
   const isRenamed = options.negativeTtl !== undefined && options.errorTtl === undefined
   return isRenamed ? { ...checked, errorTtl: checked.negativeTtl! } : checked

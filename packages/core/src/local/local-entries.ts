@@ -75,8 +75,13 @@ export class LocalEntries<T> implements LoadTarget<T> {
 
   // Reading.
 
-  /** Returns a value as it is stored, and counts the read. @param isExact - whether the clock is read in any case */
-  read(key: string, isExact = false): T | undefined {
+  /**
+   * Returns a value as it is stored, and counts the read.
+   *
+   * @param isExact - whether the clock is read in any case
+   * @param isReadAgain - whether the caller reads again after a miss, which then leaves no trace here
+   */
+  read(key: string, isExact = false, isReadAgain = false): T | undefined {
     const { store, space } = this
     checkKey(key)
     const slot = space.find(key)
@@ -95,6 +100,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
         return value
       }
     }
+    if (isReadAgain) return undefined
     // Most misses are only counted, which is faster without another call.
     if (slot !== 0 || store.removals || scopes.inheritsTags || this.isClosed || this.shared.isClosed)
       this.#miss(key, slot)

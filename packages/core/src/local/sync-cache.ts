@@ -34,6 +34,7 @@ import { parseDuration } from '../duration.js'
 import { closedError, Handle } from '../handle.js'
 import { loadSync } from '../loading/load-sync.js'
 import { type CheckedLoading, checkLoading, optionsInScope } from '../loading/options.js'
+import { matchesFingerprint } from '../loading/rules.js'
 import { showingStaleWindow, withStaleWindows } from '../loading/stale-windows.js'
 import { andThen, inSequence, type MaybePromise } from '../maybe-promise.js'
 import {
@@ -260,6 +261,18 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     }
     if (this.shared.hitListeners) this.tellHit(key, load, options)
     return cached
+  }
+
+  /** See `PlainHits`. */
+  hasPlainHits(): boolean {
+    const options = optionsInScope(this, this.loading)
+    return this.isPlainFor(options) && options.refreshAhead === 0 && !this.shared.hitListeners
+  }
+
+  /** See `PlainHits`. */
+  plainHit(key: string, fingerprint?: string): T | undefined {
+    const stored = fingerprint && this.store.extraOf(this.space.find(key))?.fingerprint
+    return matchesFingerprint({ fingerprint }, stored) ? this.read(key, true, true) : undefined
   }
 
   /** Lets `verifyHits` see a hit. */

@@ -101,6 +101,8 @@ class TTLNamespace<T> extends RenamedCalls<T> implements Cache<T> {
 
   async getOrSet(key: string, load?: Load<any> | GetOrSetOptions, more?: GetOrSetOptions): Promise<any> {
     const { sync } = this
+    const hit = this.#defaults.suitsHit(load, more) && sync.hasPlainHits() ? sync.plainHit(key) : undefined
+    if (hit !== undefined) return hit
     const options = optionsInScope(sync, this.#defaults.options(load, more))
     if (!sync.isPlainFor(options)) return this.#presentOrLoad(key, load, options)
     return this.#refreshOrLoad(key, load, options, sync.read(key, true))
@@ -317,6 +319,10 @@ function withRegisteredMembers(): typeof TTLNamespace {
     get(this: TTLNamespace<unknown>): CacheDescription {
       return { isLocal: true, isClosed: this.sync.isClosed || this.sync.shared.isClosed, hasNearCache: false }
     },
+  })
+  // By this, `plainHitsOf` tells whether `getOrSet` has been replaced.
+  Object.defineProperty(TTLNamespace.prototype, Symbol.for('@mtaio/plain-hits'), {
+    value: { getOrSet: TTLNamespace.prototype.getOrSet },
   })
   return TTLNamespace
 }
