@@ -265,17 +265,19 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { defaults } = this.#dependencies
     try {
       this.#checkOpen()
-      const [one, options] = [defaults.one(load), optionsInScope(loads, defaults.options(load, more))]
-      if (options.wasForced) {
-        const keys = this.#distinct([key])
-        return this.#withDeletion(keys, loads.getOrSet(key, this.#loadCall(one, options), undefined))
+      const one = defaults.one(load)
+      const hasHitFirst = this.#near && !this.#client.hitListeners && defaults.suitsHit(load, more)
+      const forHit = optionsInScope(loads, hasHitFirst ? defaults.defaults : defaults.options(load, more))
+      const kept = this.#near && loads.nearHit(key, forHit, this.#settings)
+      if (kept !== undefined && forHit.schema === undefined) {
+        reporter.count(key, kept.value)
+        if (this.#client.hitListeners) loads.tellHit(key, one, forHit)
+        return Promise.resolve(kept.value)
       }
-      const kept = this.#near && loads.nearHit(key, options, this.#settings)
-      if (kept === undefined || options.schema !== undefined)
-        return loads.getOrSet(key, this.#loadCall(one, options), kept)
-      reporter.count(key, kept.value)
-      if (this.#client.hitListeners) loads.tellHit(key, one, options)
-      return Promise.resolve(kept.value)
+      const options = hasHitFirst ? optionsInScope(loads, defaults.options(load, more)) : forHit
+      if (!options.wasForced) return loads.getOrSet(key, this.#loadCall(one, options), kept)
+      const keys = this.#distinct([key])
+      return this.#withDeletion(keys, loads.getOrSet(key, this.#loadCall(one, options), undefined))
     } catch (error) {
       return Promise.reject(error)
     }

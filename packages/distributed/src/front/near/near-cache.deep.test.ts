@@ -280,3 +280,20 @@ describe.runIf(requireRedis())('the near cache', () => {
     expect([codes, cache.getStats().near!.hits]).toEqual([['NEAR_REFUSED'], 0])
   })
 })
+
+it('gives a miss of `getOrSet` its options, and refuses invalid ones on a near hit', async () => {
+  const near = openCache([await startNode()], { nearCache: true })
+  await near.start()
+  const options = { ttl: 100, tags: ['users'] }
+  await near.getOrSet('k', () => 'first', options)
+  expect(await near.getEntry('k')).toMatchObject({ tags: ['users'], ttl: expect.closeTo(100, -2) })
+  await vi.waitFor(async () => {
+    near.resetStats()
+    expect(await near.getOrSet('k', () => 'second', options)).toBe('first')
+    expect(near.getStats().near!.hits).toBe(1)
+  }, 10_000)
+  for (const invalid of [{ ttl: 0 }, { tags: [''] }, { tll: 1 }]) {
+    await expect(near.getOrSet('k', () => 'second', invalid)).rejects.toMatchObject({ name: 'CacheConfigError' })
+  }
+  expect(await near.getOrSet('k', () => 'forced', { ...options, force: true })).toBe('forced')
+})
