@@ -47,7 +47,7 @@ export interface Encoding {
   /** Leaves out properties that are not enumerable, as the keys of release 1.0 did. */
   readonly ignoresHidden?: boolean
   /** Receives copies of all objects among the values if these are plain data, and else none. */
-  readonly copies?: Copy[]
+  readonly copies?: Copy[] | undefined
   /** Receives the classes whose names are in the key. */
   readonly classes?: object[]
 }
@@ -63,10 +63,10 @@ export function argumentKey(args: readonly unknown[], names: ClassNames, encodin
 /** Returns the values in parentheses. No list is the beginning of another. */
 export function encodeList(values: readonly unknown[], names: ClassNames, encoding: Encoding = {}): string {
   try {
-    const { copies = [], ignoresOrder, ignoresHidden } = encoding
+    const { copies, ignoresOrder, ignoresHidden } = encoding
     let text = ignoresOrder || ignoresHidden ? undefined : encodePlainList(values, copies)
     if (text === undefined) {
-      copies.length = 0
+      if (copies) copies.length = 0
       text = values.map(new Encoder(names, encoding).encode).join()
     }
     // On Redis, the first `{…}` of a key decides on its servers: unless it is empty, all results for one `{"deep":true}`

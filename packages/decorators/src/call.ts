@@ -38,7 +38,7 @@ export function withSignal(args: readonly unknown[], signal: AbortSignal): unkno
 
 /** The arguments as if no signal had been passed: `find(id, { signal })` is `find(id)`, and so is `find(id, undefined)`. */
 export function withoutSignals(args: readonly unknown[]): readonly unknown[] {
-  if (args.at(-1) !== undefined && !args.some((arg) => isSignal(arg) || hasSignal(arg))) return args
+  if (args.at(-1) !== undefined && !args.some(bringsSignal)) return args
   const others = args.map((arg) => {
     if (isSignal(arg)) return undefined
     if (!hasSignal(arg)) return arg
@@ -49,6 +49,10 @@ export function withoutSignals(args: readonly unknown[]): readonly unknown[] {
   return others.slice(0, others.findLastIndex((arg) => arg !== undefined) + 1)
 }
 
+function bringsSignal(arg: unknown): boolean {
+  return isSignal(arg) || hasSignal(arg)
+}
+
 // By its shape: a signal may come from another realm or a polyfill.
 export function isSignal(value: unknown): value is AbortSignal {
   const signal = value as Partial<AbortSignal> | null
@@ -56,7 +60,8 @@ export function isSignal(value: unknown): value is AbortSignal {
 }
 
 function hasSignal(value: unknown): value is { signal?: AbortSignal | undefined } {
-  if (!isPlainObject(value) || !Object.hasOwn(value, 'signal')) return false
+  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, 'signal')) return false
+  if (!isPlainObject(value)) return false
   const { signal } = value as { signal?: unknown }
   return signal === undefined || isSignal(signal)
 }

@@ -12,10 +12,14 @@ import { Build, hasMinifiedName } from './fingerprint.js'
 import { originOf } from './origin.js'
 import type { Copy } from './plain-key.js'
 import { isPlainObject } from './plain-objects.js'
+import { isObject } from './snapshot.js'
 import type { AnyFunction, CallOptions } from './types.js'
 
 /** The decorated members of each class, the outermost decorator first. */
 const membersOf = new WeakMap<object, Decorated[]>()
+
+/** How many members have been declared. One more can change the namespaces of others. */
+let declarations = 0
 
 /** Those of release 1.0, and of stored format 1. */
 const FORMER_ENCODINGS: readonly Encoding[] = [{ ignoresHidden: true }, { ignoresHidden: true, ignoresOrder: true }]
@@ -24,6 +28,19 @@ const FORMER_ENCODINGS: readonly Encoding[] = [{ ignoresHidden: true }, { ignore
 export interface Address {
   readonly key: string
   /** What the result must carry, if the names in the key may stand for other code in another process. */
+  readonly fingerprint: string | undefined
+}
+
+/** What the addresses of all calls on one class have in common. */
+interface Naming {
+  /** See `#classOf`. */
+  readonly calledOn: unknown
+  readonly declarations: number
+  /** The namespace and its `:`. */
+  readonly prefix: string
+  /** The functions and classes whose names are in the namespace. */
+  readonly named: readonly object[]
+  /** That of a call that has no instance of a class among its arguments. */
   readonly fingerprint: string | undefined
 }
 
@@ -41,8 +58,8 @@ export class Decorated {
   readonly #build = new Build()
   /** By the function, or by the class that the method is called on. */
   readonly #origins = new WeakMap<object, string>()
-  /** The beginning of every address of a plain function, in the cache that it used last. */
-  #fixed: { readonly cache: Cache; readonly prefix: Address } | undefined
+  /** That of the last call on each cache. Finding a namespace takes longer than a hit does. */
+  readonly #namings = new WeakMap<Cache, Naming>()
 
   /**
    * @param source - the cache, or a function of `this` that returns it
@@ -69,21 +86,33 @@ export class Decorated {
   }
 
   /** @param copies - receives copies of all objects among the arguments, if the key is made of these and they are plain data */
-  addressOf(cache: Cache, self: unknown, args: unknown[], copies: Copy[] = []): Address {
+  addressOf(cache: Cache, self: unknown, args: unknown[], copies?: Copy[]): Address {
     const classes: object[] = []
     const own = this.argumentKeyOf(args, { classes, copies })
-    const isFixed = self === undefined && this.member === undefined && this.options.keyThis === undefined
-    if (!isFixed || classes.length > 0) return withSuffix(this.#addressOfPrefix(cache, self, classes), own)
-    if (this.#fixed?.cache !== cache) this.#fixed = { cache, prefix: this.#addressOfPrefix(cache, self, classes) }
-    return withSuffix(this.#fixed.prefix, own)
+    const instance = this.#instanceKeyOf(self, { classes })
+    const { prefix, named, fingerprint } = this.#namingOf(cache, self)
+    return {
+      key: prefix + instance + own,
+      fingerprint: classes.length === 0 ? fingerprint : this.#fingerprintOf(cache, named, classes),
+    }
   }
 
-  /** @param classes - those of the arguments */
-  #addressOfPrefix(cache: Cache, self: unknown, classes: object[]): Address {
+  #namingOf(cache: Cache, self: unknown): Naming {
+    const calledOn = this.#classOf(self)
+    const last = this.#namings.get(cache)
+    if (last !== undefined && last.calledOn === calledOn && last.declarations === declarations) return last
     const named: object[] = []
-    const key = this.prefixOf(cache, self, { classes }, named)
-    const fingerprint = this.#fingerprintOf(cache, named, classes) + this.#originIn(cache, named)
-    return { key, fingerprint: fingerprint === '' ? undefined : fingerprint }
+    const prefix = `${this.namespaceOf(cache, self, named)}:`
+    const naming = { calledOn, declarations, prefix, named, fingerprint: this.#fingerprintOf(cache, named, []) }
+    // Where no class is known to declare the function, its owner is looked for in each `self`.
+    if (self === undefined || this.#owner !== undefined) this.#namings.set(cache, naming)
+    return naming
+  }
+
+  /** What of `self` decides on the namespace: the prototype of an instance, and else `self` itself, such as a class. */
+  #classOf(self: unknown): unknown {
+    const isInstance = isObject(self) && typeof this.#owner === 'object' && !Object.hasOwn(self, 'constructor')
+    return isInstance ? Object.getPrototypeOf(self) : self
   }
 
   /** The key, or `undefined` if the call has no key. */
@@ -112,7 +141,7 @@ export class Decorated {
       throw new CacheKeyError(`\`key\` of ${this.original.name}() returned ${quoted(own)}, which identifies no call`)
     }
     // Copies of other objects than the arguments cannot restore these.
-    return argumentKey(identity, this.#classNames, identity === visible ? encoding : { ...encoding, copies: [] })
+    return argumentKey(identity, this.#classNames, identity === visible ? encoding : { ...encoding, copies: undefined })
   }
 
   visibleOf(args: unknown[]): unknown[] {
@@ -120,10 +149,14 @@ export class Decorated {
   }
 
   /** What all keys of the function and of the instance begin with. */
-  prefixOf(cache: Cache, self: unknown, encoding?: Encoding, named?: object[]): string {
+  prefixOf(cache: Cache, self: unknown, encoding?: Encoding): string {
+    const instance = this.#instanceKeyOf(self, encoding)
+    return `${this.namespaceOf(cache, self)}:${instance}`
+  }
+
+  #instanceKeyOf(self: unknown, encoding?: Encoding): string {
     const { keyThis } = this.options
-    const instance = keyThis === undefined ? '' : encodeList([keyThis(self)], this.#classNames, encoding)
-    return `${this.namespaceOf(cache, self, named)}:${instance}`
+    return keyThis === undefined ? '' : encodeList([keyThis(self)], this.#classNames, encoding)
   }
 
   /** Whether `keyThis` tells nothing about the instance, as where it names a field that is not set. Warns once if so. */
@@ -142,7 +175,7 @@ export class Decorated {
    * @param inNamespace - the functions and classes whose names are in the namespace
    * @param classes - those of the arguments
    */
-  #fingerprintOf(cache: Cache, inNamespace: readonly object[], classes: readonly object[]): string {
+  #fingerprintOf(cache: Cache, inNamespace: readonly object[], classes: readonly object[]): string | undefined {
     let fingerprint = ''
     for (const named of inNamespace) {
       if (!hasMinifiedName(named)) continue
@@ -153,7 +186,7 @@ export class Decorated {
     for (const named of classes.length === 0 ? classes : new Set(classes)) {
       if (hasMinifiedName(named)) fingerprint += this.#build.fingerprintOfArgument(named)
     }
-    return fingerprint
+    return fingerprint + this.#originIn(cache, inNamespace) || undefined
   }
 
   /** Returns the end of the fingerprint. Within one process names are unique, and a `namespace` is meant to be shared. */
@@ -235,6 +268,7 @@ export class Decorated {
   declare(owner: object | undefined): void {
     if (owner === undefined) return
     this.#owner = owner
+    declarations++
     membersOf.set(owner, [this, ...(membersOf.get(owner) ?? [])])
   }
 
@@ -264,10 +298,6 @@ export class Decorated {
     }
     return false
   }
-}
-
-function withSuffix({ key, fingerprint }: Address, suffix: string): Address {
-  return { key: key + suffix, fingerprint }
 }
 
 /**

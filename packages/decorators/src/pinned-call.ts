@@ -9,7 +9,7 @@
  * So the key is derived again before and after the run. Where it differs, the function gets the arguments as they were.
  */
 import type { Cache } from '@mtaio/core'
-import type { Decorated } from './decorated.js'
+import type { Address, Decorated } from './decorated.js'
 import type { Copy } from './plain-key.js'
 import { isObject, Snapshot } from './snapshot.js'
 
@@ -26,25 +26,28 @@ export class PinnedCall {
   /** Whether anything that the key depends on can change. */
   readonly #mayChange: boolean
   /** What deriving the key has copied. Only a call that must restore its arguments makes a snapshot of that. */
-  readonly #copies: Copy[] = []
+  readonly #copies: readonly Copy[]
   readonly #snapshot: Snapshot | undefined
 
-  /** @throws CacheKeyError if the call has no key */
+  /** @param address - derived in this turn, as the `copies` were made if there are any */
   constructor(
     readonly decorated: Decorated,
     readonly cache: Cache,
     readonly self: unknown,
     readonly args: unknown[],
+    address: Address,
+    copies: readonly Copy[] = [],
   ) {
     const { key, keyThis, tags } = decorated.options
-    const address = decorated.addressOf(cache, self, args, this.#copies)
+    this.#copies = copies
     this.key = address.key
     this.fingerprint = address.fingerprint
-    this.tags = tags?.(...args)
     const counted = key === undefined ? decorated.visibleOf(args) : args
     const hasObjects = counted.some(isObject)
     this.#mayChange = hasObjects || keyThis !== undefined
     this.#snapshot = hasObjects && this.#copies.length === 0 ? Snapshot.take(counted, key !== undefined) : undefined
+    // After the snapshot, because `tags` may change the arguments, too, as by sorting them.
+    this.tags = tags?.(...args)
   }
 
   /** Returns the arguments as they were, as far as they can be restored. */

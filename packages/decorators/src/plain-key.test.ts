@@ -44,6 +44,7 @@ it('law: plain data takes the fast path, and gets the text of the general encode
   fc.assert(
     fc.property(trees(unchanged), (values) => {
       expect(encodePlainList(values, [])).toBe(generalText(values))
+      expect(encodePlainList(values)).toBe(generalText(values))
     }),
     { numRuns: 1000 },
   )
@@ -53,6 +54,7 @@ it('law: whatever else the fast path takes gets the text of the general encoder'
   fc.assert(
     fc.property(trees(fc.oneof(unchanged, nearlyPlain)), (values) => {
       const fast = encodePlainList(values, [])
+      expect(encodePlainList(values)).toBe(fast)
       if (fast !== undefined) expect(fast).toBe(generalText(values))
     }),
     { numRuns: 2000 },
@@ -63,6 +65,7 @@ it('leaves a cycle to the general encoder', () => {
   const list: unknown[] = []
   list.push({ list })
   expect(encodePlainList([list], [])).toBeUndefined()
+  expect(encodePlainList([list])).toBeUndefined()
 })
 
 it('copies each object as it is at the call', () => {

@@ -15,59 +15,84 @@ const MAX_STRING_LENGTH = 512
 // biome-ignore lint/suspicious/noControlCharactersInRegex: JSON escapes them
 const ESCAPED = /["\\\x00-\x1f\ud800-\udfff]/
 
+/** Names of properties that were written lately, in quotes and with their colon. A program passes the same few again and again. */
+const labels = new Map<string, string>()
+const MAX_LABELS = 500
+const MAX_LABEL_LENGTH = 64
+
+/** The state of writing one list. */
+interface Walk {
+  objects: number
+  readonly copies: Copy[] | undefined
+}
+
 /**
  * Returns the values separated by commas, or `undefined` if the general encoder is needed.
  *
  * @param copies - receives the objects as they are now, which spares a `Snapshot` its own walk
  */
-export function encodePlainList(values: readonly unknown[], copies: Copy[], areArguments = true): string | undefined {
+export function encodePlainList(values: readonly unknown[], copies?: Copy[]): string | undefined {
+  return encodeItems(values, { objects: 0, copies }, true)
+}
+
+function encodeItems(values: readonly unknown[], walk: Walk, areArguments: boolean): string | undefined {
   let text = ''
   for (let index = 0; index < values.length; index++) {
-    const item = encodeValue(values[index], copies, areArguments)
+    const item = encodeValue(values[index], walk, areArguments)
     if (item === undefined) return undefined
     text = index === 0 ? item : `${text},${item}`
   }
   return text
 }
 
-function encodeValue(value: unknown, copies: Copy[], isArgument: boolean): string | undefined {
+function encodeValue(value: unknown, walk: Walk, isArgument: boolean): string | undefined {
   if (typeof value === 'string') return value.length > MAX_STRING_LENGTH ? undefined : quote(value)
   if (typeof value === 'number') return Object.is(value, -0) ? '-0' : `${value}`
   if (typeof value === 'boolean' || value === null || value === undefined) return `${value}`
-  if (typeof value !== 'object' || copies.length === MAX_OBJECTS) return undefined
+  if (typeof value !== 'object' || walk.objects++ === MAX_OBJECTS) return undefined
   const prototype: unknown = Object.getPrototypeOf(value)
-  if (Array.isArray(value)) return prototype === Array.prototype ? encodeArray(value, copies) : undefined
-  return prototype === Object.prototype ? encodeObject(value, copies, isArgument) : undefined
+  if (Array.isArray(value)) return prototype === Array.prototype ? encodeArray(value, walk) : undefined
+  return prototype === Object.prototype ? encodeObject(value, walk, isArgument) : undefined
 }
 
-function encodeArray(array: readonly unknown[], copies: Copy[]): string | undefined {
+function encodeArray(array: readonly unknown[], walk: Walk): string | undefined {
   // Its keys are the indices and `length`. Another key could make up for a hole, so each index is asked for.
   if (array.length > MAX_WIDTH || Reflect.ownKeys(array).length !== array.length + 1) return undefined
   for (let index = 0; index < array.length; index++) {
     if (!Object.prototype.propertyIsEnumerable.call(array, index)) return undefined
   }
-  const copy = array.slice()
-  copies.push([array, copy])
-  const text = encodePlainList(copy, copies, false)
+  const items = walk.copies ? array.slice() : array
+  walk.copies?.push([array, items])
+  const text = encodeItems(items, walk, false)
   return text === undefined ? undefined : `[${text}]`
 }
 
-function encodeObject(object: object, copies: Copy[], isArgument: boolean): string | undefined {
+function encodeObject(object: object, walk: Walk, isArgument: boolean): string | undefined {
   const names = Object.keys(object)
   // Together these two are faster than `Reflect.ownKeys`.
   if (names.length > MAX_WIDTH || Object.getOwnPropertyNames(object).length !== names.length) return undefined
   if (Object.getOwnPropertySymbols(object).length > 0) return undefined
   if (Object.prototype.toString.call(object) !== '[object Object]') return undefined
-  const copy: Record<string, unknown> = { ...object }
-  copies.push([object, copy])
+  const properties = (walk.copies ? { ...object } : object) as Record<string, unknown>
+  walk.copies?.push([object, properties])
   if (isArgument) insertionSort(names)
   let text = ''
   for (const name of names) {
-    const value = encodeValue(copy[name], copies, false)
+    const value = encodeValue(properties[name], walk, false)
     if (value === undefined) return undefined
-    text += `${text === '' ? '' : ','}${quote(name)}:${value}`
+    text += (text === '' ? '' : ',') + labelOf(name) + value
   }
   return `{${text}}`
+}
+
+function labelOf(name: string): string {
+  let label = labels.get(name)
+  if (label === undefined) {
+    label = `${JSON.stringify(name)}:`
+    if (labels.size === MAX_LABELS) labels.clear()
+    if (name.length <= MAX_LABEL_LENGTH) labels.set(name, label)
+  }
+  return label
 }
 
 function quote(text: string): string {

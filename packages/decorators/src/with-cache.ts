@@ -4,6 +4,7 @@ import {
   checkLoading,
   findNamespace,
   isPromise,
+  plainHitsOf,
   quoted,
   scopes,
   tagsOf,
@@ -16,6 +17,7 @@ import { decorator } from './decorate.js'
 import { type Decorated, functionsAt, unlessUncacheable } from './decorated.js'
 import { followResult, inheritsTags, removePagesQuietly, thenRemovePages } from './pages.js'
 import { type Outcome, PinnedCall } from './pinned-call.js'
+import type { Copy } from './plain-key.js'
 import { addReader } from './readers.js'
 import { isInTransaction } from './steps.js'
 import type { AnyFunction, CacheControls, CacheSource, CallOptions, Fixed, WithCache } from './types.js'
@@ -88,8 +90,22 @@ function call(decorated: Decorated, self: unknown, args: unknown[], loading?: Ge
   const { when } = decorated.options
   const isUsed = when === undefined || when(...args)
   if (isPromise(isUsed)) return callOnceDecided(decorated, self, args, loading, isUsed)
-  const pinned = isUsed ? pin(decorated, self, args) : undefined
-  return pinned === undefined ? runUncached(decorated, self, args) : readOrRun(pinned, loading)
+  const cache = isUsed ? cacheToUse(decorated, self) : undefined
+  if (cache === undefined) return runUncached(decorated, self, args)
+  const hits = allowsPlainHit(loading) ? plainHitsOf(cache) : undefined
+  // The caller cannot change the arguments before a plain hit is found, so nothing is copied for it.
+  const copies = hits === undefined ? [] : undefined
+  const address = unlessUncacheable(cache, () => decorated.addressOf(cache, self, args, copies))
+  if (address === undefined) return runUncached(decorated, self, args)
+  const hit = hits?.plainHit(address.key, address.fingerprint)
+  if (hit === undefined) return readOrRun(new PinnedCall(decorated, cache, self, args, address, copies), loading)
+  if (scopes.inheritsTags) followResult(cache, address.key)
+  return hit
+}
+
+/** Whether no hit depends on the options, which were checked when the function was wrapped. */
+function allowsPlainHit(loading: GetOrSetOptions | undefined): boolean {
+  return loading === undefined || !(loading.force || loading.schema || loading.refreshAhead)
 }
 
 async function callOnceDecided(
@@ -127,7 +143,7 @@ function runUncached(decorated: Decorated, self: unknown, args: unknown[]): unkn
   return decorated.original.apply(self, args)
 }
 
-/** Every call goes through `getOrSet`, where the cache passes on tags, minds database transactions and verifies hits. */
+/** All but plain hits go through `getOrSet`, where the cache minds database transactions, runs hooks and verifies hits. */
 function readOrRun(pinned: PinnedCall, loading: GetOrSetOptions | undefined): Promise<unknown> {
   const { decorated, self, args } = pinned
   const { original, options } = decorated
@@ -190,12 +206,19 @@ async function refreshPart(cache: Cache, key: string, load: Load<unknown>, how: 
   }
 }
 
-/** Returns the call with its key, or `undefined` if it does not use the cache. */
-function pin(decorated: Decorated, self: unknown, args: unknown[]): PinnedCall | undefined {
+/** Returns `undefined` if the call does not use a cache. */
+function cacheToUse(decorated: Decorated, self: unknown): Cache | undefined {
   const cache = decorated.cacheOf(self)
   if (decorated.member !== undefined && decorated.isPartOfAnother(self, cache)) return undefined
-  if (decorated.isInstanceUnknown(self)) return undefined
-  return unlessUncacheable(cache, () => new PinnedCall(decorated, cache, self, args))
+  return decorated.isInstanceUnknown(self) ? undefined : cache
+}
+
+/** Returns the call with its key, or `undefined` if it does not use the cache. */
+function pin(decorated: Decorated, self: unknown, args: unknown[]): PinnedCall | undefined {
+  const cache = cacheToUse(decorated, self)
+  const copies: Copy[] = []
+  const address = cache && unlessUncacheable(cache, () => decorated.addressOf(cache, self, args, copies))
+  return address && new PinnedCall(decorated, cache, self, args, address, copies)
 }
 
 function withhold(outcome: Outcome, { name }: AnyFunction): Outcome {
