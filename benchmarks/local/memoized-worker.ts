@@ -1,8 +1,8 @@
-/** The measuring process of `local/memoized`: one library. Takes a `HitJob`, and sends nanoseconds by cell. */
+/** The measuring process of `local/memoized`: one library. Takes a `HitJob`, and sends CPU nanoseconds by cell. */
 import { seededRandom, shuffled } from '../measure/random.js'
 import { finish, nextTurn } from '../measure/turns.js'
 import { ENTRIES, HIT_CELLS, type HitCell, hitsOf, MEMOIZERS } from './memoizers.js'
-import { nsOf, TURNS } from './timing.js'
+import { cpuTime, nsOf, TURNS } from './timing.js'
 
 export interface HitJob {
   readonly contender: string
@@ -18,7 +18,7 @@ const times: Partial<Record<HitCell, number>> = {}
 // The order is the same for all contenders of a round.
 for (const cell of shuffled(Object.keys(HIT_CELLS) as HitCell[], seededRandom(seed))) {
   const pass = await hitsOf(library, cell, seed)
-  if (pass !== undefined) times[cell] = await nsOf(pass, { entries: ENTRIES, ms })
+  if (pass !== undefined) times[cell] = await nsOf(pass, { entries: ENTRIES, ms, clock: cpuTime })
   else for (let turn = 0; turn < TURNS; turn++) await nextTurn()
 }
 finish(times)

@@ -16,10 +16,17 @@ it('a pass fails for a library that keeps nothing', async () => {
 
 it('the table is relative to the fastest peer of each cell', () => {
   const contenders = {
-    mtaio: { version: '1', string: 100, query: 400, getOrSet: 100 },
+    mtaio: { version: '1', string: 100, tagged: 250, query: 400, getOrSet: 100 },
     one: { version: '2', string: 200, query: 200 },
     other: { version: '3', string: 400, getOrSet: 50 },
   }
   const table = memoizedTable({ node: 'v20', machine: '', rounds: 1, contenders })
-  expect(table.replace(/ +/g, ' ')).toContain('| mtaio | 2.00 | 0.50 | 0.50 |\n| one 2 | 1.00 | 1.00 | – |')
+  expect(table.replace(/ +/g, ' ')).toContain(
+    [
+      '| a function of a string | 2.00 | 1.00 | 0.50 |',
+      '| the same with `tags` | 0.80 | 1.00 | 0.50 |',
+      '| a function of a query object | 0.50 | 1.00 | – |',
+      '| `getOrSet` | 0.50 | – | 1.00 |',
+    ].join('\n'),
+  )
 })

@@ -1,4 +1,4 @@
-/** `npm run bench -- local/memoized`: awaited hits of `withCache` and `getOrSet` beside other memoizers, measured as `local` is. */
+/** `npm run bench -- local/memoized`: awaited hits of `withCache` and `getOrSet` beside other memoizers, in CPU time. */
 import { execFileSync } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
 import { parseArgs } from 'node:util'
@@ -31,7 +31,9 @@ if (options.help) {
   process.stdout.write(HELP)
 } else {
   const results = await measure(options.node === undefined ? process.execPath : nodeBinary(options.node))
-  process.stdout.write(`Relative to the fastest peer, Node ${results.node}:\n\n${memoizedTable(results)}\n`)
+  process.stdout.write(
+    `Calls per second of CPU time, relative to the fastest peer, Node ${results.node}:\n\n${memoizedTable(results)}\n`,
+  )
   const isStored = !options.quick && options.node === undefined && !process.exitCode
   if (isStored) await writeFile(RESULTS, `${JSON.stringify(results, null, 2)}\n`)
 }

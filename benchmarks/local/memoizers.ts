@@ -14,11 +14,21 @@ export interface Query {
 
 type Memoize<A> = (load: (argument: A) => Promise<Value>) => (argument: A) => Promise<Value>
 
+export interface Flat {
+  readonly tenant: string
+  readonly id: number
+}
+
 /** What a library offers, by the name of the cell. */
 export interface Memoizing {
   readonly string?: Memoize<string>
+  readonly tagged?: Memoize<string>
+  readonly method?: Memoize<string>
+  readonly flat?: Memoize<Flat>
   readonly query?: Memoize<Query>
   readonly getOrSet?: Memoize<string>
+  readonly getOrSetTtl?: Memoize<string>
+  readonly getOrSetTags?: Memoize<string>
 }
 
 export type HitCell = keyof Memoizing
@@ -26,8 +36,20 @@ export type HitCell = keyof Memoizing
 /** The cells, and their titles. */
 export const HIT_CELLS: Readonly<Record<HitCell, string>> = {
   string: 'a function of a string',
+  tagged: 'the same with `tags`',
+  method: 'the same as a method',
+  flat: 'a function of a flat object',
   query: 'a function of a query object',
   getOrSet: '`getOrSet`',
+  getOrSetTtl: 'with `{ ttl }`',
+  getOrSetTags: 'with `{ ttl, tags }`',
+}
+
+/** No peer has tags of this kind or our decorators, so these cells are compared with the peers' calls in another cell. */
+export const PEERS_CELLS: Readonly<Partial<Record<HitCell, HitCell>>> = {
+  tagged: 'string',
+  method: 'string',
+  getOrSetTags: 'getOrSetTtl',
 }
 
 export interface Memoizer {
@@ -42,11 +64,39 @@ export const MEMOIZERS: Readonly<Record<string, Memoizer>> = {
     async load() {
       const { TTLCache } = await import('@mtaio/core')
       const { withCache } = await import('@mtaio/decorators')
+      const open = () => new TTLCache<Value>({ maxSize: ENTRIES })
+      const options = { namespace: 'find', ttl: TTL_SECONDS }
       const memoize = <A>(load: (argument: A) => Promise<Value>) =>
-        withCache(new TTLCache<Value>({ maxSize: ENTRIES }), { namespace: 'find', ttl: TTL_SECONDS })(
-          (argument: unknown) => load(argument as A),
-        )
-      return { string: memoize, query: memoize, ...(await loadingOf('mtaio')) }
+        withCache(open(), options)((argument: unknown) => load(argument as A))
+      return {
+        string: memoize,
+        tagged: (load) =>
+          withCache(open(), { ...options, tags: (key: string) => ['users', key] })((key: string) => load(key)),
+        method(load) {
+          class Users {
+            find(key: string): Promise<Value> {
+              return load(key)
+            }
+          }
+          // What `@withCache(…)` compiles to. The tests load this file without a compiler for decorators.
+          const descriptor = Object.getOwnPropertyDescriptor(Users.prototype, 'find')!
+          withCache(open(), { ttl: TTL_SECONDS })(Users.prototype, 'find', descriptor)
+          Object.defineProperty(Users.prototype, 'find', descriptor)
+          const users = new Users()
+          return (key) => users.find(key)
+        },
+        flat: memoize,
+        query: memoize,
+        ...(await loadingOf('mtaio')),
+        getOrSetTtl(load) {
+          const [cache, loader] = [open(), ({ key }: { key: string }) => load(key)]
+          return (key) => cache.getOrSet(key, loader, { ttl: TTL_SECONDS })
+        },
+        getOrSetTags(load) {
+          const [cache, loader] = [open(), ({ key }: { key: string }) => load(key)]
+          return (key) => cache.getOrSet(key, loader, { ttl: TTL_SECONDS, tags: ['users', key] })
+        },
+      }
     },
   },
   memoizee: {
@@ -54,20 +104,18 @@ export const MEMOIZERS: Readonly<Record<string, Memoizer>> = {
     async load() {
       const { default: memoizee } = await import('memoizee')
       const options = { promise: true, length: 1, maxAge: TTL_SECONDS * 1000 } as const
-      return {
-        string: (load) => memoizee(load, { ...options, primitive: true }),
-        query: (load) => memoizee(load, { ...options, normalizer: (args) => JSON.stringify(args[0]) }),
-      }
+      const byJson = <A>(load: (argument: A) => Promise<Value>) =>
+        memoizee(load, { ...options, normalizer: (args) => JSON.stringify(args[0]) })
+      return { string: (load) => memoizee(load, { ...options, primitive: true }), flat: byJson, query: byJson }
     },
   },
   'p-memoize': {
     package: 'p-memoize',
     async load() {
       const { default: pMemoize } = await import('p-memoize')
-      return {
-        string: (load) => pMemoize(load),
-        query: (load) => pMemoize(load, { cacheKey: ([query]) => JSON.stringify(query) }),
-      }
+      const byJson = <A>(load: (argument: A) => Promise<Value>) =>
+        pMemoize(load, { cacheKey: ([argument]) => JSON.stringify(argument) })
+      return { string: (load) => pMemoize(load), flat: byJson, query: byJson }
     },
   },
   'async-cache-dedupe': {
@@ -79,16 +127,28 @@ export const MEMOIZERS: Readonly<Record<string, Memoizer>> = {
         const { find } = cache.define('find', load)
         return find
       }
-      return { string: memoize, query: memoize }
+      return { string: memoize, flat: memoize, query: memoize }
     },
   },
-  [REFERENCE]: { package: 'lru-cache', load: () => loadingOf(REFERENCE) },
-  [EXACT_REFERENCE]: { package: 'lru-cache', load: () => loadingOf(EXACT_REFERENCE) },
+  [REFERENCE]: { package: 'lru-cache', load: () => fetchingOf(REFERENCE, {}) },
+  [EXACT_REFERENCE]: { package: 'lru-cache', load: () => fetchingOf(EXACT_REFERENCE, { ttlResolution: 0 }) },
 }
 
 async function loadingOf(contender: string): Promise<Memoizing> {
   const library = await CONTENDERS[contender].load()
   return { getOrSet: (load) => library.loading!(ENTRIES, load) }
+}
+
+async function fetchingOf(contender: string, options: { ttlResolution?: number }): Promise<Memoizing> {
+  const { LRUCache } = await import('lru-cache')
+  const ttl = TTL_SECONDS * 1000
+  return {
+    ...(await loadingOf(contender)),
+    getOrSetTtl(load) {
+      const cache = new LRUCache<string, Value>({ ...options, max: ENTRIES, ttl, fetchMethod: load })
+      return (key) => cache.fetch(key, { ttl }) as Promise<Value>
+    },
+  }
 }
 
 /** Returns a pass of hits, or `undefined` if the library lacks the call. A pass fails if a call has loaded or was mixed up. */
@@ -98,6 +158,7 @@ export async function hitsOf(library: Memoizing, cell: HitCell, seed: number): P
     const queryOf = (id: number): Query => ({ where: { tenant: 'acme', id }, limit: 20, order: ['name', 'id'] })
     return library.query && passOf(library.query, queryOf, seed)
   }
+  if (cell === 'flat') return library.flat && passOf(library.flat, (id) => ({ tenant: 'acme', id }), seed)
   const keys = preparedKeys('short', 0, ENTRIES)
   const memoize = library[cell]
   return memoize && passOf(memoize, (id) => keys[id], seed)

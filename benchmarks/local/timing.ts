@@ -6,23 +6,37 @@ import { fasterQuarter } from './results.js'
 /** In each cell. */
 export const TURNS = 4
 
+/** Milliseconds of CPU time in all threads of this process, so that the helpers of the garbage collector count. */
+export function cpuTime(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1000
+}
+
+interface Timing {
+  readonly entries: number
+  readonly ms: number
+  /** What is measured, in milliseconds. @defaultValue the wall time */
+  readonly clock?: () => number
+}
+
 /**
  * Nanoseconds for a call, in the faster quarter of many short stretches: what else runs on the machine only adds time. So garbage
  * collection counts where it is frequent.
  */
-export async function nsOf(pass: Pass, { entries, ms }: { entries: number; ms: number }): Promise<number> {
+export async function nsOf(pass: Pass, { entries, ms, clock = () => performance.now() }: Timing): Promise<number> {
   const round = requestsFor(entries)
   let at = 0
   const times: number[] = []
   const run = async (duration: number) => {
     const end = performance.now() + duration
-    for (let start = performance.now(); start < end; start = performance.now()) {
+    while (performance.now() < end) {
+      const start = clock()
       for (let each = 0; each < 2; each++) {
         const pending = pass(at)
         if (pending) await pending
         at = (at + CALLS) % round
       }
-      times.push(((performance.now() - start) * 1e6) / (2 * CALLS))
+      times.push(((clock() - start) * 1e6) / (2 * CALLS))
     }
   }
   await run(ms)
