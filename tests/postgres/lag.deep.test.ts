@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { aroundTransaction, type Cache, TTLCache } from '@mtaio/core'
 import { postgresSetup } from '@mtaio/core/postgres'
+import { withCache } from '@mtaio/decorators'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { requireRedis } from '../../packages/distributed/test-support/redis-server.js'
 import { Gate } from '../adapters/listen.js'
@@ -111,6 +112,19 @@ describe.runIf(CAN_RUN).each(['memory', 'Redis'])('a pool of 10 that serves load
 })
 
 describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
+  it('serves no followed result of withCache', async () => {
+    const database = await postgres.open()
+    const following = await followWithPause(database, await openCache(kind))
+    const tags = () => following.db.rows('users', { id: 1 })
+    const load = () => database.value('select name from users where id = 1')
+    const name = withCache(following.cache, { namespace: 'name', tags })(load)
+    expect([await name(), await name()]).toEqual(['Ada', 'Ada'])
+    following.pause()
+    await database.query("update users set name = 'Augusta' where id = 1")
+    await lagReported(following)
+    expect(await name()).toBe('Augusta')
+  })
+
   it('serves no followed entry, and afterwards all that have not changed', async () => {
     const database = await postgres.open()
     const following = await followWithPause(database, await openCache(kind))
