@@ -141,10 +141,11 @@ describe.runIf(CAN_RUN).each(KINDS)('while the poll hangs, %s', (kind) => {
     // These must not come back with the others.
     await cache.expire('posts of 1')
     await cache.delete('posts of 2')
+    expect(await cache.take('all posts')).toBeUndefined()
     following.resume()
     await db.sync()
     await eventually(() => cache.get('post 10')).toBe('loaded')
-    expect(await gone()).toEqual(['user 1', 'posts of 1', 'posts of 2'])
+    expect(await gone()).toEqual(['user 1', 'posts of 1', 'posts of 2', 'all posts'])
   })
 
   it('serves the loads that still wait from the cache once it has caught up', async () => {

@@ -32,7 +32,7 @@ export class NamespaceState<T> {
     this.reporter = new Reporter(client, parent?.reporter)
     this.reads = new Reads(this.entries, this.reporter)
     this.loads = new Loads(this.entries, this.reads, this.reporter)
-    this.writes = new WriteCalls(this.entries, this.reporter, this.loads.fences)
+    this.writes = new WriteCalls(this.entries, this.reads, this.reporter, this.loads.fences)
   }
 
   /** Returns the child namespace of this name, and counts one more user of the child. */

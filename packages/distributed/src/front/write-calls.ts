@@ -4,6 +4,7 @@ import type { Counter, EncodedValue, StoreCall } from '../store/cache-store.js'
 import { BatchResults, WINDOW_SIZE } from './batch.js'
 import { outdatesOldValue } from './clean-up.js'
 import type { Entries } from './entries.js'
+import type { Reads } from './reads.js'
 import type { Reporter } from './reporter.js'
 import { Window } from './write-path/admission.js'
 import type { Draft } from './write-path/draft.js'
@@ -25,6 +26,7 @@ export class WriteCalls<T> {
   /** @param loads - a change of the value breaks them, because a store that is away cannot tell a load that it is out of date */
   constructor(
     private readonly entries: Entries<T>,
+    private readonly reads: Reads<T>,
     private readonly reporter: Reporter<T>,
     private readonly loads: Fences,
   ) {}
@@ -147,7 +149,8 @@ export class WriteCalls<T> {
   /** Deletes a key and returns its value. A value that this client cannot decode is left for a client that can. */
   async take(key: string, call: StoreCall): Promise<T | undefined> {
     const apply = (draft: Draft): T | undefined => {
-      const value = draft.value() as T | undefined
+      const isWithheld = draft.entry !== undefined && this.reads.withheldFor(draft.entry) !== undefined
+      const value = isWithheld ? undefined : (draft.value() as T | undefined)
       draft.delete()
       return value
     }
