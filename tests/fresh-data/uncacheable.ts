@@ -1,4 +1,5 @@
 /** Calls that users' data keeps from being cached are answered all the same. */
+import { aroundTransaction } from '@mtaio/core'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
 import { errorsOf, type Open } from './fixture.js'
@@ -20,6 +21,17 @@ export function testUncacheable(open: Open): void {
       const stored = await cache.getMany(['k', 'many', 'page', 'forced', find.keyOf()])
       expect(new Set(stored.values())).toEqual(new Set([errors.length === 0 ? 1 : undefined]))
       for (const { message } of errors) expect(message).toMatch(/a tag must be well-formed/)
+    })
+
+    it('a tag with half an emoji holds up neither the other tags of an invalidation nor a transaction', async () => {
+      const { cache } = await open()
+      const tags = ['users', HALF_AN_EMOJI]
+      const save = cacheEvict(cache, { tags: () => tags })(async () => 'saved')
+      for (const invalidate of [() => save(), () => aroundTransaction(cache, save), () => cache.expireByTag(tags)]) {
+        await cache.set('list', 'old', { tags: ['users'] })
+        await invalidate()
+        expect(await cache.get('list')).toBeUndefined()
+      }
     })
 
     it.each([

@@ -63,7 +63,7 @@ import { type CallSettings, Client, type ClientDependencies } from './client.js'
 import { type DeferrableWrites, DeferredChanges } from './deferred-changes.js'
 import { HEAD, WHOLE } from './entries.js'
 import type { LoadCall } from './loading/found.js'
-import { withLateTags } from './names.js'
+import { toWellFormed, withLateTags } from './names.js'
 import { NamespaceState } from './namespace-state.js'
 import type { NearNamespace } from './near/near-namespace.js'
 import { checkTimeout } from './options.js'
@@ -475,8 +475,9 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     call: StoreCall,
   ): Promise<void> {
     const { entries, loads } = this.#state
-    const tags = [...new Set(tagsOf(typeof given === 'string' ? [given] : given))]
-    this.#client.checkEntryNames({ tags })
+    const named = tagsOf(typeof given === 'string' ? [given] : given)
+    // Refusing one malformed tag would drop the invalidation of all others. At worst its stand-in removes a few entries more.
+    const tags = [...new Set(this.#client.dependencies.store.needsWellFormedNames ? named.map(toWellFormed) : named)]
     const deferred = this.#deferred()
     if (deferred) return deferred.defer(kind === 'delete-tags' ? 'deleteByTag' : 'expireByTag', tags)
     loads.fences.invalidate(tags)

@@ -14,6 +14,11 @@ export function checkWellFormed(name: string, what: string, Type: typeof CacheEr
   throw new Type(`${what} must be well-formed Unicode: ${shown} has half of a surrogate pair; use toWellFormed()`)
 }
 
+/** Returns the name as UTF-8 spells it, with U+FFFD for each half of a surrogate pair. */
+export function toWellFormed(name: string): string {
+  return isWellFormed(name) ? name : name.replace(/\p{Surrogate}/gu, '\uFFFD')
+}
+
 /**
  * Moves the tags of a call from its options into its loader. Tags are often made of users' text, so a malformed one must not fail
  * the call. Named by the loader, it only keeps the value from being stored, which the cache reports.

@@ -26,8 +26,6 @@ describe('a name with half of a surrogate pair', () => {
       for (const call of calls) await expect(call()).rejects.toThrow(CacheConfigError)
     }
     await expect(cache.getOrSet('k', () => 1, { fingerprint: HALF })).rejects.toThrow(CacheConfigError)
-    await expect(cache.deleteByTag(HALF)).rejects.toThrow(CacheConfigError)
-    await expect(cache.expireByTag([HALF])).rejects.toThrow(CacheConfigError)
     await expect(cache.deleteByPrefix(HALF)).rejects.toThrow(CacheKeyError)
     await expect(cache.keys({ prefix: HALF }).next()).rejects.toThrow(CacheKeyError)
     expect(await cache.get('k')).toBe('old')
