@@ -41,7 +41,9 @@ export class Leases<T> {
         signal.throwIfAborted()
         if (found.releaseLease !== undefined) {
           // The load begins only now, so earlier changes must not refuse its value.
-          found.lookup = latest.lookup
+          // A forced load needs the result of a forced read, or any refresh that begins later would refuse its value.
+          if (!force) found.lookup = latest.lookup
+          else if (isNew) found.lookup = await this.lookups.beginAgain(key, found.call)
           return load(context)
         }
         await new Promise<void>((resolve) => void setWaitingTimer(client.clock, resolve, pause))

@@ -83,6 +83,13 @@ export class Lookups<T> {
     })
   }
 
+  /** Gives a forced load a new start in the order of loads. Returns `undefined` if the store does not answer. */
+  beginAgain(key: string, { options, settings }: LoadCall<T>): Promise<Lookup | undefined> {
+    const storeCall = this.entries.client.optionalCall({ consistency: settings.consistency })
+    const reading = { withValue: true, purpose: 'load', tags: options.tags, isForced: true } as const
+    return this.entries.read(key, reading, storeCall).catch((error: unknown) => void this.reporter.degraded(error))
+  }
+
   /** Asks a store that has not answered `find` again, for the rest of the call's timeout. Returns the stored value of a hit. */
   async retry(key: string, call: LoadCall<T>): Promise<T | undefined> {
     const { client } = this.entries

@@ -72,6 +72,23 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     }
   })
 
+  it("are each stored while the next one waits for the lease of singleFlight: 'cluster'", async () => {
+    const caches = await open()
+    const options = { singleFlight: 'cluster' } as const
+    await caches[0].set('k', 'old')
+    let running = await begin(caches[0], 'k', options)
+    for (let i = 1; i < 5; i++) {
+      const next = begin(caches[i % 2]!, 'k', options)
+      // These round trips let the next one mark its start.
+      for (let trip = 0; trip < 10; trip++) await caches[i % 2]!.increment('other')
+      await running.end(i)
+      expect(await caches[0].get('k')).toBe(i)
+      running = await next
+    }
+    await running.end('last')
+    expect(await caches[1].get('k')).toBe('last')
+  })
+
   it('keep the earlier value if the later load fails', async () => {
     const [a, b] = await open()
     for (const failsFirst of [true, false]) {
