@@ -19,6 +19,12 @@ it('waits for a function that runs without the cache, though its client has clos
   expect(violations).toEqual([])
 })
 
+it('asks a replica again that is catching up, if the other one has missed the write', async () => {
+  const { trace, violations } = await replay(7276, {})
+  expect(trace.join('\n')).toMatch(/n2:1 +APPLY .* gap>.*no more: n3:1 is down/s)
+  expect(violations).toEqual([])
+})
+
 it.each(MUTATIONS)(
   'finds the bug: $says',
   async (mutation) => {

@@ -187,7 +187,14 @@ class QuorumRead implements Fetch {
 
   /** Whether no further answer can come from the replicas of the key: their fallbacks may lack records. */
   #haveOwnersSpoken(): boolean {
-    return this.#owners.every((owner) => !owner.isUp || this.#errors?.has(owner.id) || this.#hasAnswered(owner))
+    return this.#owners.every((owner) => !owner.isUp || this.#hasAnswered(owner) || this.#isGivenUp(owner))
+  }
+
+  /** A replica that is catching up is asked again if another one has said that it has missed a write. */
+  #isGivenUp(replica: Replica): boolean {
+    const error = this.#errors?.get(replica.id)
+    if (error?.code !== 'CATCHING_UP') return error !== undefined
+    return !this.#copies.some((copy) => copy.record !== undefined && !showsRecord(copy))
   }
 
   #hasAnswered(replica: Replica): boolean {
