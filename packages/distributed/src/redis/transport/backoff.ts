@@ -2,8 +2,8 @@
 import type { CacheError } from '@mtaio/exceptions'
 
 /**
- * How long to wait before the next try, ms: exponential, capped, and half of it drawn, so that clients that lost a node at
- * the same time do not reconnect at the same time.
+ * Returns how long to wait before the next attempt, in ms. The wait grows exponentially up to a cap. Half of it is
+ * random, so that clients that lost a node at the same time do not reconnect at the same time.
  *
  * M. Brooker: Exponential Backoff And Jitter. AWS Architecture Blog, 2015.
  *
@@ -15,16 +15,19 @@ export function backoffDelay(attempt: number, { base, cap }: Backoff, random: ()
 }
 
 export interface Backoff {
-  /** The interval of the first wait, ms. */
+  /** The upper limit of the first wait, in ms. */
   readonly base: number
-  /** The longest interval, ms. */
+  /** The upper limit of any wait, in ms. */
   readonly cap: number
 }
 
-/** Pauses between attempts to reach a server, ms. Only calls make attempts, and a server that is back is to be found within a second. */
+/**
+ * The pauses between attempts to reach a server, in ms. Only calls make attempts, so the pauses stay short enough to
+ * find a recovered server within a second.
+ */
 const RECONNECT = { base: 10, cap: 500 }
 
-/** Attempts in a row that have failed, and when the next one may be made. */
+/** Counts the attempts that have failed in a row, and decides when the next attempt may be made. */
 export class Retry {
   private failures = 0
   private retryAt = 0

@@ -6,13 +6,13 @@ const KEYLESS: ReadonlySet<unknown> = new Set(
 )
 const ONLY_KEYS: ReadonlySet<unknown> = new Set(['DEL', 'EXISTS', 'MGET', 'RENAME', 'TOUCH', 'UNLINK'])
 
-/** Returns the first key; `undefined` for a command without keys. */
+/** Returns the first key of a command, or `undefined` if the command has no keys. */
 export function firstKeyOf(command: Command): string | Uint8Array | undefined {
   if (isScript(command)) return command[2] === '0' ? undefined : command[3]
   return KEYLESS.has(command[0]) ? undefined : command[1]
 }
 
-/** Returns where the keys begin, and where the words after them do. */
+/** Returns the index of a command's first key, and the index after its last key. */
 export function keyRangeOf(command: Command): [start: number, end: number] {
   if (isScript(command)) return [3, 3 + Number(command[2])]
   if (KEYLESS.has(command[0])) return [1, 1]

@@ -8,13 +8,16 @@ import type { Command, Reply } from './reply.js'
 import type { RespConnection } from './resp-connection.js'
 import type { ReplyHandler, SendOptions } from './transport.js'
 
-/** The real one: fake timers would hold back every command. */
+/** The real `setImmediate` is saved here, because fake timers would hold back every command. */
 const { setImmediate } = globalThis
-/** Of all commands that wait. */
+/** New commands are refused while the waiting commands together take more than 512 MiB. */
 const MAX_BYTES = 512 * 1024 * 1024
 
 export class CommandTracker {
-  /** In any order. No `Set`: what passes through one is kept alive by V8 until the next full collection. */
+  /**
+   * The commands that wait for a reply, in any order. This is not a `Set`, because V8 keeps whatever passes through a
+   * `Set` alive until the next full garbage collection.
+   */
   private readonly pending: PendingReply[] = []
   private pendingBytes = 0
   private sequence = 0
@@ -27,7 +30,9 @@ export class CommandTracker {
 
   constructor(readonly clock: Required<Clock>) {}
 
-  /** Returns a command that ends by its deadline, wherever it is then. */
+  /**
+   * Registers a command, which then fails at its deadline unless it has settled before. The caller sends the command.
+   */
   track(node: string, command: Command, options: SendOptions, handler: ReplyHandler): PendingReply {
     const pending = new PendingReply(node, command, options, handler, this.clock.now(), this.settled)
     pending.place = this.pending.push(pending) - 1
@@ -45,24 +50,24 @@ export class CommandTracker {
     })
   }
 
-  /** Options for a command in the background that has so many ms. */
+  /** Returns the options for a background command that times out after `timeout` ms. */
   within(timeout: number): SendOptions {
     return { deadline: this.clock.now() + timeout, background: true }
   }
 
-  /** Keeps no process alive. */
+  /** Resolves after `delay` ms. The timer does not keep the process alive. */
   pause(delay: number): Promise<void> {
     return new Promise((resolve) => void this.clock.setTimer(resolve, delay))
   }
 
-  /** Returns the error for a new command while too many wait. */
+  /** Returns the error for a new command if the waiting commands take more than 512 MiB. */
   overflowError(node: string): CacheError | undefined {
     if (this.pendingBytes <= MAX_BYTES) return undefined
     const message = `${this.pending.length} commands of ${Math.round(this.pendingBytes / 2 ** 20)} MiB wait for the nodes already: send fewer at once`
     return new CacheConnectionError(message, { node, code: 'FULL' })
   }
 
-  /** Fails the commands for a node, or all. */
+  /** Fails the waiting commands of one node, or of all nodes if `node` is omitted. */
   close(node?: string): void {
     for (const pending of this.pending.slice()) {
       if (node === undefined || pending.node === node) pending.fail(closedError(pending.node))
@@ -121,7 +126,7 @@ export class CommandTracker {
     setImmediate(this.flush)
   }
 
-  /** Once all sockets that had something were read, so that each connection has one write for many commands. */
+  /** Writes the new commands. This runs after all ready sockets were read, so that one write carries many commands. */
   private readonly flush = (): void => {
     const runs = this.beforeNextFlush
     this.beforeNextFlush = []

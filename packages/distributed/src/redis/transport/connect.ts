@@ -6,9 +6,9 @@ import { RespTransport } from './resp-transport.js'
 import type { NetworkTransport } from './transport.js'
 
 /**
- * Opens no connection yet: the first command to a node does.
+ * Creates the transport without opening a connection. The first command to a node opens one.
  *
- * @param namespace - what the keys start with that the user may touch. Finding out what a node is names such keys.
+ * @param namespace - the prefix of the keys that the user may access. The probe of a node uses keys with this prefix.
  */
 export function connect(
   nodes: readonly NodeAddress[],

@@ -16,60 +16,69 @@ import { readShortValues, readsValues } from './short-values.js'
 import { mayBeTooLarge, SizeLimit } from './size-limit.js'
 
 export interface EndpointEvents {
-  /** A connection is open. It may lead to a server that has restarted, or to another one. */
+  /** Called when a connection has opened. The connection may lead to a restarted server, or to a different server. */
   onConnected?(): void
-  /** The connection for new commands was lost or given up, or could not be opened. */
+  /** Called when the connection for new commands was lost, was given up, or could not be opened. */
   onDisconnected?(reason: CacheError): void
-  /** Called before a command gets a reply that is no error. */
+  /** Called before a command gets a reply that is not an error. */
   onReply?(pending: PendingReply): void
 }
 
-/** A connection that ends so soon has failed, also if it was used, ms. Otherwise one would follow the other. */
+/** A connection that closes within 50 ms counts as failed even if it has answered, so that reconnects back off. */
 const SHORT_LIFE = 50
 /**
- * When another attempt to connect is made beside one that has not ended, ms; doubled each time. The operating system repeats
- * its own after 1, 3, 7 and 15 s, and a lost handshake never: a node that is back would be found late.
+ * If a connection has not opened after 1 second, another attempt starts beside it. The wait doubles each time, up to 8
+ * seconds. The operating system retries only after 1, 3, 7 and 15 seconds, and never repeats a lost handshake, so
+ * without these attempts a recovered server would be found late.
  */
 const CONNECT_AGAIN = { base: 1000, cap: 8000 }
-/** If so many connections were lost with a command, the command may be the cause. */
+/** A command is sent again after at most 2 lost connections, because the command itself may be the cause. */
 const MAX_LOSSES = 2
 /** Error replies that may mean that another server has taken over the name. */
 const REPLACED = new Set(['READONLY', 'MASTERDOWN', 'LOADING', 'CLUSTERDOWN'])
-/** A server that goes on to answer so gets a new connection every so many ms. */
+/** A server that keeps sending one of the `REPLACED` errors gets a new connection at most every 250 ms. */
 const RENEW_AFTER = 250
-/** Bytes per ms. A server is silent while it receives a large command, also over a slow line. */
+/**
+ * The assumed speed of a slow network, in bytes per ms. A server is silent while it receives a large command, so the
+ * allowed silence grows with the bytes to send.
+ */
 const SLOW_LINE = 2000
-/** How long a connection is silent at least before it is replaced, ms. A call with a very short timeout must not cost the others theirs. */
+/**
+ * A connection must be silent for at least 50 ms before it is replaced, so that a call with a very short timeout does
+ * not cost other calls their connection.
+ */
 const MIN_SILENCE = 50
-/** How long a connection is silent at least before a command in the background is sent over another one, ms. */
+/** A connection must be silent for at least 500 ms before it is replaced for the sake of a background command. */
 const MIN_BACKGROUND_SILENCE = 500
-/** When a replaced connection is closed, ms after the last deadline of its commands. */
+/** A replaced connection is closed at the latest 100 ms after the last deadline of its commands. */
 const CLOSE_AFTER = 100
-/** Bytes that came within so many ms are still arriving. */
+/** A reply counts as still arriving if bytes were received within the last 250 ms. */
 const ARRIVING = 250
 /**
- * Commands of more bytes than this do not leave a congested connection. They are about a thousand reads, which more commands
- * would slow down further, or large writes, which must not be overtaken.
+ * Commands stay on a congested connection if together they take more than 256 KiB. That is either about a thousand
+ * reads, which more commands would slow down further, or large writes, which must not be overtaken.
  */
 const MAX_RESCUED_BYTES = 256 * 1024
 
 export class Endpoint implements Server {
   readonly name: string
   connectionCount = 0
-  /** Where commands go. */
+  /** The connection that new commands are sent over. */
   private connection: RespConnection | undefined
-  /** All that are open, replaced ones too. */
+  /** All connections that have not closed, including the replaced ones. */
   private readonly connections = new Set<RespConnection>()
-  /** How long replies take, ms: a moving average. A connection is silent only beyond that. */
+  /**
+   * The moving average of the time that a reply takes, in ms. A connection counts as silent only after 3 times as long.
+   */
   private latency = 0
-  /** Attempts to connect in a row that were given up for another. */
+  /** How many attempts to connect were given up in a row because they took too long. */
   private attempts = 0
   private readonly retry = new Retry()
   private readonly sizeLimit: SizeLimit
   private isClosed = false
 
   constructor(
-    /** Where new connections go. */
+    /** The address that new connections are opened to. */
     public address: NodeAddress,
     private readonly tracker: CommandTracker,
     private readonly events: EndpointEvents = {},
@@ -82,7 +91,7 @@ export class Endpoint implements Server {
     return this.connection?.isOpen === true
   }
 
-  /** Why commands cannot be sent yet, where that is known. */
+  /** The reason why commands cannot be sent yet, if the reason is known. */
   get obstacle(): string | undefined {
     return this.connection?.obstacle
   }
@@ -106,7 +115,7 @@ export class Endpoint implements Server {
     this.connection?.flush()
   }
 
-  /** New commands get a new connection. The old one goes on until the last of its commands has ended. */
+  /** Makes new commands use a new connection. The old connection stays open until its last command has ended. */
   renew(reason: CacheError): void {
     const old = this.connection
     if (old === undefined) return
@@ -118,21 +127,22 @@ export class Endpoint implements Server {
     this.events.onDisconnected?.(reason)
   }
 
-  /** Closes all connections. With a transient reason, their commands are sent again where their routes lead now. */
+  /** Closes all connections. If the reason is transient, commands that may run again are resent along their routes. */
   disconnect(reason: CacheError): void {
     this.connection = undefined
     for (const connection of [...this.connections]) connection.close(reason)
   }
 
-  /** The same, and opens no other. */
+  /** Closes all connections, and refuses all later commands. */
   close(reason: CacheError = closedError(this.name)): void {
     this.isClosed = true
     this.disconnect(reason)
   }
 
   /**
-   * Where nothing at all has come back, the connection may be dead without a sign, as after a balancer has forgotten it: all
-   * that may run twice is sent over another one, too.
+   * Replaces the connection if it is silent or congested, and returns when to check again. A silent connection may be
+   * dead without a sign, for example after a load balancer has forgotten it. So the commands that may run twice are
+   * also sent over a new connection.
    */
   check(pending: PendingReply, now: number): number {
     const { connection } = this
@@ -169,7 +179,10 @@ export class Endpoint implements Server {
     return Math.min(CONNECT_AGAIN.base * 2 ** this.attempts, CONNECT_AGAIN.cap)
   }
 
-  /** Lets small commands pass large replies: a new connection gets its share of the line. */
+  /**
+   * Moves small commands to a new connection, which gets its own share of the bandwidth, so that they pass large
+   * replies.
+   */
   private leaveCongested(connection: RespConnection): void {
     const waiting = repeatableOn(connection)
     const isAlone = connection.unanswered.length === 1 && connection.unanswered[0]!.command.length <= 2
@@ -276,7 +289,7 @@ function mayNotRunAgain({ options, isSent }: PendingReply): boolean {
   return options.once === true && isSent
 }
 
-/** The commands that wait on a connection and may run twice. */
+/** Returns the commands that wait on a connection and may run twice. */
 function repeatableOn(connection: RespConnection): PendingReply[] {
   return connection.unanswered.filter((each) => !each.isSettled && !each.options.once && each.connection === connection)
 }

@@ -44,7 +44,7 @@ export function isTransient(error: unknown): boolean {
   return error instanceof CacheConnectionError && !LASTING.has(error.code)
 }
 
-/** Whether the node takes no writes now. It serves reads all the same. */
+/** Whether the node refuses writes for now. The node still serves reads. */
 export function isWriteRefusal({ code }: CacheError): boolean {
   return code === 'READONLY' || code === 'NOREPLICAS'
 }
@@ -81,19 +81,23 @@ export function closedError(node: string): CacheConnectionError {
   return new CacheConnectionError(`the connections to ${node} were closed`, { node, code: 'CLOSED' })
 }
 
-/** Why a connection is given up although it may work. @param what - has happened to the node */
+/**
+ * Returns the error with which a connection is given up although it may still work.
+ *
+ * @param what - what has happened to the node, such as `'has fallen silent'`
+ */
 export function changedError(node: string, what: string): CacheConnectionError {
   return new CacheConnectionError(`${node} ${what}`, { node, code: 'TOPOLOGY_CHANGED' })
 }
 
-/** @param bytes - of the command, where they are known */
+/** @param bytes - the size of the command, if it is known */
 export function tooLargeError(node: string, bytes?: number): CacheValueError {
   const size = bytes === undefined ? '' : ` (${(bytes / 2 ** 20).toFixed(1)} MiB)`
   const text = `a value${size} is larger than ${node} accepts: store less, use \`compression\`, or raise \`proto-max-bulk-len\` and \`client-query-buffer-limit\` there`
   return new CacheValueError(text, { node, code: 'TOO_LARGE' })
 }
 
-/** The error for a refused SELECT. */
+/** Returns the error for a refused SELECT. */
 export function databaseError({ id, db }: NodeAddress, reply: ReplyError): CacheError {
   const error = errorOfReply(reply, id)
   if (error.code !== 'ERR' && !isForbidden(error)) return error
@@ -101,7 +105,7 @@ export function databaseError({ id, db }: NodeAddress, reply: ReplyError): Cache
   return new CacheConnectionError(text, { node: id, code: 'DATABASE' })
 }
 
-/** An error reply, typed. Its first word is the `code`. */
+/** Turns an error reply into a typed error, whose `code` is usually the first word of the reply. */
 export function errorOfReply({ message }: ReplyError, node: string): CacheError {
   const code = codeOf(message)
   if (code === 'WRONGTYPE') {
@@ -180,13 +184,13 @@ function reasonOf(
   return ['HANG_UP', `it closed the connection before it answered: ${guess}`]
 }
 
-/** A reply that is none to its command. */
+/** Returns the error for a reply that does not fit its command. */
 export function wrongReply(node: string, cause?: unknown): CacheConnectionError {
   const text = `${node} answered something else than it was asked: the reply was damaged on the way, or comes from another service`
   return new CacheConnectionError(text, { node, cause, code: 'PROTOCOL' })
 }
 
-/** The error for bytes that are not a reply. */
+/** Returns the error for bytes that are not a valid reply. */
 export function protocolError(id: string, cause: Error, first: number | undefined): CacheConnectionError {
   // An alert or a handshake record of TLS.
   const isTls = first === 0x15 || first === 0x16

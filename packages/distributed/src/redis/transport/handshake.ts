@@ -6,14 +6,14 @@ import { ReplyError } from './reply.js'
 
 type PasswordFunction = () => unknown
 
-/** For how long after its call a password that no connection has used may go to another connection, ms. */
+/** A password that no connection has used may go to another connection for 30 seconds after its function was called. */
 const UNUSED_PASSWORD_TTL = 30_000
 /** The last call of each `password` function whose connection was closed before the function returned. */
 const unusedPasswords = new WeakMap<PasswordFunction, PasswordCall>()
 
 /**
- * One call of a `password` function. If the function is slower than a connection may wait, the next connection takes over the
- * call. Otherwise each attempt would begin anew, and none would succeed.
+ * One call of a `password` function. If the function takes longer than a connection may wait, a later connection takes
+ * over the result. Otherwise each attempt would call the function again, and no attempt would succeed.
  */
 export class PasswordCall {
   private readonly calledAt = performance.now()
@@ -51,7 +51,10 @@ export class PasswordCall {
   }
 }
 
-/** Commands need not wait for its reply: a server that refuses the password refuses them, too. */
+/**
+ * Returns the AUTH step. Commands need not wait for its reply, because a server that refuses the password also refuses
+ * the commands.
+ */
 export function loginStep({ id, username }: NodeAddress, password: string): HandshakeStep {
   return {
     command: username === undefined ? ['AUTH', password] : ['AUTH', username, password],
@@ -64,7 +67,10 @@ export function loginStep({ id, username }: NodeAddress, password: string): Hand
   }
 }
 
-/** The steps whose replies commands wait for, because they would otherwise run in database 0, or on a stranger's server. */
+/**
+ * Returns the steps whose replies commands must wait for. Otherwise the commands could run in database 0, or on someone
+ * else's server.
+ */
 export function checkedSteps(address: NodeAddress): HandshakeStep[] {
   const { db, identityCheck } = address
   const select: HandshakeStep = {

@@ -8,7 +8,7 @@ import type { Topology } from './topology/topology.js'
 import type { PushConnection, PushListener, ReplyHandler, SendOptions } from './transport.js'
 
 export interface PushOwner {
-  /** Resolves when the node has answered. */
+  /** Resolves with the node's topology once the node has answered. */
   topology(options: SendOptions): Promise<Topology>
   onEnded(): void
 }
@@ -17,7 +17,7 @@ export class NodePushes implements PushConnection {
   private connection: PushConnection | undefined
   /** Commands that wait for the connection. */
   private waiting: PendingReply[] = []
-  /** Whether its servers are chosen. A change before that does not concern it. */
+  /** Whether the servers to listen to have been chosen. An earlier change of servers does not end this connection. */
   private hasServers = false
   private endedBy: CacheError | undefined
 
@@ -39,17 +39,17 @@ export class NodePushes implements PushConnection {
     this.stop(closedError(this.node))
   }
 
-  /** The node's commands may go to other servers from now on. */
+  /** Called when the node's commands may go to other servers from now on. */
   onChanged(reason: CacheError): void {
     if (this.hasServers) this.end(reason)
   }
 
-  /** Closes it, and notifies the listener. */
+  /** Closes the connection, and notifies the listener. */
   end(reason: CacheError): void {
     if (this.stop(reason)) this.listener.onClosed(reason)
   }
 
-  /** Returns `false` if it had ended before. */
+  /** Closes the connection without notifying the listener. Returns `false` if the connection had already ended. */
   private stop(reason: CacheError): boolean {
     if (this.endedBy !== undefined) return false
     this.endedBy = reason

@@ -6,16 +6,16 @@ export interface HostAndPort {
   readonly port: number
 }
 
-/** What a URL says. */
+/** The parts of a node URL. */
 export interface NodeUrl {
-  /** One, or the Sentinels. */
+  /** The one host of a plain URL, or all Sentinels of a Sentinel URL. */
   readonly hosts: readonly HostAndPort[]
   readonly isTls: boolean
   readonly username: string | undefined
   readonly password: string | undefined
   readonly db: number | undefined
   readonly family: number | undefined
-  /** The name by which Sentinels know the master. Only in a Sentinel URL. */
+  /** The name by which the Sentinels know the master. Only a Sentinel URL has a name. */
   readonly name: string | undefined
   readonly sentinelUsername: string | undefined
   readonly sentinelPassword: string | undefined
@@ -29,8 +29,8 @@ const OPTIONS = ['db', 'family']
 const SENTINEL_OPTIONS = [...OPTIONS, 'sentinelUsername', 'sentinelPassword']
 
 /**
- * Splits a comma-separated list into its nodes. Commas in a password and between the Sentinels of one URL separate nothing.
- * Hosts within one other URL share its scheme, credentials and options.
+ * Splits a comma-separated list into its nodes. A comma in a password, or between the Sentinels of one URL, does not
+ * split. In any other URL each host becomes a node with that URL's scheme, credentials and options.
  *
  * @throws CacheConfigError for a connection string of StackExchange.Redis
  */
@@ -55,7 +55,7 @@ function splitAtCommas(text: string): string[] {
   return text.split(',').flatMap((part) => part.trim() || [])
 }
 
-/** @throws CacheConfigError that says what is wrong with it */
+/** @throws CacheConfigError that says what is wrong with the URL */
 export function parseNodeUrl(input: string): NodeUrl {
   // With a `#` or `/` in the password, a part of it would be taken for the host.
   const { scheme = '', credentials = '', hosts = '', rest = '' } = URL_PARTS.exec(input.trim())?.groups ?? {}

@@ -6,21 +6,24 @@ import type { ReplyHandler, SendOptions } from './transport.js'
 
 /** One server, over sockets or over the user's client. */
 export interface Server {
-  /** For messages. */
+  /** The name of the server in error messages. */
   readonly name: string
-  /** Changes with each new connection, which may lead to another process. */
+  /** This count grows with each new connection, which may lead to another server process. */
   readonly connectionCount: number
-  /** Sends a command. Never settles it before it returns. */
+  /** Sends a command. The command never settles before this method returns. */
   dispatch(pending: PendingReply): void
-  /** Looks after a command that has taken a quarter of its time. Returns when to do so again. */
+  /** Checks the connection of a command that has used a quarter of its time. Returns when to check again. */
   check?(pending: PendingReply, now: number): number
-  /** Whether a command waits for other bytes on a line that works. */
+  /** Whether the connection works, and the command only waits for bytes that are still being transferred. */
   isCongested?(pending: PendingReply, now: number): boolean
 }
 
-/** What has chosen the server of a command, and may choose another. A command without one stays with its server. */
+/**
+ * A route chooses the server of a command, and may later choose another. A command without a route stays with its
+ * server.
+ */
 export interface Route {
-  /** Sends a command again, whose connection was lost or has fallen silent. */
+  /** Sends a command again after its connection was lost or has fallen silent. */
   resend(pending: PendingReply): void
   /** Follows MOVED, ASK or TRYAGAIN. */
   redirect?(pending: PendingReply, reply: ReplyError): void
@@ -28,14 +31,14 @@ export interface Route {
   onSettled?(pending: PendingReply): void
 }
 
-/** A connection, or a queue before one. It explains the timeout of a command that was not sent. */
+/** A connection, or a queue in front of one. The waiting place explains why an unsent command has timed out. */
 export interface WaitingPlace {
   readonly obstacle: string | undefined
-  /** Why the last attempt to get on has failed. It says more than a timeout. */
+  /** The error of the last attempt to reach the server. A command that times out fails with this more helpful error. */
   readonly lastFailure?: CacheError | undefined
 }
 
-/** What a command costs beside its bytes. */
+/** Each command counts as 200 bytes of overhead in addition to the length of its words. */
 const BYTES_EACH = 200
 
 export class PendingReply {
@@ -43,24 +46,24 @@ export class PendingReply {
   /** How often the command was sent without being refused. */
   possibleRuns = 0
   route: Route | undefined
-  /** Where it was sent last; `undefined` while its route holds it back. */
+  /** The server that the command was last sent to, or `undefined` while its route holds the command back. */
   server: Server | undefined
-  /** Over which it goes, or what it waits for. */
+  /** The connection that carries the command, or the queue in which the command waits. */
   connection: WaitingPlace | undefined
-  /** How many connections were lost with it. */
+  /** How many connections were lost while they carried the command. */
   losses = 0
-  /** In a Redis Cluster: the slot of its keys, and how often it was redirected. */
+  /** In a Redis Cluster, these are the slot of the command's keys and the number of its redirects. */
   slot = -1
   redirects = 0
-  /** Where the tracker keeps it. */
+  /** The index of the command in the tracker's list. */
   place = 0
-  /** Grows with each command that is sent. */
+  /** The position of the command in the order of sending. A later command has a higher number. */
   sequence = 0
-  /** Bytes that its connection had to send before its reply could come. */
+  /** How many bytes the connection had to send before the command's reply could come. */
   bytesToSend = 0
   /** When to check whether the connection still works. */
   checkAt: number
-  /** When it counts as slow. */
+  /** The time from which the command counts as slow. */
   slowAt: number
   readonly bytes: number
 
@@ -84,12 +87,16 @@ export class PendingReply {
     return this.possibleRuns > 0
   }
 
-  /** A quarter of the time that it has, ms. */
+  /** A quarter of the time between sending the command and its deadline, in ms. */
   get quarter(): number {
     return (this.options.deadline - this.sentAt) / 4
   }
 
-  /** @throws what the handler throws on a reply that is none to its command, as bytes can be damaged on the way */
+  /**
+   * Passes the reply to the handler.
+   *
+   * @throws whatever the handler throws if the reply does not fit the command, as when bytes were damaged on the way
+   */
   succeed(reply: Reply): void {
     if (!this.settle()) return
     try {
@@ -104,12 +111,12 @@ export class PendingReply {
     if (this.settle()) this.handler.onError(error, mayHaveRun)
   }
 
-  /** Fails after `send` has returned. */
+  /** Fails the command in a microtask, so that the handler is not called before `send` has returned. */
   failSoon(error: CacheError): void {
     queueMicrotask(() => this.fail(error))
   }
 
-  /** Takes the outcome of other commands that are sent in its place. */
+  /** Settles the command with the outcome of other commands that were sent in its place. */
   settleWith(outcome: Promise<Reply>): void {
     this.possibleRuns++
     // After a reply that the handler has refused, the command is settled, and `fail` does nothing.
@@ -121,7 +128,7 @@ export class PendingReply {
     if (!this.isSettled) this.handler.onSlow?.(this.server?.isCongested?.(this, now) ?? false)
   }
 
-  /** Fails because its deadline has passed. */
+  /** Fails the command because its deadline has passed. */
   expire(now: number): void {
     const node = this.server?.name ?? this.node
     if (this.server?.isCongested?.(this, now)) {

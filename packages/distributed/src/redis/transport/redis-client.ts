@@ -3,12 +3,12 @@
  * recognised by their methods, so none of them is imported.
  */
 
-/** A client of ioredis or iovalkey, or a Cluster of theirs. */
+/** A client or Cluster client of ioredis or iovalkey. */
 export interface CallingClient {
   callBuffer(...args: never[]): Promise<unknown>
 }
 
-/** A client of node-redis, or a Cluster, Sentinel or pool of its. */
+/** A client, Cluster client, Sentinel client or pool of node-redis. */
 export interface SendingClient {
   sendCommand(...args: never[]): Promise<unknown>
 }
@@ -16,12 +16,12 @@ export interface SendingClient {
 /** A client that is connected, or connects by itself. The cache never closes it. */
 export type RedisClient = CallingClient | SendingClient
 
-/** Further members of the clients; all are optional. */
+/** The other members of a client that the transport uses. A client may lack any of them. */
 export interface ClientTraits {
   readonly isCluster?: unknown
   readonly masters?: readonly unknown[]
   readonly nodeClient?: unknown
-  /** Marks a Sentinel client of node-redis. */
+  /** Only a Sentinel client of node-redis has this member. */
   readonly acquire?: unknown
   createBuiltinCommand?(name: string): { buffer(this: unknown, ...words: unknown[]): Promise<unknown> }
   on?(event: string, listener: (detail?: unknown) => void): unknown
@@ -51,12 +51,12 @@ export function isSlottedClient(client: RedisClient): boolean {
   return isCluster === true || (Array.isArray(masters) && typeof nodeClient === 'function')
 }
 
-/** Returns what the client's options put before each key; `''` without a prefix. */
+/** Returns the prefix that the client's options put before each key, or `''` if there is no prefix. */
 export function keyPrefixOf(client: RedisClient): string {
   return String((client as ClientTraits).options?.keyPrefix ?? '')
 }
 
-/** Calls `listener` with each of the client's events. Returns the function that ends this. */
+/** Calls `listener` whenever the client emits one of `events`. Returns a function that removes the listener. */
 export function listenTo(client: object, events: readonly string[], listener: (detail?: unknown) => void): () => void {
   const emitter = client as ClientTraits
   // Many caches may share a client, and Node takes more than ten listeners for a leak.

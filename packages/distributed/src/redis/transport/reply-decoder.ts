@@ -8,7 +8,7 @@
 import { type Reply, ReplyError } from './reply.js'
 import { CR, DOLLAR, LF, STAR } from './resp-writer.js'
 
-/** What servers allow for one string (`proto-max-bulk-len`). */
+/** A string can have 512 MiB, which is what servers allow by default (`proto-max-bulk-len`). */
 const MAX_STRING_BYTES = 512 * 1024 * 1024
 const MAX_LINE_BYTES = 64 * 1024
 const MAX_ELEMENTS = 1024 * 1024
@@ -22,7 +22,7 @@ interface Aggregate {
   readonly wanted: number
 }
 
-/** A longer reply is not kept in memory when it was read. */
+/** The decoder releases a buffer of more than 1 MiB as soon as the buffer has been read. */
 const MAX_KEPT_BYTES = 2 ** 20
 const NOTHING = new Uint8Array(0)
 const decoder = new TextDecoder()
@@ -31,7 +31,7 @@ export class ReplyDecoder {
   private bytes: Uint8Array = NOTHING
   private at = 0
   private pieces: Uint8Array[] = []
-  /** How many bytes are missing at least until the next line or string is complete. */
+  /** The minimum number of bytes that must still arrive to complete the next line or string. */
   private missing = 0
   private readonly open: Aggregate[] = []
 
@@ -40,7 +40,7 @@ export class ReplyDecoder {
     private readonly onPush: (push: readonly Reply[]) => void = () => undefined,
   ) {}
 
-  /** @throws Error on what is no reply or too large; nothing can be read afterwards */
+  /** @throws Error if the bytes are not a valid reply or exceed a limit. The decoder cannot be used afterwards. */
   write(chunk: Uint8Array): void {
     this.bytes = plain(chunk)
     if (this.pieces.length > 0) {
@@ -63,7 +63,10 @@ export class ReplyDecoder {
     if (this.bytes.length > MAX_KEPT_BYTES) this.bytes = NOTHING
   }
 
-  /** Reads one line, and the string that it announces. Returns how many bytes are missing at least; then nothing was read. */
+  /**
+   * Reads one line, and the string that the line announces. Returns 0 on success. If the input is incomplete, consumes
+   * nothing and returns the minimum number of missing bytes.
+   */
   private readNext(): number {
     const { bytes, at: start } = this
     const type = bytes[start]!
@@ -128,7 +131,7 @@ export class ReplyDecoder {
   }
 }
 
-/** Not a `Buffer`, whose `slice` is no copy. */
+/** Returns a plain `Uint8Array` view, because `slice` of a `Buffer` does not copy. */
 function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
 }

@@ -1,6 +1,9 @@
 /** Commands and replies as values. */
 
-/** An error reply: the text after `-`, such as `ERR unknown command 'FOO'`. A value and not an exception, so that the other replies of a batch can be used. */
+/**
+ * An error reply: the text after `-`, such as `ERR unknown command 'FOO'`. The error is a value rather than an
+ * exception, so that the other replies of a batch can still be used.
+ */
 export class ReplyError {
   constructor(readonly message: string) {}
 }
@@ -8,16 +11,20 @@ export class ReplyError {
 /** One reply. Simple strings are `string`s, bulk strings are bytes, maps are arrays of keys and values. */
 export type Reply = null | number | string | Uint8Array | ReplyError | Reply[]
 
-/** A command as it is sent: strings are UTF-8. */
+/** The words of a command. Strings are sent as UTF-8. */
 export type Command = readonly (string | Uint8Array)[]
 
-/** A string of either kind as text. */
+/** Returns a simple string or a bulk string as text. */
 export function textOf(reply: Reply | undefined): string {
   if (!(reply instanceof Uint8Array)) return String(reply)
   return Buffer.from(reply.buffer, reply.byteOffset, reply.length).toString()
 }
 
-/** The byte strings of an array. @throws TypeError on any other reply, as bytes can be damaged on the way */
+/**
+ * Returns the byte strings of an array reply.
+ *
+ * @throws TypeError for any other reply, because bytes can be damaged on the way
+ */
 export function stringsOf(reply: Reply | undefined, count?: number): (Uint8Array | null)[] {
   const isString = (each: Reply) => each === null || each instanceof Uint8Array
   if (Array.isArray(reply) && reply.length === (count ?? reply.length) && reply.every(isString)) {
@@ -26,7 +33,7 @@ export function stringsOf(reply: Reply | undefined, count?: number): (Uint8Array
   throw new TypeError('a node answered something else than it was asked')
 }
 
-/** The names and values of a map, as text. Empty for any other reply. */
+/** Returns the names and values of a map reply as text. The result is empty if the reply is not an array. */
 export function fieldsOf(reply: Reply | undefined): Map<string, string> {
   const fields = new Map<string, string>()
   if (Array.isArray(reply))

@@ -24,7 +24,7 @@ export class RespTransport implements NetworkTransport {
   private readonly pushes = new Set<NodePushes>()
   private onConnected: (node: string) => void = () => undefined
 
-  /** @param namespace - what the keys start with that the user may touch */
+  /** @param namespace - the prefix of the keys that the user may access */
   constructor(nodes: readonly NodeAddress[], clock: Required<Clock>, namespace = 'mtaio') {
     this.tracker = new CommandTracker(clock)
     this.topologies = new NodeTopologies(this.tracker, namespace, {
@@ -97,7 +97,9 @@ export class RespTransport implements NetworkTransport {
     this.tracker.close()
   }
 
-  /** Returns the topology of a node once it has answered: it is then known which servers take its commands. */
+  /**
+   * Returns the topology of a node once the node has answered. Only then is it known which servers take its commands.
+   */
   private async reach(node: string, options: SendOptions): Promise<Topology> {
     await request(this, node, ['PING'], options)
     const topology = this.topologies.detected(node)

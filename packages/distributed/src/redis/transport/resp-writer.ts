@@ -3,13 +3,15 @@ import type { Command } from './reply.js'
 
 export const [CR, LF, STAR, DOLLAR] = [13, 10, 0x2a, 0x24]
 const FIRST_BYTES = 2 ** 16
-/** Up to this length, copying in a loop is faster than creating a view. */
+/** Up to 40 bytes, copying in a loop is faster than creating a view. */
 const MAX_LOOP_BYTES = 40
-/** From here on a part of a command is sent as it is: copying it would cost more than another chunk. */
+/** A binary word of 4,096 bytes or more is sent as a chunk of its own, because copying the word would cost more. */
 const LARGE = 4096
 const encoder = new TextEncoder()
 
-/** The other side does not speak RESP, or wants more than it may. Its message is what Redis replies. */
+/**
+ * Thrown if the peer does not speak RESP or exceeds a limit. The message is an error reply in the form that Redis uses.
+ */
 export class ProtocolError extends Error {
   constructor(what: string) {
     super(`ERR Protocol error: ${what}`)
@@ -24,15 +26,17 @@ export function copyBytes(from: Uint8Array, start: number, length: number, to: U
 
 /** Writes one value after another into one buffer, so that many commands or replies are sent by one write. */
 export class RespWriter {
-  /** What the other side understands, which differs in nulls and maps. */
+  /** The RESP version that the peer understands. The versions encode nulls and maps differently. */
   protocol: 2 | 3 = 2
   /** Bytes written since the last `take`. */
   length = 0
   private buffer = new Uint8Array(FIRST_BYTES)
-  /** What is sent before the buffer: large parts of commands, and what was written before them. */
+  /**
+   * The chunks that are sent before the buffer: large words of commands, and whatever was written before those words.
+   */
   private chunks: Uint8Array[] = []
 
-  /** @param maxBytes - between two calls of `take`; with more it throws a `ProtocolError` */
+  /** @param maxBytes - the most bytes between two calls of `take`. Writing more throws a `ProtocolError`. */
   constructor(private readonly maxBytes = Number.POSITIVE_INFINITY) {}
 
   ok(): void {
@@ -47,17 +51,17 @@ export class RespWriter {
     this.header(0x3a, value)
   }
 
-  /** The elements follow. */
+  /** Begins an array. The caller writes the elements next. */
   array(count: number): void {
     this.header(STAR, count)
   }
 
-  /** Keys and values follow, one after the other. */
+  /** Begins a map. The caller writes its keys and values next, alternating. */
   map(count: number): void {
     this.header(this.protocol === 3 ? 0x25 : STAR, this.protocol === 3 ? count : 2 * count)
   }
 
-  /** A message that answers no command, RESP3 only. The elements follow. */
+  /** Begins a push, which is a RESP3 message that answers no command. The caller writes the elements next. */
   push(count: number): void {
     this.header(0x3e, count)
   }
@@ -71,7 +75,7 @@ export class RespWriter {
     this.buffer[this.length++] = LF
   }
 
-  /** A string as UTF-8. */
+  /** Writes a bulk string in UTF-8. */
   text(text: string): void {
     const start = this.length
     // One byte a character, unless it turns out otherwise.
@@ -81,7 +85,7 @@ export class RespWriter {
     this.bulk(encoder.encode(text))
   }
 
-  /** A command. Large parts are not copied, and must not change until they are sent. */
+  /** Writes a command. Binary words of 4,096 bytes or more are not copied, and must not change until they are sent. */
   command(command: Command): void {
     this.array(command.length)
     for (const part of command) {
@@ -95,13 +99,13 @@ export class RespWriter {
     }
   }
 
-  /** The message begins with its kind: `ERR …`. */
+  /** Writes an error reply. The message must begin with its code, as in `ERR …`. */
   error(message: string): void {
     // A line break would end the reply, and the rest be read as another.
     this.raw(`-${message.replace(/[\r\n]/g, ' ')}\r\n`)
   }
 
-  /** ASCII, as it is. Returns whether it was ASCII. */
+  /** Writes one byte per character, without framing. Returns whether the text was ASCII. */
   raw(text: string): boolean {
     this.reserve(text.length)
     const { buffer, length } = this
@@ -111,7 +115,7 @@ export class RespWriter {
     return codes < 0x80
   }
 
-  /** What was written, in a buffer of its own. */
+  /** Returns a copy of the bytes in the buffer, and empties the buffer. */
   take(): Buffer {
     const taken = Buffer.allocUnsafe(this.length)
     copyBytes(this.buffer, 0, this.length, taken, 0)
@@ -120,7 +124,7 @@ export class RespWriter {
     return taken
   }
 
-  /** The same for commands. */
+  /** Returns the written commands as chunks to send in order, and empties the writer. */
   takeCommands(): readonly Uint8Array[] {
     const all = [...this.chunks, this.take()]
     this.chunks = []

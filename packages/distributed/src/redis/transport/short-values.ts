@@ -6,7 +6,7 @@ import type { CommandTracker } from './command-tracker.js'
 import type { PendingReply, Server } from './pending-reply.js'
 import { type Command, stringsOf } from './reply.js'
 
-/** A value is short if it has no byte at this offset. */
+/** A value is short if it has at most 16 KiB, so that GETRANGE finds no byte at this offset. */
 const SHORT_BYTES = String(16 * 1024)
 
 /** Whether a command returns values whose size is not known. */
@@ -14,7 +14,10 @@ export function readsValues(command: Command): boolean {
   return command[0] === 'GET' || command[0] === 'MGET'
 }
 
-/** Answers a GET or MGET if all of its values are short, and else passes on those that are. Never rejects. */
+/**
+ * Answers a GET or MGET if all of its values are short. Otherwise passes the short values to the handler's
+ * `onShortValues`. The promise never rejects.
+ */
 export async function readShortValues(pending: PendingReply, server: Server, tracker: CommandTracker): Promise<void> {
   const { command, options, handler } = pending
   const keys = command.slice(1)

@@ -38,7 +38,7 @@ export class SideConnection implements PushConnection {
     return this.connection.hasAnswered
   }
 
-  /** Whether a command has timed out, and is still not answered. */
+  /** Whether a command has timed out and the server has still not answered it. */
   get isOverdue(): boolean {
     return (
       this.endedBy === undefined &&

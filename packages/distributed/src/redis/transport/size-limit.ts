@@ -9,9 +9,12 @@ import type { NodeAddress } from './node-address.js'
 import type { PendingReply } from './pending-reply.js'
 import { SideConnection } from './side-connection.js'
 
-/** Neither limit can be set lower. */
+/** Redis does not allow either limit to be set below 1 MiB. */
 const LOWEST_LIMIT = 2 ** 20
-/** For how long commands of a refused size fail without being sent, ms. Each would cost all others their connection. */
+/**
+ * For 10 seconds after a refusal, commands that are at least as large fail without being sent. Sending one would cost
+ * all other commands their connection.
+ */
 const REMEMBER_FOR = 10_000
 
 export function mayBeTooLarge({ bytes }: PendingReply): boolean {
@@ -19,7 +22,7 @@ export function mayBeTooLarge({ bytes }: PendingReply): boolean {
 }
 
 export class SizeLimit {
-  /** Of the last command that was refused. Servers limit the largest word, a CacheNode the whole command. */
+  /** The sizes of the last refused command. Redis limits the largest word, and a CacheNode limits the whole command. */
   private refused: { readonly bytes: number; readonly largestWord: number; readonly until: number } | undefined
 
   constructor(
@@ -27,7 +30,7 @@ export class SizeLimit {
     private readonly tracker: CommandTracker,
   ) {}
 
-  /** Returns the error for a command that is as large as one that was just refused. */
+  /** Returns an error if the command is at least as large as one that was refused within the last 10 seconds. */
   knownRefusalOf(pending: PendingReply): CacheError | undefined {
     const { refused } = this
     if (refused === undefined || pending.bytes < refused.bytes || this.tracker.clock.now() > refused.until) return
@@ -43,8 +46,9 @@ export class SizeLimit {
   }
 
   /**
-   * Finds out whether a connection was lost because of the size of a command. A connection of its own shows that the server
-   * answers, and is then sent the same words as arguments of TIME, which takes none and so runs nothing.
+   * Finds out whether a connection was lost because of the size of a command. A PING over a separate connection first
+   * shows that the server answers. The command's arguments are then sent to TIME, which accepts no arguments and so
+   * runs nothing.
    */
   async isExceededBy({ command, options }: PendingReply): Promise<boolean> {
     const connection = new SideConnection(this.address, this.tracker)

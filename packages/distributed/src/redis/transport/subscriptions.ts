@@ -19,9 +19,9 @@ export function changesSubscriptions([name]: Command): boolean {
 }
 
 export class Subscriptions {
-  /** Channels and patterns that are subscribed to. */
+  /** How many channels and patterns the connection is subscribed to. */
   private count = 0
-  /** Channels of the waiting command that are confirmed. */
+  /** How many channels of the waiting command the server has confirmed. */
   private confirmed = 0
 
   constructor(private readonly events: SubscriptionEvents) {}

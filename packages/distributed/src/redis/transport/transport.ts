@@ -14,22 +14,31 @@ import type { NodeAddress } from './node-address.js'
 import type { Command, Reply } from './reply.js'
 
 export interface SendOptions {
-  /** When the reply must be here, ms on the transport's clock. A deadline that has passed is judged by the transport alone. */
+  /**
+   * The time by which the reply must arrive, in ms on the transport's clock. Only the transport decides whether a
+   * deadline has passed.
+   */
   readonly deadline: number
   /**
-   * For commands that must not run twice: waits until the deadline for a connection that has fallen silent. Others are sent again
-   * over a new one when theirs has been silent for a quarter of their time.
+   * Marks a command that must not run twice. If its connection falls silent, the command keeps waiting until its
+   * deadline. Other commands are resent over a new connection after a silence of at least a quarter of their time.
    */
   readonly once?: boolean | undefined
-  /** The sender can ask for its keys one by one, so it fails with `'TRYAGAIN'` at once where they are on two servers of a Redis Cluster. */
+  /**
+   * Marks a command whose sender can ask for the keys one by one. The command fails at once with `'TRYAGAIN'` if its
+   * keys are on two servers of a Redis Cluster.
+   */
   readonly isSplittable?: boolean | undefined
-  /** Does not keep the process alive. */
+  /** Marks a command that does not keep the process alive. */
   readonly background?: boolean | undefined
 }
 
 /** Receives the outcome of a command. Must not throw. */
 export interface ReplyHandler {
-  /** Byte strings in the reply are views of a larger buffer: copy what is kept. Never a `ReplyError` itself. */
+  /**
+   * Receives the reply, which is never a `ReplyError` itself. Byte strings in the reply are views of a larger buffer,
+   * so copy those that you keep.
+   */
   onReply(reply: Reply): void
   /**
    * @param error - typed, and says what to do; `isTransient(error)` tells whether to try again. An error reply has its
@@ -37,16 +46,17 @@ export interface ReplyHandler {
    * @param mayHaveRun - whether the node may have run the command
    */
   onError(error: CacheError, mayHaveRun: boolean): void
-  /** From when on a command without an outcome counts as slow, ms on the transport's clock. `onSlow` is then called once. */
+  /** If the command has no outcome by this time, in ms on the transport's clock, `onSlow` is called once. */
   readonly slowAt?: number
   /**
-   * `isCongested` tells that the server is alive, and the line busy with other bytes. A command that times out for this reason
-   * fails with the code `'CONGESTED'`.
+   * Called when the command has become slow. `isCongested` means that the server is alive and the connection is busy
+   * with other bytes. A command that times out for this reason fails with the code `'CONGESTED'`.
    */
   readonly onSlow?: ((isCongested?: boolean) => void) | undefined
   /**
-   * For an MGET whose reply is held up by its large values: receives the others early, which were read together, with `undefined`
-   * for each large one. Called at most once; the outcome follows as usual.
+   * If large values hold up the reply to an MGET, this function receives the short values early, with `undefined` for
+   * each value above 16 KiB. The short values were read together. The function is called at most once, and the outcome
+   * follows as usual.
    */
   readonly onShortValues?: ((values: readonly (Uint8Array | null | undefined)[]) => void) | undefined
 }
@@ -64,11 +74,12 @@ export interface PushListener {
 }
 
 /**
- * A connection of its own for pushes. It speaks RESP2 until it is sent HELLO 3, keeps no process alive, and does not open again
- * once it has ended. It ends as soon as the node's commands may go to a server that it does not listen to.
+ * A separate connection for pushes. The connection speaks RESP2 until it is sent HELLO 3, does not keep the process
+ * alive, and never reopens. It ends as soon as the node's commands may go to a server that is not being listened to.
  *
- * In a Redis Cluster each command goes to all masters that can be reached, and is answered when all have answered; so a
- * message arrives once from each. SUBSCRIBE is answered with the confirmation of its last channel, and PING with `'PONG'`, in both protocols.
+ * In a Redis Cluster each command goes to all reachable masters, and is answered when all of them have answered. A
+ * message therefore arrives once from each master. In both protocols, SUBSCRIBE is answered with the confirmation of
+ * its last channel, and PING with `'PONG'`.
  */
 export interface PushConnection {
   send(command: Command, options: SendOptions, handler: ReplyHandler): void
@@ -77,22 +88,23 @@ export interface PushConnection {
 
 export interface Transport {
   /**
-   * Whether the keys of one command must share a hash slot, as in Redis Cluster. Final once a command has had a reply. An error
-   * that keeps all commands from running, such as NOAUTH or LOADING, is none.
+   * Whether the keys of one command must share a hash slot, as in Redis Cluster. The value is final once a command has
+   * had a reply. An error that keeps all commands from running, such as NOAUTH or LOADING, does not count as a reply.
    */
   readonly isSlotted: boolean
   /**
-   * The ids of the nodes that are different nodes; final when `isSlotted` is. Of addresses that turn out to be seeds of one
-   * Redis Cluster or Sentinels of one master, only the first is among them. The others remain names for the same node.
+   * The ids of the nodes, with one id per distinct node. The list is final when `isSlotted` is final. If several
+   * addresses turn out to be seeds of one Redis Cluster or Sentinels of one master, only the first is listed. The other
+   * addresses remain valid names for that node.
    */
   readonly distinctNodes?: readonly string[]
-  /** Returns the hash slot in which a key is stored, which the `keyPrefix` of a user's client changes. */
+  /** Returns the hash slot in which a key is stored, taking the `keyPrefix` of a user's client into account. */
   slotOf?(key: string): number
   /** Sends one command to a node, named by its id. */
   send(node: string, command: Command, options: SendOptions, handler: ReplyHandler): void
-  /** Calls `run` once, just before what was sent meanwhile is written: the place to put commands of one tick together. */
+  /** Calls `run` once, just before the commands of this tick are written. Callers use this to batch commands. */
   beforeFlush(run: () => void): void
-  /** Writes what was sent to a node now, not at the end of the tick. */
+  /** Writes a node's commands immediately, instead of at the end of the tick. */
   flush(node: string): void
   /** @throws CacheConnectionError for a node that was removed */
   openPushes(node: string, listener: PushListener): PushConnection
@@ -105,18 +117,24 @@ export interface Transport {
   close(): void
 }
 
-/** `'slotted'` is one endpoint that enforces slots and shows no servers behind it. */
+/** The kind of a node. A `'slotted'` node is one endpoint that enforces slots and shows no servers behind it. */
 export type TopologyKind = 'server' | 'slotted' | 'sentinel' | 'cluster'
 
 /** One of the servers behind a node. */
 export interface NodeServer {
-  /** `host:port`. */
+  /** The address of the server, as `host:port`. */
   readonly address: string
-  /** A single endpoint counts as a master. */
+  /** The role of the server. A single endpoint counts as a master. */
   readonly role: 'master' | 'replica' | 'sentinel'
-  /** The first and last slot of each range that it serves or copies. Empty outside a Redis Cluster. */
+  /**
+   * The first and last slot of each range that the server owns or replicates. The list is empty outside a Redis
+   * Cluster.
+   */
   readonly slots: readonly (readonly [first: number, last: number])[]
-  /** Sends a command to this server, and follows no redirect. Keys get no `keyPrefix` where the server is not the client's own. */
+  /**
+   * Sends a command to this server, and follows no redirect. Keys get no `keyPrefix` if the server is not one of the
+   * client's own.
+   */
   request(command: Command, options: SendOptions): Promise<Reply>
 }
 
@@ -133,7 +151,9 @@ export interface NetworkTransport extends Transport {
   describe(node: string, options: SendOptions): Promise<NodeDescription>
 }
 
-/** A command's reply as a promise, for all that is not sent thousands of times a second. */
+/**
+ * Sends a command, and returns its reply as a promise. Code that sends thousands of commands per second calls `send`.
+ */
 export function request(transport: Transport, node: string, command: Command, options: SendOptions): Promise<Reply> {
   return new Promise((onReply, onError) => transport.send(node, command, options, { onReply, onError }))
 }

@@ -21,7 +21,7 @@ interface SocketAddress {
   readonly family?: number | undefined
 }
 
-/** Of ioredis and iovalkey. */
+/** The connection options of ioredis and iovalkey. */
 export interface IoredisOptions extends Login, SocketAddress {
   readonly tls?: ConnectionOptions | boolean | undefined
   readonly sentinels?: readonly unknown[] | null | undefined
@@ -43,16 +43,16 @@ export interface NodeRedisOptions extends Login {
 
 interface NodeRedisClient {
   readonly options?: NodeRedisOptions
-  /** Of a pool. */
+  /** Only a pool has this method. */
   execute?<R>(use: (client: NodeRedisClient) => R): Promise<R>
-  /** Of a Sentinel client, whose options are private. */
+  /** Only a Sentinel client has this method. The options of such a client are private. */
   _execute?<R>(isReadonly: boolean, use: (client: NodeRedisClient) => R): Promise<R>
 }
 
 /**
- * Returns the address of the server that a client without a Cluster sends its commands to.
+ * Returns the address of the server that a client sends its commands to. The client must not be a Cluster client.
  *
- * @throws CacheConfigError for a client that does not show it
+ * @throws CacheConfigError if the client does not expose the address
  */
 export async function addressOfClient(client: RedisClient, node: string): Promise<NodeAddress> {
   const address =
@@ -64,7 +64,7 @@ export async function addressOfClient(client: RedisClient, node: string): Promis
   throw new CacheConfigError(text, { node, code: 'NEAR_REFUSED' })
 }
 
-/** Its socket tells where its name or its Sentinels have led it, whatever they say by now. */
+/** Reads the address from the client's socket, because DNS or the Sentinels may name another server by now. */
 function ofIoredis({ options, stream }: IoredisClient): NodeAddress | undefined {
   const hasSentinels = Boolean(options.sentinels?.length)
   if (options.path && !hasSentinels) return fromIoredisOptions(options)

@@ -14,7 +14,7 @@ export type Send = (command: Command) => Promise<unknown>
 export interface ClientConnectionEvents {
   /** Returns how many connections the client has opened. */
   connectionCount(): number
-  /** Called before a command gets a reply that is no error. */
+  /** Called before a command gets a reply that is not an error. */
   onReply?(pending: PendingReply): void
 }
 
@@ -68,7 +68,9 @@ export class ClientConnection implements Server {
   }
 }
 
-/** How node-redis answers byte strings as bytes: 5 and later, and 4. */
+/**
+ * These options make node-redis return strings as bytes: `typeMapping` from version 5 on, `returnBuffers` in version 4.
+ */
 const AS_BYTES = { typeMapping: { 36: Buffer }, returnBuffers: true }
 
 export function sendTo(client: RedisClient): Send {
@@ -93,7 +95,10 @@ export function sendTo(client: RedisClient): Send {
   return (command) => sending.sendCommand(command.map(wordOf), AS_BYTES)
 }
 
-/** node-redis 6 takes longer to route the commands that it may split by slot, so other commands wait for a turn of the event loop. */
+/**
+ * Keeps commands in order. node-redis 6 takes longer to route MGET and DEL, which it may split by slot, so any other
+ * command that follows them waits for one turn of the event loop.
+ */
 function inOrder(send: Send): Send {
   let turn: Promise<unknown> = Promise.resolve()
   let followsSplit = false
@@ -109,7 +114,10 @@ function wordOf(word: string | Uint8Array): string | Buffer {
   return typeof word === 'string' ? word : Buffer.from(word.buffer, word.byteOffset, word.byteLength)
 }
 
-/** Byte strings as `Uint8Array`s, because `slice` of a `Buffer` is no copy, and the maps of RESP3 as arrays. */
+/**
+ * Converts a client's reply. RESP3 maps become arrays. Byte strings become plain `Uint8Array`s, because `slice` of a
+ * `Buffer` does not copy.
+ */
 function plain(reply: unknown): Reply {
   if (reply instanceof Uint8Array) return new Uint8Array(reply.buffer, reply.byteOffset, reply.byteLength)
   if (Array.isArray(reply)) return reply.map(plain)

@@ -12,25 +12,25 @@ import {
 import { type Send, sendTo } from './client-connection.js'
 
 export interface ClusterListener {
-  /** The client has opened a connection to a server. */
+  /** Called when the client has opened a connection to a server. */
   onConnected(): void
-  /** The client may have other masters. */
+  /** Called when the client's set of masters may have changed. */
   onMasters(): void
 }
 
-/** Servers go by the client's own names for them, `host:port`. */
+/** A user's Cluster client. Servers are identified by the client's own names for them, `host:port`. */
 export interface ClusterClient {
-  /** Returns the function that ends it. */
+  /** Reports the client's events to `listener`. Returns a function that stops the reports. */
   listen(listener: ClusterListener): () => void
-  /** Empty until the client has connected. */
+  /** Returns the names of the masters. The list is empty until the client has connected. */
   masters(): string[]
-  /** The master that the client sends the commands of a slot to. */
+  /** Returns the master that the client sends the commands of a slot to. */
   ownerOf(slot: number): string | undefined
   /** Returns the client's name for the address that a server announces. */
   nameOf(announced: string): string
-  /** Returns `undefined` for a server that the client does not know. */
+  /** Returns a function that sends commands to one server, or `undefined` if the client does not know the server. */
   sendTo(name: string): Send | undefined
-  /** How to open a connection of our own, to any server. */
+  /** Returns the settings for a connection of our own to a server, even if the client does not know that server. */
   addressOf(name: string): Promise<NodeAddress>
 }
 
@@ -38,7 +38,7 @@ type AddressMap = Readonly<Record<string, HostAndPort>> | ((address: string) => 
 
 interface IoredisCluster {
   readonly status: string
-  /** For each slot the names of its servers, the master first. */
+  /** The names of each slot's servers, with the master first. */
   readonly slots: readonly (readonly string[] | undefined)[]
   readonly options: { readonly natMap?: AddressMap; readonly redisOptions?: IoredisOptions }
   nodes(role: 'master' | 'all'): readonly (CallingClient & { readonly options: IoredisOptions })[]
@@ -81,7 +81,7 @@ function ofIoredis(cluster: IoredisCluster): ClusterClient {
   }
 }
 
-/** Only the clients of its servers report their connections. */
+/** Listens to the Cluster client and to the client of each server, because only the latter report new connections. */
 function listenToIoredis(cluster: IoredisCluster, { onConnected, onMasters }: ClusterListener): () => void {
   const stops = new Map<object, () => void>()
   const listenToOnly = (nodes: readonly object[]): void => {

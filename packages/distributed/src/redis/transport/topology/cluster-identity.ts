@@ -7,8 +7,8 @@ import { parseHoldings } from './slot-holdings.js'
 import { parseSlotMap, type SlotMap } from './slot-map.js'
 
 /**
- * Refuses a server that knows no member of our Cluster. That includes one that knows no slots yet, because it may join another
- * Cluster while the connection stays open.
+ * Returns a handshake step that refuses a server if the server knows no member of our Cluster. A server that knows no
+ * slots yet is refused too, because it may join another Cluster while the connection stays open.
  */
 export function membershipCheck(address: string, knownMap: () => SlotMap): HandshakeStep {
   return {
@@ -24,8 +24,9 @@ export function membershipCheck(address: string, knownMap: () => SlotMap): Hands
 }
 
 /**
- * For the name of a Cluster with one shard: refuses a master that has joined it and has no slots yet. That master is in no slot map,
- * and a near cache that listened there would hear of no change.
+ * Returns a handshake step for the host name of a Cluster with one shard. The step refuses a master that has joined the
+ * Cluster and has no slots yet. Such a master is in no slot map, and a near cache that listened there would hear of no
+ * change.
  */
 export function onlyShardCheck(name: string): HandshakeStep {
   return {

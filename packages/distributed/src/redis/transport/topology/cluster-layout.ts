@@ -14,35 +14,43 @@ import type { TopologyContext } from './topology.js'
 
 /** How a Cluster was found. */
 export interface ClusterSeeds {
-  /** The addresses that the user gave. The first has sent `map`; its settings apply to all servers. */
+  /** The addresses that the user gave. The first seed has sent `map`, and its settings apply to all servers. */
   readonly seeds: readonly NodeAddress[]
   readonly map: SlotMap
-  /** Whether the first is the only master. It is then reached by its given address, which may be the only one that works. */
+  /**
+   * Whether the first seed is the only master. That master is then reached by the address that the user gave, which may
+   * be the only address that works.
+   */
   readonly isOnlyMaster: boolean
 }
 
 export interface LayoutEvents {
-  /** A slot map has given a slot to another master. */
+  /** Called when a slot map has given a slot to another master. */
   onMoved(slot: number): void
   /** Called before a command with keys gets its reply from the server at `address`. */
   onServed(address: string): void
 }
 
-/** Between two readings of the slot map at least, ms. */
+/** At least 100 ms pass between two background refreshes of the slot map. */
 const REFRESH_INTERVAL = 100
 const REFRESH_TIMEOUT = 2000
-/** How long a former master may still redirect its commands, ms. One that hangs would keep them until their deadlines. */
+/**
+ * A former master gets 500 ms to redirect its commands, and is then disconnected. Otherwise a master that hangs would
+ * keep the commands until their deadlines.
+ */
 const DEMOTION_GRACE = 500
-/** When a server that is not in the slot map is forgotten, ms after it was last named. */
+/** A server outside the slot map is forgotten once nothing has named it for 60 seconds. */
 const FORGET_AFTER = 60_000
 
 export class ClusterLayout {
-  /** The last server that answered a command without keys: TIME is to come from one clock. */
+  /**
+   * The last server that answered a command without keys. This server is preferred, so that TIME comes from one clock.
+   */
   preferred: ClusterServer | undefined
   private map = new SlotMap([])
-  /** By their addresses. A server is connected to with its first command. */
+  /** The known servers, by address. The connection to a server opens with its first command. */
   private readonly servers = new Map<string, ClusterServer>()
-  /** By slot. MOVED changes it ahead of `map`. */
+  /** The master of each slot. MOVED updates this array before `map` is read again. */
   private readonly owners = new Array<ClusterServer | undefined>(SLOT_COUNT).fill(undefined)
   private readonly seeds: readonly ClusterServer[]
   /** The master that is reached by the given address, for as long as the Cluster has no other. */
@@ -69,7 +77,7 @@ export class ClusterLayout {
     return this.owners[slot]
   }
 
-  /** The servers that commands with keys may go to. */
+  /** Returns the servers that commands with keys may go to. */
   serversWithKeys(): ClusterServer[] {
     const owners = new Set(this.owners)
     return [...this.servers.values()].filter((server) => owners.has(server) || server.isImporting)
@@ -84,7 +92,7 @@ export class ClusterLayout {
     for (const server of [...this.seeds, ...this.servers.values()]) server.close()
   }
 
-  /** The masters, those first that are likely to answer; the seeds while no slot has an owner. */
+  /** Returns the masters, with those most likely to answer first. Returns the seeds if no slot has an owner. */
   anyMasters(): readonly ClusterServer[] {
     if (this.map.masters.length === 0) return this.seeds
     const rank = (server: ClusterServer): number => (server.isOpen ? 2 : 0) + Number(server === this.preferred)
@@ -125,7 +133,10 @@ export class ClusterLayout {
     return server
   }
 
-  /** A server that redirects to its own address is no longer the one that the address leads to. */
+  /**
+   * Gives an address a new connection, because the old one may lead to another server than the address does now. A
+   * server that redirects to its own address is a sign of this.
+   */
   reconnect(address: string): void {
     const reason = changedError(address, 'leads to another server now')
     this.serverAt(address).moveTo(this.addressOf(address), reason)
@@ -193,7 +204,9 @@ export class ClusterLayout {
     if (map.masters.some((address) => !before.masters.includes(address))) this.context.onConnected()
   }
 
-  /** The given name may lead to any master from now on, so the first one is reached by its own address, too. */
+  /**
+   * Reconnects to the first master by its announced address, because the user's host name may now lead to any master.
+   */
   private leaveGivenAddress(): void {
     const { onlyMaster } = this
     this.onlyMaster = undefined

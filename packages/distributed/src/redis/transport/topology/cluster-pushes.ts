@@ -12,11 +12,14 @@ import { SideConnection } from '../side-connection.js'
 import type { PushConnection, PushListener, ReplyHandler, SendOptions } from '../transport.js'
 import type { TopologyContext } from './topology.js'
 
-/** How often the slot map is checked while they are in use, ms. A process that only hits its near cache gets no redirects. */
+/**
+ * While push connections are in use, the slot map is checked at most once per second. The check is needed because a
+ * process that only hits its near cache gets no redirects.
+ */
 const MAP_CHECK_INTERVAL = 1000
 
 export class ClusterPushes {
-  /** Of each that is open: its connections, by the addresses of their servers. */
+  /** One map per open push connection, which holds the connections to the masters by address. */
   private readonly groups = new Set<ReadonlyMap<string, SideConnection>>()
   private mapCheckedAt = LONG_AGO
 
@@ -31,9 +34,9 @@ export class ClusterPushes {
   }
 
   /**
-   * Waits for masters that hang for half of the time at most.
+   * Opens a push connection to all masters that answer within half of the time until the deadline.
    *
-   * @throws CacheError if none answers
+   * @throws CacheError if no master answers
    */
   async open(masters: readonly NodeAddress[], listener: PushListener, options: SendOptions): Promise<PushConnection> {
     const { tracker, node } = this.context
@@ -70,7 +73,10 @@ export class ClusterPushes {
     }
   }
 
-  /** To be called before a command with keys gets its reply from the server at `address`. */
+  /**
+   * Ends the push connections if one of them does not listen to the server at `address`. Call this before a command
+   * with keys gets its reply from that server.
+   */
   onServed(address: string | undefined): void {
     if (!this.isInUse) return
     for (const group of this.groups) {
@@ -87,7 +93,7 @@ export class ClusterPushes {
   }
 }
 
-/** The handler gets the first error, or else the last reply. */
+/** Sends a command over all connections. The handler gets the first error, or the last reply if there is no error. */
 function sendToAll(
   connections: readonly PushConnection[],
   command: Command,

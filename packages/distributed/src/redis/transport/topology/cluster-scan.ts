@@ -38,19 +38,19 @@ import type { TopologyContext } from './topology.js'
 /** What a walk needs of a Cluster. */
 export interface ScannedCluster {
   readMap(options: SendOptions): Promise<SlotMap>
-  /** The server's name is its announced address. */
+  /** Returns the server at an announced address. That address is also the server's name. */
   serverAt(address: string): Server
 }
 
 interface Walk {
   /** The slots that are not done. */
   left: Slots
-  /** Those among them that are half done, each with the address of its target. */
+  /** The slots in `left` that are half done, each with the address of the server that the slot is moving to. */
   halfDone: Record<number, string>
   pass?: Pass | undefined
-  /** Passes in a row after which nothing more was done. */
+  /** How many passes in a row have completed no slot. The walk fails after more than 32. */
   futilePasses: number
-  /** `'due'` once a pass could not see migrations. */
+  /** This becomes `'due'` if a pass cannot see migrations, and `'begun'` when the walk starts over for that reason. */
   secondRound?: 'due' | 'begun'
 }
 
@@ -58,16 +58,16 @@ interface Pass {
   readonly address: string
   readonly id: string
   readonly connectionCount: number
-  /** The server's own. */
+  /** The server's own SCAN cursor. */
   cursor: string
-  /** The slots that it is to complete, and has held so far. */
+  /** The slots that this pass can complete, because the server has held them at every page so far. */
   held: Slots
-  /** The slots that it was giving away at the last page. */
+  /** The slots that the server was giving away at the last page. */
   leaving: Slots
 }
 
 const MAX_FUTILE_PASSES = 32
-/** Between two attempts to find the server of a slot, about which servers disagree for a moment, ms. */
+/** Servers can disagree for a moment about the owner of a slot. The walk then waits 20 ms before it asks again. */
 const PAUSE = 20
 
 export class ClusterScan {
@@ -118,7 +118,7 @@ export class ClusterScan {
     }
   }
 
-  /** Returns the keys of the next page, and keeps account of it in `walk`. */
+  /** Returns the keys of the next page, and records the progress in `walk`. */
   private async readPage(walk: Walk, pass: Pass, filters: Command, options: SendOptions): Promise<Reply[]> {
     const { tracker } = this.context
     const server = this.cluster.serverAt(pass.address)
@@ -168,7 +168,7 @@ function leavingIn({ migrating }: Holdings): Slots {
   return [...(migrating?.keys() ?? [])].reduce((slots, slot) => slots | slotsFrom(slot), 0n)
 }
 
-/** The slots that a server owns, and the half done ones that it imports. */
+/** Returns the slots that a server owns, and the half-done slots that the server imports. */
 function completableBy({ owned, importing }: Holdings, address: string, { halfDone }: Walk): Slots {
   let expected = 0n
   for (const [slot, target] of Object.entries(halfDone)) if (target === address) expected |= slotsFrom(Number(slot))

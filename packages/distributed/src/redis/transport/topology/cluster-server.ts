@@ -9,20 +9,20 @@ import type { NodeAddress } from '../node-address.js'
 import type { PendingReply, Server } from '../pending-reply.js'
 
 export interface ClusterServerEvents extends Required<Pick<EndpointEvents, 'onConnected' | 'onReply'>> {
-  /** The server has failed: another one may take over its slots. */
+  /** Called when the server has failed, so that another server may be taking over its slots. */
   onTrouble(): void
 }
 
-/** A server hangs if it has lost its connection or fallen silent, and then answers no PING within so many ms. */
+/** A server counts as hanging if it loses its connection or falls silent, and then answers no PING within 1 second. */
 const PROBE_TIMEOUT = 1000
 
 export class ClusterServer implements Server {
-  /** Whether ASK has led to it: it may have keys without owning a slot. */
+  /** Whether an ASK redirect has led to this server. If so, the server may hold keys without owning a slot. */
   isImporting = false
-  /** When a slot map or redirect last named it. */
+  /** When a slot map or a redirect last named this server. */
   namedAt = 0
   private readonly endpoint: Endpoint
-  /** The error of its commands while it hangs. */
+  /** The error with which commands fail while the server hangs. */
   private failure: CacheError | undefined
   private isProbing = false
 
@@ -76,7 +76,7 @@ export class ClusterServer implements Server {
     this.endpoint.flush()
   }
 
-  /** New commands go to another address. */
+  /** Makes new commands use a new connection to `address`. */
   moveTo(address: NodeAddress, reason: CacheError): void {
     this.endpoint.address = address
     this.endpoint.renew(reason)

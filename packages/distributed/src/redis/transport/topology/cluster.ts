@@ -20,7 +20,10 @@ import { firstAnswer } from './first-answer.js'
 import { SlotQueues } from './slot-queues.js'
 import type { Topology, TopologyContext } from './topology.js'
 
-/** MOVED to the source of a migration, ASK to its target, MOVED once it has ended. More redirects are a loop, and get pauses. */
+/**
+ * A command follows 3 redirects without a pause: MOVED to the source of a migration, ASK to its target, and MOVED after
+ * the migration has ended. More redirects suggest a loop, so the command pauses before each.
+ */
 const PROMPT_REDIRECTS = 3
 const PAUSES = { base: 5, cap: 100 }
 

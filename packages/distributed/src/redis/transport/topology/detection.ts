@@ -15,22 +15,24 @@ import { SingleServer } from './single-server.js'
 import type { Dispatcher, Topology, TopologyContext } from './topology.js'
 import { UserClient } from './user-client.js'
 
-/** A probe has the time of the command that caused it, within these limits, ms. */
+/** A probe gets the remaining time of the command that caused it, but at least 2 and at most 10 seconds. */
 const TIMEOUT = { min: 2000, max: 10_000 }
 
 export class Detection implements Dispatcher {
-  /** The topology if the node is one server. */
+  /** The topology to use if the node turns out to be a single server. */
   readonly single: SingleServer | UserClient
-  /** For the probe where the address names a database: Sentinels and proxies know no SELECT. */
+  /**
+   * The endpoint that the probe uses if the address names a database, because Sentinels and proxies do not know SELECT.
+   */
   private readonly withoutDatabase: Endpoint | undefined
   private readonly held = new HeldCommands(() => this.obstacle)
-  /** The replies to held commands that were sent behind the probe, so that it costs them no round trip. */
+  /** The replies to held commands that were sent right behind the probe, so that the probe costs them no round trip. */
   private readonly early = new Map<PendingReply, Promise<Reply | undefined>>()
   private finding: Promise<Finding> | undefined
   private isRunning = false
   private readonly retry = new Retry()
 
-  /** @param decide - is to call `handOver` on this, or to reject */
+  /** @param decide - must either call `handOver` on this detection or reject */
   constructor(
     readonly address: NodeAddress,
     private readonly namespace: string,
@@ -62,7 +64,7 @@ export class Detection implements Dispatcher {
     this.early.set(pending, reply)
   }
 
-  /** Probes the node. Callers at the same time share one probe. */
+  /** Probes the node. Concurrent callers share one probe. */
   find(options: SendOptions): Promise<Finding> {
     this.finding ??= this.probe(options).finally(() => {
       this.finding = undefined
@@ -89,7 +91,10 @@ export class Detection implements Dispatcher {
     this.withoutDatabase?.close()
   }
 
-  /** A client would send them again and again to a proxy that closes the connection on TIME. */
+  /**
+   * Whether a command may be sent before the probe has ended. Nothing goes early over a user's client, which would send
+   * TIME again and again to a proxy that closes the connection on that command.
+   */
   private mayGoEarly([name]: Command): boolean {
     return (name === 'TIME' || name === 'PING') && this.withoutDatabase === undefined && !this.address.client
   }
@@ -124,8 +129,9 @@ export class Detection implements Dispatcher {
   }
 
   /**
-   * twemproxy closes the connection on each command that it does not know, and discards the replies before it. A server that is
-   * restarting behind a balancer closes it, too, but not only on those.
+   * Probes over separate connections after the server has hung up. twemproxy closes the connection on each command that
+   * it does not know, and discards the earlier replies. A server that restarts behind a load balancer also closes the
+   * connection, but does so on any command.
    */
   private async probeCarefully(options: SendOptions): Promise<Finding> {
     const { tracker, node } = this.context

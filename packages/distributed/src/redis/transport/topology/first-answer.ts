@@ -3,14 +3,15 @@ import type { CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from '../command-tracker.js'
 import { isForbidden } from '../errors.js'
 
-/** When the next server gets the question although the one before has not failed yet, ms at most. */
+/** If a server has not answered after at most 200 ms, the next server is asked too. */
 const HEDGE_AFTER = 200
 
 /**
- * Asks the servers in their order, each when the one before has failed or is slow, and returns the first answer.
+ * Asks the servers in order, and returns the first answer. Each server is asked when the one before has failed or is
+ * slow.
  *
  * @param servers - at least one
- * @throws CacheError of the first that failed if all do, or at once that of a server that forbids the command
+ * @throws CacheError the first error if all servers fail, or at once the error of a server that forbids the command
  */
 export function firstAnswer<S, A>(
   servers: readonly S[],

@@ -6,7 +6,7 @@ export class HeldCommands implements WaitingPlace {
   lastFailure: CacheError | undefined
   private commands: PendingReply[] = []
 
-  /** @param reason - returns what they wait for, as the message of a timeout says it */
+  /** @param reason - returns what the commands wait for, worded for the message of a timeout */
   constructor(private readonly reason: () => string | undefined) {}
 
   get obstacle(): string | undefined {
@@ -19,7 +19,7 @@ export class HeldCommands implements WaitingPlace {
     this.commands.push(pending)
   }
 
-  /** Removes and returns those that have not ended, in the order in which they were sent. */
+  /** Empties the queue, and returns the commands that have not settled, in the order in which they were sent. */
   take(): PendingReply[] {
     const taken = this.commands.filter(({ isSettled }) => !isSettled).sort((a, b) => a.sequence - b.sequence)
     this.commands = []

@@ -25,7 +25,7 @@ export class KeyPrefix {
     return text === '' ? undefined : new KeyPrefix(text, 'callBuffer' in client)
   }
 
-  /** Returns a command as the client is to get it. */
+  /** Returns the command to pass to the client, with the prefix in every place that the client does not add it to. */
   addTo(command: Command): Command {
     if (command[0] === 'SCAN') return this.addToPattern(command)
     if (this.isAddedByClient) return command
@@ -33,12 +33,12 @@ export class KeyPrefix {
     return command.map((word, i) => (i >= start && i < end ? this.addToKey(word) : word))
   }
 
-  /** Returns a key as it is stored. */
+  /** Returns a key with the prefix, as the server stores it. */
   addToKey(key: Word): Word {
     return joined(this.text, key)
   }
 
-  /** Returns a reply to SCAN with the keys that the caller knows. */
+  /** Returns a reply to SCAN with the prefix removed from its keys. Keys without the prefix are left out. */
   removeFromPage(reply: Reply): Reply {
     const [cursor = null, keys] = Array.isArray(reply) ? reply : []
     return Array.isArray(keys) ? [cursor, this.removeFrom(keys)] : reply

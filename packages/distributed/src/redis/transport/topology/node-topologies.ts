@@ -19,18 +19,20 @@ import { UserCluster } from './user-cluster.js'
 
 export interface NodeEvents {
   onConnected(node: string): void
-  /** The node's commands may go to other servers than before. */
+  /** Called when the node's commands may go to other servers than before. */
   onChanged(node: string, reason: CacheError): void
 }
 
-/** How long the other addresses are waited for when one has turned out to stand for all, ms. */
+/**
+ * If one address turns out to be a Redis Cluster or a Sentinel, the probes of the other addresses get 250 ms to answer.
+ */
 const OTHERS_TIMEOUT = 250
 
 export class NodeTopologies {
   isSlotted = false
-  /** What the user's client puts before the keys of a slotted node. */
+  /** The prefix that the user's client puts before keys, which affects their hash slots. */
   keyPrefix = ''
-  /** By their ids. Those that are one node share a topology. */
+  /** The topology of each node, by id. Ids that name the same node share a topology. */
   private readonly nodes = new Map<string, Topology | Detection>()
 
   constructor(
@@ -51,7 +53,7 @@ export class NodeTopologies {
     return this.nodes.get(node)
   }
 
-  /** Returns `undefined` until it is known what the node is, and after it was removed. */
+  /** Returns the topology of a node, or `undefined` if the node has not been detected yet or was removed. */
   detected(node: string): Topology | undefined {
     const topology = this.nodes.get(node)
     return topology instanceof Detection ? undefined : topology
@@ -78,7 +80,7 @@ export class NodeTopologies {
     }
   }
 
-  /** Returns whether its topology was closed, which other ids may share. */
+  /** Removes a node, and returns whether its topology was closed. The topology stays open if other ids share it. */
   remove(node: string): boolean {
     const topology = this.nodes.get(node)
     this.nodes.delete(node)
@@ -112,7 +114,7 @@ export class NodeTopologies {
     throw notAloneError(detection.address.id, kind)
   }
 
-  /** @param detections - the first has the finding */
+  /** @param detections - the detections of all addresses of the node, beginning with the one that made the finding */
   private create(finding: Finding, detections: readonly Detection[]): Topology {
     const addresses = detections.map(({ address }) => address)
     const first = addresses[0]!

@@ -28,16 +28,22 @@ export type Finding =
 
 type ReplyOrError = Reply | CacheError
 
-/** Behind a proxy that spreads keys evenly over two servers, all lead to the same one in one of 2,048 namespaces. */
+/**
+ * The probe uses 12 keys. Behind a proxy that spreads keys evenly over two servers, all 12 lead to the same server in
+ * only one of 2,048 namespaces.
+ */
 const KEY_COUNT = 12
-/** A server that wants a password closes the connection on a command of more than ten words, and does not say NOAUTH. */
+/**
+ * The first EVAL has 7 keys, which makes 10 words. A server that wants a password closes the connection on a longer
+ * command, instead of answering NOAUTH.
+ */
 const KEYS_TOGETHER = 7
-/** How long the keys live that prove a proxy unusable, ms. */
+/** The keys that are written to test a proxy expire after 10 seconds. */
 const PROOF_TTL = 10_000
 const PROOF_SCRIPT = `for _, key in ipairs(KEYS) do redis.call('SET', key, '1', 'PX', ${PROOF_TTL}) end return 1`
 /** Errors that every command gets, so that they tell nothing about the server. */
 const INCONCLUSIVE = new Set(['NOAUTH', 'WRONGPASS', 'DENIED', 'CERTIFICATE', 'TLS', 'PROTOCOL', 'CLOSED', 'DATABASE'])
-/** Passing errors that a server gives although it has looked at the keys. */
+/** Transient errors that a server sends only after it has looked at the keys, so that the probe can go on. */
 const CONCLUSIVE = new Set(['CLUSTERDOWN', 'TRYAGAIN', 'READONLY', 'NOREPLICAS'])
 
 /** What Redis, Valkey and Kvrocks answer to CLUSTER without cluster mode. */
@@ -52,7 +58,7 @@ export class Probe {
   ) {}
 
   /**
-   * @param host - of the server. Without it only scripts are sent, and neither a Cluster nor a Sentinel is looked for.
+   * @param host - the host of the server. Without a host, the probe looks for neither a Cluster nor a Sentinel.
    * @throws CacheError if the server cannot be reached or cannot be used
    */
   async run(host?: string): Promise<Finding> {
@@ -85,14 +91,21 @@ export class Probe {
     return (maybeSentinel && (await this.askSentinel())) || { kind: 'server' }
   }
 
-  /** An endpoint that takes the keys of several masters routes by itself, and those may be out of reach. */
+  /**
+   * Tells a Cluster from a proxy in front of one. An endpoint that accepts the keys of several masters routes commands
+   * itself, and its masters may be out of reach.
+   */
   private clusterOrProxy(map: SlotMap, routed: readonly ReplyOrError[], isRedirected: boolean): Finding {
     const isAccepted = routed.every((outcome) => codeOf(outcome) === undefined || codeOf(outcome) === 'NOSCRIPT')
     if (isAccepted && routed.length > 1) return { kind: 'slotted' }
     return { kind: 'cluster', map, isOnlyMaster: map.masters.length === 1 && !isRedirected }
   }
 
-  /** NOSCRIPT has harmless causes, too. @throws CacheConfigError if keys that one script wrote cannot be read */
+  /**
+   * Tests a suspected proxy by writing keys and reading them back, because NOSCRIPT also has harmless causes.
+   *
+   * @throws CacheConfigError if keys that one script wrote cannot be read
+   */
   private async checkProxy(keys: readonly string[]): Promise<void> {
     if ((await this.ask(['EVAL', PROOF_SCRIPT, String(keys.length), ...keys])) instanceof CacheError) return
     const values = await this.tracker.request(this.server, ['MGET', ...keys], this.options)
@@ -104,7 +117,11 @@ export class Probe {
     }
   }
 
-  /** Returns `undefined` for a server that is no Sentinel. @throws CacheConfigError unless it watches over one master */
+  /**
+   * Returns what a Sentinel knows of its master, or `undefined` if the server is not a Sentinel.
+   *
+   * @throws CacheConfigError unless the Sentinel monitors exactly one master
+   */
   private async askSentinel(): Promise<Finding | undefined> {
     const reply = await this.ask(['SENTINEL', 'MASTERS'])
     if (isInconclusive(reply)) throw reply
@@ -126,7 +143,10 @@ export class Probe {
     }
   }
 
-  /** Names that differ throughout: twemproxy's hash puts those that differ in their last characters on one server. */
+  /**
+   * Returns the keys of the probe. Each ends in 16 characters of a hash, because twemproxy puts keys on one server if
+   * only their last few characters differ.
+   */
   private keys(): string[] {
     return Array.from({ length: KEY_COUNT }, (_, i) => `${this.namespace}//probe/${sha1Of(String(i)).slice(0, 16)}`)
   }
@@ -156,7 +176,10 @@ function isPlainServer(evaluated: ReplyOrError, slots: ReplyOrError): boolean {
   return slots.code === 'NOPERM' || NO_CLUSTER.test(slots.message)
 }
 
-/** One key of each of two masters, of which a server of a Cluster must redirect at least one. One key if a master has them all. */
+/**
+ * Returns one key from each of two masters, so that a Cluster server must redirect at least one. Returns a single key
+ * if one master owns all the keys.
+ */
 function keysOfTwoMasters(map: SlotMap, keys: readonly string[]): string[] {
   return [...new Map(keys.map((key) => [map.ownerOf(slotOf(key)), key])).values()].slice(0, 2)
 }

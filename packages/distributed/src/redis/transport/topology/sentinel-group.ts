@@ -16,24 +16,28 @@ import { announcedAddress, isPort } from './announced-address.js'
 
 /** What the Sentinels know of the master. */
 export interface MasterLocation {
-  /** `host:port`. */
+  /** The address of the master, as `host:port`. */
   readonly address: string
-  /** The server's own id, whatever its address is called. `undefined` until a Sentinel has talked to it. */
+  /**
+   * The server's own id, which does not depend on its address. The id is `undefined` until a Sentinel has talked to the
+   * server.
+   */
   readonly runId: string | undefined
-  /** Grows with each failover. */
+  /** The configuration epoch, which grows with each failover. */
   readonly epoch: number
-  /** Whether a replica is about to take its place. What is written to the master from then on is lost. */
+  /** Whether a replica is about to replace the master. Anything written to the master from then on is lost. */
   readonly isBeingReplaced: boolean
   /**
-   * Whether all Sentinels that know of each other have answered, and have named this server. They must be at least half of the
-   * former group, because one that has restarted from an old file knows no other, and agrees with itself.
+   * Whether all Sentinels that know of each other have answered and have named this server. At least half of the former
+   * group must have answered, because a Sentinel that has restarted from an old file knows no others and agrees with
+   * itself.
    */
   readonly isUnanimous: boolean
 }
 
 interface Sentinel {
   readonly endpoint: Endpoint
-  /** Whether the user has named it. The others were discovered. */
+  /** Whether the user has named this Sentinel. Otherwise the Sentinel was discovered. */
   readonly isGiven: boolean
   subscription?: SideConnection | undefined
 }
@@ -44,11 +48,14 @@ interface SentinelReport extends Omit<MasterLocation, 'isUnanimous'> {
   readonly others: readonly string[]
   /** The ids of the other Sentinels, up or down. */
   readonly otherIds: readonly string[]
-  /** How many Sentinels there are, by its account. */
+  /** How many Sentinels there are, according to the reporting Sentinel. */
   readonly groupSize: number
 }
 
-/** The first comes two ticks of the leader's timer, about 150 ms, before it promotes the replica. */
+/**
+ * The failover events to subscribe to. The first event comes about 150 ms (two ticks of the leader's timer) before the
+ * leader promotes the replica.
+ */
 const EVENTS = [
   '+failover-state-select-slave',
   '+promoted-slave',
@@ -59,17 +66,17 @@ const EVENTS = [
 /** The states of a failover from the leader's election until it names the new master. */
 const REPLACING = new Set(['select_slave', 'send_slaveof_noone', 'wait_promotion'])
 const TIMEOUT = 1000
-/** How long the other Sentinels are waited for after the first answer, ms. */
+/** After the first answer that is not outdated, the other Sentinels get 100 ms to answer. */
 const GRACE = 100
-/** Sentinels never forget those that have left. */
+/** At most 16 Sentinels are taken from a report, because Sentinels never forget those that have left the group. */
 const MAX_DISCOVERED = 16
 
 export class SentinelGroup {
-  /** By their addresses. */
+  /** The given and the discovered Sentinels, by address. */
   private readonly sentinels = new Map<string, Sentinel>()
-  /** The one that was last heard of in a failover. */
+  /** The Sentinel that last reported a failover. A search always waits for its answer. */
   private leader: Sentinel | undefined
-  /** What was last agreed on, by which a discovered Sentinel is recognized. */
+  /** The last known master and the ids of the known Sentinels. A discovered Sentinel is checked against them. */
   private known: { readonly master: string; readonly ids: ReadonlySet<string> } | undefined
   /** How many Sentinels there were, by the last report that was not outdated. */
   private groupSize = 0
@@ -89,10 +96,10 @@ export class SentinelGroup {
   }
 
   /**
-   * Returns the newest that any Sentinel knows, and renews the subscriptions.
+   * Returns the newest location of the master that any Sentinel knows, and renews the subscriptions.
    *
-   * @param knownEpoch - an answer that is older does not shorten the wait for the others
-   * @throws CacheError if none answers, or none knows the name
+   * @param knownEpoch - an answer with an older epoch does not shorten the wait for the other Sentinels
+   * @throws CacheError if no Sentinel answers, or none knows the master's name
    */
   async locate(knownEpoch: number): Promise<MasterLocation> {
     const newest = await this.askAll(knownEpoch)
@@ -168,8 +175,9 @@ export class SentinelGroup {
   }
 
   /**
-   * The address of a former Sentinel may pass to one that watches over another master of the same name. So a Sentinel that the user
-   * has not given counts only if it names the known master, or knows one of the known Sentinels.
+   * Whether a report comes from an unrelated Sentinel. The address of a former Sentinel may pass to one that monitors
+   * another master of the same name. So a discovered Sentinel is trusted only while it reports the known master or
+   * lists a known Sentinel.
    */
   private isStranger({ from, address, otherIds }: SentinelReport): boolean {
     const { known } = this
@@ -177,13 +185,19 @@ export class SentinelGroup {
     return address !== known.master && !otherIds.some((id) => known.ids.has(id))
   }
 
-  /** Keeps earlier ids, too, because a Sentinel does not list itself, and the others may be down. */
+  /**
+   * Records the master and the ids of up to 32 Sentinels. Earlier ids are kept, because a Sentinel does not list itself
+   * and the others may be down.
+   */
   private remember(master: string, reports: readonly SentinelReport[]): void {
     const ids = new Set([...reports.flatMap(({ otherIds }) => otherIds), ...(this.known?.ids ?? [])])
     this.known = { master, ids: new Set([...ids].slice(0, 2 * MAX_DISCOVERED)) }
   }
 
-  /** Subscribing again changes nothing, and shows whether the connection still works. */
+  /**
+   * Subscribes to a Sentinel's failover events. Subscribing again is harmless, and shows whether the connection still
+   * works.
+   */
   private subscribe(sentinel: Sentinel): void {
     if (this.isClosed) return
     const onPush = ([, , message]: readonly Reply[]): void => {
@@ -203,7 +217,10 @@ export class SentinelGroup {
     })
   }
 
-  /** Keeps the given Sentinels and those of a report. Returns whether a new one is among them. */
+  /**
+   * Adds the Sentinels that a report lists, and drops unlisted discovered ones if there would be more than 16. Returns
+   * whether a Sentinel was added.
+   */
   private discover({ from, others }: SentinelReport): boolean {
     if (this.isClosed) return false
     const named = others.slice(0, MAX_DISCOVERED)
@@ -251,7 +268,7 @@ function isSameServer(a: SentinelReport, b: SentinelReport): boolean {
   return a.address === b.address || (a.runId !== undefined && a.runId === b.runId)
 }
 
-/** The addresses in a list of replicas or Sentinels, without those that are down. */
+/** Returns the addresses in a list of replicas or Sentinels, without the servers that are down. */
 function instancesIn(reply: Reply): string[] {
   return (Array.isArray(reply) ? reply : [])
     .map(fieldsOf)

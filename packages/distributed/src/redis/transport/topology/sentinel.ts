@@ -26,10 +26,12 @@ import { type MasterLocation, readReplicas, SentinelGroup } from './sentinel-gro
 import { scanServer } from './server-scan.js'
 import { describeServer, type Topology, type TopologyContext } from './topology.js'
 
-/** How often the Sentinels are asked, ms: events can be lost. */
+/** The Sentinels are asked every 2 seconds, because their events can be lost. */
 const POLL_INTERVAL = 2000
 const POLL_INTERVAL_IN_FAILOVER = 100
-/** How long commands are held back for one failover at most, ms. A promotion takes one second, or hangs for minutes. */
+/**
+ * Commands are held back for at most 5 seconds per failover. A promotion either takes one second or hangs for minutes.
+ */
 const MAX_HOLD = 5000
 const ROLE_TIMEOUT = 2000
 
@@ -40,18 +42,18 @@ export class SentinelMaster implements Topology, Route {
   private runId: string | undefined
   /** Whether the master has confirmed its role since its connection was opened. */
   private isConfirmed = false
-  /** Whether commands go to the master. Otherwise they are held. */
+  /** Whether commands go to the master. Otherwise the commands are held. */
   private isOpen = false
   private readonly held = new HeldCommands(() => this.obstacle)
   private obstacle: string | undefined
-  /** Since when a Sentinel is replacing the master. */
+  /** When a Sentinel was first seen replacing the master, or `undefined` outside a failover. */
   private failoverSince: number | undefined
-  /** Counts the searches for the master. Only the last one takes effect. */
+  /** Counts the searches for the master. Only the latest search takes effect. */
   private searches = 0
   private isSearching = false
   private cancelPoll: CancelTimer | undefined
   private readonly retry = new Retry()
-  /** Whichever server is the master. */
+  /** A server that forwards each command to the current master. */
   private readonly current: Server & { connectionCount: number }
 
   constructor(
@@ -115,7 +117,7 @@ export class SentinelMaster implements Topology, Route {
     return { address, role: 'replica', slots: [], request }
   }
 
-  /** Finds the master, and sends it the commands that were held, or fails them. */
+  /** Finds the master, and sends the held commands there. If the search fails, the held commands fail too. */
   private async search(): Promise<void> {
     const search = ++this.searches
     const isOutdated = (): boolean => search !== this.searches
@@ -144,7 +146,11 @@ export class SentinelMaster implements Topology, Route {
     this.pollAfter(POLL_INTERVAL)
   }
 
-  /** Lets commands go to the master. @throws CacheError unless it confirms its role */
+  /**
+   * Lets commands go to the master.
+   *
+   * @throws CacheError if the master does not confirm its role
+   */
   private async open(isOutdated: () => boolean): Promise<void> {
     const master = this.master!
     if (!this.isConfirmed) {
@@ -164,7 +170,7 @@ export class SentinelMaster implements Topology, Route {
     return address !== this.master.name && (runId === undefined || runId !== this.runId)
   }
 
-  /** Whether the server that contradicting Sentinels name is to replace the known master. */
+  /** Whether to follow Sentinels that contradict the known master, and move to the server that they name. */
   private async isBelievable(found: MasterLocation, isOutdated: () => boolean): Promise<boolean> {
     // With the same epoch commands stay held: it may be a failover, because the epoch is always 0 if ACLs hide it.
     if (found.epoch < this.epoch) {
@@ -232,7 +238,9 @@ export class SentinelMaster implements Topology, Route {
     this.context.onChanged(reason)
   }
 
-  /** @throws CacheError unless the server is a master, or does not say */
+  /**
+   * @throws CacheError if the server cannot be reached or is not a master. A server that forbids ROLE passes the check.
+   */
   private async checkRole(master: Endpoint): Promise<void> {
     const { tracker } = this.context
     const reply = await tracker.request(master, ['ROLE'], tracker.within(ROLE_TIMEOUT)).catch((error: CacheError) => {

@@ -7,7 +7,10 @@ import { wrongReply } from '../errors.js'
 import type { PendingReply, Server } from '../pending-reply.js'
 import { type Reply, textOf } from '../reply.js'
 
-/** A walk that has begun again so often goes on over new connections: the network is then the likely cause, not a failover. */
+/**
+ * A walk restarts at most 4 times, and then keeps its cursor across new connections. By then the likely cause is the
+ * network, not a failover.
+ */
 const MAX_RESTARTS = 4
 
 export interface ScanPage {
@@ -15,14 +18,14 @@ export interface ScanPage {
   readonly keys: Reply[]
 }
 
-/** @throws CacheConnectionError for what is no reply to SCAN */
+/** @throws CacheConnectionError if `reply` is not a reply to SCAN */
 export function pageOf(reply: Reply, node: string): ScanPage {
   const [next, keys] = Array.isArray(reply) ? reply : []
   if (!Array.isArray(keys)) throw wrongReply(node)
   return { next: textOf(next), keys }
 }
 
-/** Answers one SCAN. Its cursor is `server's cursor/connection count/restarts`. */
+/** Answers one SCAN. The cursor that callers see has the form `server's cursor/connection count/restarts`. */
 export function scanServer(pending: PendingReply, server: Server, tracker: CommandTracker): void {
   const [, cursor, ...filters] = pending.command
   const [position = '0', count = server.connectionCount, restarts = 0] = textOf(cursor).split('/')

@@ -18,7 +18,7 @@ export function anySlotOf(slots: Slots): number {
   return slots.toString(2).length - 1
 }
 
-/** In a line of CLUSTER NODES. */
+/** A line of CLUSTER NODES has 8 fields before its slots. */
 const FIELDS_BEFORE_SLOTS = 8
 
 export interface Holdings {
@@ -26,12 +26,16 @@ export interface Holdings {
   readonly id: string
   readonly owned: Slots
   readonly importing: Slots
-  /** The slots that it is giving away, each with the address of its target. `undefined` where the server does not tell. */
+  /**
+   * The slots that the server is giving away, each with the address of its target if that is known. The whole map is
+   * `undefined` if the server does not report migrations.
+   */
   readonly migrating: ReadonlyMap<number, string | undefined> | undefined
 }
 
 /**
- * Reads the reply to CLUSTER NODES, in which only the server's own line shows migrations. Returns `undefined` without that line.
+ * Parses the reply to CLUSTER NODES, in which only the server's own line shows migrations. Returns `undefined` if that
+ * line is missing.
  *
  * @param asked - the address of the server
  */
@@ -52,7 +56,9 @@ export function parseHoldings(text: string, asked: string): Holdings | undefined
   return { id: own[0]!, owned, importing, migrating }
 }
 
-/** Reads `ip:port@bus,hostname`. Where the server that sent it goes by a name, the others do, too. */
+/**
+ * Parses `ip:port@bus,hostname`. If the asked server is addressed by a host name, the host name is preferred here too.
+ */
 function addressIn(field: string | undefined, asked: string): string | undefined {
   if (field === undefined) return undefined
   const [endpoint = '', hostname] = field.split(',')
@@ -61,7 +67,7 @@ function addressIn(field: string | undefined, asked: string): string | undefined
   return port > 0 ? `${(isIP(askedHost) === 0 && hostname) || host || askedHost}:${port}` : undefined
 }
 
-/** What a server's own slot map tells of it, where CLUSTER NODES is not allowed. */
+/** Returns a server's holdings according to its own slot map. This is the fallback if CLUSTER NODES is not allowed. */
 export function holdingsIn(map: SlotMap, address: string): Holdings {
   let owned = 0n
   for (const { first, last, master } of map.ranges) if (master.address === address) owned |= slotsFrom(first, last)

@@ -8,11 +8,11 @@ import type { NodeDescription, SendOptions } from '../transport.js'
 import { isPort, splitAddress } from './announced-address.js'
 
 export interface ClusterMember {
-  /** `host:port`, as it is announced. */
+  /** The address that the server announces, as `host:port`. */
   readonly address: string
-  /** Its name within the Cluster. */
+  /** The server's id within the Cluster. */
   readonly id: string
-  /** The host name that it announces beside an IP address. */
+  /** The host name that the server announces in addition to its IP address. */
   readonly hostname: string | undefined
 }
 
@@ -28,7 +28,7 @@ export class SlotMap {
   readonly masters: readonly string[]
   /** Masters and replicas, by their addresses. */
   readonly members: ReadonlyMap<string, ClusterMember>
-  /** The same text for maps in which all slots have the same owners. */
+  /** The slot ranges and their masters as text, for comparing two maps. */
   readonly ownership: string
 
   constructor(readonly ranges: readonly SlotRange[]) {
@@ -43,7 +43,7 @@ export class SlotMap {
     return this.ranges.find(({ first, last }) => first <= slot && slot <= last)?.master.address
   }
 
-  /** Whether both maps are of one Cluster. */
+  /** Whether the maps have a server in common, which means that they describe the same Cluster. */
   sharesMemberWith(other: SlotMap): boolean {
     const ids = new Set([...this.members.values()].map(({ id }) => id))
     return [...other.members.values()].some(({ id }) => ids.has(id))
@@ -63,7 +63,7 @@ export class SlotMap {
   }
 }
 
-/** Asks a server, whose name is its address. */
+/** Asks a server for its slot map. The server's name must be its address. */
 export async function readSlotMap(server: Server, options: SendOptions, tracker: CommandTracker): Promise<SlotMap> {
   const reply = await tracker.request(server, ['CLUSTER', 'SLOTS'], options)
   const map = parseSlotMap(reply, splitAddress(server.name).host)
@@ -72,9 +72,9 @@ export async function readSlotMap(server: Server, options: SendOptions, tracker:
 }
 
 /**
- * Returns `undefined` for what is no reply to CLUSTER SLOTS.
+ * Parses a reply to CLUSTER SLOTS. Returns `undefined` for any other reply.
  *
- * @param askedHost - stands for servers that announce no host
+ * @param askedHost - the host to use for servers that announce none
  */
 export function parseSlotMap(reply: Reply, askedHost: string): SlotMap | undefined {
   if (!Array.isArray(reply)) return undefined

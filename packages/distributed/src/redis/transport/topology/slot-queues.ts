@@ -16,28 +16,30 @@ import type { PendingReply } from '../pending-reply.js'
 /** A command in a queue. */
 export interface Queued {
   readonly pending: PendingReply
-  /** The server that ASK has named. Without it, the owner of the slot. */
+  /** The server that an ASK redirect has named. If this is absent, the command goes to the owner of the slot. */
   readonly askAt?: string
-  /** For a command that keeps being refused: when to send it, alone, and the error with which to give it up. */
+  /**
+   * A command that keeps being refused is sent alone at `until`. If that is too late, the command fails with `error`.
+   */
   readonly pause?: { readonly until: number; readonly error: CacheError }
 }
 
 const WAITING = { obstacle: 'its slot is being moved to another server' }
 
 export class SlotQueues {
-  /** Of each slot: the commands that are with a server. */
+  /** For each slot, the number of commands that were passed to a server and have not come back. */
   private readonly inFlight = new Uint32Array(SLOT_COUNT)
   private readonly queues = new Map<number, Queued[]>()
   /** The slots that wait for the end of a pause. */
   private readonly paused = new Set<number>()
 
-  /** @param send - takes a command to a server */
+  /** @param send - sends a command to a server */
   constructor(
     private readonly clock: Required<Clock>,
     private readonly send: (pending: PendingReply, askAt?: string) => void,
   ) {}
 
-  /** Sends a new command, or queues it behind those of its slot. */
+  /** Sends a new command, or queues the command if its slot has a queue. */
   add(pending: PendingReply): void {
     if (this.queues.size > 0 && this.queues.has(pending.slot)) this.enqueue({ pending })
     else this.release(pending)
@@ -49,13 +51,19 @@ export class SlotQueues {
     this.enqueue(queued)
   }
 
-  /** Takes back a command whose connection was lost. It does not wait for others on that connection, which may never end. */
+  /**
+   * Takes back a command whose connection was lost. The command does not wait for the other commands on that
+   * connection, which may never end.
+   */
   resend(pending: PendingReply): void {
     this.inFlight[pending.slot]!--
     this.add(pending)
   }
 
-  /** To be called when a slot has a new owner: new commands must not overtake those that the old one has yet to redirect. */
+  /**
+   * Call this when a slot has a new owner, so that new commands do not overtake those that the old owner has yet to
+   * redirect.
+   */
   onMoved(slot: number): void {
     if (this.inFlight[slot]! > 0 && !this.queues.has(slot)) this.queues.set(slot, [])
   }

@@ -4,11 +4,11 @@ import type { CommandTracker } from '../command-tracker.js'
 import type { PendingReply, Server } from '../pending-reply.js'
 import type { NodeDescription, NodeServer, PushConnection, PushListener, SendOptions } from '../transport.js'
 
-/** What takes the commands of a node, also while its topology is not known. */
+/** A dispatcher accepts the commands of a node, even while the node's topology is not known. */
 export interface Dispatcher {
-  /** Takes a command to its server. Never settles it before it returns. */
+  /** Sends a command to its server. The command never settles before this method returns. */
   dispatch(pending: PendingReply): void
-  /** Writes what was dispatched now. */
+  /** Writes the dispatched commands immediately. */
   flush?(): void
   close(): void
 }
@@ -24,9 +24,12 @@ export interface TopologyContext {
   /** The id of the node. */
   readonly node: string
   readonly tracker: CommandTracker
-  /** To be called for each new connection to a server with data, and after a failover. */
+  /** The topology calls this for each new connection to a server with data, and after a failover. */
   onConnected(): void
-  /** To be called when commands may go to other servers than before. It ends the node's push connections. */
+  /**
+   * The topology calls this when commands may go to other servers than before. The call ends the node's push
+   * connections.
+   */
   onChanged(reason: CacheError): void
 }
 

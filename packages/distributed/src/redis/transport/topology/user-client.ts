@@ -50,7 +50,7 @@ export class UserClient implements Topology {
     return this.prefix?.track(listener, open) ?? open(listener)
   }
 
-  /** The client shows only the master, also where Sentinels direct it. */
+  /** Describes only the master, because the client shows no other server even if it uses Sentinels. */
   async describe(): Promise<NodeDescription> {
     const { node, tracker } = this.context
     const { options, acquire } = this.client as ClientTraits
@@ -59,7 +59,7 @@ export class UserClient implements Topology {
     return { kind: acquire || options?.sentinels?.length ? 'sentinel' : 'server', servers: [master] }
   }
 
-  /** Leaves the client open. */
+  /** Stops listening to the user's client, and leaves the client open. */
   close(): void {
     for (const stop of this.stopListening) stop()
   }

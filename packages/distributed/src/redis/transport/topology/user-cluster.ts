@@ -21,22 +21,22 @@ import { readSlotMap, type SlotMap } from './slot-map.js'
 import type { Topology, TopologyContext } from './topology.js'
 
 const MAP_TIMEOUT = 2000
-/** For commands over connections of our own, ms. Their callers have deadlines of their own. */
+/** A command over a connection of our own times out after 5 seconds. The caller's deadline applies as well. */
 const OWN_TIMEOUT = 5000
 
 export class UserCluster implements Topology {
   private readonly cluster: ClusterClient
   private readonly prefix: KeyPrefix | undefined
-  /** The client as a whole. */
+  /** Sends commands through the Cluster client itself, which chooses their server. */
   private readonly routing: ClientConnection
   private readonly pushes: ClusterPushes
   private readonly scan: ClusterScan
   private readonly stopListening: () => void
-  /** By the client's names for their servers. */
+  /** Our own connections to servers that the client does not know, by the client's names for those servers. */
   private readonly ownEndpoints = new Map<string, Endpoint>()
   private connectionCount = 0
   private isClosed = false
-  /** The client's masters when they were last looked at, and the slot map when it was last read. */
+  /** The client's masters and the owners of the slots as they were last seen, for detecting changes. */
   private knownMasters = ''
   private knownOwnership: string | undefined
   /** The last master that answered a command without keys. */
@@ -85,7 +85,7 @@ export class UserCluster implements Topology {
     return (await this.readMap(options)).describe(request)
   }
 
-  /** Leaves the client open. */
+  /** Closes our own connections, and leaves the user's client open. */
   close(): void {
     this.isClosed = true
     this.stopListening()
@@ -118,7 +118,10 @@ export class UserCluster implements Topology {
     return send === undefined ? this.ownServerAt(address, name) : this.connectionOver(address, send)
   }
 
-  /** For a server that the client does not know, such as a master that is importing its first slot. */
+  /**
+   * Returns a server that is reached over a connection of our own. This is for servers that the client does not know,
+   * such as a master that is importing its first slot.
+   */
   private ownServerAt(address: string, name: string): Server {
     const { tracker } = this.context
     return this.connectionOver(address, async (command) => {
