@@ -2,7 +2,7 @@
  * `deleteByPrefix` first fences the loads under way on every server, and then scans for the entries and deletes them.
  */
 
-import type { CacheError } from '@mtaio/exceptions'
+import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import type { Invalidation, InvalidationProgress, StoreCall } from '../../store/cache-store.js'
 import { FORMAT, hasVersion, NO_TAGS, OWNER_AT } from '../format/envelope.js'
 import { type KeySpace, mayBeBookkeeping, unusedKeyBeside } from '../format/keys.js'
@@ -57,7 +57,9 @@ export async function deleteByPrefix(
       await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
     }
   } catch (error) {
-    if (isDeliverableLater(error)) for (const replica of replicas.all) onMissed(replica)
+    // Unlike other changes, a walk that has missed its quorum is incomplete on the servers that did answer, too.
+    const isUnfinished = isDeliverableLater(error) || error instanceof CacheQuorumError
+    if (isUnfinished) for (const replica of replicas.all) onMissed(replica)
     throw error
   }
 }

@@ -77,7 +77,8 @@ describe.runIf(requireRedis())('during an outage of the only server', () => {
     await firstAnswer(() => a.start())
     await cut()
     await expect(a.deleteMany(keys)).rejects.toThrow()
-    expect(errors.map(({ code }) => code)).toEqual(['QUEUE_FULL'])
+    // The caller leaves at its deadline, and the deletions that were still waiting are queued after that.
+    await firstAnswer(async () => expect(errors.map(({ code }) => code)).toEqual(['QUEUE_FULL']))
     await restore()
     expect(new Set((await firstAnswer(() => a.getMany(keys.slice(0, 100)))).values())).toEqual(new Set([undefined]))
   })
@@ -135,4 +136,15 @@ describe.runIf(requireRedis())('a server that restarts from a snapshot', () => {
     await server.restart()
     expect(await cache.get('k')).toBe('saved')
   })
+})
+
+it.runIf(requireRedis())('a deleteByPrefix that misses its quorum still reaches the servers that answer', async () => {
+  const [staying, lost] = [await startRedisServer(), await startRedisServer()]
+  const options = { quorum: 'strict', readQuorum: 1, writeQuorum: 2 } as const
+  const [a, b] = [openCache([staying, lost], options), openCache([staying, lost], options)]
+  await a.with({ timeout: 60 }).setMany({ 'prefix:1': 'old', kept: 'old' })
+  await lost.kill()
+  await expect(a.deleteByPrefix('prefix:')).rejects.toMatchObject({ code: 'QUORUM' })
+  await vi.waitFor(async () => expect(await b.get('prefix:1')).toBeUndefined(), { timeout: 30_000 })
+  expect(await firstAnswer(() => b.get('kept'))).toBe('old')
 })
