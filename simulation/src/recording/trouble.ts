@@ -17,7 +17,10 @@ export interface Period {
 }
 
 /** Whether a call was under way during one of the periods. */
-export function meets(periods: readonly Period[] | undefined, { startedAt, endedAt }: Call): boolean {
+export function meets(
+  periods: readonly Period[] | undefined,
+  { startedAt, endedAt }: Pick<Call, 'startedAt' | 'endedAt'>,
+): boolean {
   return periods?.some(({ from, until }) => from <= endedAt && startedAt <= until) === true
 }
 

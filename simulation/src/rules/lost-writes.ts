@@ -176,7 +176,9 @@ class MissHistory {
       if (fill.isForced && other.kind === 'fill' && !this.#mayRemove(other)) return true
       if (other.kind === 'fill' && other.end > fill.end) return other.endedAt + LONGEST_WAIT < caller.startedAt
       const isRecent = other.endedAt + LATE_TAG_MARGIN + this.#skew > caller.startedAt
-      return other.end < caller.start && !(namesTagsLate && other.kind === 'invalidate' && isRecent)
+      // The marker of the cache tells a load which invalidations came before its read. An eviction may have taken that marker.
+      const mayBeUndated = meets(this.tolerances.losses, { startedAt: other.startedAt, endedAt: fill.endedAt })
+      return other.end < caller.start && !(namesTagsLate && other.kind === 'invalidate' && (isRecent || mayBeUndated))
     }
     return this.#changes.every((other) => other === fill || beginningOf(other) > fill.end || isOverBefore(other))
   }

@@ -29,7 +29,9 @@ class TroubleHistory {
   explainsFailure(call: Call): boolean {
     // A call for several keys, and one that reads and writes, fails as a whole.
     const parts = this.calls.filter(({ error, client }) => error === call.error && client === call.client)
-    return this.#explains(call, parts)
+    // An iteration also fails for a key that holds no value, and so has no read in the history.
+    const failedKeys = call.error instanceof CacheBatchError ? [...call.error.failed.keys()] : []
+    return this.#explains(call, [...parts, ...failedKeys.map((key) => ({ ...call, key }))])
   }
 
   /** A cache counts the calls that go on without it, and does not say which they are. So the cause may be that of another call. */
