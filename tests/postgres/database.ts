@@ -24,7 +24,7 @@ export const BLOG = `
 export const BLOG_TABLES: PostgresTables = { users: ['id'], posts: ['id', 'author_id'] }
 
 /** The SQL of release 1.1.0 for `BLOG_TABLES`. */
-export const SCHEMA_1 = readFileSync(new URL('schema-1.sql', import.meta.url), 'utf8')
+export const SCHEMA_1 = readFileSync(new URL('../releases/852f5be/postgres.sql', import.meta.url), 'utf8')
 
 /** For tests in which only `sync()` polls. */
 export const BY_SYNC = { interval: '1h' }
