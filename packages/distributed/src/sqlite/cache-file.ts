@@ -10,7 +10,7 @@ import { Database } from './database.js'
 import { asCacheError, discardedError, fileError, lostLogError } from './errors.js'
 import { createFile, identityOf, inodeOf, LOG_SUFFIXES, sizeOf } from './file-system.js'
 import type { Limits } from './limits.js'
-import { GUARD_SUFFIX, guarded } from './log-guard.js'
+import { closeGuarded, GUARD_SUFFIX, guarded } from './log-guard.js'
 import {
   checkFile,
   checkOwner,
@@ -155,13 +155,7 @@ export class CacheFile {
     const database = this.#open?.database
     if (database === undefined) return
     this.#open = undefined
-    database.close()
-    try {
-      // This removes the logs of a file that was replaced, and the guard itself after the last connection.
-      if (fs().existsSync(this.realPath + GUARD_SUFFIX)) guarded(this.realPath, () => undefined)
-    } catch {
-      // The process that has the guard, or the next one, does it.
-    }
+    closeGuarded(this.realPath, database)
   }
 
   #openNow(): Database {

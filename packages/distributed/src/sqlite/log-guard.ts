@@ -22,6 +22,9 @@ type Owner = [file: string, ...logs: string[]]
 
 type Inode = number | undefined
 
+/** `closeGuarded` pauses for 1 ms between attempts. Opening a file takes about that long, and a frozen process must not block for good. */
+const CLOSE_ATTEMPTS = 50
+
 export const GUARD_SUFFIX = '-guard'
 
 /**
@@ -55,6 +58,29 @@ export function guarded<R>(realPath: string, body: (inode: Inode, claimLogs: (op
     if (owner === undefined || ownedLogs(realPath, owner).length === 0) remove(guardPath)
     guard.close()
   }
+}
+
+/**
+ * Closes a connection while no other process opens the file. The last connection deletes the logs by their names after its
+ * checkpoint. If another file has been moved in and opened by then, those would be the logs of the new file.
+ *
+ * Taking the guard also removes the logs of a file that was replaced, and the guard itself after the last connection.
+ */
+export function closeGuarded(realPath: string, connection: Pick<Connection, 'close'>): void {
+  let isClosed = false
+  const close = (): void => {
+    isClosed = true
+    connection.close()
+  }
+  for (let attempt = 0; !isClosed && attempt < CLOSE_ATTEMPTS && fs().existsSync(realPath + GUARD_SUFFIX); attempt++) {
+    if (attempt > 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)
+    try {
+      guarded(realPath, close)
+    } catch (error) {
+      if (asCacheError(realPath, error).code !== 'BUSY') break
+    }
+  }
+  if (!isClosed) close()
 }
 
 function lock(guardPath: string, realPath: string): Connection {

@@ -50,10 +50,10 @@ async function holder(path: string, library = 'SqliteCache') {
   return { child, ask, kill }
 }
 
-async function moveWarmFileTo(path: string): Promise<void> {
+async function moveWarmFileTo(path: string, entries = 2000): Promise<void> {
   const warmPath = join(dirname(path), 'warm.db')
   const warm = openFile(warmPath)
-  await warm.setMany(numbered('warm', 2000).map((key) => [key, key]))
+  await warm.setMany(numbered('warm', entries).map((key) => [key, key]))
   await warm.close()
   renameSync(warmPath, path)
 }
@@ -122,7 +122,7 @@ describe('a file that is moved over the open one', () => {
     expectIntact(path, 1999)
   })
 
-  it('is not damaged by processes that are opening it at that moment', async () => {
+  it('is not damaged by processes that are opening or closing it at that moment', async () => {
     const path = tempPath()
     const holders = await Promise.all([holder(path), holder(path)])
     const reopening = `(async () => {
@@ -135,8 +135,14 @@ describe('a file that is moved over the open one', () => {
       return codes
     })()`
     const failures = Promise.all(holders.map(({ ask }) => ask(reopening)))
-    for (let round = 0; round < 10; round++) await moveWarmFileTo(path)
-    await openFile(path).set('stop', 1)
+    for (let round = 0; round < 40; round++) {
+      await moveWarmFileTo(path, round < 10 ? 2000 : 1)
+      const [writer, reader] = [openFile(path, { operationTimeout: 60 }), openFile(path, { operationTimeout: 60 })]
+      await writer.set('round', round)
+      expect(await reader.get('round')).toBe(round)
+      await Promise.all([writer.close(), reader.close()])
+    }
+    await openFile(path, { operationTimeout: 60 }).set('stop', 1)
     expect(await failures).toEqual([[], []])
   })
 
