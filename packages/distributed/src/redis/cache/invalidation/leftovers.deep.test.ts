@@ -41,7 +41,7 @@ describe.runIf(requireRedis())('a queued change', () => {
     await Promise.allSettled([brief.delete('key'), brief.deleteByTag('t'), brief.deleteByPrefix('prefix:')])
     restore()
     await eventually(() => a.set('key', 'later'))
-    await eventually(() => a.get('tagged'))
+    await eventually(() => a.getMany(['key', 'tagged', 'prefix:1']))
     expect([await b.get('key'), await b.get('tagged'), await b.get('prefix:1')]).toEqual([
       'later',
       undefined,

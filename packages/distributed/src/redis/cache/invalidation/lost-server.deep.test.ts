@@ -53,7 +53,7 @@ describe.runIf(requireRedis())('during an outage of the only server', () => {
     for (const client of [a, b]) {
       const values = await firstAnswer(() => client.getMany([...keys, 'kept']))
       expect([...values].filter(([, value]) => value !== undefined)).toEqual([['kept', 'old']])
-      expect(await client.namespace('n').get('k')).toBeUndefined()
+      expect(await firstAnswer(() => client.namespace('n').get('k'))).toBeUndefined()
     }
   })
 
