@@ -2,35 +2,85 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
+import { shortType } from './lib/short-type.mjs'
 
 const root = new URL('../', import.meta.url)
 const PAGE = new URL('docs/options.md', root)
+/** The types that need no explanation, besides those in lower case. */
+const BUILT_IN_TYPES = ['AbortSignal', 'Date', 'URL']
+/** The types that options accept only so that older programs still compile. */
+const DEPRECATED_TYPES = ['DeprecatedNodes', 'NodeTlsOptions']
 
 /** Returns the page with the table of each `<!-- options: FILE INTERFACE -->` up to date. */
 export function optionsPage(page = readFileSync(PAGE, 'utf8')) {
-  return page.replace(
-    /(<!-- options: (\S+) (\w+) -->\n)[\s\S]*?(<!-- end -->)/g,
-    (_all, start, file, name, end) => `${start}\n${tableOf(file, name)}\n\n${end}`,
-  )
+  const interfaces = new Map()
+  return page.replace(/(<!-- options: (\S+) (\w+) -->\n)[\s\S]*?(<!-- end -->)/g, (_all, start, file, name, end) => {
+    interfaces.set(name, interfaceOf(file, name))
+    const rows = interfaces.get(name).members.map((member) => rowOf(member, interfaces))
+    return `${start}\n${align([['option', 'type', 'meaning'], ...rows])}\n\n${end}`
+  })
 }
 
-function tableOf(file, name) {
+/**
+ * @param {string} file
+ * @param {string} name
+ */
+function interfaceOf(file, name) {
   const source = ts.createSourceFile(file, readFileSync(new URL(file, root), 'utf8'), ts.ScriptTarget.Latest, true)
   const found = source.statements.find((each) => ts.isInterfaceDeclaration(each) && each.name.text === name)
   if (found === undefined) throw new Error(`${file} has no interface ${name}`)
-  const rows = found.members.map((member) => {
-    const [comment] = ts.getJSDocCommentsAndTags(member).filter(ts.isJSDoc)
-    const defaultValue = comment?.tags?.find((tag) => tag.tagName.text === 'defaultValue')
-    return [`\`${member.name.text}\``, typeOf(member, source), textOf(defaultValue), textOf(comment)]
-  })
-  return align([['option', 'type', 'default', ''], ...rows])
+  return found
 }
 
-function typeOf({ type }, source) {
-  const parts = (ts.isUnionTypeNode(type) ? type.types : [type]).map((part) => part.getText(source))
-  const names = parts.map((part) => (/=>|^Load(Many)?\b/.test(part) ? 'function' : part.replace(/\s+/g, ' ')))
-  const shown = names.filter((name) => name !== 'undefined').join(' \\| ')
-  return shown === 'function' ? shown : `\`${shown}\``
+/**
+ * The default shares the cell of the meaning. As a column it would take the meaning's width, and GitHub allows no styles.
+ *
+ * @param {ts.PropertySignature} member
+ * @param {Map<string, ts.InterfaceDeclaration>} interfaces those of the tables so far
+ */
+function rowOf(member, interfaces) {
+  const [comment] = ts.getJSDocCommentsAndTags(member).filter(ts.isJSDoc)
+  const types = shortType(resolved(member.type, interfaces)).filter((type) => !DEPRECATED_TYPES.includes(type))
+  const defaultValue = textOf(comment?.tags?.find((tag) => tag.tagName.text === 'defaultValue'))
+  const meaning = [textOf(comment)]
+  if (member.questionToken === undefined) meaning.push('**Required.**')
+  if (defaultValue !== '') meaning.push(`**Default:** ${defaultText(defaultValue, types)}`)
+  return [`\`${member.name.text}\``, types.map(typeText).join(' or '), meaning.join('<br>')]
+}
+
+/**
+ * Replaces `Options['name']` with the type of that option.
+ *
+ * @param {ts.TypeNode} type
+ * @param {Map<string, ts.InterfaceDeclaration>} interfaces
+ */
+function resolved(type, interfaces) {
+  if (!ts.isIndexedAccessTypeNode(type)) return type
+  const members = interfaces.get(type.objectType.getText())?.members
+  const member = members?.find(({ name }) => name.text === type.indexType.literal.text)
+  if (member === undefined) throw new Error(`${type.getText()} is no option of an earlier table`)
+  return member.type
+}
+
+/**
+ * Formats a type as code, with a link to the page's table of types if it is one of ours.
+ *
+ * @param {string} type
+ */
+function typeText(type) {
+  const code = `\`${type.replaceAll('|', '\\|')}\``
+  return /^[A-Z]/.test(type) && !BUILT_IN_TYPES.includes(type) ? `[${code}](#types)` : code
+}
+
+/**
+ * Gives a leading number its unit if the option is a duration, and formats a leading literal as code.
+ *
+ * @param {string} text
+ * @param {readonly string[]} types of the option
+ */
+function defaultText(text, types) {
+  if (types.includes('Duration') && /^[1-9]/.test(text)) return text.replace(/^\d+/, '$& seconds')
+  return text.replace(/^('[^']*'|\[.*\]|true\b|false\b|[A-Z]\w+\.\w+)/, '`$&`')
 }
 
 function textOf(node) {

@@ -44,13 +44,19 @@ export interface SetOptions {
   ttl?: Duration | undefined
   /** When the entry expires, instead of `ttl`: a `Date` or milliseconds since the epoch. An instant in the past removes the key. */
   expiresAt?: number | Date | undefined
-  /** The entry expires when it has not been read for this long. `ttl` or `expiresAt` is then the absolute limit; without them there is none. */
+  /**
+   * The entry expires when it has not been read for this long. `ttl` or `expiresAt` then limits its total lifetime,
+   * which is otherwise unlimited.
+   */
   sliding?: Duration | undefined
-  /** Labels by which `deleteByTag` and `expireByTag` find the entry. Up to 1,000 work in every store. */
+  /** Labels by which `deleteByTag` and `expireByTag` find the entry. Every store allows 1,000 tags per entry. */
   tags?: readonly string[] | undefined
-  /** What the entry counts against `maxWeight`, 0 or more. No effect in a shared cache. */
+  /** The weight of the entry, 0 or more, which counts against `maxWeight`. A shared cache ignores it. */
   weight?: number | undefined
-  /** Says which code made the value. A `getOrSet` that names another fingerprint treats the entry as absent. */
+  /**
+   * Names the version of the code that made the value, such as `'build-42'`. A `getOrSet` that names another
+   * fingerprint treats the entry as absent.
+   */
   fingerprint?: string | undefined
 }
 
@@ -122,23 +128,45 @@ export type LoadMany<T> = (keys: readonly string[], context: LoadManyContext<T>)
 export interface LoadingOptions extends DeprecatedLoadingOptions {
   /** Time to live of the loaded value. @defaultValue the cache's `defaultTtl` */
   ttl?: Duration | undefined
-  /** The loaded value expires when it has not been read for this long. `ttl` is then the absolute limit; without it there is none. */
+  /**
+   * The loaded value expires when it has not been read for this long. `ttl` then limits its total lifetime, which is
+   * otherwise unlimited.
+   */
   sliding?: Duration | undefined
-  /** Tags of the loaded value. Up to 1,000 work in every store. */
+  /** Tags of the loaded value. Every store allows 1,000 tags per entry. */
   tags?: readonly string[] | undefined
-  /** How long this caller waits; then `CacheLoadError` with code `TIMEOUT`. The load goes on and may still fill the cache. @defaultValue no limit */
+  /**
+   * How long this caller waits before it gets a `CacheLoadError` with the code `TIMEOUT`. The load goes on and may
+   * still fill the cache.
+   *
+   * @defaultValue no limit
+   */
   timeout?: Duration | undefined
-  /** How long this caller waits for a new value while `staleIfError` allows the old one. @defaultValue no limit */
+  /**
+   * How long this caller waits for a new value before it gets the stale one, if `staleIfError` allows that.
+   *
+   * @defaultValue no limit
+   */
   softTimeout?: Duration | undefined
   /** For how long after its TTL a value is still returned while a new one loads in the background. @defaultValue 0 */
   staleWhileRevalidate?: Duration | undefined
   /** For how long after its TTL a value is returned when loading fails or exceeds `timeout`. @defaultValue 0 */
   staleIfError?: Duration | undefined
-  /** A hit with less than this left to live starts a load in the background. If it is not shorter than the TTL, half of the TTL counts. @defaultValue 0 */
+  /**
+   * A hit on an entry with less than this time to live starts a load in the background. If `refreshAhead` is not
+   * shorter than the TTL, half of the TTL is used instead.
+   *
+   * @defaultValue 0
+   */
   refreshAhead?: Duration | undefined
   /** How long a failed load is remembered: callers get the same error without a load. @defaultValue 0 */
   errorTtl?: Duration | undefined
-  /** Shortens the TTL at random, by up to this share of it, from 0 to below 1. Keeps entries from expiring together. @defaultValue 0 */
+  /**
+   * Shortens each TTL by a random fraction, so that entries do not expire together: 0.1 means up to 10 %. The range is
+   * from 0 to below 1.
+   *
+   * @defaultValue 0
+   */
   jitter?: number | string | undefined
   /** Returns a loader's `undefined` instead of throwing `CacheValueError`. It is not stored, and an old value is removed. @defaultValue false */
   allowUndefined?: boolean | string | undefined
@@ -150,13 +178,20 @@ export interface LoadingOptions extends DeprecatedLoadingOptions {
 
 /** How one call of `getOrSet` or `getOrSetMany` loads. */
 export interface GetOrSetOptions extends LoadingOptions {
-  /** Ends this caller's wait. Other callers of the same load go on. */
+  /** Aborts this caller's wait. Other callers of the same load keep waiting. */
   signal?: AbortSignal | undefined
-  /** Loads even if there is a value; the result of an older load never replaces its own. @defaultValue false */
+  /** Loads even if a value is cached. A load that began earlier never overwrites the result. @defaultValue false */
   force?: boolean | undefined
-  /** Stored with the loaded value. An entry with another fingerprint, or with none, counts as absent, and its loads are not shared. */
+  /**
+   * Names the version of your code, and is stored with the loaded value. An entry with another fingerprint, or with
+   * none, is a miss. Only callers with the same fingerprint share a load.
+   */
   fingerprint?: string | undefined
-  /** Checks the loaded value, and is applied to what the call returns. A stored value of another shape is a miss. @defaultValue that of the namespace */
+  /**
+   * Checks the loaded value, and is applied to what the call returns. A stored value of another shape is a miss.
+   *
+   * @defaultValue the namespace's schema
+   */
   schema?: StandardSchema | undefined
 }
 

@@ -54,27 +54,36 @@ export type Limits = Pick<TTLCacheOptions, 'maxSize' | 'maxWeight' | 'maxMemory'
 
 /** Options of `TTLCache`, all optional. */
 export interface TTLCacheOptions<T = any> extends DeprecatedCacheOptions {
-  /** Time to live of entries that are stored without one. @defaultValue 300, five minutes */
+  /** Time to live of entries that are stored without one. @defaultValue 300 (five minutes) */
   defaultTtl?: Duration | undefined
   /** Maximum number of entries. @defaultValue no limit */
   maxSize?: number | string | undefined
   /** Maximum total weight, in the weigher's unit. For a limit in bytes see `memoryLimit`. @defaultValue no limit */
   maxWeight?: number | string | undefined
-  /** Returns what an entry counts against `maxWeight`, 0 or more. @defaultValue 1 for each entry */
+  /** Returns the weight of an entry, 0 or more, which counts against `maxWeight`. @defaultValue 1 for each entry */
   weigher?: ((value: T, key: string) => number) | undefined
-  /** Which entry leaves a full cache: a member of `EvictionPolicy`, an imported policy such as `wTinyLfu`, or its name. @defaultValue EvictionPolicy.LRU */
+  /**
+   * Chooses the entry to evict when the cache is full: a member of `EvictionPolicy`, an imported policy such as
+   * `wTinyLfu`, or a policy's name.
+   *
+   * @defaultValue EvictionPolicy.LRU
+   */
   evictionPolicy?: PolicyFactory | PolicyName | (string & {}) | undefined
-  /** How often expired entries are removed in the background. Reads never see them. @defaultValue 60 */
+  /** How often expired entries are removed in the background. Reads never return expired entries. @defaultValue 60 */
   cleanupInterval?: Duration | undefined
-  /** Called after an entry has left. A promise that it returns is awaited by `stop` and `close` only. */
+  /** Called after an entry has been removed. If the function returns a promise, only `stop` and `close` wait for it. */
   onEvicted?: ((key: string, value: T, reason: RemovalCause) => unknown) | undefined
-  /** For which removals `onEvicted` is called. @defaultValue ['capacity', 'expired'] */
+  /** The kinds of removal for which `onEvicted` is called. @defaultValue ['capacity', 'expired'] */
   evictionReasons?: readonly RemovalCause[] | undefined
   /** Loads what `getOrSet(key)` does not find. */
   load?: Load<T> | undefined
   /** Loads what `getOrSetMany(keys)` does not find. Loads that begin together share one call. */
   loadMany?: LoadMany<T> | undefined
-  /** Keys in one call of the constructor's `loadMany` at most; more are loaded by several calls at once. @defaultValue no limit */
+  /**
+   * Maximum number of keys in one call of the constructor's `loadMany`. More keys are split into concurrent calls.
+   *
+   * @defaultValue no limit
+   */
   maxBatchSize?: number | string | undefined
   /** Defaults for all calls that load. */
   loading?: LoadingOptions | undefined

@@ -22,19 +22,39 @@ export type Fixed<T> = [T][T extends unknown ? 0 : never]
 
 /** Options that are functions of a call. `T`: its result; `A`: its arguments; `S`: its `this`. */
 export interface CallOptions<T = any, A extends any[] = any[], S = any> {
-  /** The beginning of the keys. Functions with the same namespace and key share results. Without `:`. @defaultValue the function's name, or `Class.method` */
+  /**
+   * The prefix of the keys, which must not contain `:`. Functions with the same namespace and key share results.
+   *
+   * @defaultValue the function's name, or `Class.method`
+   */
   namespace?: string | undefined
   /** Returns what identifies a call, such as `(user) => user.id`; it replaces the arguments in the key. @defaultValue all arguments */
   key?: ((...args: AndMore<A>) => unknown) | undefined
-  /** Returns what of the instance is part of the key, such as its tenant. @defaultValue nothing: instances share results */
+  /**
+   * Returns what identifies the instance, such as its tenant. The result becomes part of the key.
+   *
+   * @defaultValue nothing: instances share results
+   */
   keyThis?: ((self: S) => unknown) | undefined
-  /** Tags of the result, by which `cache.deleteByTag` finds it. */
+  /** Returns the tags of the result, by which `cache.deleteByTag` finds it. */
   tags?: ((...args: AndMore<A>) => readonly string[]) | undefined
-  /** Whether the call uses the cache: it does if the result, or what that resolves to, is truthy. @defaultValue always */
+  /**
+   * Decides by the arguments whether a call uses the cache. A falsy value, or a promise of one, bypasses the cache.
+   *
+   * @defaultValue always
+   */
   when?: ((...args: AndMore<A>) => unknown) | undefined
-  /** Time to live, or a function of the result that returns it; 0 does not store. @defaultValue the cache's `defaultTtl` */
+  /**
+   * Time to live, or a function that computes it from the result. With 0 the result is not stored.
+   *
+   * @defaultValue the cache's `defaultTtl`
+   */
   ttl?: Duration | ((result: T) => Duration | undefined) | undefined
-  /** Whether a result is returned without being stored. `undefined` is never stored. @defaultValue never */
+  /**
+   * If this function returns `true`, the result is returned but not stored. `undefined` is never stored.
+   *
+   * @defaultValue never
+   */
   unless?: ((result: T) => boolean | Promise<boolean>) | undefined
 }
 

@@ -1,5 +1,5 @@
 /** The options of `createCache`: those of all shared caches, and those of one kind, which the other kinds ignore. */
-import type { TTLCacheOptions } from '@mtaio/core'
+import type { Bytes, TTLCacheOptions } from '@mtaio/core'
 import { SHARED_OPTIONS, type SharedCacheOptions } from '../front/options.js'
 import type { SharedAndDeprecatedOptions } from '../redis/cache/compat/options.js'
 import type { DistributedCacheOptions } from '../redis/cache/options.js'
@@ -9,13 +9,15 @@ export interface CreateCacheOptions<T = any>
   extends SharedCacheOptions<T>,
     Omit<DistributedCacheOptions<T>, 'nodes' | keyof SharedAndDeprecatedOptions<T>> {
   /**
-   * About how large the file gets, or how much memory the entries take: bytes, or a string such as `'64mb'`. Redis has its own
-   * `maxmemory`. @defaultValue '1gb' for a file, no limit in memory
+   * The approximate size limit of the file, or of the entries in memory: bytes, or a string such as `'64mb'`. Redis has
+   * its own `maxmemory`.
+   *
+   * @defaultValue '1gb' for a file, no limit in memory
    */
-  maxBytes?: number | string | undefined
+  maxBytes?: Bytes | undefined
   /** Maximum number of entries in memory. @defaultValue no limit */
   maxSize?: number | string | undefined
-  /** Which entry leaves a full cache in memory. @defaultValue 'lru' */
+  /** Chooses the entry to evict when a cache in memory is full. @defaultValue 'lru' */
   evictionPolicy?: TTLCacheOptions['evictionPolicy']
   /** With `true` no file is created. @defaultValue false */
   mustExist?: boolean | string | undefined

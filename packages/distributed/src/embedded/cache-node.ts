@@ -2,6 +2,7 @@
 
 import { type AddressInfo, createServer, isIP, isIPv6, type Server, type Socket } from 'node:net'
 import type { TlsOptions } from 'node:tls'
+import type { Bytes } from '@mtaio/core'
 import { checkInteger, checkKnownOptions, invalid, parseBytes } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { createPolicy, type EvictionPolicy, lru, type PolicyName, policyNamed } from '@mtaio/policies'
@@ -29,17 +30,20 @@ export interface CacheNodeOptions extends DeprecatedNodeOptions {
    * @defaultValue '127.0.0.1'
    */
   readonly host?: string | undefined
-  /** 0–65535; 0 takes a free one. @defaultValue 5000 */
+  /** The port to listen on, up to 65535. With 0 the server takes a free port. @defaultValue 5000 */
   readonly port?: number | undefined
   /** Maximum number of entries. @defaultValue as many as fit into `maxMemory` */
   readonly maxSize?: number | undefined
   /** Maximum memory of all entries: bytes, or `'256mb'` (b, kb, mb, gb). At least 1 MB. @defaultValue '256mb' */
-  readonly maxMemory?: number | string | undefined
+  readonly maxMemory?: Bytes | undefined
   /** Which entries are evicted when the node is full: a policy that `@mtaio/core` exports, or its name. @defaultValue EvictionPolicy.LRU */
   readonly evictionPolicy?: EvictionPolicy | PolicyName | undefined
-  /** What clients must send (AUTH). @defaultValue none */
+  /** The password that clients must send with `AUTH`. @defaultValue none */
   readonly password?: string | undefined
-  /** Speaks TLS only. As for `tls.createServer`: `{ key, cert }`, and `{ ca, requestCert: true }` for mutual TLS. */
+  /**
+   * Makes the server accept only TLS connections. It takes the settings of `tls.createServer`: `{ key, cert }`, and `{
+   * ca, requestCert: true }` for mutual TLS.
+   */
   readonly tls?: TlsOptions | NodeTlsOptions | undefined
 }
 

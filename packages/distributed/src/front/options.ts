@@ -16,17 +16,29 @@ import { type Classes, type CodecChoice, ValueCodec } from '../codec/value-codec
 import { type CheckedNearOptions, checkNearOptions, type NearCacheOptions } from './near/options.js'
 
 export interface SharedCacheOptions<T = any> {
-  /** The name of the cache, which every key in the store starts with. Not empty, without `/`. @defaultValue 'mtaio' */
+  /**
+   * The name of the cache, which every key in the store starts with. It must not be empty or contain `/`.
+   *
+   * @defaultValue 'mtaio'
+   */
   namespace?: string | undefined
   /** Time to live of entries stored without one: seconds, or a string with a unit. @defaultValue 300 */
   defaultTtl?: Duration | undefined
-  /** How long one call takes at most: seconds, or a string with a unit. The time of a loader does not count. @defaultValue 2 */
+  /**
+   * The time limit of one call: seconds, or a string with a unit. The time spent in a loader does not count.
+   *
+   * @defaultValue 2
+   */
   operationTimeout?: Duration | undefined
   /** Loads what `getOrSet(key)` does not find. */
   load?: Load<T> | undefined
   /** Loads what `getOrSetMany(keys)` does not find. Loads that begin together share one call. */
   loadMany?: LoadMany<T> | undefined
-  /** Keys in one call of the constructor's `loadMany` at most; more are loaded by several calls at once. @defaultValue no limit */
+  /**
+   * Maximum number of keys in one call of the constructor's `loadMany`. More keys are split into concurrent calls.
+   *
+   * @defaultValue no limit
+   */
   maxBatchSize?: number | string | undefined
   /** Defaults for all calls that load. */
   loading?: LoadingOptions | undefined
@@ -36,23 +48,31 @@ export interface SharedCacheOptions<T = any> {
   waitForWrite?: boolean | string | undefined
   /** With `false` the store is never used: reads miss, each `getOrSet` loads, and deletions reach no other process. @defaultValue true */
   enabled?: boolean | string | undefined
-  /** Keeps entries that were read in this process, too, until the store reports a change. @defaultValue off */
+  /**
+   * Keeps a copy of the entries that this process reads in its memory, until the store reports a change.
+   *
+   * @defaultValue off
+   */
   nearCache?: NearCacheOptions | boolean | string | undefined
   /**
-   * `'json'` stores what `JSON.stringify` makes of a value, so `toJSON` counts. A codec of your own returns bytes or text.
+   * How values are serialized. `'json'` stores the result of `JSON.stringify`, which calls `toJSON`. A codec of your
+   * own returns bytes or text.
+   *
    * @defaultValue 'msgpack', which keeps all built-in types
    */
   codec?: CodecChoice | undefined
   /** Classes whose instances come back as instances, by the names that they are stored under: `{ User, Money }`. @defaultValue none */
   classes?: Classes | undefined
-  /** Compresses values from 1 KiB on, off the main thread. Readers need no setting. @defaultValue false */
+  /** Compresses values of 1 KiB or more, off the main thread. Readers need no setting. @defaultValue false */
   compression?: boolean | string | undefined
   /**
-   * 32 bytes or their base64: AES-256-GCM for all values. Of several keys the first encrypts, and all decrypt. Keys and tags of
-   * entries stay readable, and so do counters. @defaultValue none
+   * Encrypts values with AES-256-GCM. A key is 32 bytes, or their base64. If you give several keys, the first encrypts
+   * and any of them decrypts. Cache keys, tags and counters are not encrypted.
+   *
+   * @defaultValue none
    */
   encryption?: EncryptionKey | readonly EncryptionKey[] | undefined
-  /** Monotonic time for tests. @defaultValue the system's */
+  /** A monotonic clock for tests. @defaultValue the system's clock */
   clock?: Clock | undefined
 }
 

@@ -1,4 +1,5 @@
 /** The options of `SqliteCache`, with all defaults. */
+import type { Bytes } from '@mtaio/core'
 import { checkBoolean, checkKnownOptions, parseBytes } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import {
@@ -13,13 +14,18 @@ import { limitsOf } from './limits.js'
 
 /** Options of `SqliteCache`. Only `path` is needed. */
 export interface SqliteCacheOptions<T = any> extends SharedCacheOptions<T> {
-  /** The file, on a local disk: a path, or a `file:` or `sqlite:` URL. It is created with its folders, for its owner only. */
+  /**
+   * The file, on a local disk: a path, or a `file:` or `sqlite:` URL. The cache creates the file and its folders,
+   * accessible only to their owner.
+   */
   path: string | URL
   /**
-   * About how large the file and its log get: bytes, or a string such as `'64mb'`. Less than 256 KiB counts as that. The least
-   * recently used entries leave first. Give all processes the same. @defaultValue '1gb'
+   * The approximate size limit of the file and its log: bytes, or a string such as `'64mb'`. A smaller limit than 256
+   * KiB is raised to 256 KiB. The least recently used entries are evicted first. Use the same limit in all processes.
+   *
+   * @defaultValue '1gb'
    */
-  maxBytes?: number | string | undefined
+  maxBytes?: Bytes | undefined
   /** With `true` no file is created: calls fail with the code `FILE_NOT_FOUND` until there is one. @defaultValue false */
   mustExist?: boolean | string | undefined
 }

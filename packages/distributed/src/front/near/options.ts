@@ -15,15 +15,25 @@ import {
 export interface NearCacheOptions {
   /** Maximum number of entries in all namespaces. @defaultValue 10,000; no limit with `maxMemory` */
   maxSize?: number | string | undefined
-  /** About how much memory the decoded entries of all namespaces take at most: bytes, or `'64mb'`. @defaultValue no limit */
+  /**
+   * The approximate memory limit of the decoded entries of all namespaces: bytes, or a string such as `'64mb'`.
+   *
+   * @defaultValue no limit
+   */
   maxMemory?: Bytes | undefined
-  /** Which entries leave when it is full, as for `TTLCache`. @defaultValue 'lru' */
+  /** Chooses the entry to evict when the near cache is full, as for `TTLCache`. @defaultValue 'lru' */
   evictionPolicy?: TTLCacheOptions['evictionPolicy']
-  /** How long an entry is kept at most: seconds, or a string with a unit. Never beyond its own TTL. @defaultValue 60 */
+  /**
+   * How long a copy is kept at most: seconds, or a string with a unit. A copy never outlives the entry's own TTL.
+   *
+   * @defaultValue 60
+   */
   ttl?: Duration | undefined
   /**
-   * For how long entries are still returned while the store cannot be reached, also those that are loaded meanwhile. Beyond their own
-   * TTL only as `staleIfError` and `staleWhileRevalidate` allow. @defaultValue false
+   * How long the near cache keeps returning its entries while the store cannot be reached, including entries loaded
+   * during the outage. An expired entry is returned only as long as `staleIfError` or `staleWhileRevalidate` allows.
+   *
+   * @defaultValue false
    */
   serveStaleOnOutage?: Duration | false | undefined
 }

@@ -20,15 +20,26 @@ export interface DistributedCacheOptions<T = any> extends SharedAndDeprecatedOpt
    * A Redis Cluster is one node, and so is a master with its Sentinels.
    */
   nodes: NodeInput | readonly NodeInput[] | DeprecatedNodes
-  /** Copies of each entry. @defaultValue 2, or 1 with a single node */
+  /** The number of servers that hold a copy of each entry. @defaultValue 2, or 1 with a single node */
   replicationFactor?: number | string | undefined
-  /** Replicas that must answer a read. With more, reads return the latest write also while nodes fail; with fewer, they are faster. @defaultValue 1 */
+  /**
+   * The number of replicas that must answer a read. With more, reads return the latest write even while servers fail.
+   * With fewer, reads are faster.
+   *
+   * @defaultValue 1
+   */
   readQuorum?: number | string | undefined
-  /** Replicas that must store a write. @defaultValue `replicationFactor - readQuorum + 1`: reads see the latest completed write */
+  /**
+   * The number of replicas that must store a write.
+   *
+   * @defaultValue `replicationFactor - readQuorum + 1`, so that reads see the latest completed write
+   */
   writeQuorum?: number | string | undefined
   /**
-   * `'sloppy'`: while replicas are down other nodes take their place, and one is enough. `'strict'`: fewer than the quorum
-   * is a `CacheQuorumError`. @defaultValue 'sloppy'
+   * With `'sloppy'`, other servers stand in for replicas that are down, and one server is enough. With `'strict'`, a
+   * call that does not reach its quorum fails with a `CacheQuorumError`.
+   *
+   * @defaultValue 'sloppy'
    */
   quorum?: QuorumMode | undefined
   /** TLS for all nodes given by address: `true`, or settings (`ca`, `cert`, `key`, …). @defaultValue only for `rediss://` nodes */
