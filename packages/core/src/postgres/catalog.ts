@@ -10,7 +10,7 @@ import type { Table } from './tables.js'
 export interface TableState {
   /** The table's name in the log; `undefined` if the table does not exist. */
   readonly relation: string | undefined
-  /** Differs after each change that fires no trigger. */
+  /** A digest of the table's catalog entries. It differs after each change that fires no trigger, such as `ALTER TABLE`. */
   readonly fingerprint: string
   /** How the triggers spell the followed columns. */
   readonly spellings: ReadonlyMap<string, Spelling>

@@ -100,8 +100,8 @@ export class SharedCursorStore implements CursorStore {
   /**
    * An older cursor that overwrites a newer one only repeats work, so there is no lock. One interleaving would lose changes:
    *
-   * 1. The follower reads the cursor. 2. Redis restarts from an older snapshot. 3. The follower stores its new cursor, which now
-   * vouches for entries that have come back.
+   * 1. The follower reads the cursor. 2. Redis restarts from an older snapshot. 3. The follower stores its new cursor, so the
+   * entries that have come back count as current.
    *
    * A counter that has gone backwards shows this. A transaction would not: it only conflicts with newer records.
    */

@@ -59,13 +59,13 @@ export interface PostgresFollower<Tables extends PostgresTables = PostgresTables
 
 const DEFAULT_INTERVAL = 100
 const DEFAULT_MAX_LAG = 5000
-/** The cursor may be two intervals old before another process takes over. */
+/** `maxLag` must span this many intervals, because the cursor may be two intervals old before another process takes over. */
 const MIN_LAG_INTERVALS = 3
-/** A short `maxLag` must not keep a busy server from ever answering in time, ms. */
+/** A query may take at least this many ms. With only a short `maxLag`, a busy server might never answer in time. */
 const MIN_QUERY_TIMEOUT = 5000
 /** A poll that waits for longer than this, or for a fifth of `maxLag`, limits the followed loads, ms. */
 const MAX_POLL_WAIT = 500
-/** Half of the tags that an entry can have. */
+/** With more values than this, `rows` returns the tags of the whole table. It is half of the tags that an entry can have. */
 const MAX_VALUES = 500
 
 /**

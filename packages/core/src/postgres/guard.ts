@@ -105,7 +105,7 @@ class FollowedTags implements TagGuard, Lag {
     let isAdmitted = true
     for (const tag of new Set(tags.map(tableTagIn))) {
       if (!this.#tableTags.has(tag)) continue
-      // After `close` it is no mistake: loads may still be under way.
+      // A tag of a closed follower is no mistake, because loads may still be under way.
       if (!cache?.everFollowed.get(path)?.has(tag)) throw notFollowed(tag, path)
       // Tables of one name in two databases have the same tags, so the entry may depend on any of these followers.
       const followers = [...cache.registrations].filter((each) => each.path === path && each.tables.has(tag))

@@ -22,7 +22,7 @@ export interface InvalidatorDependencies {
   readonly cursors: CursorStore
 }
 
-/** Keeps one command from occupying a server for long. */
+/** Tags are invalidated in batches of this size, so that no single command occupies a server for long. */
 const TAGS_PER_CALL = 1000
 /** How often a polling process tells the followers of other sets of tables where its cursor is, ms. */
 const ANNOUNCE_INTERVAL = 10_000

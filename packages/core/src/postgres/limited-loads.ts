@@ -18,7 +18,7 @@ interface Group<T> {
   readonly requests: LoadRequest<T, unknown>[]
   /** Resolves when the loads may start, with the entries that make a load needless, in the order of `requests`. */
   readonly ready: Promise<(LiveEntry<T> | undefined)[]>
-  /** How many of its loads have not ended. */
+  /** How many loads of this group have not ended. */
   open: number
 }
 

@@ -189,7 +189,7 @@ export class Poller implements Guarded {
     }
   }
 
-  /** Runs beside the polls, which must not wait for it. Never rejects. */
+  /** Deletes old rows of the log. Pruning runs beside the polls, which must not wait for it, and never rejects. */
   async #prune(): Promise<void> {
     const { queries, namespace } = this.dependencies
     this.#pruneDueAt = systemClock.now() + PRUNE_INTERVAL
@@ -200,7 +200,7 @@ export class Poller implements Guarded {
     }
   }
 
-  /** Is repeated while the lag lasts, because loads go on storing entries. */
+  /** Expires the followed entries for all processes. This is repeated while the lag lasts, because loads go on storing entries. */
   #expireShared(): void {
     this.#sharedExpiryAt = this.#nextSharedExpiry()
     // A cache that cannot be reached serves nobody, and the cursor says what to invalidate when it is back.

@@ -45,7 +45,7 @@ export interface Description {
   readonly labels: Readonly<Record<string, readonly string[]>> | null
   /** The columns that the triggers record, each with its spelling. */
   readonly followed: Readonly<Record<string, Spelling>> | null
-  /** Those among the table and its partitions that lack a trigger. */
+  /** The names of the relations that lack a trigger, among the table and its partitions. */
   readonly untriggered: readonly string[]
   readonly fingerprint: string
 }

@@ -14,7 +14,7 @@ export type ColumnValue = string | number | bigint | boolean | Uint8Array | null
 export type Spelling = 'integer' | 'numeric' | 'text' | 'bpchar' | 'citext' | 'uuid' | 'bool' | 'date' | 'bytea'
 
 interface Speller {
-  /** What it takes, for the error. */
+  /** Describes the values that `spell` accepts, for error messages. */
   readonly expected: string
   /** Returns `undefined` for a value whose spelling in the database is not certain. */
   spell(value: unknown): string | undefined

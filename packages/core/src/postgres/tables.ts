@@ -8,9 +8,9 @@ import { invalid, isRecord, isText, quoted, valid } from '../checks.js'
 export type PostgresTables = { readonly [table: string]: readonly string[] }
 
 export interface Table {
-  /** As the application writes it. */
+  /** The table's name as the application writes it. */
   readonly name: string
-  /** As `regclass` reads it: quoted where that is needed. */
+  /** The table's name as `regclass` reads it, with quotes if they are needed. */
   readonly identifier: string
   readonly columns: readonly string[]
 }

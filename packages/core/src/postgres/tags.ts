@@ -26,7 +26,11 @@ export function rowTags(table: string, keys: readonly string[]): string[] {
   return [...keys, '*'].map((key) => keyTag(table, key))
 }
 
-/** @param keys - of the changed rows; `null` for all rows */
+/**
+ * Returns the tags that a change of a table invalidates.
+ *
+ * @param keys - the keys of the changed rows, or `null` for all rows
+ */
 export function changedTags(table: string, keys: readonly string[] | null): string[] {
   return [tableTag(table), ...(keys ?? ['*']).map((key) => keyTag(table, key))]
 }

@@ -1,4 +1,4 @@
-/** The address and credentials of a node, from what users write. */
+/** Parses the addresses and credentials that users give as `nodes`. */
 
 import { isIP } from 'node:net'
 import type { ConnectionOptions, SecureContextOptions } from 'node:tls'
@@ -9,7 +9,7 @@ import { DEFAULT_PORT, type HostAndPort, parseNodeUrl, splitNodeList } from './n
 import { type ClientTraits, isRedisClient, isSlottedClient, keyPrefixOf, type RedisClient } from './redis-client.js'
 import type { Command, Reply } from './reply.js'
 
-/** A password, or a function that returns the current one: it is called for each new connection. */
+/** A password, or a function that returns the current one. The function is called for each new connection. */
 export type Password = string | (() => string | Promise<string>)
 
 /** Credentials for all nodes that have none of their own. */
@@ -22,41 +22,44 @@ export interface Credentials {
 }
 
 export interface NodeAddress {
-  /** The name by which keys are placed on the node: the same in every process. `host:port` unless the user gives one. */
+  /** The name by which keys are placed on the node. It must be the same in every process, and defaults to `host:port`. */
   readonly id: string
   readonly host: string
   readonly port: number
-  /** Without it, plain text. */
+  /** The TLS settings. Without them, the connection is not encrypted. */
   readonly tls?: ConnectionOptions | undefined
   readonly username?: string | undefined
   readonly password?: Password | undefined
-  /** Without it, 0. */
+  /** The number of the database. The default is 0. */
   readonly db?: number | undefined
-  /** The IP version by which the host is looked up: 4 or 6. Without it, and with 0, both. */
+  /** The IP version by which the host is looked up: 4 or 6. The default, 0, allows both. */
   readonly family?: number | undefined
   /** A Unix socket, which is used instead of host and port. */
   readonly path?: string | undefined
   /** The user's client, which is used instead of a connection. */
   readonly client?: RedisClient | undefined
-  /** Whether commands go to this very server, without finding out what it belongs to. For monitoring. */
+  /** Whether commands go straight to this server, even if it belongs to a Redis Cluster. Monitoring uses this. */
   readonly isDirect?: boolean | undefined
-  /** The Sentinels that know host and port. */
+  /** The Sentinels that name the master's current host and port. */
   readonly sentinel?: SentinelAddresses | undefined
-  /** For an address that a server has named: who did, and what to do if it cannot be reached. Error messages end with it. */
+  /**
+   * Says which server has announced this address, and what to do if the address cannot be reached. Connection errors end
+   * with this text. Addresses that the user gave have none.
+   */
   readonly announcement?: string | undefined
-  /** Asked on each new connection, because an address can pass to another server. */
+  /** Checks on each new connection that the expected server answers, because an address can pass to another server. */
   readonly identityCheck?: HandshakeStep | undefined
 }
 
 /** A command that a connection sends before all others. */
 export interface HandshakeStep {
   readonly command: Command
-  /** Returns why the connection cannot be used, if the reply says so. */
+  /** Returns an error if the reply shows that the connection cannot be used. */
   refusalIn(reply: Reply): CacheError | undefined
 }
 
 export interface SentinelAddresses {
-  /** The name by which they know the master. */
+  /** The name by which the Sentinels know the master. */
   readonly name: string
   readonly sentinels: readonly NodeAddress[]
 }
@@ -73,21 +76,21 @@ export interface NodeSettings extends Credentials {
 export interface NodeOptions extends NodeSettings {
   readonly host: string
   readonly port: number
-  /** The name by which keys are placed on it. Needed if processes reach the same node by different addresses. @defaultValue `host:port` */
+  /** The name by which keys are placed on the node. Set it if processes reach the same node by different addresses. @defaultValue `host:port` */
   readonly id?: string | undefined
 }
 
-/** A master that Sentinels watch over. `username` and `password` are those of the master; `tls` applies to all. */
+/** A master that Sentinels monitor. `username` and `password` are the master's; `tls` also applies to the Sentinels. */
 export interface SentinelOptions extends NodeSettings {
-  /** Some or all of the Sentinels. The others are found through these. */
+  /** Some or all of the Sentinels. The cache discovers the others. */
   readonly sentinels: readonly HostAndPort[]
-  /** The name by which they know the master. */
+  /** The name by which the Sentinels know the master. */
   readonly name: string
   /** The ACL user on the Sentinels. @defaultValue their `default` user */
   readonly sentinelUsername?: string | undefined
   /** @defaultValue the master's password, unless that is of an ACL user */
   readonly sentinelPassword?: Password | undefined
-  /** The name by which keys are placed on it. @defaultValue `sentinel:name` */
+  /** The name by which keys are placed on the master. @defaultValue `sentinel:name` */
   readonly id?: string | undefined
 }
 
@@ -113,7 +116,7 @@ export type NodeInput =
 const FORMS = "write 'localhost:6379', ['localhost', 6379], a redis:// URL, { host, port } or a client"
 const SETTINGS = ['id', 'tls', 'username', 'password', 'db', 'family']
 
-/** @throws CacheConfigError that quotes the invalid node without its password */
+/** @throws CacheConfigError if the input is no node; the message quotes the input without its password */
 export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress {
   if (typeof input === 'string') {
     if (input.includes('://')) return urlAddress(input, shared)
@@ -137,7 +140,7 @@ export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress
   throw new CacheConfigError(`${what} is no node: ${FORMS}`)
 }
 
-/** Leaves out what may be a password: before an `@`, after the port in an array, and in the options of a command line. */
+/** Hides what may be a password: text before an `@`, array items after the port, and the options of a command line. */
 function withoutCredentials(input: unknown): unknown {
   if (Array.isArray(input)) return input.map((part, i) => (i < 2 ? withoutCredentials(part) : '…'))
   return typeof input === 'string' ? input.replace(/^.*@/s, '…@').replace(/\s-.*/s, ' …') : input
@@ -145,7 +148,7 @@ function withoutCredentials(input: unknown): unknown {
 
 /**
  * @param input - one node or an array of nodes; each string may be a comma-separated list
- * @throws CacheConfigError unless it names at least one node, and none twice
+ * @throws CacheConfigError if the input names no node, or the same node twice
  */
 export function parseNodes(input: unknown, shared: Credentials = {}): readonly NodeAddress[] {
   const isList = Array.isArray(input) && typeof input[1] !== 'number'
@@ -165,7 +168,7 @@ export function parseNodes(input: unknown, shared: Credentials = {}): readonly N
   return nodes
 }
 
-/** The name of a client by its address, if its options have one. */
+/** Derives the id of a user's client from its options. Returns `undefined` if the options have no address. */
 function nameOf(client: RedisClient): string | undefined {
   const { options, acquire } = client as ClientTraits
   if (isSlottedClient(client)) return 'cluster'
@@ -217,7 +220,7 @@ function sentinelAddress(options: SentinelOptions, shared: Credentials): NodeAdd
   const hosts: HostAndPort[] = options.sentinels.map(({ host, port }) => ({ host, port }))
   // The id is that of an ioredis client for the same master, so that keys stay in place when one replaces the other.
   const master = addressOf({ ...settings, ...hosts[0]!, id: settings.id || `sentinel:${name}` }, shared)
-  // A Sentinel without a password accepts any password, but no user that it does not know.
+  // A Sentinel without a password accepts any password, but refuses an unknown user.
   const sharesPassword = sentinelUsername === undefined && (master.username ?? 'default') === 'default'
   const access = {
     tls: master.tls,
@@ -235,9 +238,9 @@ function addressOf(own: NodeOptions, shared: Credentials): NodeAddress {
     throw invalid(`the port of ${host}`, 'an integer from 1 to 65535, which a CacheNode has after start()', port)
   }
   const id = own.id || `${host}:${port}`
-  // A user name without a password of its own would get another user's.
+  // Shared credentials apply only as a pair. Otherwise a node's own user name would get another user's password.
   const credentials = own.password === undefined && own.username === undefined ? shared : own
-  // Without AUTH, a user who needs no password would be another one, `default`.
+  // A user without a password still has to send AUTH, or the connection would belong to the user `default`.
   const { username, password = username && '' } = credentials
   const check = (name: string, value: unknown, ...types: string[]) => {
     if (value === undefined || types.includes(typeof value)) return
@@ -265,10 +268,10 @@ export function checkTls(tls: SecureContextOptions): void {
   }
 }
 
-/** One spelling for each host: lower case, no final dot, IP addresses in their short form, IPv6 in brackets. */
+/** Normalizes a host: lower case, no final dot, IP addresses in their short form, and IPv6 addresses in brackets. */
 function hostOf(host: unknown): string {
   const bare = typeof host === 'string' ? host.replace(/^\[|\]$/g, '') : ''
-  // An address with a zone, as in fe80::1%eth0, is no host of URLs.
+  // `URL` refuses an IPv6 address with a zone, such as fe80::1%eth0.
   if (isIP(bare) === 6 && bare.includes('%')) return `[${bare.toLowerCase()}]`
   if (/^[^\s/\\?#@]+$/.test(bare)) {
     try {

@@ -14,55 +14,56 @@ import { ReplyDecoder } from './reply-decoder.js'
 import { RespWriter } from './resp-writer.js'
 import { Subscriptions } from './subscriptions.js'
 
-/** What a connection reports. */
+/** The events that a connection reports to its owner. */
 export interface ConnectionEvents {
   onOpen?(): void
-  /** The connection is over. `unanswered` are the commands whose replies did not come, in order. */
+  /** Called once the connection has closed. `unanswered` lists the commands that got no reply, in order. */
   onClosed(error: CacheError, unanswered: readonly PendingReply[]): void
-  /** Called before the command gets its reply. */
+  /** Called just before a command is resolved with a reply that is no error. */
   onReply?(pending: PendingReply): void
-  /** The server has answered with an error. Without this, the command fails with it. */
+  /** Called when the server answers a command with an error. Without this handler, the command fails with the error. */
   onRefused?(pending: PendingReply, error: CacheError, reply: ReplyError): void
   onPush?(push: readonly Reply[]): void
 }
 
-/** Load balancers and firewalls forget connections that are idle for one to six minutes. */
+/** TCP keep-alive starts after this many ms, because load balancers and firewalls drop connections that idle for minutes. */
 const KEEP_ALIVE_AFTER = 30_000
-/** The time for one address of a host that has several; Node's own 250 ms are too short for slow lines. */
+/** If a host has several IP addresses, each is tried for this many ms. Node's default of 250 ms is too short for slow links. */
 const ATTEMPT_TIMEOUT = 1000
-/** From so many bytes on, a reply that arrives in pieces holds up those behind it. */
+/** A reply of at least this many bytes counts as large: while it arrives in pieces, it delays the replies behind it. */
 const LARGE_REPLY_BYTES = 32 * 1024
 
-// Read into one buffer: the 64 KiB that streams allocate for each read would cost more than the replies in them.
+// Connections without TLS share one read buffer. A stream would allocate 64 KiB per read, which costs more than small replies do.
 const buffer = new Uint8Array(64 * 1024)
 
 export class RespConnection {
-  /** Whether commands can be written: connected, and the credentials sent. */
+  /** Whether commands can be written. The socket is then connected, and the handshake's checks have passed. */
   isOpen = false
+  /** Whether the server has answered a command on this connection, not counting the handshake. */
   hasAnswered = false
-  /** Of the commands that have no reply yet. */
+  /** The total size of the commands that have no reply yet, including those that are not sent yet. */
   unansweredBytes = 0
   /** When the attempt to connect began, on the transport's clock. */
   readonly openedAt: number
-  /** When the last bytes came, or the connection was ready. */
+  /** When the connection last received bytes, or when it became open if that was later. */
   receivedAt: number
-  /** When the last bytes of a large reply came. */
+  /** When the connection last received a piece of a large reply. */
   largeReplyAt = LONG_AGO
   /** Whether a `flush` is due at the end of the tick. */
   isFlushDue = false
-  /** Why it is not open yet, where that is known. */
+  /** Why the connection is not open yet, if the reason is known. Timeout errors quote this text. */
   obstacle: string | undefined
   /** The steps of the handshake that were sent and have no reply yet. */
   private handshake: HandshakeStep[] = []
   private passwordCall: PasswordCall | undefined
   private isClosed = false
-  /** Received since the last reply was complete. */
+  /** The number of bytes that have arrived since the last complete reply. */
   private bytesOfReply = 0
-  /** The commands that were sent. */
+  /** The commands that were sent, in the order in which their replies arrive. */
   private readonly queue: (PendingReply | undefined)[] = []
-  /** How many elements of the queue are answered. They are `undefined`, and removed in blocks. */
+  /** How many commands at the head of `queue` are answered. Their slots hold `undefined`, and are removed in blocks. */
   private answered = 0
-  /** Those that leave with the next `flush`. */
+  /** The commands that the next `flush` will send. */
   private readonly unsent: PendingReply[] = []
   private readonly outgoing = new RespWriter()
   private readonly decoder: ReplyDecoder
@@ -82,12 +83,12 @@ export class RespConnection {
     this.socket.unref()
     this.socket.on(address.tls ? 'secureConnect' : 'connect', () => void this.connected())
     this.socket.on('error', (error) => this.lost(error))
-    // Earlier than `close`: so a process that was frozen meanwhile sends nothing over it.
+    // `end` comes before `close`. Reacting to it keeps a process that was frozen from writing to a dead connection.
     this.socket.on('end', () => this.lost(undefined))
     this.socket.on('close', () => this.lost(undefined))
   }
 
-  /** The IP address that it is connected to. */
+  /** The IP address that the socket is connected to. */
   get remoteAddress(): string | undefined {
     return this.socket.remoteAddress
   }
@@ -100,12 +101,12 @@ export class RespConnection {
     return [...(this.queue.slice(this.answered) as PendingReply[]), ...this.unsent]
   }
 
-  /** When the oldest of them was called, also if its time is over since. */
+  /** When the oldest sent command without a reply was issued, even if it has timed out since. Without one, the current time. */
   get waitingSince(): number {
     return this.queue[this.answered]?.sentAt ?? this.now()
   }
 
-  /** Takes a command; it leaves with the next `flush`. */
+  /** Queues a command for the next `flush`. */
   send(pending: PendingReply): void {
     this.unsent.push(pending)
     this.unansweredBytes += pending.bytes
@@ -116,7 +117,7 @@ export class RespConnection {
     if (!this.isOpen) return
     for (const pending of this.unsent) {
       if (pending.isSettled) {
-        // It has ended with an error that says that nothing was sent, or over another connection.
+        // The command has already ended: on another connection, or with an error that promises that nothing was sent.
         this.unansweredBytes -= pending.bytes
         continue
       }
@@ -172,14 +173,14 @@ export class RespConnection {
     }
     let socket: Socket
     try {
-      // A server name must not be an address (RFC 6066).
+      // The TLS server name must not be an IP address (RFC 6066).
       socket = builtin('node:tls').connect({ ...to, ...(isIP(host) === 0 && { servername: host }), ...tls })
     } catch (error) {
-      // An option that Node refuses.
+      // Node has refused a TLS option. The destroyed socket reports that like any other failure to connect.
       return new Socket().destroy(error as Error)
     }
     socket.on('connect', () => {
-      // Redis waits for the end of a line where it expects commands and gets a handshake.
+      // A Redis without TLS takes the handshake for an unfinished command, and stays silent.
       this.obstacle = `the TLS handshake has not ended; ${SPEAKS_PLAIN}`
     })
     return socket.on('data', (chunk: Buffer) => this.received(chunk))
@@ -192,13 +193,13 @@ export class RespConnection {
     const checked = checkedSteps(address)
     this.handshake = password === undefined ? checked : [loginStep(address, password), ...checked]
     for (const { command } of this.handshake) this.outgoing.command(command)
-    // AUTH leaves in one write with the first commands: a server that refuses this client is gone before a second one.
+    // AUTH is sent in one write with the first commands, because a server that refuses this client closes before a second write.
     if (checked.length === 0) return this.opened()
     this.obstacle = `it has not answered ${checked[0]!.command[0]}`
     this.write()
   }
 
-  /** Closes the connection if the function fails. */
+  /** Calls the user's `password` function. If that function fails, closes the connection and returns `undefined`. */
   private async askFor(password: () => unknown): Promise<string | undefined> {
     this.obstacle = 'the function `password` has not returned yet'
     this.passwordCall = PasswordCall.of(password)
@@ -251,7 +252,7 @@ export class RespConnection {
     else pending.fail(error)
   }
 
-  /** A reply to the handshake, or an error before the server closes the connection, such as too many clients. */
+  /** Handles a reply to the handshake, or an error that the server sends before it closes, such as "too many clients". */
   private greeted(reply: Reply): void {
     const { id } = this.address
     const step = this.handshake.shift()

@@ -1,4 +1,7 @@
-/** Addresses that servers name, in redirects, slot maps and the answers of Sentinels. They are written `host:port`, IPv6 too. */
+/**
+ * Handles the addresses that servers announce in redirects, slot maps and the answers of Sentinels. They have the form
+ * `host:port`, without brackets even for IPv6.
+ */
 
 import { isIP } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
@@ -6,7 +9,7 @@ import { builtin } from '../../../builtins.js'
 import type { NodeAddress } from '../node-address.js'
 import type { HostAndPort } from '../node-url.js'
 
-/** Node throws where it is to connect to another number. */
+/** Whether a number is a valid TCP port. Announced ports are checked, because Node throws for a port that is out of range. */
 export function isPort(port: number): boolean {
   return Number.isInteger(port) && port > 0 && port < 2 ** 16
 }
@@ -17,7 +20,7 @@ export function splitAddress(address: string): HostAndPort {
 }
 
 /**
- * Returns how to connect to an announced server: with the credentials and settings of the address that the user gave.
+ * Returns the address of an announced server, with the credentials and settings of the address that the user gave.
  *
  * @param hostname - the name that the server announces beside its IP address
  */
@@ -29,8 +32,9 @@ export function announcedAddress(address: string, given: NodeAddress, hostname?:
 }
 
 /**
- * Servers announce IP addresses by default, and certificates mostly name hosts. So a server at an IP address may also show the
- * certificate of its announced name, or of the name that the user gave, whose server has vouched for the address.
+ * Returns the TLS settings for an announced host. Servers announce IP addresses by default, but most certificates name hosts.
+ * So a server at an IP address may also present a certificate for its announced host name, or for the host name that the user
+ * gave. The latter is trusted because the address was learned from that host.
  */
 function tlsFor(host: string, candidates: readonly (string | undefined)[], tls: ConnectionOptions): ConnectionOptions {
   const names = candidates.filter((name): name is string => Boolean(name) && isIP(name!) === 0)

@@ -112,7 +112,7 @@ export class ClusterLayout {
   private addressOf(address: string): NodeAddress {
     const given = this.seeds[0]!
     const announced = announcedAddress(address, given.address, this.map.members.get(address)?.hostname)
-    // The user vouches for a given address, whichever Cluster answers there.
+    // An address that the user gave is trusted, whichever Cluster answers there.
     if (this.seeds.some(({ name }) => name === address)) return announced
     return {
       ...announced,

@@ -1,4 +1,7 @@
-/** One address: a server, or a proxy or managed endpoint in front of several. After a failover the name leads to the successor. */
+/**
+ * The topology of a single address: a server, or a proxy or managed endpoint in front of several servers. After a failover,
+ * the host name resolves to the new master.
+ */
 
 import { isIP } from 'node:net'
 import { LONG_AGO } from '@mtaio/core/engine'
@@ -12,7 +15,7 @@ import type { NodeDescription, PushConnection, PushListener } from '../transport
 import { scanServer } from './server-scan.js'
 import { describeServer, type Topology, type TopologyContext } from './topology.js'
 
-/** How often the host name is looked up while a push connection is in use, ms: the TTL of the names that follow a failover. */
+/** While a push connection is in use, the host name is looked up this often, in ms. DNS records for failover have this TTL. */
 const LOOKUP_INTERVAL = 5000
 
 export class SingleServer implements Topology {
@@ -39,7 +42,8 @@ export class SingleServer implements Topology {
   }
 
   openPushes({ onPush, onClosed }: PushListener): PushConnection {
-    // The next push connection goes where the name leads by then. Commands must not stay with a server that it has left.
+    // The next push connection goes to the server that the host name resolves to by then. The command connection is renewed
+    // with it, so that commands do not stay with the former server.
     const leaveTogether = (): void => {
       if (connection.hasAnswered) this.server.renew(changedError(this.address.id, 'has lost its connection for pushes'))
     }
@@ -71,7 +75,10 @@ export class SingleServer implements Topology {
     this.server.close()
   }
 
-  /** A process that only hits its near cache sends no command that the old server could refuse. */
+  /**
+   * Renews the command connection if the host name no longer resolves to the connected server. A process that only hits its
+   * near cache would not notice a failover otherwise, because it sends no command that the former master could refuse.
+   */
   private checkName(): void {
     const { id, host, family = 0 } = this.address
     const now = this.context.tracker.clock.now()
