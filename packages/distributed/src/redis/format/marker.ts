@@ -55,7 +55,10 @@ export interface Marker {
 export type Markers = ReadonlyMap<string, Marker | null>
 
 export const MARKER_BYTES = 76
-/** Only the script of release 1.0.0 fills a list. It then drops the oldest item, so a full list may lack some. */
+/**
+ * A marker lists fewer calls of `expireByTag` than this, so that it stays small: every read of a tagged entry fetches it.
+ * Only the script of release 1.0.0 fills a list. That script then drops the oldest item, so a full list may lack some.
+ */
 export const MAX_EXPIRATIONS = 8
 /** How long a marker is kept after an invalidation, and a tombstone after a deletion, ms. Loads that take longer are not stored. */
 export const INVALIDATION_TTL = 300_000

@@ -8,7 +8,7 @@ import { pauseBeforeRetry } from '../replicas/retry.js'
 import { MAX_SCAN_COUNT, scanServer } from '../replicas/walk.js'
 import type { Call } from '../server/call.js'
 
-/** Beyond two million keys, a command for every slot is much faster than the scan. */
+/** The scan stops after this many pages, or two million keys. Beyond that, a command for every slot is much faster. */
 const MAX_PAGES = 200
 /** How long a client does without the scan after the Cluster has proved too large for it, ms. */
 const RETRY_SCAN_AFTER = 60_000

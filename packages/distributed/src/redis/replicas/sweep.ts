@@ -30,7 +30,10 @@ const MAX_MARKERS = 200_000
 /** Between two sweeps lies so many times the duration of the first, and a second at least. */
 const REST = { times: 4, least: 1000 }
 
-/** Entries that expire by themselves are swept only if they are this share of a sample of the server's keys, or more. */
+/**
+ * After a `clear` of entries that expire by themselves, one SCAN samples `count` keys of the server. A sweep follows only if at
+ * least `minShare` of them belong to the namespace, because a walk over all keys would otherwise free too little.
+ */
 const SAMPLE = { count: 2500, minShare: 0.01 }
 
 /** After a `clear`, markers with less than this to live are left to expire, ms: a sweep would gain little. */

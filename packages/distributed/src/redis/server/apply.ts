@@ -20,9 +20,12 @@ import type { Reply } from '../transport/reply.js'
 import { type Applied, type ApplyOptions, DONE, type Write, type WriteOutcome } from './format.js'
 import type { RemoteServer } from './remote-server.js'
 
-/** From so many bytes on, a record is sent by a plain SET, and the script only moves it: Lua hashes each byte that it gets. */
+/**
+ * A record of at least this many bytes is sent by a plain SET to a temporary key, and the script only moves it into place.
+ * Scripts are slow with large arguments, because Lua hashes each byte that it gets.
+ */
 export const LARGE_RECORD = 32 * 1024
-/** How long it waits for the script at most, ms. */
+/** The TTL of that temporary key, in ms, in case the script never runs. */
 const WAITING_TTL = 5000
 /** How often a write is sent again because its fence has let it pass other invalidations. */
 const MAX_REVIEWS = 5

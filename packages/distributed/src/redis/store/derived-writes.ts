@@ -16,7 +16,10 @@ import type { Found } from '../server/found.js'
 import { storeAmongForcedLoads } from './overlapping-loads.js'
 import { spreadDecided, writeOf } from './writes.js'
 
-/** How often a change is sent again because the entry has only got a new lifetime. */
+/**
+ * How often a commit or deletion is sent again because the entry has only got a new lifetime. Without a limit, a key that is
+ * renewed all the time would keep the call busy until its timeout.
+ */
 export const MAX_RENEWALS_PASSED = 5
 
 export async function replace(

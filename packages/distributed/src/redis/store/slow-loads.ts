@@ -15,7 +15,7 @@ import type { Call } from '../server/call.js'
 import type { Found } from '../server/found.js'
 import { type BegunLoad, mayStillStore } from './overlapping-loads.js'
 
-/** ms. Several checks in a row may fail before a load is lost. */
+/** The time between two checks, in ms. It is far below `CHECK_LIFE`, so that a few failed checks do not cost a load its result. */
 const CHECK_EVERY = 5000
 /** For so long after a check, any write is still on the servers, ms. The rest of `MIN_TTL` is for the fill to arrive. */
 const CHECK_LIFE = MIN_TTL - 5000
