@@ -3,6 +3,10 @@ import { type ContractCase, cacheContract } from '@mtaio/core/testing'
 import { it } from 'vitest'
 import { DistributedCache, type DistributedCacheOptions } from '../src/index.js'
 
+/** This case takes over a second on a server, so only the deep run has it there. */
+export const LONG_CASE =
+  'loads and tags: a load is stored after 12,000 invalidations of other tags, unless its own was among them'
+
 let namespaces = 0
 
 /**

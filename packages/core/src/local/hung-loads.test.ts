@@ -456,20 +456,6 @@ describe('many loads', () => {
     expect(signals.size).toBe(1)
   })
 
-  it('that fail are remembered for errorTtl, the latest of 12,000 among them', async () => {
-    const cache = new TTLCache<string>({ clock: new ManualClock() })
-    const down = new Error('down')
-    let loads = 0
-    const fails = () => {
-      loads++
-      return Promise.reject(down)
-    }
-    const keys = Array.from({ length: 12_000 }, (_, index) => `key ${index}`)
-    for (const key of keys) await cache.getOrSet(key, fails, { errorTtl: 60 }).catch(() => undefined)
-    for (const key of keys.slice(-1_000)) expect(await cache.getOrSet(key, fails).catch((error) => error)).toBe(down)
-    expect(loads).toBe(12_000)
-  })
-
   it('cannot be asynchronous without promises: the value is refused and its failure handled', async () => {
     const { sync } = new TTLCache()
     const fails = async () => {

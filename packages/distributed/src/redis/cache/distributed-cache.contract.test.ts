@@ -1,10 +1,10 @@
 /**
- * The contract with two clients: all of it on an embedded server, which needs only Node, and its short form on each kind of
- * real server. `engines.contract.deep.test.ts` runs all of it on those.
+ * The contract with two clients: all but one long case on an embedded server, which needs only Node, and its short form on
+ * each kind of real server. `engines.contract.deep.test.ts` runs the rest.
  */
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { shortForm } from '../../../../core/test-support/short-form.js'
-import { contractCases, testContract } from '../../../test-support/contract.js'
+import { contractCases, LONG_CASE, testContract } from '../../../test-support/contract.js'
 import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
 import { startRedisCluster, startSentinels } from '../../../test-support/redis-topologies.js'
 import { CacheNode } from '../../embedded/index.js'
@@ -40,5 +40,5 @@ describe('DistributedCache over a CacheNode keeps the contract, with a near cach
   const node = new CacheNode({ port: 0 })
   beforeAll(() => node.start())
   afterAll(() => node.stop())
-  testContract(() => ({ nodes: [node.address], nearCache: true }))
+  testContract(() => ({ nodes: [node.address], nearCache: true }), undefined, [LONG_CASE])
 })

@@ -1,11 +1,12 @@
 /** The contract with two clients, over the usual kinds of servers and ways to reach them. */
 import { Cluster, Redis } from 'ioredis'
 import { createCluster } from 'redis'
-import { afterAll, beforeAll, describe } from 'vitest'
-import { testContract } from '../../../test-support/contract.js'
+import { afterAll, beforeAll, describe, it, onTestFinished } from 'vitest'
+import { contractCases, LONG_CASE, testContract } from '../../../test-support/contract.js'
 import { IN_MEMORY, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
 import { command, startRedisCluster, startSentinels } from '../../../test-support/redis-topologies.js'
 import { startSecureServer } from '../../../test-support/secure-server.js'
+import { CacheNode } from '../../embedded/index.js'
 import { listenersKeyOf } from '../format/keys.js'
 import type { DistributedCacheOptions } from './options.js'
 
@@ -92,3 +93,12 @@ for (const [name, start] of Object.entries(engines)) {
     )
   })
 }
+
+// `distributed-cache.contract.test.ts` runs the other cases on an embedded server.
+it(`over a CacheNode, with a near cache, ${LONG_CASE}`, async () => {
+  const node = new CacheNode({ port: 0 })
+  await node.start()
+  onTestFinished(() => node.stop())
+  const cases = contractCases(() => ({ nodes: [node.address], nearCache: true }))
+  await cases.find(({ name }) => name === LONG_CASE)!.run()
+})

@@ -1,0 +1,18 @@
+/** A source that is down fails for many keys, and the cache must not stop protecting it after the first 10,000. */
+import { expect, it } from 'vitest'
+import { TTLCache } from '../index.js'
+import { ManualClock } from '../testing/manual-clock.js'
+
+it('loads that fail are remembered for errorTtl, the latest of 12,000 among them', async () => {
+  const cache = new TTLCache<string>({ clock: new ManualClock() })
+  const down = new Error('down')
+  let loads = 0
+  const fails = () => {
+    loads++
+    return Promise.reject(down)
+  }
+  const keys = Array.from({ length: 12_000 }, (_, index) => `key ${index}`)
+  for (const key of keys) await cache.getOrSet(key, fails, { errorTtl: 60 }).catch(() => undefined)
+  for (const key of keys.slice(-1_000)) expect(await cache.getOrSet(key, fails).catch((error) => error)).toBe(down)
+  expect(loads).toBe(12_000)
+})
