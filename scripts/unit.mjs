@@ -1,0 +1,5 @@
+/** `npm run unit -- FILE` runs test files without the other checks. It installs first in a fresh clone, and takes vitest's flags. */
+import { become, prepare } from './lib/run.mjs'
+
+await prepare()
+become(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...process.argv.slice(2)])
