@@ -1,7 +1,10 @@
 /** The programs that some tests need. Without one, its tests are skipped; where `CI` is set, they fail. */
-import { accessSync, constants, existsSync } from 'node:fs'
+import { accessSync, constants, existsSync, readdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 
+const DEBIAN_POSTGRES = '/usr/lib/postgresql'
+
+/** Each is looked for where its helper in packages/distributed/test-support looks. */
 const PROGRAMS = [
   {
     tests: 'tests against real Redis servers, a Cluster and Sentinels',
@@ -13,13 +16,25 @@ const PROGRAMS = [
     tests: 'tests against PostgreSQL',
     debianPackage: 'postgresql',
     variable: 'MTAIO_POSTGRES_BIN',
-    isInstalled: () => isOnPath('initdb') || existsSync('/usr/lib/postgresql'),
+    isInstalled: () => isOnPath('initdb') || hasDebianPostgres(),
   },
   {
     tests: 'tests in a browser',
     debianPackage: 'chromium',
     variable: 'MTAIO_CHROMIUM',
-    isInstalled: () => isOnPath('chromium') || isOnPath('chromium-browser'),
+    isInstalled: () => existsSync('/usr/bin/chromium') || existsSync('/usr/bin/chromium-browser'),
+    isDeep: true,
+  },
+  {
+    tests: 'tests through PgBouncer',
+    debianPackage: 'pgbouncer',
+    isInstalled: () => isOnPath('pgbouncer') || existsSync('/usr/sbin/pgbouncer'),
+    isDeep: true,
+  },
+  {
+    tests: 'tests through twemproxy',
+    debianPackage: 'nutcracker',
+    isInstalled: () => isOnPath('nutcracker') || existsSync('/usr/sbin/nutcracker'),
     isDeep: true,
   },
 ]
@@ -30,11 +45,21 @@ const PROGRAMS = [
  */
 export function whatIsMissing(run) {
   return PROGRAMS.filter(({ isDeep }) => run.isDeep || !isDeep)
-    .filter(({ variable, isInstalled }) => !process.env[variable] && !isInstalled())
-    .map(
-      ({ tests, debianPackage, variable }) =>
-        `${tests}. Install ${debianPackage} (on Debian or Ubuntu: .ci/install ${debianPackage}), or give its path in ${variable}.`,
-    )
+    .filter(({ variable, isInstalled }) => !(variable && process.env[variable]) && !isInstalled())
+    .map(({ tests, debianPackage, variable }) => {
+      const install = `Install ${debianPackage} (on Debian or Ubuntu: .ci/install ${debianPackage})`
+      return `${tests}. ${install}${variable ? `, or give its path in ${variable}` : ''}.`
+    })
+}
+
+/**
+ * The folder alone proves nothing, because PostgreSQL's client is installed there, too.
+ *
+ * @returns {boolean}
+ */
+function hasDebianPostgres() {
+  const versions = existsSync(DEBIAN_POSTGRES) ? readdirSync(DEBIAN_POSTGRES) : []
+  return versions.some((version) => existsSync(join(DEBIAN_POSTGRES, version, 'bin/initdb')))
 }
 
 /**

@@ -1,11 +1,12 @@
 /** twemproxy in front of servers on loopback. Where it is not installed, the tests with it do not run. */
 import { spawn } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { answers, closeAfterTest, findProgram, freePort, temporaryFolder } from './redis-server.js'
 import { until } from './redis-topologies.js'
 
-export const TWEMPROXY = findProgram('nutcracker')
+/** Debian puts it in a folder that only root has on the PATH. */
+export const TWEMPROXY = findProgram('nutcracker') ?? ['/usr/sbin/nutcracker'].find(existsSync)
 
 /** It ends with the test. */
 export async function startTwemproxy(servers: readonly { readonly port: number }[]): Promise<{ port: number }> {
