@@ -27,7 +27,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       # GitHub sets CI, which makes a test fail if its server is missing.
-      - run: .ci/install redis-server nutcracker postgresql
+      - run: .ci/install redis-server postgresql
       - run: npm test
 
   deep:
@@ -48,4 +48,6 @@ jobs:
           node-version: 22
       # .ci/install takes PostgreSQL 18 from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
+      # The tests of a full disk mount a small one in a user namespace. Ubuntu forbids that by default, and they would be skipped.
+      - run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run --part ${{ matrix.part }}
