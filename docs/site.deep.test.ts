@@ -103,6 +103,17 @@ describe.runIf(executablePath !== undefined)('the site in a browser', () => {
     expect(against).toEqual({})
   })
 
+  it.each([390, 1280])('shows whole tables of options and limits on a screen of %i pixels', async (width) => {
+    await page.setViewportSize({ width, height: 720 })
+    for (const path of ['/options.html', '/limits.html']) {
+      await page.goto(url + path)
+      const hiddenWidths = await page
+        .locator('main table')
+        .evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth))
+      expect(new Set(hiddenWidths), path).toEqual(new Set([0]))
+    }
+  })
+
   it('loads nothing from anywhere else, and nothing in it fails', () => {
     expect(foreign).toEqual([])
     expect(failures).toEqual([])

@@ -5,8 +5,11 @@ import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitepress'
 import { siteLink } from '../site/link.mjs'
 import { sidebarOf } from './sidebar.js'
+import { labelCells } from './tables.js'
 
 const docs = fileURLToPath(new URL('..', import.meta.url))
+/** The pages whose tables need the width that the outline takes. Their outline is a menu above the text. */
+const WIDE_PAGES = ['adapters', 'comparison', 'limits', 'migration', 'options', 'performance', 'stored-formats']
 
 export default defineConfig({
   title: 'mtaio',
@@ -43,10 +46,14 @@ export default defineConfig({
           if (href?.startsWith('public/')) token.attrSet('href', href.slice('public'.length))
         }
       })
+      markdown.core.ruler.push('tables', ({ tokens }) => labelCells(tokens))
     },
   },
   transformPageData(page) {
     page.description ||= firstSentenceOf(readFileSync(`${docs}/${page.filePath}`, 'utf8'))
+    if (WIDE_PAGES.includes(page.relativePath.replace(/\.md$/, ''))) {
+      Object.assign(page.frontmatter, { aside: false, pageClass: 'wide' })
+    }
   },
 })
 

@@ -1,4 +1,4 @@
-/** VitePress's own look, with fonts of the reader's system, and wide tables that scroll. */
+/** VitePress's own look, with fonts of the reader's system, and tables that fit the screen. */
 import DefaultTheme from 'vitepress/theme-without-fonts'
 import './site.css'
 
