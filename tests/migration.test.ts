@@ -338,7 +338,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
     'a failing store answers a miss': failuresAreThrown,
   },
   BentoCache: {
-    'one object a call: { key, value }': async () => {
+    'one object per call: { key, value }': async () => {
       const { cache } = cacheOf()
       await cache.set('a', 1, { ttl: 5, tags: ['t'] })
       expect(await cache.ttl('a')).toBe(5)

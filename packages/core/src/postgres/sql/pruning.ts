@@ -8,9 +8,9 @@ import { SCHEMA_VERSION } from './tables.js'
 
 /** A writer looks at this many rows of the log at most: five times what the 256 statements between two prunes add. */
 const MAX_ROWS = 1250
-/** It also looks at this many pages at most. Rows that are deleted or uncommitted take time, too, and no `limit` counts them. */
+/** A writer that prunes looks at this many pages at most. Rows that are deleted or uncommitted take time, too, and no `limit` counts them. */
 const MAX_PAGES = 128
-/** It begins at a multiple of this many pages. `MAX_ROWS` of the smallest rows fill them, so each page has the same chance. */
+/** Pruning begins at a multiple of this many pages. `MAX_ROWS` of the smallest rows fill them, so each page has the same chance. */
 const PAGE_STEP = 8
 
 export const PRUNING = `

@@ -175,7 +175,7 @@ describe.runIf(requireRedis())('a cache', () => {
     expect(await cache.get('a')).toBe(1)
   })
 
-  it('writes again within a second of a fail-over, when the old primary answers READONLY', async () => {
+  it('writes again within a second of a failover, when the old primary answers READONLY', async () => {
     const [{ server: old, proxy }, next] = await Promise.all([behindProxy(), startRedisServer()])
     const cache = openCache([proxy])
     await cache.set('a', 1)

@@ -168,7 +168,7 @@ describe.runIf(requireRedis())('commands to a real server', () => {
     expect(proxy.connections).toBeLessThan(6)
   })
 
-  it('end in time-outs, one after the other, while a server is stopped, and go on with it', async () => {
+  it('end in timeouts, one after the other, while a server is stopped, and go on with it', async () => {
     const { server, send } = await behindProxy()
     server.process.kill('SIGSTOP')
     for (let i = 0; i < 6; i++)
@@ -243,7 +243,7 @@ describe.runIf(requireRedis())('commands to a real server', () => {
     expect(new Set(await Promise.all(calls))).toEqual(new Set(['OK']))
   })
 
-  it('go to the new primary within a second of a fail-over behind one name', async () => {
+  it('go to the new primary within a second of a failover behind one name', async () => {
     const [old, next] = [await startRedisServer(), await startRedisServer()]
     const proxy = await FaultProxy.open(old.port)
     const { send } = open(proxy.port)
