@@ -201,6 +201,15 @@ export class RemoteServer {
     return usual === undefined ? SLOW.unknown : Math.max(SLOW.least, usual * SLOW.times)
   }
 
+  /**
+   * How long a command must have waited for its timeout to count against the server, ms. On a slow network that is a quarter more
+   * than the median round trip. The median is capped, so that a ping that times out always counts.
+   */
+  #minSilence(): number {
+    const roundTrip = Math.min(this.latency.quantile(0.5) ?? 0, PROBE_TIMEOUT / 2)
+    return Math.max(SILENCE, 1.25 * roundTrip)
+  }
+
   /** A command has taken too long. */
   #slowed(): void {
     const now = this.deps.clock.now()
@@ -235,7 +244,7 @@ export class RemoteServer {
     if (lacksRoom(error)) return this.#answered(this.deps.clock.now(), took, true)
     if (!isTransient(error) || isWriteRefusal(error) || error.code === 'CONGESTED') return
     // A command that had little time, because of its own timeout or a long wait for its turn, says nothing about the server.
-    if (!isDecisive || (isTimeout && took < SILENCE)) return this.#pingIfDue()
+    if (!isDecisive || (isTimeout && took < this.#minSilence())) return this.#pingIfDue()
     // Nothing was sent: no connection could be opened.
     if (!mayHaveRun || ++this.#failures >= MAX_UNANSWERED) {
       // A timeout says what became of its own command.

@@ -68,6 +68,25 @@ it('counts a Redis Cluster as down when no master answers, and not without the m
   expect([isUpAfterTimeouts('GET', 'key'), isUpAfterTimeouts('PING')]).toEqual([true, false])
 })
 
+it.each([
+  { roundTrip: 500, timeout: 450, isUp: true },
+  { roundTrip: 500, timeout: 2000, isUp: false },
+  { roundTrip: 300, timeout: 500, isUp: false },
+  { roundTrip: 1, timeout: 450, isUp: false },
+  // A stall has left only very slow answers in the statistics.
+  { roundTrip: 5000, timeout: 2000, isUp: false },
+])('is up: $isUp, after timeouts of $timeout ms where answers take $roundTrip ms', ({ roundTrip, timeout, isUp }) => {
+  const { nodes, replica, sent } = setUp()
+  replica.latency.record(roundTrip)
+  for (let i = 0; i < 10; i++) {
+    void replica.request(['GET', 'key'], { deadline: nodes.clock.now() + timeout })
+    const request = sent.pop()!
+    nodes.clock.advance(timeout)
+    request.onError(new CacheTimeoutError('no answer'), true)
+  }
+  expect(replica.isUp).toBe(isUp)
+})
+
 it('delivers what was queued before the first connection only once it knows the time of the server', async () => {
   const { nodes, replica } = setUp()
   const sentAt: number[] = []
