@@ -31,6 +31,8 @@ interface Servers {
 /** How long the first call waits for the other servers once one is ready, ms. */
 const OTHERS_GRACE = 100
 const CHECK_IN_EVERY = 60_000
+/** The codes with which a server refuses every command of this client, until somebody corrects a setting. */
+const NO_ACCESS = new Set(['NOAUTH', 'WRONGPASS', 'DENIED', 'CERTIFICATE', 'TLS', 'DATABASE'])
 
 export class Readiness {
   #isReady = false
@@ -43,6 +45,8 @@ export class Readiness {
   #isLongRunning = false
   /** The last list of another client that was reported. */
   #otherList: string | undefined
+  /** The servers that were reported as unusable, and have not answered since. */
+  readonly #unusable = new WeakSet<Replica>()
 
   constructor(private readonly replicas: Servers) {
     this.#checkInAt = replicas.deps.clock.now() + CHECK_IN_EVERY
@@ -86,7 +90,7 @@ export class Readiness {
   async #compareLists(replica: Replica): Promise<void> {
     const { replicas } = this
     // The check of the format waits for the same answer, so both read their keys with one command.
-    await replica.timeCheck.join().answered
+    this.#reportIfUnusable(replica, await replica.timeCheck.join().answered)
     replicas.mergeSeeds()
     if (!replicas.all.includes(replica)) return
     const stored = await readServerList(replica)
@@ -146,6 +150,7 @@ export class Readiness {
     // If TIME is forbidden, this machine's date is used.
     const error = await replica.timeCheck.begin(deadline).measured
     if (error !== undefined && isTransient(error)) return error
+    this.#reportIfUnusable(replica, error)
     replicas.mergeSeeds()
     if (!replicas.all.includes(replica)) return this.#prepare(replicas.all[0]!, deadline)
     const checks = Promise.all([replicas.formats.whenChecked(replica), replica.restartCheck.run()])
@@ -160,6 +165,18 @@ export class Readiness {
     this.#checkInAt = now + CHECK_IN_EVERY
     this.#isLongRunning = true
     for (const replica of this.replicas.all) if (replica.isUp) this.checkIn(replica)
+  }
+
+  /**
+   * Reports a wrong password or the like on one of several servers. Calls succeed on the other servers, so nothing else would
+   * tell the user that the entries lack a copy.
+   */
+  #reportIfUnusable(replica: Replica, error: CacheError | undefined): void {
+    if (error === undefined) return void this.#unusable.delete(replica)
+    const isUnusable = error instanceof CacheConfigError || NO_ACCESS.has(error.code)
+    if (!isUnusable || this.replicas.all.length === 1 || this.#unusable.has(replica)) return
+    this.#unusable.add(replica)
+    this.replicas.deps.events.onError(error)
   }
 
   /** Different lists place keys on different servers, so each client misses the writes of the other. */

@@ -1,5 +1,5 @@
-import { CacheConnectionError } from '@mtaio/exceptions'
-import { expect, it } from 'vitest'
+import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
+import { expect, it, vi } from 'vitest'
 import { ScriptedNodes } from '../../../test-support/scripted-nodes.js'
 
 const twoNodes = () => new ScriptedNodes(['a', 'b'], { replicationFactor: 1 })
@@ -37,4 +37,33 @@ it('asks for the time once for calls that begin together, and in half of the tim
   }
   await Promise.all(waits)
   expect([ready(), nodes.replicas.time.now()]).toEqual([undefined, 1_000_000])
+})
+
+it.each([
+  ['WRONGPASS', CacheConnectionError, 1],
+  ['CERTIFICATE', CacheConnectionError, 1],
+  ['MIXED_NODES', CacheConfigError, 1],
+  // A server that only forbids TIME can be used.
+  ['NOPERM', CacheConnectionError, 0],
+])('reports once that one of two servers cannot be used: %s', async (code, ErrorClass, reports) => {
+  const nodes = twoNodes()
+  const { replicas } = nodes
+  const onError = vi.spyOn(replicas.deps.events, 'onError')
+  const error = new ErrorClass('refused', { code })
+  const answer = async () => {
+    for (const question of await nodes.take('TIME')) {
+      if (question.node === 'a') question.onReply(['1000', '0'])
+      else question.onError(error, false)
+    }
+  }
+  const ready = replicas.readiness.wait(replicas.call(1000, undefined, 1000))
+  await answer()
+  await answer()
+  await ready
+  expect(onError.mock.calls).toEqual(Array(reports).fill([error]))
+
+  replicas.readiness.checkIn(replicas.byId('b')!)
+  await answer()
+  await answer()
+  expect(onError).toHaveBeenCalledTimes(reports)
 })
