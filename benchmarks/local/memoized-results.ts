@@ -1,13 +1,16 @@
 /** What a run of `local/memoized` found, and its table. */
+import { speedRatios } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
-import { HIT_CELLS, type HitCell, PEERS_CELLS } from './memoizers.js'
+import { HIT_CELLS, type HitCell } from './memoizers.js'
+
+/** For each cell that a contender has, the nanoseconds of CPU time for a call in each round. */
+export type TimesByCell = Partial<Record<HitCell, readonly number[]>>
 
 export interface MemoizedResults {
   readonly node: string
   readonly machine: string
   readonly rounds: number
-  /** By contender: its version, and the nanoseconds of CPU time for a call in each cell that it has. */
-  readonly contenders: Readonly<Record<string, { version: string } & Partial<Record<HitCell, number>>>>
+  readonly contenders: Readonly<Record<string, { version: string } & TimesByCell>>
 }
 
 /** Calls per second of CPU time relative to the fastest peer, with a row for each cell that was measured. */
@@ -15,11 +18,16 @@ export function memoizedTable({ contenders }: MemoizedResults): string {
   const { mtaio, ...peers } = contenders
   const cells = (Object.keys(HIT_CELLS) as HitCell[]).filter((cell) => mtaio[cell] !== undefined)
   const rows = cells.map((cell) => {
-    const ofPeers = Object.values(peers).map((times) => times[PEERS_CELLS[cell] ?? cell])
-    const best = Math.min(...ofPeers.filter((time) => time !== undefined))
-    const ratios = [mtaio[cell], ...ofPeers].map((time) => (time === undefined ? '–' : (best / time).toFixed(2)))
+    const ofPeers = Object.values(peers).map((times) => speedOf(times[cell], mtaio[cell]))
+    const best = Math.max(...ofPeers.filter((speed) => speed !== undefined))
+    const ratios = [1, ...ofPeers].map((speed) => (speed === undefined ? '–' : (speed / best).toFixed(2)))
     return [HIT_CELLS[cell], ...ratios]
   })
   const names = Object.entries(peers).map(([name, { version }]) => `${name} ${version}`)
   return markdownTable(['', 'mtaio', ...names], rows)
+}
+
+/** Compares round by round, because a shared machine can be twice as fast in one round as in the next. */
+function speedOf(times: readonly number[] = [], reference: readonly number[] = []): number | undefined {
+  return speedRatios(new Map(reference.entries()), new Map(times.entries()))?.median
 }

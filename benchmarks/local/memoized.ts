@@ -9,7 +9,7 @@ import { measureByTurns } from '../measure/turns.js'
 import { type MemoizedResults, memoizedTable } from './memoized-results.js'
 import type { HitJob } from './memoized-worker.js'
 import { HIT_CELLS, MEMOIZERS } from './memoizers.js'
-import { fasterQuarter, rounded } from './results.js'
+import { rounded } from './results.js'
 
 const HELP = `npm run bench -- local/memoized [options]
   --quick      one round; does not replace the stored results
@@ -60,7 +60,8 @@ async function rowOf(name: string, rounds: readonly Round[]): Promise<MemoizedRe
   const { version } = JSON.parse(await readFile(manifest, 'utf8')) as { version: string }
   const cells = Object.keys(HIT_CELLS).flatMap((cell) => {
     const times = rounds.flatMap((round) => round[name]?.[cell] ?? [])
-    return times.length === 0 ? [] : [[cell, rounded(fasterQuarter(times))]]
+    // Times are paired by their round, so a contender whose process failed once has none.
+    return times.length < rounds.length ? [] : [[cell, times.map(rounded)]]
   })
   return { version, ...Object.fromEntries(cells) }
 }

@@ -45,8 +45,8 @@ export const HIT_CELLS: Readonly<Record<HitCell, string>> = {
   getOrSetTags: 'with `{ ttl, tags }`',
 }
 
-/** No peer has tags of this kind or our decorators, so these cells are compared with the peers' calls in another cell. */
-export const PEERS_CELLS: Readonly<Partial<Record<HitCell, HitCell>>> = {
+/** No peer has tags of this kind or our decorators, so in these cells the peers make the calls of another cell. */
+const PEERS_CELLS: Readonly<Partial<Record<HitCell, 'string' | 'getOrSetTtl'>>> = {
   tagged: 'string',
   method: 'string',
   getOrSetTags: 'getOrSetTtl',
@@ -160,7 +160,7 @@ export async function hitsOf(library: Memoizing, cell: HitCell, seed: number): P
   }
   if (cell === 'flat') return library.flat && passOf(library.flat, (id) => ({ tenant: 'acme', id }), seed)
   const keys = preparedKeys('short', 0, ENTRIES)
-  const memoize = library[cell]
+  const memoize = library[cell] ?? library[PEERS_CELLS[cell] ?? cell]
   return memoize && passOf(memoize, (id) => keys[id], seed)
 }
 
