@@ -1,6 +1,6 @@
 /** The calls that load nothing: how each is made, and what the history records of it. */
 import type { Cache, Transaction } from '@mtaio/core'
-import { CacheConnectionError, CacheKeyError, CacheTransactionError } from '@mtaio/exceptions'
+import { CacheKeyError } from '@mtaio/exceptions'
 import { type Call, SOME_VALUE } from '../recording/call.js'
 import {
   CallerLeft,
@@ -192,16 +192,7 @@ async function transaction({ client, sleep }: Actor, step: Step): Promise<void> 
     read!.isAtomic = true
     for (const call of changes) recorder.end(call)
   } catch (error) {
-    failCommit(client, changes, error)
-  }
-}
-
-/** A commit that the store fails has applied nothing and removes nothing, unless its error says that the outcome is unknown. */
-function failCommit({ recorder }: RecordedClient, changes: readonly Call[], error: unknown): void {
-  const isOfStore = error instanceof CacheConnectionError || error instanceof CacheTransactionError
-  for (const call of changes) {
-    if (isOfStore && error.code !== 'UNKNOWN_OUTCOME') recorder.refuse(call, error)
-    else recorder.fail(call, error)
+    client.recorder.failCommit(changes, error)
   }
 }
 
@@ -240,7 +231,7 @@ export async function prepareCommit(client: RecordedClient, step: Step): Promise
         await txn.commit()
         for (const call of changes) client.recorder.end(call)
       } catch (error) {
-        failCommit(client, changes, error)
+        client.recorder.failCommit(changes, error)
       }
     }
   } catch (error) {

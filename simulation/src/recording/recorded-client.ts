@@ -111,9 +111,14 @@ export class RecordedClient {
   }
 
   /** Writes several keys, at once or not at all. */
-  commit(pairs: ReadonlyMap<string, string>): Promise<void> {
-    const starts = [...pairs].map(([key, value]) => ({ ...writeOf(key, value), isOrdered: false }))
-    return this.record(starts, () => this.cache.transaction((txn) => txn.setMany(pairs)))
+  async commit(pairs: ReadonlyMap<string, string>): Promise<void> {
+    const changes = [...pairs].map(([key, value]) => this.begin({ ...writeOf(key, value), isOrdered: false }))
+    try {
+      await this.cache.transaction((txn) => txn.setMany(pairs))
+      for (const call of changes) this.recorder.end(call)
+    } catch (error) {
+      this.recorder.failCommit(changes, error)
+    }
   }
 
   touch(key: string, options: Pick<SetOptions, 'ttl' | 'expiresAt'> = {}): Promise<void> {

@@ -122,11 +122,15 @@ export class HistoryRecorder {
     }
   }
 
-  /** A commit that fails now, and has applied nothing. */
-  refuse(call: Call, error: unknown): void {
-    this.fail(call, error)
-    call.isVoid = true
-    call.queued = FOREVER
+  /** A commit that the store fails has applied nothing and removes nothing, unless its error says that the outcome is unknown. */
+  failCommit(changes: readonly Call[], error: unknown): void {
+    const isOfStore = error instanceof CacheConnectionError || error instanceof CacheTransactionError
+    for (const call of changes) {
+      this.fail(call, error)
+      if (!isOfStore || error.code === 'UNKNOWN_OUTCOME') continue
+      call.isVoid = true
+      call.queued = FOREVER
+    }
   }
 
   /** The client has had the time to deliver all that it had queued by that time, ms. */
