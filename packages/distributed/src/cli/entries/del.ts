@@ -1,6 +1,7 @@
 /** `mtaio del`: deletes as the application's own calls do, so that near caches hear of it and loads under way are not stored. */
 import { checkPrefix, tagsOf } from '@mtaio/core/engine'
 import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
+import type { CallSettings } from '../../front/client.js'
 import { Entries } from '../../front/entries.js'
 import type { Invalidation } from '../../store/cache-store.js'
 import type { EntryState } from '../../store/key-report.js'
@@ -50,6 +51,11 @@ interface Outcome extends Count {
 const COUNTING_TIME = 2000
 /** Keys that are deleted at a time. */
 const BATCH = 256
+/**
+ * An invalidation that must be seen by a read of any one node waits for all nodes that are up. By default it would end with the first
+ * answer, and the command could exit before a slower node has applied or refused it.
+ */
+const ON_EVERY_NODE: CallSettings = { consistency: 'one' }
 const WITH_VALUE: readonly EntryState[] = ['live', 'stale', 'unreadable']
 
 async function runDel(args: string[]): Promise<void> {
@@ -110,7 +116,7 @@ async function deleteMany(connection: Connection, deletion: MassDeletion, isConf
     const invalidations = invalidationsOf(deletion, () => void walked++)
     for (const names of namespaces) {
       const entries = new Entries(client, names)
-      for (const invalidation of invalidations) await entries.invalidate(invalidation, client.call({}))
+      for (const invalidation of invalidations) await entries.invalidate(invalidation, client.call(ON_EVERY_NODE))
     }
     const count = deletion.prefixes.length > 0 && !counted.isExact ? { entries: walked, isExact: true } : counted
     return { ...count, scope, missing: [], gaps: await reportGaps(store) }

@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { FaultProxy } from '../../../test-support/fault-proxy.js'
 import { openCache } from '../../../test-support/open-cache.js'
 import {
   closeAfterTest,
@@ -155,6 +156,17 @@ describe.runIf(requireRedis())('on every topology', () => {
     expect(await mtaio.run(['get', 'a'], env)).toEqual({ code: 3, output: '1\n', errors: down })
     expect(await mtaio.run(['keys', 'a'], env)).toEqual({ code: 3, output: 'a\n', errors: down })
     expect(await mtaio.run(['del', 'a'], env)).toMatchObject({ code: 3, errors: down })
+  })
+
+  it.each([['--tag', 'x'], ['--all']])('del %s waits for the refusal of a node that is far away', async (...what) => {
+    const [near, far] = await Promise.all([startRedisServer(), startRedisServer()])
+    await command(far, 'ACL', 'SETUSER', 'default', '-set')
+    const line = await FaultProxy.open(far.port)
+    closeAfterTest(() => line.close())
+    line.begin({ what: 'latency', direction: 'both', ms: 75 })
+    const env = { MTAIO_URL: `127.0.0.1:${near.port},127.0.0.1:${line.port}` }
+    const refused = await mtaio.run(['del', ...what, '--yes'], env)
+    expect(refused).toMatchObject({ code: 3, errors: expect.stringContaining(`${line.port} was left out`) })
   })
 })
 
