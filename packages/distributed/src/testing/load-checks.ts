@@ -105,6 +105,8 @@ export const loadChecks: StoreChecks = {
     await a.fill('key', 'loaded', await a.read('key', 'load'), ['t'])
     advance(60_000)
     await b.expireTag('t')
+    // The time of `b` may be slightly ahead. Until `a` has reached it, `a` reports its own time, as no entry is stale since the future.
+    advance(1000)
     const { staleSince } = await a.read('key')
     ok(staleSince !== undefined)
     for (let i = 0; i < 20; i++) {

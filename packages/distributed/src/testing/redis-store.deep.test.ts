@@ -1,23 +1,45 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { storeOf } from '../../test-support/cache-files.js'
+import { FaultProxy } from '../../test-support/fault-proxy.js'
 import { type RedisServer, requireRedis, startRedisServer } from '../../test-support/redis-server.js'
 import { DistributedCache } from '../index.js'
 import { storeContract } from './index.js'
+import { callTo } from './store-client.js'
 
-describe.runIf(requireRedis()).each([false, true])('the Redis store keeps the contract, nearCache: %s', (nearCache) => {
+describe.runIf(requireRedis())('the Redis store keeps the contract', () => {
   let server: RedisServer
   beforeAll(async () => {
     server = await startRedisServer()
   })
   afterAll(() => server.stop())
 
-  const cases = storeContract({
-    nearCache,
-    create(clock) {
-      const options = { nodes: `127.0.0.1:${server.port}`, namespace: randomUUID(), operationTimeout: 20, clock }
-      return { store: storeOf(new DistributedCache(options)), second: storeOf(new DistributedCache(options)) }
-    },
+  describe.each([false, true])('with nearCache: %s', (nearCache) => {
+    const cases = storeContract({
+      nearCache,
+      create(clock) {
+        const options = { nodes: `127.0.0.1:${server.port}`, namespace: randomUUID(), operationTimeout: 20, clock }
+        return { store: storeOf(new DistributedCache(options)), second: storeOf(new DistributedCache(options)) }
+      },
+    })
+    for (const { name, run } of cases) it(name, run)
   })
-  for (const { name, run } of cases) it(name, run)
+
+  // Each client estimates the server's time by itself, so two clients never agree exactly.
+  describe.each(['store', 'second'] as const)('if the time of `%s` is some milliseconds ahead', (ahead) => {
+    const cases = storeContract({
+      async create(clock) {
+        const proxy = await FaultProxy.open(server.port)
+        const options = { nodes: `127.0.0.1:${proxy.port}`, namespace: randomUUID(), operationTimeout: 20, clock }
+        const stores = { store: storeOf(new DistributedCache(options)), second: storeOf(new DistributedCache(options)) }
+        // The estimate is wrong by half of a delay that only the requests have.
+        const delay = { what: 'latency', direction: 'requests', ms: 30 } as const
+        proxy.begin(delay)
+        await stores[ahead].start(callTo(stores[ahead]))
+        proxy.end(delay)
+        return stores
+      },
+    }).filter(({ name }) => name.startsWith('the store:'))
+    for (const { name, run } of cases) it(name, run)
+  })
 })
