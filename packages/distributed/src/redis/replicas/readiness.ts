@@ -10,7 +10,7 @@ import { type Call, RETRY_PAUSES, SAME_DEADLINE } from '../server/call.js'
 import type { Replica } from '../server/replica.js'
 import { readServerList, writeServerList } from '../server/server-list.js'
 import type { Timers } from '../server/timers.js'
-import { isTransient } from '../transport/errors.js'
+import { deniesAccess, isTransient } from '../transport/errors.js'
 import { type ServerErrors, unreachable } from './failures.js'
 import type { FormatSource } from './format-source.js'
 
@@ -31,8 +31,6 @@ interface Servers {
 /** How long the first call waits for the other servers once one is ready, ms. */
 const OTHERS_GRACE = 100
 const CHECK_IN_EVERY = 60_000
-/** The codes with which a server refuses every command of this client, until somebody corrects a setting. */
-const NO_ACCESS = new Set(['NOAUTH', 'WRONGPASS', 'DENIED', 'CERTIFICATE', 'TLS', 'DATABASE'])
 
 export class Readiness {
   #isReady = false
@@ -173,7 +171,7 @@ export class Readiness {
    */
   #reportIfUnusable(replica: Replica, error: CacheError | undefined): void {
     if (error === undefined) return void this.#unusable.delete(replica)
-    const isUnusable = error instanceof CacheConfigError || NO_ACCESS.has(error.code)
+    const isUnusable = error instanceof CacheConfigError || deniesAccess(error)
     if (!isUnusable || this.replicas.all.length === 1 || this.#unusable.has(replica)) return
     this.#unusable.add(replica)
     this.replicas.deps.events.onError(error)

@@ -33,15 +33,23 @@ const WAYS_OUT: Record<string, string> = {
 }
 WAYS_OUT.ASK = WAYS_OUT.MOVED!
 
+const NO_ACCESS = new Set(['NOAUTH', 'WRONGPASS', 'DENIED', 'CERTIFICATE', 'TLS', 'DATABASE'])
+
 /** Codes of errors that only a change of settings can fix; trying again does not help. */
 const LASTING = new Set([
-  ...['NOAUTH', 'WRONGPASS', 'NOPERM', 'OOM', 'MOVED', 'ASK', 'CROSSSLOT', 'DENIED', 'MISCONF', 'UNKNOWN_COMMAND'],
-  ...['ERR', 'WRONGTYPE', 'NOSCRIPT', 'CERTIFICATE', 'TLS', 'PROTOCOL', 'CLOSED', 'DATABASE'],
+  ...NO_ACCESS,
+  ...['NOPERM', 'OOM', 'MOVED', 'ASK', 'CROSSSLOT', 'MISCONF', 'UNKNOWN_COMMAND'],
+  ...['ERR', 'WRONGTYPE', 'NOSCRIPT', 'PROTOCOL', 'CLOSED'],
 ])
 
 /** Whether the same command may succeed if it is sent again soon. */
 export function isTransient(error: unknown): boolean {
   return error instanceof CacheConnectionError && !LASTING.has(error.code)
+}
+
+/** Whether the node refuses every command of this client, until somebody corrects a setting such as the password. */
+export function deniesAccess({ code }: CacheError): boolean {
+  return NO_ACCESS.has(code)
 }
 
 /** Whether the node refuses writes for now. The node still serves reads. */

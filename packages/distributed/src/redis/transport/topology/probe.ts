@@ -13,7 +13,7 @@ import { createHash } from 'node:crypto'
 import { CacheConfigError, CacheError } from '@mtaio/exceptions'
 import { slotOf } from '../../format/slot.js'
 import type { CommandTracker } from '../command-tracker.js'
-import { isForbidden, isTransient } from '../errors.js'
+import { deniesAccess, isForbidden, isTransient } from '../errors.js'
 import type { Server } from '../pending-reply.js'
 import { type Command, fieldsOf, type Reply } from '../reply.js'
 import type { SendOptions } from '../transport.js'
@@ -41,8 +41,6 @@ const KEYS_TOGETHER = 7
 /** The keys that are written to test a proxy expire after 10 seconds. */
 const PROOF_TTL = 10_000
 const PROOF_SCRIPT = `for _, key in ipairs(KEYS) do redis.call('SET', key, '1', 'PX', ${PROOF_TTL}) end return 1`
-/** Errors that every command gets, so that they tell nothing about the server. */
-const INCONCLUSIVE = new Set(['NOAUTH', 'WRONGPASS', 'DENIED', 'CERTIFICATE', 'TLS', 'PROTOCOL', 'CLOSED', 'DATABASE'])
 /** Transient errors that a server sends only after it has looked at the keys, so that the probe can go on. */
 const CONCLUSIVE = new Set(['CLUSTERDOWN', 'TRYAGAIN', 'READONLY', 'NOREPLICAS'])
 
@@ -190,7 +188,9 @@ function codeOf(outcome: ReplyOrError): string | undefined {
 
 function isInconclusive(outcome: ReplyOrError): boolean {
   if (!(outcome instanceof CacheError)) return false
-  return INCONCLUSIVE.has(outcome.code) || (isTransient(outcome) && !CONCLUSIVE.has(outcome.code))
+  // Every command gets these errors, so they tell nothing about the server.
+  if (deniesAccess(outcome) || outcome.code === 'PROTOCOL' || outcome.code === 'CLOSED') return true
+  return isTransient(outcome) && !CONCLUSIVE.has(outcome.code)
 }
 
 function sha1Of(text: string): string {
