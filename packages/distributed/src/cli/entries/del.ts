@@ -39,6 +39,12 @@ interface Count {
   readonly isExact: boolean
 }
 
+interface Survey extends Count {
+  readonly namespaces: readonly (readonly string[])[]
+  /** A sentence for each node whose namespaces may be missing. */
+  readonly gaps: readonly string[]
+}
+
 interface Outcome extends Count {
   /** Which entries were meant, such as `with the tag 'a' in shop`. */
   readonly scope: string
@@ -49,7 +55,7 @@ interface Outcome extends Count {
 
 /** Entries are counted for so long at most, ms: deleting a tag takes no time, and should not wait for a walk over millions. */
 const COUNTING_TIME = 2000
-/** Keys that are deleted at a time. */
+/** How many keys are deleted at a time, or in how many namespaces a tag is. */
 const BATCH = 256
 /**
  * An invalidation that must be seen by a read of any one node waits for all nodes that are up. By default it would end with the first
@@ -108,18 +114,25 @@ function deleteKeys(connection: Connection, keys: readonly string[]): Promise<Ou
 
 async function deleteMany(connection: Connection, deletion: MassDeletion, isConfirmed: boolean): Promise<Outcome> {
   const scope = scopeOf(connection, deletion)
-  const { namespaces, ...counted } = await withStore(connection, 'read', (store) => survey(store, connection, deletion))
+  const { namespaces, gaps, ...counted } = await withStore(connection, 'read', (store) =>
+    survey(store, connection, deletion),
+  )
   if (!isConfirmed) await confirm(`delete ${formatEntries(counted)} ${scope}`)
   return withStore(connection, 'write', async (store) => {
     const { client } = store
     let walked = 0
     const invalidations = invalidationsOf(deletion, () => void walked++)
-    for (const names of namespaces) {
+    const deleteIn = async (names: readonly string[]): Promise<void> => {
       const entries = new Entries(client, names)
       for (const invalidation of invalidations) await entries.invalidate(invalidation, client.call(ON_EVERY_NODE))
     }
+    // Each prefix walks over all keys of the servers, so walks take turns.
+    const atOnce = deletion.prefixes.length > 0 ? 1 : BATCH
+    for (let from = 0; from < namespaces.length; from += atOnce) {
+      await Promise.all(namespaces.slice(from, from + atOnce).map(deleteIn))
+    }
     const count = deletion.prefixes.length > 0 && !counted.isExact ? { entries: walked, isExact: true } : counted
-    return { ...count, scope, missing: [], gaps: await reportGaps(store) }
+    return { ...count, scope, missing: [], gaps: await reportGaps(store, gaps) }
   })
 }
 
@@ -128,7 +141,7 @@ async function survey(
   store: OpenStore,
   connection: Connection,
   { tags, prefixes, isRecursive }: MassDeletion,
-): Promise<Count & { readonly namespaces: readonly (readonly string[])[] }> {
+): Promise<Survey> {
   const { names } = connection
   const { clock } = store.client.store
   const end = clock.now() + COUNTING_TIME
@@ -157,7 +170,8 @@ async function survey(
       : await namespaceHint(store, connection)
     if (hint !== undefined) warn(hint)
   }
-  return { entries, isExact, namespaces: [...paths].map((path) => (path === '' ? [] : path.split('/'))) }
+  const gaps = needsNamespaces ? await store.findGaps() : []
+  return { entries, isExact, gaps, namespaces: [...paths].map((path) => (path === '' ? [] : path.split('/'))) }
 }
 
 function invalidationsOf({ tags, prefixes }: MassDeletion, onDeleted: () => void): Invalidation[] {

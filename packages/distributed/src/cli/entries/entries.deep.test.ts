@@ -168,6 +168,40 @@ describe.runIf(requireRedis())('on every topology', () => {
     const refused = await mtaio.run(['del', ...what, '--yes'], env)
     expect(refused).toMatchObject({ code: 3, errors: expect.stringContaining(`${line.port} was left out`) })
   })
+
+  describe('with a node so far away that it counts as down at first', () => {
+    async function nearAndFar() {
+      const [near, far] = await Promise.all([startRedisServer(), startRedisServer()])
+      const line = await FaultProxy.open(far.port)
+      line.delay = 300
+      const onFar = open({ nodes: `127.0.0.1:${far.port}` })
+      const env = { MTAIO_URL: `127.0.0.1:${near.port},127.0.0.1:${line.port}` }
+      return { line, onFar, onNear: open({ nodes: `127.0.0.1:${near.port}` }), env }
+    }
+
+    it.each([['--tag', 'x'], ['--all'], ['--prefix', 'a'], ['a']])('del %s reaches it', async (...what) => {
+      const { onNear, onFar, env } = await nearAndFar()
+      for (const cache of [onFar, onNear]) await cache.set('a', 1, { tags: ['x'] })
+      expect(await mtaio.run(['del', ...what, '--yes'], env)).toMatchObject({ code: 0, errors: '' })
+      expect([await onNear.has('a'), await onFar.has('a')]).toEqual([false, false])
+    })
+
+    it('del exits with 3 if it then refuses the deletion', async () => {
+      const { line, env } = await nearAndFar()
+      line.refuse = ([name, ...rest]) =>
+        /^EVAL/i.test(name!) && rest.some((word) => word.includes('needle')) ? 'ERR not today' : undefined
+      const refused = await mtaio.run(['del', '--tag', 'needle', '--yes'], env)
+      expect(refused).toMatchObject({ code: 3, errors: expect.stringContaining('not today') })
+    })
+
+    it('del --recursive deletes in the namespaces that only this node has, or exits with 3', async () => {
+      const { onNear, onFar, env } = await nearAndFar()
+      await onNear.set('a', 1, { tags: ['x'] })
+      await onFar.namespace('n').set('a', 1, { tags: ['x'] })
+      const { code } = await mtaio.run(['del', '--tag', 'x', '-ry'], env)
+      expect(code === 3 || !(await onFar.namespace('n').has('a'))).toBe(true)
+    })
+  })
 })
 
 describe('get', () => {

@@ -112,13 +112,18 @@ export class OpenRedis implements OpenStore {
   }
 
   async #failureOf(replica: Replica): Promise<Error | undefined> {
-    if (this.replicas.all.length === 1) return undefined
-    if (!replica.isUp) return replica.failure
-    // It is answered after all earlier commands.
-    const { error } = await replica.request(['PING'], this.replicas.call())
-    if (error !== undefined || replica.missedWrites.size === 0) return error ?? this.#unscanned.get(replica)
-    // The hints end with this process.
-    return replica.missedWrites.failure ?? new Error('it has refused the change: mtaio doctor may tell why')
+    const { replicas } = this
+    const { missedWrites } = replica
+    if (replicas.all.length === 1) return undefined
+    if (!replica.isUp && missedWrites.size === 0) return replica.failure
+    // A node that is merely slow counts as down, too, so one that has missed a change gets the whole timeout to answer.
+    const { error } = await replica.request(['PING'], replicas.call())
+    if (error !== undefined) return error
+    // The queue ends with this process.
+    missedWrites.deliver()
+    await replicas.timers.keptAlive(async () => missedWrites.delivery)
+    if (missedWrites.size > 0) return missedWrites.failure ?? new Error('it has not received the change')
+    return missedWrites.refusal ?? this.#unscanned.get(replica)
   }
 }
 

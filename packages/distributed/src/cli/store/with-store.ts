@@ -22,9 +22,13 @@ export async function withStore<R>(
   }
 }
 
-/** Says which parts of the store were not reached, and sets the exit code if there are any. */
-export async function reportGaps(store: OpenStore): Promise<string[]> {
-  const gaps = await store.findGaps()
+/**
+ * Says which parts of the store were not reached, and sets the exit code if there are any.
+ *
+ * @param earlier - the gaps of an earlier step of the same command
+ */
+export async function reportGaps(store: OpenStore, earlier: readonly string[] = []): Promise<string[]> {
+  const gaps = [...new Set([...earlier, ...(await store.findGaps())])]
   for (const gap of gaps) warn(gap)
   if (gaps.length > 0) process.exitCode = EXIT.partial
   return gaps

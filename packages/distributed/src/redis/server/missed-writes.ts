@@ -42,6 +42,10 @@ export interface AbsentServer {
 export class MissedWrites {
   /** Why the last delivery has failed. */
   failure: CacheError | undefined
+  /** The last error with which the server has refused a write for good. That write is no longer queued. */
+  refusal: CacheError | undefined
+  /** Resolves when the latest delivery has ended, whether or not it has succeeded. */
+  delivery: Promise<void> | undefined
   readonly #writes = new Map<string, MissedWrite>()
   /** How many writes each marker has. */
   readonly #markers = new Map<string, number>()
@@ -93,7 +97,7 @@ export class MissedWrites {
 
   /** Sends them in the background. If that fails, the server's next reply to a ping starts it again. */
   deliver(): void {
-    if (!this.#isDelivering && this.#writes.size > 0) void this.#deliverAll()
+    if (!this.#isDelivering && this.#writes.size > 0) this.delivery = this.#deliverAll()
   }
 
   #overflow(): void {
@@ -136,6 +140,7 @@ export class MissedWrites {
     if (error !== undefined && !REFUSALS.has(error.code)) return error
     if (this.#writes.get(write.id) === write) this.#remove(write)
     if (error === undefined) write.onArrived?.()
+    else this.refusal = error
     return undefined
   }
 
