@@ -18,6 +18,7 @@ import { ended, useCommand } from '../../../test-support/run-command.js'
 import { PASSWORD, startSecureServer } from '../../../test-support/secure-server.js'
 import { startNodes } from '../../../test-support/started-nodes.js'
 import { DistributedCache, type DistributedCacheOptions } from '../../index.js'
+import { MAX_MISSED_WRITES } from '../../redis/server/missed-writes.js'
 import { textOf } from '../../redis/transport/reply.js'
 
 const mtaio = useCommand()
@@ -167,6 +168,16 @@ describe.runIf(requireRedis())('on every topology', () => {
     const env = { MTAIO_URL: `127.0.0.1:${near.port},127.0.0.1:${line.port}` }
     const refused = await mtaio.run(['del', ...what, '--yes'], env)
     expect(refused).toMatchObject({ code: 3, errors: expect.stringContaining(`${line.port} was left out`) })
+  })
+
+  it('del says so if a node has missed more deletions than are queued', async () => {
+    const [near, hung] = await Promise.all([startRedisServer(), startRedisServer()])
+    const line = await FaultProxy.open(hung.port)
+    line.lost = 'all'
+    const keys = Array.from({ length: MAX_MISSED_WRITES + 1 }, (_, index) => index.toString(36))
+    const result = await mtaio.run(['del', ...keys], { MTAIO_URL: `127.0.0.1:${near.port},127.0.0.1:${line.port}` })
+    const warning = `${line.port} was left out: it has missed more than 30000 deletions`
+    expect(result).toMatchObject({ code: 3, errors: expect.stringContaining(warning) })
   })
 
   describe('with a node so far away that it counts as down at first', () => {

@@ -15,6 +15,7 @@ import type { ReplicaSet } from '../../redis/replicas/replica-set.js'
 import { scanServer } from '../../redis/replicas/walk.js'
 import type { Call } from '../../redis/server/call.js'
 import { ClusterClock } from '../../redis/server/cluster-clock.js'
+import { MAX_MISSED_WRITES } from '../../redis/server/missed-writes.js'
 import type { Replica } from '../../redis/server/replica.js'
 import { connect } from '../../redis/transport/connect.js'
 import { type Command, textOf } from '../../redis/transport/reply.js'
@@ -27,6 +28,7 @@ import type { Access, Namespaces, OpenStore, StoredKey } from './open-store.js'
 
 const READS: readonly unknown[] = ['GET', 'MGET', 'GETRANGE', 'SCAN', 'PING', 'TIME', 'INFO']
 const SCAN_PAGE = 1000
+const OVERFLOW = `it has missed more than ${MAX_MISSED_WRITES} deletions; if it came back meanwhile, all its entries of this cache were discarded`
 
 export class OpenRedis implements OpenStore {
   readonly client: Client
@@ -34,6 +36,8 @@ export class OpenRedis implements OpenStore {
   readonly transport: NetworkTransport
   /** The nodes whose keys a scan has missed. */
   readonly #unscanned = new Map<Replica, CacheError>()
+  /** The ids of the nodes that have missed more deletions than are queued. */
+  readonly #overflowed = new Set<string | undefined>()
 
   /** Opens no connection yet. @throws CacheConfigError for an invalid address or option */
   constructor({ options }: Connection, access: Access) {
@@ -46,8 +50,10 @@ export class OpenRedis implements OpenStore {
     const quorums = { copies: nodes.length, read: nodes.length, write: nodes.length, isStrict: false }
     const time = new ClusterClock(systemClock, Date.now, randomInt(2 ** 32))
     const { root, store } = assemble({ ...checked, quorums }, { transport, clock, time, random: Math.random })
-    // What matters of these is found by `findGaps`.
-    root.state.reporter.events.on('error', () => {})
+    // What matters of the other errors is found by `findGaps`.
+    root.state.reporter.events.on('error', (error) => {
+      if (error instanceof CacheConnectionError && error.code === 'QUEUE_FULL') this.#overflowed.add(error.node)
+    })
     this.client = root.state.entries.client
     this.replicas = store.replicas
     this.transport = transport
@@ -115,6 +121,8 @@ export class OpenRedis implements OpenStore {
     const { replicas } = this
     const { missedWrites } = replica
     if (replicas.all.length === 1) return undefined
+    // Such a queue is not sent from here, because it discards all entries of the node.
+    if (this.#overflowed.has(replica.id)) return new Error(OVERFLOW)
     if (!replica.isUp && missedWrites.size === 0) return replica.failure
     // A node that is merely slow counts as down, too, so one that has missed a change gets the whole timeout to answer.
     const { error } = await replica.request(['PING'], replicas.call())
