@@ -111,8 +111,14 @@ export class Site {
   }
 
   async keys(): Promise<string[]> {
-    const keys = await Promise.all(this.deployment.servers.map((server) => server.keys(`*${this.root}*`)))
-    return [...new Set(keys.flat())].sort()
+    // KEYS would stall a server with a million keys for so long that the clients take it for down.
+    const keys = new Set<string>()
+    for (const server of this.deployment.servers) {
+      for await (const page of server.scanStream({ match: `*${this.root}*`, count: 5000 })) {
+        for (const key of page) keys.add(key)
+      }
+    }
+    return [...keys].sort()
   }
 
   /** The keys that have format 1 or 0, but for the short-lived ones of their clients. */
