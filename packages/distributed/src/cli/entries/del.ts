@@ -55,7 +55,7 @@ interface Outcome extends Count {
 
 /** Entries are counted for so long at most, ms: deleting a tag takes no time, and should not wait for a walk over millions. */
 const COUNTING_TIME = 2000
-/** How many keys are deleted at a time, or in how many namespaces a tag is. */
+/** How many keys are deleted at a time, and how many namespaces are invalidated. */
 const BATCH = 256
 /**
  * An invalidation that must be seen by a read of any one node waits for all nodes that are up. By default it would end with the first
