@@ -35,8 +35,11 @@ const CONTRACT = `
     for (let key = 0; key < 100; key++) await small.set('' + key, 'v'.repeat(10_000))
     writeFileSync('text.db', 'no database')
     const damaged = await new SqliteCache({ path: 'text.db' }).get('k').catch(({ code }) => code)
-    loadDriver()(cache.path, false).exec('BEGIN IMMEDIATE')
+    const holder = loadDriver()(cache.path, false)
+    holder.exec('BEGIN IMMEDIATE')
     const locked = await new SqliteCache({ path: 'cache.db', operationTimeout: '50ms' }).set('k', 1).catch(({ code }) => code)
+    // Without a later use, the garbage collector could close this connection and so release its lock.
+    holder.exec('ROLLBACK')
     console.log(await small.has('0'), await small.has('99'), damaged, locked)
   }
   main()`
