@@ -10,7 +10,7 @@ import { quoted } from '@mtaio/core/engine'
 import { CacheKeyError } from '@mtaio/exceptions'
 import { BUILT_IN, countElements, isBareTypedArray } from './built-in-values.js'
 import { libraryValueOf } from './library-values.js'
-import { type Copy, encodePlainList } from './plain-key.js'
+import { type Copy, encodeLiterals } from './literal-key.js'
 import { hiddenKeysOf, isPlainObject, mayHideState, symbolsOf } from './plain-objects.js'
 import { sha256 } from './sha256.js'
 
@@ -29,7 +29,7 @@ const WAY_OUT = 'pass `key`, which returns what identifies the call, such as `ke
  * Finds what keeps a string from being its own key: it is empty, looks like a list or a digest, or is malformed. A pattern that
  * matched the whole string would overflow the stack for millions of letters.
  */
-const NOT_PLAIN = /^(?:[(#]|$)|\p{Surrogate}/u
+const NEEDS_ENCODING = /^(?:[(#]|$)|\p{Surrogate}/u
 
 /**
  * The names by which one function's keys tell classes apart. Each function has its own: which class of a name comes first
@@ -55,8 +55,8 @@ export interface Encoding {
 /** @throws CacheKeyError for functions, unregistered symbols, instances of classes that may hide something, and circular structures */
 export function argumentKey(args: readonly unknown[], names: ClassNames, encoding?: Encoding): string {
   const only = args[0]
-  const isPlain = args.length === 1 && typeof only === 'string' && !NOT_PLAIN.test(only)
-  const key = isPlain ? only : encodeList(args, names, encoding)
+  const isOwnKey = args.length === 1 && typeof only === 'string' && !NEEDS_ENCODING.test(only)
+  const key = isOwnKey ? only : encodeList(args, names, encoding)
   return key.length <= MAX_LENGTH ? key : `#${sha256(key)}`
 }
 
@@ -64,7 +64,7 @@ export function argumentKey(args: readonly unknown[], names: ClassNames, encodin
 export function encodeList(values: readonly unknown[], names: ClassNames, encoding: Encoding = {}): string {
   try {
     const { copies, ignoresOrder, ignoresHidden } = encoding
-    let text = ignoresOrder || ignoresHidden ? undefined : encodePlainList(values, copies)
+    let text = ignoresOrder || ignoresHidden ? undefined : encodeLiterals(values, copies)
     if (text === undefined) {
       if (copies) copies.length = 0
       text = values.map(new Encoder(names, encoding).encode).join()

@@ -10,7 +10,7 @@
  */
 import type { Cache } from '@mtaio/core'
 import type { Address, Decorated } from './decorated.js'
-import type { Copy } from './plain-key.js'
+import type { Copy } from './literal-key.js'
 import { isObject, Snapshot } from './snapshot.js'
 
 /** What a run returned, and whether that belongs to the call's key. If not, it is for this caller alone. */

@@ -1,6 +1,6 @@
 /** Arguments as they were when a function was called, for a caller that changes them while the cache is read. */
 import { isSignal } from './call.js'
-import type { Copy } from './plain-key.js'
+import type { Copy } from './literal-key.js'
 import { hiddenKeysOf, isPlainObject, mayHideState } from './plain-objects.js'
 
 /** How one kind of object is taken apart, one level deep, and made again. */

@@ -103,7 +103,7 @@ type Takes<A extends any[], F> = ((...args: A) => 1) extends (...args: Arguments
 type IsAsync<F, T> = ResultOf<F> extends Promise<T | undefined> ? true : false
 type Returns<F, T> = [ResultOf<F>] extends [T | undefined | Promise<T | undefined>] ? true : false
 /** Whether `F` has neither type parameters nor overloads, or the options name their arguments. */
-type IsPlain<F, A extends any[]> = ((...args: ArgumentsOf<F>) => ResultOf<F>) extends F ? true : NamesAny<A>
+type HasKnownArguments<F, A extends any[]> = ((...args: ArgumentsOf<F>) => ResultOf<F>) extends F ? true : NamesAny<A>
 type NamesAny<A extends any[]> = number extends A['length'] ? false : A extends [] ? false : true
 
 /** Makes functions return a promise. They keep their type parameters, which only a type without properties can. */
@@ -173,7 +173,10 @@ export interface WithCache<T, A extends any[], S, O = unknown, V = unknown, I = 
     ...context: If<F, [IsParsed<F, O, V>, Returns<F, T>, Takes<A, F>]>
   ): IsParsed<F, O, V> extends true ? Parsed<F, unknown extends O ? V : O> : Cached<F>
   <F extends object>(fn: F, ...context: If<F, [IsAsync<F, T>, Takes<A, F>]>): Cached<F>
-  <F extends AnyFunction>(fn: F, ...context: If<F, [IsPlain<F, A>, Returns<F, T>, Takes<A, F>]>): Cached<Promising<F>>
+  <F extends AnyFunction>(
+    fn: F,
+    ...context: If<F, [HasKnownArguments<F, A>, Returns<F, T>, Takes<A, F>]>
+  ): Cached<Promising<F>>
 }
 
 /** Wraps a function that writes, or decorates a method. */
@@ -182,5 +185,5 @@ export interface CacheWriter<T, A extends any[], S, I = S>
     MakesAsync<T, A>,
     DecoratesMembers<T, A, S> {
   <F extends object>(fn: F, ...context: If<F, [IsAsync<F, T>, Takes<A, F>]>): F
-  <F extends AnyFunction>(fn: F, ...context: If<F, [IsPlain<F, A>, Returns<F, T>, Takes<A, F>]>): Promising<F>
+  <F extends AnyFunction>(fn: F, ...context: If<F, [HasKnownArguments<F, A>, Returns<F, T>, Takes<A, F>]>): Promising<F>
 }

@@ -2,9 +2,9 @@
 import type { Cache, Duration, GetOrSetOptions, Load, StandardSchema } from '@mtaio/core'
 import {
   checkLoading,
+  fastHitsOf,
   findNamespace,
   isPromise,
-  plainHitsOf,
   quoted,
   scopes,
   tagsOf,
@@ -15,10 +15,10 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { signalsOf, withSignal } from './call.js'
 import { decorator } from './decorate.js'
 import { type Decorated, unlessUncacheable } from './decorated.js'
+import type { Copy } from './literal-key.js'
 import { functionsAt } from './naming.js'
 import { followResult, inheritsTags, removePagesQuietly, thenRemovePages } from './pages.js'
 import { type Outcome, PinnedCall } from './pinned-call.js'
-import type { Copy } from './plain-key.js'
 import { addReader } from './readers.js'
 import { isInTransaction } from './steps.js'
 import type { AnyFunction, CacheControls, CacheSource, CallOptions, Fixed, WithCache } from './types.js'
@@ -96,19 +96,19 @@ function call(decorated: Decorated, self: unknown, args: unknown[], loading?: Ge
   if (isPromise(isUsed)) return callOnceDecided(decorated, self, args, loading, isUsed)
   const cache = isUsed ? cacheToUse(decorated, self) : undefined
   if (cache === undefined) return runUncached(decorated, self, args)
-  const hits = allowsPlainHit(loading) ? plainHitsOf(cache) : undefined
-  // The caller cannot change the arguments before a plain hit is found, so nothing is copied for it.
+  const hits = allowsFastHit(loading) ? fastHitsOf(cache) : undefined
+  // The caller cannot change the arguments before a fast hit is found, so nothing is copied for it.
   const copies = hits === undefined ? [] : undefined
   const address = unlessUncacheable(cache, () => decorated.addressOf(cache, self, args, copies))
   if (address === undefined) return runUncached(decorated, self, args)
-  const hit = hits?.plainHit(address.key, address.fingerprint)
+  const hit = hits?.fastHit(address.key, address.fingerprint)
   if (hit === undefined) return readOrRun(new PinnedCall(decorated, cache, self, args, address, copies), loading)
   if (scopes.inheritsTags) followResult(cache, address.key)
   return hit
 }
 
 /** Whether no hit depends on the options, which were checked when the function was wrapped. */
-function allowsPlainHit(loading: GetOrSetOptions | undefined): boolean {
+function allowsFastHit(loading: GetOrSetOptions | undefined): boolean {
   return loading === undefined || !(loading.force || loading.schema || loading.refreshAhead)
 }
 
@@ -147,7 +147,7 @@ function runUncached(decorated: Decorated, self: unknown, args: unknown[]): unkn
   return decorated.original.apply(self, args)
 }
 
-/** All but plain hits go through `getOrSet`, where the cache minds database transactions, runs hooks and verifies hits. */
+/** All but fast hits go through `getOrSet`, where the cache minds database transactions, runs hooks and verifies hits. */
 function readOrRun(pinned: PinnedCall, loading: GetOrSetOptions | undefined): Promise<unknown> {
   const { decorated, self, args } = pinned
   const { original, options } = decorated

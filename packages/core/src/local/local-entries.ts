@@ -109,7 +109,7 @@ export class LocalEntries<T> implements LoadTarget<T> {
   }
 
   /** Whether callers get values as they are stored. */
-  get isPlain(): boolean {
+  get isAsStored(): boolean {
     return !this.schema && !this.shared.hasPostGet
   }
 

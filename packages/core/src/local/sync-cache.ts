@@ -71,7 +71,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   get(key: string, fallback?: any): any {
-    const value = this.isPlain ? this.read(key) : immediate(this.use(key))
+    const value = this.isAsStored ? this.read(key) : immediate(this.use(key))
     return value === undefined ? fallback : value
   }
 
@@ -88,7 +88,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     if (slot === 0) return undefined
     const entry = { value: this.store.valueOf(slot), ttl: this.secondsLeft(slot), tags: [...this.store.tagsOf(slot)] }
     const staleFor = this.store.extraOf(slot)?.staleFor
-    if (this.isPlain) return showingStaleWindow(hidingPartTags(entry), staleFor)
+    if (this.isAsStored) return showingStaleWindow(hidingPartTags(entry), staleFor)
     return andThen(this.present(key, entry.value), (value) =>
       value === undefined ? undefined : showingStaleWindow(hidingPartTags({ ...entry, value }), staleFor),
     )
@@ -255,7 +255,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   getOrSet(key: string, load: (context: SyncLoadContext<any>) => any, given?: SyncGetOrSetOptions): any {
     const options = optionsInScope(this, given === undefined ? this.loading : checkLoading(given, this.loading))
-    const cached = this.isPlainFor(options) ? this.read(key) : immediate(this.cachedFor(key, options))
+    const cached = this.isAsStoredFor(options) ? this.read(key) : immediate(this.cachedFor(key, options))
     if (cached === undefined) {
       return immediate(this.presentLoaded(key, immediate(loadSync<T>(this.view, key, load, options)), options))
     }
@@ -263,14 +263,14 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     return cached
   }
 
-  /** See `PlainHits`. */
-  hasPlainHits(): boolean {
+  /** See `FastHits`. */
+  hasFastHits(): boolean {
     const options = optionsInScope(this, this.loading)
-    return this.isPlainFor(options) && options.refreshAhead === 0 && !this.shared.hitListeners
+    return this.isAsStoredFor(options) && options.refreshAhead === 0 && !this.shared.hitListeners
   }
 
-  /** See `PlainHits`. */
-  plainHit(key: string, fingerprint?: string): T | undefined {
+  /** See `FastHits`. */
+  fastHit(key: string, fingerprint?: string): T | undefined {
     const stored = fingerprint && this.store.extraOf(this.space.find(key))?.fingerprint
     return matchesFingerprint({ fingerprint }, stored) ? this.read(key, true, true) : undefined
   }
@@ -281,8 +281,8 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   /** Whether a call that loads takes any value as it is stored. */
-  isPlainFor({ force, schema, fingerprint }: CheckedLoading): boolean {
-    return this.isPlain && !force && !schema && fingerprint === undefined
+  isAsStoredFor({ force, schema, fingerprint }: CheckedLoading): boolean {
+    return this.isAsStored && !force && !schema && fingerprint === undefined
   }
 
   /** Returns the value that a call takes instead of loading one. */
@@ -395,7 +395,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
 
   #presentNow(key: string, stored: T | undefined): T | undefined {
     // The value itself may be a promise.
-    return this.isPlain ? stored : immediate(this.present(key, stored))
+    return this.isAsStored ? stored : immediate(this.present(key, stored))
   }
 
   #hitRate(): number {

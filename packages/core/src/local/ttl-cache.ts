@@ -58,7 +58,7 @@ class TTLNamespace<T> extends RenamedCalls<T> implements Cache<T> {
 
   async get(key: string, fallback?: any): Promise<any> {
     // An `await` costs more than the read, even where it is only written and not run.
-    if (!this.sync.isPlain) return this.#presented(key, fallback)
+    if (!this.sync.isAsStored) return this.#presented(key, fallback)
     const value = this.sync.read(key, true)
     return value === undefined ? fallback : value
   }
@@ -93,7 +93,7 @@ class TTLNamespace<T> extends RenamedCalls<T> implements Cache<T> {
 
   async getMany(keys: Iterable<string>, fallback?: any): Promise<Map<string, any>> {
     const sync = this.#exact()
-    if (sync.isPlain) return sync.getMany(keys, fallback)
+    if (sync.isAsStored) return sync.getMany(keys, fallback)
     const all = sync.keysOf(keys)
     const values = await Promise.all(all.map((key) => TTLNamespace.prototype.get.call(this, key, fallback)))
     return new Map(all.map((key, index) => [key, values[index]]))
@@ -101,10 +101,10 @@ class TTLNamespace<T> extends RenamedCalls<T> implements Cache<T> {
 
   async getOrSet(key: string, load?: Load<any> | GetOrSetOptions, more?: GetOrSetOptions): Promise<any> {
     const { sync } = this
-    const hit = this.#defaults.suitsHit(load, more) && sync.hasPlainHits() ? sync.plainHit(key) : undefined
+    const hit = this.#defaults.suitsHit(load, more) && sync.hasFastHits() ? sync.fastHit(key) : undefined
     if (hit !== undefined) return hit
     const options = optionsInScope(sync, this.#defaults.options(load, more))
-    if (!sync.isPlainFor(options)) return this.#presentOrLoad(key, load, options)
+    if (!sync.isAsStoredFor(options)) return this.#presentOrLoad(key, load, options)
     return this.#refreshOrLoad(key, load, options, sync.read(key, true))
   }
 
@@ -132,7 +132,7 @@ class TTLNamespace<T> extends RenamedCalls<T> implements Cache<T> {
     // It may have been closed while a hook or schema was waited for.
     sync.checkOpen()
     const loaded = sync.loader.load(key, load, options, undefined, sync.handle)
-    return sync.isPlainFor(options) ? loaded : loaded.then((value) => sync.presentLoaded(key, value, options))
+    return sync.isAsStoredFor(options) ? loaded : loaded.then((value) => sync.presentLoaded(key, value, options))
   }
 
   async getOrSetMany(
@@ -320,8 +320,8 @@ function withRegisteredMembers(): typeof TTLNamespace {
       return { isLocal: true, isClosed: this.sync.isClosed || this.sync.shared.isClosed, hasNearCache: false }
     },
   })
-  // By this, `plainHitsOf` tells whether `getOrSet` has been replaced.
-  Object.defineProperty(TTLNamespace.prototype, Symbol.for('@mtaio/plain-hits'), {
+  // By this, `fastHitsOf` tells whether `getOrSet` has been replaced.
+  Object.defineProperty(TTLNamespace.prototype, Symbol.for('@mtaio/fast-hits'), {
     value: { getOrSet: TTLNamespace.prototype.getOrSet },
   })
   return TTLNamespace

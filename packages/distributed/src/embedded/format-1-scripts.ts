@@ -99,7 +99,7 @@ export const increment: NativeScript = (request, keys, node) => {
   const stored = new Uint8Array(HEAD_BYTES + 12)
   const view = new DataView(stored.buffer)
   const own = versionOf(stored)
-  stored.set([1, PLAIN_NUMBER])
+  stored.set([1, BARE_NUMBER])
   stored.set(request.part(first), VERSION_AT)
   const given = lengths[first + 6] === 0 ? undefined : request.part(first + 6)
   const dead = newest(newestUnder(request, 4, first, node), given)
@@ -123,8 +123,8 @@ export const increment: NativeScript = (request, keys, node) => {
       (held[1]! & 1) === 0 &&
       (expiry === 0 || expiry > request.integer(first + 2)) &&
       (dead === undefined || compareVersions(version, dead) > 0)
-    const isPlain = held[1] === PLAIN_NUMBER && held.length === stored.length
-    if (isLive && !(isPlain && Number.isFinite(sum + heldView.getFloat64(HEAD_BYTES)))) return out.integer(0)
+    const isBareNumber = held[1] === BARE_NUMBER && held.length === stored.length
+    if (isLive && !(isBareNumber && Number.isFinite(sum + heldView.getFloat64(HEAD_BYTES)))) return out.integer(0)
     if (compareVersions(own, version) <= 0) {
       const edition = heldView.getUint16(VERSION_AT + 12) + 1
       if (edition > 0xffff) return out.bulk(version)
@@ -143,4 +143,4 @@ export const increment: NativeScript = (request, keys, node) => {
 }
 
 /** The flags of a record whose value is a number and nothing else. */
-const PLAIN_NUMBER = 64
+const BARE_NUMBER = 64

@@ -44,8 +44,8 @@ export const increment: NativeScript = planScript((plan) => {
     const isValue = !isTombstone(record)
     isKnown = isValue ? group.stamping.every(({ stamp }, i) => stampIn(record, i) === stamp) : !isGap(record)
     isLive = isValue && isKnown && expiryIn(record) > plan.now && !isOlder(group, instantOf(record, VERSION_AT))
-    const isPlain = record[1] === counter[1] && record.length === counter.length
-    if (isLive && !isPlain) return plan.replyWithMarkers([Answer.notANumber])
+    const isBareNumber = record[1] === counter[1] && record.length === counter.length
+    if (isLive && !isBareNumber) return plan.replyWithMarkers([Answer.notANumber])
     if (compareVersions(counter, record, VERSION_AT, VERSION_AT) <= 0) {
       const edition = record.readUInt16BE(EDITION_AT) + 1
       if (edition > 0xffff) return plan.replyWithMarkers([copyVersion(record, VERSION_AT)])

@@ -91,8 +91,8 @@ export class Entries<T> {
   /** @throws CacheSerializationError if the entry cannot be decrypted */
   decrypt(key: string, entry: StoredEntry): StoredEntry {
     const { encryption } = this.client.options
-    const isPlain = entry.seal === undefined && (!encryption.isOn || this.isCounter(entry))
-    return isPlain ? entry : encryption.decrypt(this.fullKeyOf(key), entry)
+    const isUnencrypted = entry.seal === undefined && (!encryption.isOn || this.isCounter(entry))
+    return isUnencrypted ? entry : encryption.decrypt(this.fullKeyOf(key), entry)
   }
 
   encrypt(key: string, entry: StoredEntry): StoredEntry {

@@ -8,6 +8,7 @@ import {
   DefaultLoading,
   FOREVER,
   parseDuration,
+  parseWait,
   valid,
 } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -132,7 +133,7 @@ export function checkSharedOptions<T>(raw: SharedCacheOptions<T>): CheckedShared
 
 /** @throws CacheConfigError for an infinite duration */
 export function checkTimeout(duration: Duration, name: string): number {
-  const ms = parseDuration(duration, name, true)
+  const ms = parseWait(duration, name)
   if (ms < FOREVER) return ms
   throw new CacheConfigError(`${name} must be finite: give seconds`)
 }

@@ -338,8 +338,8 @@ export class SqliteNamespace implements StoreNamespace<Found> {
 
 /** `NaN` unless the entry is a number that is not encrypted. */
 function numberIn({ codec, compressed, seal, payload }: StoredEntry): number {
-  const isPlain = codec === NUMBER && !compressed && seal === undefined && payload.length === 8
-  return isPlain ? asBuffer(payload).readDoubleBE() : Number.NaN
+  const isBareNumber = codec === NUMBER && !compressed && seal === undefined && payload.length === 8
+  return isBareNumber ? asBuffer(payload).readDoubleBE() : Number.NaN
 }
 
 /** A new lifetime is no write of the value, so loads under way are still stored. */

@@ -156,10 +156,12 @@ export class HttpCacheStore {
     } finally {
       await cache.deleteByTag(url.key)
     }
-    if (url.plainKey === url.key) return
+    if (url.unhashedKey === url.key) return
     // A tag may be readable on the server, so the query is used as one only where an earlier release has done so.
-    const plain = await Promise.all(SAFE_METHODS.map((method) => cache.has(targetOf({ ...key, method }).plainKey)))
-    if (plain.includes(true)) await cache.deleteByTag(url.plainKey)
+    const unhashed = await Promise.all(
+      SAFE_METHODS.map((method) => cache.has(targetOf({ ...key, method }).unhashedKey)),
+    )
+    if (unhashed.includes(true)) await cache.deleteByTag(url.unhashedKey)
   }
 }
 

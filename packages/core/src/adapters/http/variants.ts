@@ -16,7 +16,7 @@ import { lifetime } from '../namespace.js'
 /** The names of a URL in the cache. They are equal if it has no query. */
 export interface Resource {
   readonly key: string
-  readonly plainKey: string
+  readonly unhashedKey: string
 }
 
 /** Returns a header of the request. */
@@ -27,15 +27,15 @@ interface Index {
   variesBy: string[]
   /** Absent in the index of an earlier release. */
   salt?: string
-  /** Whether it took the place of such an index, whose variants may still exist. */
+  /** Whether it took the place of such an index, whose variants may still exist under unhashed keys. The name is stored. */
   hasPlainKeys?: boolean
 }
 
-/** @param plainKey - a URL, after the method where that counts */
-export function resourceOf(plainKey: string): Resource {
-  const query = plainKey.indexOf('?')
-  const key = query < 0 ? plainKey : `${plainKey.slice(0, query)} ?${hashOf(plainKey.slice(query))}`
-  return { key, plainKey }
+/** @param unhashedKey - a URL, after the method where that counts */
+export function resourceOf(unhashedKey: string): Resource {
+  const query = unhashedKey.indexOf('?')
+  const key = query < 0 ? unhashedKey : `${unhashedKey.slice(0, query)} ?${hashOf(unhashedKey.slice(query))}`
+  return { key, unhashedKey }
 }
 
 /**
@@ -44,7 +44,7 @@ export function resourceOf(plainKey: string): Resource {
  */
 export async function find<E extends object>(
   cache: Cache,
-  { key, plainKey }: Resource,
+  { key, unhashedKey }: Resource,
   headerOf: HeaderOf,
   read: 'get' | 'peek' = 'get',
 ): Promise<[key: string, response: E][]> {
@@ -60,8 +60,8 @@ export async function find<E extends object>(
     ]
     return Promise.all(keys.map(async (variant) => [variant, await lookUp(variant)]))
   }
-  // The plain key is nearly always absent, which must not count as a miss.
-  const found = await Promise.all([key === plainKey ? [] : under(plainKey, 'peek'), under(key, read)])
+  // The unhashed key is nearly always absent, which must not count as a miss.
+  const found = await Promise.all([key === unhashedKey ? [] : under(unhashedKey, 'peek'), under(key, read)])
   return found.flat().filter((pair): pair is [string, E] => pair[1] !== undefined)
 }
 

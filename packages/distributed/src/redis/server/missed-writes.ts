@@ -134,7 +134,7 @@ export class MissedWrites {
       // A write that concerns many keys would cost more to lose.
       if (oldest.concerns !== undefined && this.#wide.size < MAX_MISSED_WRITES) continue
       this.#remove(oldest)
-      this.server.onDropped?.(isPlain(oldest) ? oldest.id : undefined)
+      this.server.onDropped?.(isOfOneKey(oldest) ? oldest.id : undefined)
       break
     }
     if (this.#hasOverflowed) return
@@ -150,7 +150,7 @@ export class MissedWrites {
     if (failure === undefined && this.isRefused) failure = await this.#tryOne()
     while (failure === undefined && this.#writes.size > 0) {
       // Invalidations first: they concern more reads. A shard that is down must not hold back the writes of the others.
-      const all = [...this.#writes.values()].sort((a, b) => Number(isPlain(a)) - Number(isPlain(b)))
+      const all = [...this.#writes.values()].sort((a, b) => Number(isOfOneKey(a)) - Number(isOfOneKey(b)))
       this.#hasOverflowed = false
       for (const writes of [all.filter(({ isLast }) => !isLast), all.filter(({ isLast }) => isLast)]) {
         for (let from = 0; from < writes.length && (failure === undefined || this.server.isUp); from += AT_ONCE) {
@@ -206,6 +206,6 @@ export class MissedWrites {
   }
 }
 
-function isPlain({ marker, concerns }: MissedWrite): boolean {
+function isOfOneKey({ marker, concerns }: MissedWrite): boolean {
   return marker === undefined && concerns === undefined
 }

@@ -197,7 +197,7 @@ const SOCKET_WAYS_OUT: Record<string, string> = {
   EMFILE: 'this process has too many open files: raise `ulimit -n`',
 }
 const UNREACHABLE = new Set(['ECONNREFUSED', 'ENOTFOUND', 'ETIMEDOUT', 'EHOSTUNREACH', 'ENETUNREACH'])
-export const SPEAKS_PLAIN = 'does that port speak TLS? Write redis:// and leave out `tls`, or give the TLS port'
+export const TLS_PORT_HINT = 'does that port speak TLS? Write redis:// and leave out `tls`, or give the TLS port'
 const SPEAKS_TLS = 'that port speaks TLS: write rediss://, or pass `tls`'
 const WITHOUT_CHECK =
   'if the service gives you no CA, as on Heroku, pass `tls: { rejectUnauthorized: false }`, at the risk that anyone on the network path can pose as the server and read the password and the values'
@@ -222,7 +222,7 @@ function reasonOf(
   // A host with several addresses has an error for each, and none of its own.
   const { code = '', message = '' } = (cause instanceof AggregateError ? cause.errors[0] : cause) ?? {}
   if (isTls && /wrong version number|packet length too long|EPROTO/i.test(`${code} ${message}`)) {
-    return ['TLS', `${SPEAKS_PLAIN} (${message.trim()})`]
+    return ['TLS', `${TLS_PORT_HINT} (${message.trim()})`]
   }
   if (/ALERT_(.*CERT|UNKNOWN_CA)/.test(code)) {
     return ['CERTIFICATE', 'it demands a certificate that it trusts from its clients: pass `tls: { cert, key }`']

@@ -5,7 +5,7 @@ import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
 import { builtin } from '../../builtins.js'
 import { IS_WORKERD } from '../../front/workerd.js'
-import { connectionError, errorOfReply, isInterruptedScript, protocolError, SPEAKS_PLAIN } from './errors.js'
+import { connectionError, errorOfReply, isInterruptedScript, protocolError, TLS_PORT_HINT } from './errors.js'
 import { checkedSteps, loginStep, PasswordCall } from './handshake.js'
 import type { HandshakeStep, NodeAddress } from './node-address.js'
 import type { PendingReply } from './pending-reply.js'
@@ -181,7 +181,7 @@ export class RespConnection {
     }
     socket.on('connect', () => {
       // A Redis without TLS takes the handshake for an unfinished command, and stays silent.
-      this.obstacle = `the TLS handshake has not ended; ${SPEAKS_PLAIN}`
+      this.obstacle = `the TLS handshake has not ended; ${TLS_PORT_HINT}`
     })
     return socket.on('data', (chunk: Buffer) => this.received(chunk))
   }

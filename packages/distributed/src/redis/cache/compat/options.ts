@@ -16,7 +16,7 @@ import {
 import { removedError, warnIgnored, withoutIgnored } from '../../../front/removed.js'
 import { MAX_STALENESS } from '../../../store/cache-store.js'
 import type { CompressionOptions, EncryptionOptions } from './types.js'
-import { acceptsPlain, CodecList, EncryptionAcceptingPlain, isEncryptionOptions, secretsOf } from './values.js'
+import { acceptsUnencrypted, CodecList, EncryptionWithFallback, isEncryptionOptions, secretsOf } from './values.js'
 
 /** Earlier options of `nearCache`: see docs/upgrading.md. */
 export interface DeprecatedNearOptions {
@@ -105,11 +105,11 @@ export function checkSharedAndDeprecated<T>(given: SharedAndDeprecatedOptions<T>
   const shared = Object.fromEntries(SHARED_OPTIONS.map((name) => [name, given[name]]))
   const checked = checkSharedOptions<T>({ ...shared, codec: codecs[0], compression, encryption: keys, nearCache })
   const needsList = Array.isArray(codec) || maxValueBytes !== undefined
-  const readsPlain = isEncryptionOptions(encryption) && acceptsPlain(encryption)
+  const readsUnencrypted = isEncryptionOptions(encryption) && acceptsUnencrypted(encryption)
   return {
     ...checked,
     codec: needsList ? new CodecList(codecs, maxValueBytes, { classes, compression }) : checked.codec,
-    encryption: readsPlain ? new EncryptionAcceptingPlain(keys) : checked.encryption,
+    encryption: readsUnencrypted ? new EncryptionWithFallback(keys) : checked.encryption,
   }
 }
 

@@ -42,7 +42,7 @@ export class CodecList extends ValueCodec {
 }
 
 /** Encrypts what it writes, and also reads what was written without encryption. */
-export class EncryptionAcceptingPlain extends Encryption {
+export class EncryptionWithFallback extends Encryption {
   override verify(key: string, entry: StoredEntry): ValueKeys | undefined {
     return entry.seal === undefined ? undefined : super.verify(key, entry)
   }
@@ -64,6 +64,6 @@ export function secretsOf(options: EncryptionOptions): EncryptionKey[] {
 }
 
 /** @throws CacheConfigError unless `acceptPlain` is a boolean or left out */
-export function acceptsPlain({ acceptPlain = false }: EncryptionOptions): boolean {
+export function acceptsUnencrypted({ acceptPlain = false }: EncryptionOptions): boolean {
   return checkBoolean(acceptPlain, 'encryption.acceptPlain')
 }

@@ -75,7 +75,7 @@ export class Probe {
     ])
     // Proxies refuse CLUSTER in words of their own. A lost connection also fails the commands behind it.
     if (isInconclusive(evaluated)) throw evaluated
-    if (isPlainServer(evaluated, slots)) return { kind: 'server' }
+    if (isSingleServer(evaluated, slots)) return { kind: 'server' }
     if (isPassingRefusal(evaluated) && !(slots instanceof CacheError && NO_CLUSTER.test(slots.message))) throw evaluated
     const map = slots instanceof CacheError ? undefined : parseSlotMap(slots, host ?? '')
     // Some servers answer CLUSTER SLOTS for the sake of Cluster clients, and enforce nothing.
@@ -223,7 +223,7 @@ function hiddenClusterError(node: string, slots: ReplyOrError): CacheConfigError
 }
 
 /** True if the script has run, and a server itself has refused CLUSTER SLOTS. No single key could then show anything new. */
-function isPlainServer(evaluated: ReplyOrError, slots: ReplyOrError): boolean {
+function isSingleServer(evaluated: ReplyOrError, slots: ReplyOrError): boolean {
   if (evaluated instanceof CacheError || !(slots instanceof CacheError)) return false
   return slots.code === 'NOPERM' || NO_CLUSTER.test(slots.message)
 }

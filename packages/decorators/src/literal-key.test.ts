@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { ClassNames, Encoder } from './argument-key.js'
-import { type Copy, encodePlainList } from './plain-key.js'
+import { type Copy, encodeLiterals } from './literal-key.js'
 
 const generalText = (values: unknown[]) => values.map(new Encoder(new ClassNames(), {}).encode).join()
 
@@ -24,7 +24,7 @@ function trees(change: fc.Arbitrary<(value: any) => unknown>) {
 }
 
 const unchanged = fc.constant((value: unknown) => value)
-const nearlyPlain = fc.constantFrom<(value: any) => unknown>(
+const nearlyLiteral = fc.constantFrom<(value: any) => unknown>(
   (value) => Object.defineProperty(value, 'hidden', { value: 1 }),
   (value) => Object.defineProperty(value, 0, { value: 1, enumerable: false }),
   (value) => Object.defineProperty(value, Symbol.for('hidden'), { value: 1 }),
@@ -43,8 +43,8 @@ const nearlyPlain = fc.constantFrom<(value: any) => unknown>(
 it('law: plain data takes the fast path, and gets the text of the general encoder', () => {
   fc.assert(
     fc.property(trees(unchanged), (values) => {
-      expect(encodePlainList(values, [])).toBe(generalText(values))
-      expect(encodePlainList(values)).toBe(generalText(values))
+      expect(encodeLiterals(values, [])).toBe(generalText(values))
+      expect(encodeLiterals(values)).toBe(generalText(values))
     }),
     { numRuns: 1000 },
   )
@@ -52,9 +52,9 @@ it('law: plain data takes the fast path, and gets the text of the general encode
 
 it('law: whatever else the fast path takes gets the text of the general encoder', () => {
   fc.assert(
-    fc.property(trees(fc.oneof(unchanged, nearlyPlain)), (values) => {
-      const fast = encodePlainList(values, [])
-      expect(encodePlainList(values)).toBe(fast)
+    fc.property(trees(fc.oneof(unchanged, nearlyLiteral)), (values) => {
+      const fast = encodeLiterals(values, [])
+      expect(encodeLiterals(values)).toBe(fast)
       if (fast !== undefined) expect(fast).toBe(generalText(values))
     }),
     { numRuns: 2000 },
@@ -64,14 +64,14 @@ it('law: whatever else the fast path takes gets the text of the general encoder'
 it('leaves a cycle to the general encoder', () => {
   const list: unknown[] = []
   list.push({ list })
-  expect(encodePlainList([list], [])).toBeUndefined()
-  expect(encodePlainList([list])).toBeUndefined()
+  expect(encodeLiterals([list], [])).toBeUndefined()
+  expect(encodeLiterals([list])).toBeUndefined()
 })
 
 it('copies each object as it is at the call', () => {
   const query = { page: 1, ids: [1] }
   const copies: Copy[] = []
-  encodePlainList([query], copies)
+  encodeLiterals([query], copies)
   query.page++
   query.ids.push(2)
   expect(copies.map(([, copy]) => copy)).toEqual([{ page: 1, ids: query.ids }, [1]])

@@ -31,7 +31,7 @@ interface Walk {
  *
  * @param copies - receives the objects as they are now, which spares a `Snapshot` its own walk
  */
-export function encodePlainList(values: readonly unknown[], copies?: Copy[]): string | undefined {
+export function encodeLiterals(values: readonly unknown[], copies?: Copy[]): string | undefined {
   return encodeItems(values, { objects: 0, copies }, true)
 }
 

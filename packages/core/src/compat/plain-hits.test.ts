@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest'
+import { plainHitsOf } from '../engine.js'
+import { TTLCache } from '../index.js'
+
+it('plainHitsOf still finds the hits of a local cache, and none if it refreshes ahead', async () => {
+  const cache = new TTLCache<number>()
+  await cache.set('a', 1)
+  const hits = plainHitsOf(cache)!
+  expect([hits.hasPlainHits(), hits.plainHit('a'), hits.plainHit('b')]).toEqual([true, 1, undefined])
+  expect(plainHitsOf(new TTLCache({ loading: { refreshAhead: 5 } }))).toBeUndefined()
+})
