@@ -15,8 +15,8 @@ import { type KeepAlive, NO_KEEP_ALIVE, PROCESS } from './keep-alive.js'
 import { checkWellFormed } from './names.js'
 import { NearCache } from './near/near-cache.js'
 import type { CheckedSharedOptions } from './options.js'
+import { Admission } from './order/admission.js'
 import { IS_WORKERD, RequestGuard } from './workerd.js'
-import { Admission } from './write-path/admission.js'
 
 /** Options of single calls, from `cache.with`. */
 export interface CallSettings {

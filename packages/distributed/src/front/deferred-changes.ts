@@ -3,11 +3,11 @@ import type { DeferredCall, Invalidator, ScopedTransaction } from '@mtaio/core/e
 import type { StoreCall } from '../store/cache-store.js'
 import { windowsOf } from './batch.js'
 import { HEAD } from './entries.js'
+import type { KeyChanges, NewValue } from './key-changes.js'
 import type { NamespaceState } from './namespace-state.js'
-import type { NewValue, WriteCalls } from './write-calls.js'
 
-/** The calls of `WriteCalls`, which a transaction keeps for its end. */
-export type DeferrableWrites<T> = Pick<WriteCalls<T>, 'set' | 'setMany' | 'delete' | 'deleteMany' | 'refuse'>
+/** The calls of `KeyChanges`, which a transaction keeps for its end. */
+export type DeferrableWrites<T> = Pick<KeyChanges<T>, 'set' | 'setMany' | 'delete' | 'deleteMany' | 'refuse'>
 
 export class DeferredChanges<T> implements DeferrableWrites<T> {
   /** @param open - returns the handle that applies the invalidations */

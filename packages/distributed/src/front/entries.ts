@@ -20,9 +20,9 @@ import type { ChangeKind } from './clean-up.js'
 import type { Client } from './client.js'
 import { type EntryOptions, entryOf } from './lifetime.js'
 import type { NearNamespace } from './near/near-namespace.js'
-import { WritePath } from './write-path/write-path.js'
+import { CallOrder } from './order/call-order.js'
 
-export { HEAD } from './write-path/round.js'
+export { HEAD } from './order/round.js'
 export const WHOLE: ReadOptions = { withValue: true, purpose: 'look' }
 
 export class Entries<T> {
@@ -32,7 +32,7 @@ export class Entries<T> {
   readonly path: string
   /** What the namespace's keys start with among all keys of the client: its names joined by `/`, then `:`. */
   readonly keyPrefix: string
-  readonly writePath: WritePath
+  readonly callOrder: CallOrder
 
   constructor(
     readonly client: Client,
@@ -43,7 +43,7 @@ export class Entries<T> {
     this.path = names.join('/')
     this.near = client.near?.namespace<T>(this.path)
     this.keyPrefix = `${[client.options.namespace, ...names].join('/')}:`
-    this.writePath = new WritePath(this, parent?.writePath)
+    this.callOrder = new CallOrder(this, parent?.callOrder)
   }
 
   /** ms since the epoch. */
@@ -67,7 +67,7 @@ export class Entries<T> {
   /** Reads a key after this client's earlier changes of the key. */
   read(key: string, options: ReadOptions, call: StoreCall): Promise<Lookup> {
     this.checkKey(key)
-    return this.client.keepAlive(this.writePath.read(key, options, call))
+    return this.client.keepAlive(this.callOrder.read(key, options, call))
   }
 
   /**
@@ -138,20 +138,20 @@ export class Entries<T> {
         return this.store.fill(key, entry, found, limits)
       })
     const refuse = (): FillResult => 'changed'
-    return this.writePath.change(key, { kind: 'conditional', hasRead: true, cleanUp, send, refuse }, call)
+    return this.callOrder.change(key, { kind: 'conditional', hasRead: true, cleanUp, send, refuse }, call)
   }
 
   /** Deletes a key, unless it has changed since `found` was read. */
   removeIfUnchanged(key: string, found: Lookup, call: StoreCall, cleanUp?: ChangeKind): Promise<boolean> {
     const send = (limits: StoreCall): Promise<boolean> => this.store.replace(key, undefined, found, limits)
     const refuse = (): boolean => false
-    return this.writePath.change(key, { kind: 'conditional', hasRead: true, cleanUp, send, refuse }, call)
+    return this.callOrder.change(key, { kind: 'conditional', hasRead: true, cleanUp, send, refuse }, call)
   }
 
   /** Deletes a key, and returns whether it had a live value. */
   remove(key: string, call: StoreCall): Promise<boolean> {
     this.checkKey(key)
-    return this.writePath.change(key, { kind: 'delete', cleanUp: 'deletion' }, call)
+    return this.callOrder.change(key, { kind: 'delete', cleanUp: 'deletion' }, call)
   }
 
   /** Gives the entry that was found the lifetime of `changed`. Needs no turn: the store refuses it after any other change. */
@@ -168,7 +168,7 @@ export class Entries<T> {
     const { near } = this.client
     near?.invalidate(this.path, invalidation)
     try {
-      await this.writePath.invalidate(invalidation, call)
+      await this.callOrder.invalidate(invalidation, call)
     } finally {
       near?.invalidate(this.path, invalidation)
     }

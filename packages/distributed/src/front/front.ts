@@ -62,6 +62,7 @@ import { Batch, inBatch } from './batch.js'
 import { type CallSettings, Client, type ClientDependencies } from './client.js'
 import { type DeferrableWrites, DeferredChanges } from './deferred-changes.js'
 import { HEAD, WHOLE } from './entries.js'
+import type { NewValue, Seen } from './key-changes.js'
 import type { LoadCall } from './loading/found.js'
 import { toWellFormed, withLateTags } from './names.js'
 import { NamespaceState } from './namespace-state.js'
@@ -71,7 +72,6 @@ import type { Events, Reporter } from './reporter.js'
 import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
 import { validateValues } from './validation.js'
-import type { NewValue, Seen } from './write-calls.js'
 
 /** What one handle is made of. */
 export interface FrontDependencies<T> {
@@ -167,7 +167,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   [Symbol.for('@mtaio/sight')](key: string, isUse: boolean): Promise<object | undefined> {
     const { entries, reads, reporter } = this.#state
     // The calls that a busy key waits for can answer a plain read by themselves.
-    const options = entries.writePath.isBusy(key) ? WHOLE : FOR_CHANGE
+    const options = entries.callOrder.isBusy(key) ? WHOLE : FOR_CHANGE
     return this.#read(key, options, (found, call) =>
       andThen(reads.valueIn(key, found, isUse, call), (value) => {
         if (isUse) reporter.count(key, value)
@@ -560,7 +560,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const prefix = prefixOf(options)
     client.checkName(prefix, 'a prefix', CacheKeyError)
     const first = client.call(settings)
-    await client.limit(client.keepAlive(entries.writePath.beforeListing(prefix, first)), settings.signal)
+    await client.limit(client.keepAlive(entries.callOrder.beforeListing(prefix, first)), settings.signal)
     const pages = entries.store.scan(prefix, first)[Symbol.asyncIterator]()
     const seen = new Set<string>()
     for (;;) {

@@ -2,10 +2,10 @@
 import { awaitedRefreshes, closedError } from '@mtaio/core/engine'
 import type { Client } from './client.js'
 import { Entries } from './entries.js'
+import { KeyChanges } from './key-changes.js'
 import { Loads } from './loading/loads.js'
 import { Reads } from './reads.js'
 import { Reporter } from './reporter.js'
-import { WriteCalls } from './write-calls.js'
 
 /** This many namespaces without an open handle keep their statistics, near entries and background loads. Each takes about 4 KB. */
 const MAX_IDLE_NAMESPACES = 1000
@@ -14,7 +14,7 @@ export class NamespaceState<T> {
   readonly entries: Entries<T>
   readonly reporter: Reporter<T>
   readonly reads: Reads<T>
-  readonly writes: WriteCalls<T>
+  readonly writes: KeyChanges<T>
   readonly loads: Loads<T>
   /** Of the whole cache: the number of its namespaces, and the idle ones, the longest idle first. */
   readonly tree: { count: number; readonly idle: Set<NamespaceState<unknown>> }
@@ -32,7 +32,7 @@ export class NamespaceState<T> {
     this.reporter = new Reporter(client, parent?.reporter)
     this.reads = new Reads(this.entries, this.reporter)
     this.loads = new Loads(this.entries, this.reads, this.reporter)
-    this.writes = new WriteCalls(this.entries, this.reads, this.reporter, this.loads.fences)
+    this.writes = new KeyChanges(this.entries, this.reads, this.reporter, this.loads.fences)
   }
 
   /** Returns the child namespace of this name, and counts one more user of the child. */
@@ -78,9 +78,9 @@ export class NamespaceState<T> {
 
   /** Drops the state of an idle namespace. The store fences any of its loads that still run. */
   #forget(): void {
-    const { client, names, path, writePath } = this.entries
+    const { client, names, path, callOrder } = this.entries
     // Open changes count as a user, because the calls of a new handle have to come after them.
-    if (!writePath.detach(() => this.release())) return this.#use()
+    if (!callOrder.detach(() => this.release())) return this.#use()
     this.tree.idle.delete(this as NamespaceState<unknown>)
     this.tree.count--
     client.near?.forget(path)

@@ -16,8 +16,8 @@ import type { DeferredChanges } from './deferred-changes.js'
 import { type Entries, HEAD } from './entries.js'
 import { entryOf, touched } from './lifetime.js'
 import type { NamespaceState } from './namespace-state.js'
+import type { ConditionalRequest, SetRequest } from './order/step.js'
 import { validateValues } from './validation.js'
-import type { ConditionalRequest, SetRequest } from './write-path/step.js'
 
 type Changes<T> = TransactionChanges<T, Lookup, EncodedValue>
 
@@ -90,7 +90,7 @@ async function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes
 /** Gives a commit its place among the calls for its keys. */
 function submit<T>(entries: Entries<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
   const { reads, writes } = changes
-  const { writePath } = entries
+  const { callOrder } = entries
   const [first] = writes
   // A commit that only sets one key is an overwrite like `set`, and shares its round trips in the same way.
   if (reads.size === 0 && writes.size === 1 && first?.[1].kind === 'set') {
@@ -100,16 +100,16 @@ function submit<T>(entries: Entries<T>, changes: Changes<T>, call: StoreCall): P
       const changed = await entries.store.commit(new Map(), new Map([[key, entry]]), limits, new Set())
       if (changed !== undefined) throw conflictError(changed)
     }
-    return writePath.change(key, { kind: 'set', cleanUp: 'commit', tags: options.tags, encoded, options, write }, call)
+    return callOrder.change(key, { kind: 'set', cleanUp: 'commit', tags: options.tags, encoded, options, write }, call)
   }
   // The store cannot know of the invalidations that this client has yet to deliver.
   const invalidated = [...reads].filter(
-    ([key, { value, token }]) => value !== undefined && writePath.isInvalidating(key, token.entry!.tags),
+    ([key, { value, token }]) => value !== undefined && callOrder.isInvalidating(key, token.entry!.tags),
   )
   if (invalidated.length > 0) throw conflictError(invalidated.map(([key]) => key))
   const keys = new Set([...reads.keys(), ...writes.keys()])
   const requests = new Map([...keys].map((key) => [key, requestFor(key, changes)]))
-  return writePath.changeTogether(requests, call, (limits, calledAt) => apply(entries, changes, calledAt, limits))
+  return callOrder.changeTogether(requests, call, (limits, calledAt) => apply(entries, changes, calledAt, limits))
 }
 
 function requestFor<T>(key: string, { reads, writes }: Changes<T>): Omit<ConditionalRequest, 'send'> {

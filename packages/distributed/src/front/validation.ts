@@ -6,7 +6,7 @@ import type { StandardSchema } from '@mtaio/core'
 import { andThen, isPromise, type MaybePromise, parseStored, parseValue, quoted } from '@mtaio/core/engine'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { ValueCodec } from '../codec/value-codec.js'
-import type { NewValue } from './write-calls.js'
+import type { NewValue } from './key-changes.js'
 
 /** Returns a promise only for an asynchronous schema. @throws CacheValueError, or as `checkReadable` */
 export function validateValues<T>(

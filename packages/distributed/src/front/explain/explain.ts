@@ -43,7 +43,7 @@ export function reportOn(
   const { store, client } = entries
   entries.checkKey(key)
   const report = async (): Promise<KeyReport<StoredEntry>> => {
-    await entries.writePath.beforeReport(key, call)
+    await entries.callOrder.beforeReport(key, call)
     if (store.explain !== undefined) return store.explain(key, options, call)
     const { entry, staleSince, error } = await store.read(key, { withValue: options.withValue, purpose: 'look' }, call)
     if (error !== undefined) return { state: 'unreadable', remark: error.message }

@@ -4,8 +4,8 @@ import type { KeySpace } from '../format/keys.js'
 import { Action, NO_MARKERS } from '../format/plan.js'
 import { compareVersions, instantOf, makeVersion, NO_VERSION, timeOf, type Version } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
+import { replicate } from '../replicas/replicate.js'
 import { readAll } from '../replicas/walk.js'
-import { writeRecord } from '../replicas/write.js'
 import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
@@ -60,7 +60,7 @@ export async function writeTimestamps(
         make: () => write,
         queue,
       } as const
-      return (await writeRecord(replicas, request, call)).kind === 'stored'
+      return (await replicate(replicas, request, call)).kind === 'stored'
     }
     const latest = {
       ...timestampWrite(latestKeyOf(space.root), version, origin),

@@ -13,8 +13,8 @@ import type { Replica } from '../server/replica.js'
 import { compareCopies } from './read.js'
 import { copyOf } from './read-repair.js'
 import type { ReplicaSet } from './replica-set.js'
+import { replicate } from './replicate.js'
 import { firstAnswer } from './retry.js'
-import { writeRecord } from './write.js'
 
 /** How often one replica is asked, each time with a version past the invalidation that it has named. */
 const MAX_ATTEMPTS = 10
@@ -72,7 +72,7 @@ export class Counters {
     if (replicas.all.length === 1) return counter
     const make = (): Write => copyOf(replicas, request, record)
     const sloppy = { ...call, quorums: { ...call.quorums, isStrict: false } }
-    const copied = writeRecord(replicas, { kind: 'copy', space, name, version, make, decider }, sloppy)
+    const copied = replicate(replicas, { kind: 'copy', space, name, version, make, decider }, sloppy)
     return copied.catch(() => undefined).then(() => counter)
   }
 }

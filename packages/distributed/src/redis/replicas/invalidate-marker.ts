@@ -5,7 +5,7 @@ import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
 import type { ReplicaSet } from './replica-set.js'
-import { type WriteRequest, writeRecord } from './write.js'
+import { replicate, type WriteRequest } from './replicate.js'
 
 export interface MarkerTarget {
   /** Of two queued invalidations with one id, the newer one is kept. */
@@ -35,7 +35,7 @@ export async function invalidateMarker(
     make: write,
     queue,
   }
-  const result = await writeRecord(replicas, request, call)
+  const result = await replicate(replicas, request, call)
   replicas.known.learn(marker, instantOf(result.version))
   return result.isImmortal
 }

@@ -21,8 +21,8 @@ import { majorityOf } from '../server/quorums.js'
 import type { Replica } from '../server/replica.js'
 import type { RedisContext } from './context.js'
 import { MAX_RENEWALS_PASSED } from './derived-writes.js'
+import { spreadDecided, writeOf } from './new-record.js'
 import { readEntry } from './reads.js'
-import { spreadDecided, writeOf } from './writes.js'
 
 /** A step of the commit, and the name of the entry that it is for. */
 type NamedWrite = Write & { readonly name: string }

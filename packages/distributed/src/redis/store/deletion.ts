@@ -4,14 +4,14 @@ import type { KeySpace } from '../format/keys.js'
 import { compareVersions } from '../format/version.js'
 import { compareCopies } from '../replicas/read.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { writeRecord } from '../replicas/write.js'
+import { replicate } from '../replicas/replicate.js'
 import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 import type { Found } from '../server/found.js'
 import type { RedisContext } from './context.js'
+import { overwrite, writeOf } from './new-record.js'
 import { queueDeletion, queueTombstone } from './outage-queue.js'
 import { HEAD_ONLY, readEntry } from './reads.js'
-import { overwrite, writeOf } from './writes.js'
 
 /** The fraction of a call's time that is kept for the tombstone, unless a slow network needs more. */
 const WRITE_FRACTION = 1 / 8
@@ -98,7 +98,7 @@ async function deleteLive(
 ): Promise<boolean> {
   const version = replicas.time.nextVersion()
   const make = (): Write => writeOf(replicas, space, space.keyOf(name), DELETION, version, { expected: found.version })
-  const { kind } = await writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
+  const { kind } = await replicate(replicas, { kind: 'change', space, name, version, make }, call)
   if (kind === 'stored') return true
   const now = await compareCopies(replicas, space, name, call)
   await overwrite(replicas, space, name, DELETION, call)

@@ -8,13 +8,13 @@ import { compareVersions, isWithinRenewals, newest, successorOf, type Version, v
 import { decide } from '../replicas/decision.js'
 import { compareCopies } from '../replicas/read.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { type WriteResult, writeRecord } from '../replicas/write.js'
+import { replicate, type WriteResult } from '../replicas/replicate.js'
 import type { Call } from '../server/call.js'
 import { Fence } from '../server/fence.js'
 import type { Write } from '../server/format.js'
 import type { Found } from '../server/found.js'
+import { spreadDecided, writeOf } from './new-record.js'
 import { storeAmongForcedLoads } from './overlapping-loads.js'
-import { spreadDecided, writeOf } from './writes.js'
 
 /**
  * How often a commit or deletion is sent again because the entry has only got a new lifetime. Without a limit, a key that is
@@ -142,7 +142,7 @@ export function rewrite(
     const fence = new Fence(found, space, name, replicas.known, call.deadline)
     return writeOf(replicas, space, key, entry, version, { expected, fence })
   }
-  return writeRecord(replicas, { kind: 'change', space, name, version, make, isOrdered }, call)
+  return replicate(replicas, { kind: 'change', space, name, version, make, isOrdered }, call)
 }
 
 /** The newest version that a read has seen of a key and of its markers. A successor of it loses to any later change. */

@@ -12,17 +12,17 @@ import { compareInBackground } from '../replicas/missed-news.js'
 import { compareCopies } from '../replicas/read.js'
 import { deletionOf, gapOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { type WriteResult, writeRecord } from '../replicas/write.js'
+import { replicate, type WriteResult } from '../replicas/replicate.js'
 import type { Call } from '../server/call.js'
 import { Fence } from '../server/fence.js'
 import type { Write } from '../server/format.js'
 import type { Found } from '../server/found.js'
 import type { RedisContext } from './context.js'
 import { MAX_RENEWALS_PASSED, newestSeen, rewrite } from './derived-writes.js'
+import { writeOf } from './new-record.js'
 import { storeAmongForcedLoads } from './overlapping-loads.js'
 import { readEntry } from './reads.js'
 import { mayHaveMissedWrite } from './slow-loads.js'
-import { writeOf } from './writes.js'
 
 export async function fill(
   context: RedisContext,
@@ -57,7 +57,7 @@ export async function fill(
     const over = expected
     const make = (version: Version): Write => writeFor(version, over)
     const version = successorOf(newest(base, expected)!, replicas.deps.random(), 'fill')
-    const { kind } = await writeRecord(
+    const { kind } = await replicate(
       replicas,
       { kind: 'fill', space, name, version, make, isNew: !found.isLive, isOrdered: found.isForced },
       call,
@@ -129,5 +129,5 @@ function supersede(
   const tombstoneOf = state === 'deleted' ? deletionOf : gapOf
   // A full server must not grow with each load.
   const make = (): Write => ({ ...tombstoneOf(replicas, key, version, expected), flags: Flag.KEEPS_OLDER })
-  return writeRecord(replicas, { kind: 'change', space, name, version, make, isOrdered: true }, call)
+  return replicate(replicas, { kind: 'change', space, name, version, make, isOrdered: true }, call)
 }

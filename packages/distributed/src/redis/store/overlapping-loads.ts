@@ -29,7 +29,7 @@ import {
 import { compareCopies, readRecord } from '../replicas/read.js'
 import { deletionOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { writeRecord } from '../replicas/write.js'
+import { replicate } from '../replicas/replicate.js'
 import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 import type { Found } from '../server/found.js'
@@ -72,7 +72,7 @@ export async function storeAmongForcedLoads(
     const version = successorOf(newest(result.after, expected)!, replicas.deps.random(), derivation)
     const make = (own: Version): Write => result.make(own, expected)
     const request = { kind: 'fill', space, name, version, make, derivation, isOrdered: true } as const
-    const { kind } = await writeRecord(replicas, request, call)
+    const { kind } = await replicate(replicas, request, call)
     if (kind !== 'changed' || attempt === MAX_ATTEMPTS) return kind
     // The replicas that had accepted the result must have dropped it before they are read.
     for (const replica of replicas.all) replica.flushWrites()
@@ -110,6 +110,6 @@ async function noteEnd(replicas: ReplicaSet, { space, name, found }: BegunLoad, 
     ...deletionOf(replicas, space.refreshedOf(name), version, version),
     flags: Flag.KEEPS_OLDER,
   })
-  const { kind } = await writeRecord(replicas, { kind: 'change', space, name, version, make }, call)
+  const { kind } = await replicate(replicas, { kind: 'change', space, name, version, make }, call)
   return kind === 'stored'
 }

@@ -25,9 +25,9 @@ import { fill, readForForcedLoad } from './fills.js'
 import { clear, invalidateTags } from './invalidation.js'
 import { reportOnKey } from './key-report.js'
 import { takeLease } from './lease.js'
+import { overwrite } from './new-record.js'
 import { deleteByPrefix } from './prefix-deletion.js'
 import { hasChanged, readEntry } from './reads.js'
-import { overwrite } from './writes.js'
 
 /** A sweep for abandoned markers follows after at least this many writes of tagged entries without a TTL. */
 const MIN_WRITES_PER_SWEEP = 10_000

@@ -87,7 +87,7 @@ const SHORT_CALL = 600
 const NO_SERVERS: readonly Replica[] = []
 const NO_ERRORS: ReadonlyMap<string, CacheError> = new Map()
 
-export function writeRecord(replicas: ReplicaSet, request: WriteRequest, call: Call): Promise<WriteResult> {
+export function replicate(replicas: ReplicaSet, request: WriteRequest, call: Call): Promise<WriteResult> {
   return new Promise((resolve, reject) =>
     new QuorumWrite(replicas, request, call, resolve, reject, request.version).start(),
   )

@@ -1,13 +1,13 @@
-/** The calls that change keys, as steps of the write path, with their statistics and events. Arguments have been checked. */
+/** The calls that change keys, as steps of `CallOrder`, with their statistics and events. Arguments have been checked. */
 import type { CheckedSetOptions, Fences } from '@mtaio/core/engine'
 import type { Counter, EncodedValue, Lookup, StoreCall } from '../store/cache-store.js'
 import { batchError } from './batch.js'
 import { outdatesOldValue } from './clean-up.js'
 import type { Entries } from './entries.js'
+import type { Draft } from './order/draft.js'
+import type { Caller, Request, UpdateRequest } from './order/step.js'
 import type { Reads } from './reads.js'
 import type { Reporter } from './reporter.js'
-import type { Draft } from './write-path/draft.js'
-import type { Caller, Request, UpdateRequest } from './write-path/step.js'
 
 /** A value that is ready to be stored. */
 export interface NewValue<T> {
@@ -36,7 +36,7 @@ const DELETION: Request = { kind: 'delete', cleanUp: 'deletion' }
 const MAX_RENEWAL_TOLERANCE = 1000
 const RENEWAL_TOLERANCE_FRACTION = 0.01
 
-export class WriteCalls<T> {
+export class KeyChanges<T> {
   /** @param loads - a change of the value breaks them, because a store that is away cannot tell a load that it is out of date */
   constructor(
     private readonly entries: Entries<T>,
@@ -50,7 +50,7 @@ export class WriteCalls<T> {
   /** @param validation - an asynchronous schema's check of the value */
   set(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<void> {
     this.#breakLoads(key)
-    const stored = this.entries.writePath.change(key, overwriteOf(next), call, validation)
+    const stored = this.entries.callOrder.change(key, overwriteOf(next), call, validation)
     return stored.then((wasThere) => void this.#report(key, next, wasThere))
   }
 
@@ -58,7 +58,7 @@ export class WriteCalls<T> {
   async delete(key: string, call: StoreCall): Promise<boolean> {
     this.entries.checkKey(key)
     this.#breakLoads(key)
-    return this.#report(key, undefined, await this.entries.writePath.change(key, DELETION, call))
+    return this.#report(key, undefined, await this.entries.callOrder.change(key, DELETION, call))
   }
 
   /**
@@ -119,7 +119,7 @@ export class WriteCalls<T> {
       }
       for (const key of keys) this.#breakLoads(key)
       const list = values && [...values.values()]
-      this.entries.writePath.changeMany(keys, (index) => overwriteOf(list?.[index]), caller, call, validation, calledAt)
+      this.entries.callOrder.changeMany(keys, (index) => overwriteOf(list?.[index]), caller, call, validation, calledAt)
     })
   }
 
@@ -188,7 +188,7 @@ export class WriteCalls<T> {
 
   /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */
   async increment(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
-    const counter = await this.entries.writePath.change<Counter>(key, { kind: 'increment', by, ttlMs }, call)
+    const counter = await this.entries.callOrder.change<Counter>(key, { kind: 'increment', by, ttlMs }, call)
     this.#stored(key, counter.value as T)
     return counter
   }
@@ -200,7 +200,7 @@ export class WriteCalls<T> {
     validation?: Promise<unknown>,
   ): Promise<R> {
     this.entries.checkKey(key)
-    return this.entries.writePath.change(key, { kind: 'update', ...update }, call, validation)
+    return this.entries.callOrder.change(key, { kind: 'update', ...update }, call, validation)
   }
 
   #breakLoads(key: string): void {

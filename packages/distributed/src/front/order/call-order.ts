@@ -25,7 +25,7 @@
  *
  * | file                    | its job                                                                     |
  * | ----------------------- | --------------------------------------------------------------------------- |
- * | `../write-calls.ts`     | turns `set`, `add`, `take` and the others into steps, and reports them      |
+ * | `../key-changes.ts`     | turns `set`, `add`, `take` and the others into steps, and reports them      |
  * | this file               | gives reads, changes and invalidations of a namespace their place           |
  * | `key-queue.ts`          | holds the steps of one key (`step.ts`), and their deadlines                 |
  * | `overwrite-round.ts`    | sends a round that begins with `set` or `delete`                            |
@@ -69,7 +69,7 @@ const UNCERTAIN_WAIT_FRACTION = 1 / 4
 const STEPS_PER_BATCH = 2 * WINDOW_SIZE
 const NONE: readonly never[] = []
 
-export class WritePath implements QueueOwner {
+export class CallOrder implements QueueOwner {
   readonly invalidations: OpenInvalidations
   readonly #queues = new KeyMap<KeyQueue>()
   /** The open changes that store an entry with a tag. */
@@ -78,14 +78,14 @@ export class WritePath implements QueueOwner {
   readonly #changesOfUnknownTags = new Lane()
   readonly #batches = new Set<LargeBatch>()
   readonly #walks = new Set<PrefixWalk>()
-  readonly #children = new Set<WritePath>()
+  readonly #children = new Set<CallOrder>()
   /** The number of queues and of open invalidations. */
   #open = 0
   #onIdle: (() => void) | undefined
 
   constructor(
     readonly entries: EntryAccess,
-    private readonly parent: WritePath | undefined,
+    private readonly parent: CallOrder | undefined,
   ) {
     this.invalidations = new OpenInvalidations(parent?.invalidations)
     if (parent !== undefined) parent.#children.add(this)

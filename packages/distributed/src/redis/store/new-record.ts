@@ -1,4 +1,4 @@
-/** Encodes entries as writes, in the current record format. */
+/** Makes the new record of an entry, in the current record format, and hands it to the replicas. */
 
 import type { StoredEntry } from '../../store/cache-store.js'
 import { DELETION, VERSION_AT } from '../format/envelope.js'
@@ -7,7 +7,7 @@ import { INVALIDATION_TTL } from '../format/marker.js'
 import { Action, Flag, NO_MARKERS } from '../format/plan.js'
 import { copyVersion, type Version } from '../format/version.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import { type WriteResult, writeRecord } from '../replicas/write.js'
+import { replicate, type WriteResult } from '../replicas/replicate.js'
 import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 
@@ -49,7 +49,7 @@ export async function spreadDecided(
   if (replicas.all.length === 1) return
   const version = copyVersion(write.envelope, VERSION_AT)
   const copy = { ...write, expected: undefined, fence: undefined, flags: Flag.REPLACES_ANYWAY, isCopy: true }
-  await writeRecord(replicas, { kind: 'copy', space, name, version, make: () => copy }, call)
+  await replicate(replicas, { kind: 'copy', space, name, version, make: () => copy }, call)
 }
 
 /** Stores an entry or a tombstone, whatever the key holds. @param isOriginal - a full server that refuses the entry keeps the old one */
@@ -64,5 +64,5 @@ export function overwrite(
   const key = space.keyOf(name)
   const conditions = isOriginal ? AS_ORIGINAL : AS_COPY
   const make = (version: Version): Write => writeOf(replicas, space, key, entry, version, conditions)
-  return writeRecord(replicas, { kind: 'set', space, name, version: replicas.time.nextVersion(), make }, call)
+  return replicate(replicas, { kind: 'set', space, name, version: replicas.time.nextVersion(), make }, call)
 }

@@ -9,7 +9,7 @@ import type { Request, StepCounter } from './step.js'
 /** Measured: what a key takes while it has no step, in bytes. */
 const BYTES_PER_KEY = 400
 
-/** What a batch needs of its write path. */
+/** What a batch needs of its `CallOrder`. */
 export interface BatchOwner {
   readonly backlog: Backlog
   /** Makes the step of a key, which reports its end to the batch. */

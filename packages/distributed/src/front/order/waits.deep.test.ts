@@ -145,7 +145,7 @@ it('a namespace whose handle is closed keeps its order, however many others are 
 })
 
 describe('the work for each call does not grow with the number of open calls:', () => {
-  /** Counts the calls of the string methods and collections with which the write path searches. */
+  /** Counts the calls of the string methods and collections with which `CallOrder` searches. */
   async function lookupsFor(count: number, call: (cache: any, index: number) => Promise<unknown>[]) {
     const { cache } = openGatedCache(() => turnsOfTheLoop(1))
     await cache.setMany(Array.from({ length: count }, (_, i) => [`k${i}`, i, { tags: ['own'] }] as const))

@@ -16,7 +16,7 @@ import { fold, type Outcome, type Plan } from './fold.js'
 import type { OpenInvalidations } from './open-invalidations.js'
 import type { Step } from './step.js'
 
-/** What the write path needs of `Client`. */
+/** What `CallOrder` needs of `Client`. */
 interface ClientAccess {
   readonly store: Pick<CacheStore, 'clock'>
   readonly options: Pick<CheckedSharedOptions<unknown>, 'codec' | 'operationTimeout'>
@@ -28,7 +28,7 @@ interface ClientAccess {
   endChange(): void
 }
 
-/** What the write path needs of `Entries`. */
+/** What `CallOrder` needs of `Entries`. */
 export interface EntryAccess {
   readonly client: ClientAccess
   readonly store: StoreNamespace
