@@ -20,7 +20,7 @@ function pageOf(file) {
   if (readme !== null) return `/packages/${readme[1]}`
   const application = /^examples\/(\w+)\/README\.md$/.exec(file)
   if (application !== null) return `/examples/${application[1]}`
-  const example = /^examples\/([\w/-]+)\.ts$/.exec(file)
+  const example = /^examples\/snippets\/([\w/-]+)\.ts$/.exec(file)
   if (example !== null) return `/examples/#${example[1].replace('/', '-')}`
   if (/^benchmarks(\/README\.md)?$/.test(file)) return '/benchmarks/'
   if (file === 'README.md') return '/'

@@ -32,12 +32,12 @@ function copy(from, to) {
 
 function examples() {
   const names = ['', 'legacy-decorators/'].flatMap((folder) =>
-    readdirSync(join(root, 'examples', folder))
-      .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
+    readdirSync(join(root, 'examples/snippets', folder))
+      .filter((name) => name.endsWith('.ts'))
       .map((name) => folder + name),
   )
   const parts = names.map((name) => {
-    const code = readFileSync(join(root, 'examples', name), 'utf8').trim()
+    const code = readFileSync(join(root, 'examples/snippets', name), 'utf8').trim()
     const title = name.replace(/\.ts$/, '')
     return `## ${title} {#${title.replace('/', '-')}}\n\n\`\`\`ts\n${code}\n\`\`\`\n`
   })

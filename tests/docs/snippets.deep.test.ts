@@ -5,13 +5,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { workspaceAlias } from '../vitest.config.js'
-import { runSnippet } from './docs/run-snippet.js'
-import { withNodes } from './docs/snippet-nodes.js'
-import { type Snippet, snippetsOf } from './docs/snippets.js'
-import { typeCheck } from './docs/type-check.js'
+import { workspaceAlias } from '../../vitest.config.js'
+import { runSnippet } from './run-snippet.js'
+import { withNodes } from './snippet-nodes.js'
+import { type Snippet, snippetsOf } from './snippets.js'
+import { typeCheck } from './type-check.js'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const snippets = pages().flatMap((page) => snippetsOf(page, readFileSync(join(root, page), 'utf8')))
 const nameOf = ({ page, line }: Snippet) => `${page}:${line}`
 

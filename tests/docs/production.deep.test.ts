@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, describe, expect, it } from 'vitest'
-import { requireRedis } from '../packages/distributed/test-support/redis-server.js'
-import { makeCertificate, startSecureServer } from '../packages/distributed/test-support/secure-server.js'
-import { workspaceAlias } from '../vitest.config.js'
-import { runSnippet } from './docs/run-snippet.js'
-import { type Snippet, snippetsOf } from './docs/snippets.js'
+import { requireRedis } from '../../packages/distributed/test-support/redis-server.js'
+import { makeCertificate, startSecureServer } from '../../packages/distributed/test-support/secure-server.js'
+import { workspaceAlias } from '../../vitest.config.js'
+import { runSnippet } from './run-snippet.js'
+import { type Snippet, snippetsOf } from './snippets.js'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const page = 'docs/production.md'
 const snippets = snippetsOf(page, readFileSync(join(root, page), 'utf8'))
 const closers: (() => unknown)[] = []

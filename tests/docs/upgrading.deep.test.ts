@@ -5,15 +5,15 @@
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { workspaceAlias } from '../vitest.config.js'
-import { runSnippet } from './docs/run-snippet.js'
-import { withNodes } from './docs/snippet-nodes.js'
-import { type Snippet, snippetsOf } from './docs/snippets.js'
-import { typeCheck } from './docs/type-check.js'
-import { COMMITS } from './releases/versions.js'
+import { workspaceAlias } from '../../vitest.config.js'
+import { COMMITS } from '../releases/versions.js'
+import { runSnippet } from './run-snippet.js'
+import { withNodes } from './snippet-nodes.js'
+import { type Snippet, snippetsOf } from './snippets.js'
+import { typeCheck } from './type-check.js'
 
 const COMMIT = COMMITS['0.1']
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const git = (...args: string[]) => execFileSync('git', args, { cwd: root, encoding: 'utf8' })
 
 const PAGE = /^(README|docs\/[\w-]+|packages\/\w+\/README)\.md$/

@@ -1,5 +1,5 @@
 /**
- * The shop of `orm/` on PostgreSQL, under concurrent writers and rollbacks: no response is older than a write that had completed
+ * The shop of `examples/orm` on PostgreSQL, under concurrent writers and rollbacks: no response is older than a write that had completed
  * before its request. Without `inheritTags` or `aroundTransaction` some are.
  */
 import { readFileSync } from 'node:fs'
@@ -11,13 +11,17 @@ import {
   type PostgresServer,
   requirePostgres,
   startPostgres,
-} from '../packages/distributed/test-support/postgres-server.js'
-import { requireRedis, startRedisServer, temporaryFolder } from '../packages/distributed/test-support/redis-server.js'
-import { sqliteNode } from '../scripts/lib/sqlite-node.mjs'
-import { startServer } from '../tests/frameworks/server.js'
-import { workspaceAlias } from '../vitest.config.js'
+} from '../../packages/distributed/test-support/postgres-server.js'
+import {
+  requireRedis,
+  startRedisServer,
+  temporaryFolder,
+} from '../../packages/distributed/test-support/redis-server.js'
+import { sqliteNode } from '../../scripts/lib/sqlite-node.mjs'
+import { workspaceAlias } from '../../vitest.config.js'
+import { startServer } from '../frameworks/server.js'
 
-const examples = fileURLToPath(new URL('.', import.meta.url))
+const examples = fileURLToPath(new URL('../../examples', import.meta.url))
 
 /** The shop as it is, and with one of the features edited out of its source. */
 const EDITS = {

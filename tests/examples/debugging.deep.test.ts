@@ -5,12 +5,12 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
-import { findProgram, requireRedis, startRedisServer } from '../packages/distributed/test-support/redis-server.js'
-import { ended, useCommand } from '../packages/distributed/test-support/run-command.js'
-import { startServer } from '../tests/frameworks/server.js'
-import { workspaceAlias } from '../vitest.config.js'
+import { findProgram, requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
+import { ended, useCommand } from '../../packages/distributed/test-support/run-command.js'
+import { workspaceAlias } from '../../vitest.config.js'
+import { startServer } from '../frameworks/server.js'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const mtaio = useCommand()
 
 /** Bundled from the sources, because `orm.deep.test.ts` may be compiling it at the same time. */

@@ -1,16 +1,16 @@
-/** Every example runs, and prints what its comments say it prints. `npm run lint` checks that they compile. */
+/** Every file of examples/snippets runs, and prints what its comments say it prints. `npm run lint` checks that they compile. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { runSnippet } from '../tests/docs/run-snippet.js'
-import type { Snippet } from '../tests/docs/snippets.js'
-import { keeps, promisesOf } from '../tests/examples/promises.js'
-import { workspaceAlias } from '../vitest.config.js'
+import { workspaceAlias } from '../../vitest.config.js'
+import { runSnippet } from '../docs/run-snippet.js'
+import type { Snippet } from '../docs/snippets.js'
+import { keeps, promisesOf } from './promises.js'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
-const folder = fileURLToPath(new URL('.', import.meta.url))
-const names = readdirSync(folder).filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts'))
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const folder = fileURLToPath(new URL('../../examples/snippets', import.meta.url))
+const names = readdirSync(folder).filter((name) => name.endsWith('.ts'))
 
 const example = (page: string, code: string): Snippet => ({ page, line: 1, setup: '', code, runs: true })
 
@@ -19,7 +19,7 @@ describe('the examples', () => {
     const code = readFileSync(join(folder, name), 'utf8')
     const promises = promisesOf(code)
     expect(promises.length).toBeGreaterThan(0)
-    const { ok, output } = await runSnippet(root, example(`examples/${name}`, code), workspaceAlias)
+    const { ok, output } = await runSnippet(root, example(`examples/snippets/${name}`, code), workspaceAlias)
     expect(ok, output).toBe(true)
     const lines = output.trimEnd().split('\n')
     if (!keeps(lines, promises)) expect(lines).toEqual(promises)

@@ -1,10 +1,10 @@
 /** The applications of frameworks start by one command and answer. */
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
-import { requirePostgres, startPostgres } from '../packages/distributed/test-support/postgres-server.js'
-import { startServer } from '../tests/frameworks/server.js'
+import { requirePostgres, startPostgres } from '../../packages/distributed/test-support/postgres-server.js'
+import { startServer } from '../frameworks/server.js'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** Starts an example as its README says, and returns its address. */
 function start(name: string, more: Record<string, string> = {}): Promise<string> {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { plainHitsOf } from '../engine.js'
-import { TTLCache } from '../index.js'
+import { plainHitsOf } from '../../engine.js'
+import { TTLCache } from '../../index.js'
 
 it('plainHitsOf still finds the hits of a local cache, and none if it refreshes ahead', async () => {
   const cache = new TTLCache<number>()

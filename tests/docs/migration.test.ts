@@ -15,7 +15,7 @@ import {
 } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
 
-const page = readFileSync(new URL('../docs/migration.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../docs/migration.md', import.meta.url), 'utf8')
 
 /** Rows of a library's table, by what stands in its first cell. */
 function rowsOf(library: string): string[] {

@@ -9,11 +9,11 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
-import { findProgram, requireRedis, startRedisServer } from '../packages/distributed/test-support/redis-server.js'
-import { workspaceAlias } from '../vitest.config.js'
-import { snippetsOf } from './docs/snippets.js'
+import { findProgram, requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
+import { workspaceAlias } from '../../vitest.config.js'
+import { snippetsOf } from './snippets.js'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const page = readFileSync(join(root, 'docs/tutorial.md'), 'utf8')
 const START = /^(?:CACHE_URL=(?<url>\S+) )?PORT=(?<port>\d+) node app\.mts &$/
 

@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs'
 import ts from 'typescript'
 import { expect, it } from 'vitest'
-import { comparisonPage } from '../scripts/comparison-page.mjs'
-import { shortType } from '../scripts/lib/short-type.mjs'
-import { optionsPage } from '../scripts/options-page.mjs'
+import { comparisonPage } from '../../scripts/comparison-page.mjs'
+import { shortType } from '../../scripts/lib/short-type.mjs'
+import { optionsPage } from '../../scripts/options-page.mjs'
 
-const page = readFileSync(new URL('../docs/options.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../docs/options.md', import.meta.url), 'utf8')
 
 it('the tables are those of the types: `node scripts/options-page.mjs` writes them', () => {
   expect(page).toBe(optionsPage(page))
@@ -41,7 +41,7 @@ it('the table of types explains exactly the types that the options link to', () 
 })
 
 it('the comparison shows the latest results: `node scripts/comparison-page.mjs` writes them', () => {
-  const comparison = readFileSync(new URL('../docs/comparison.md', import.meta.url), 'utf8')
+  const comparison = readFileSync(new URL('../../docs/comparison.md', import.meta.url), 'utf8')
   expect(comparison).toBe(comparisonPage(comparison))
   expect(comparison).toMatch(/\| a TTL of 2 means +\| seconds +\| seconds +\| ms /)
 })

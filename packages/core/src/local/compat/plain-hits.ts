@@ -1,6 +1,6 @@
 /** The fast hits of a local cache under the names that `@mtaio/core/engine` has released. */
-import type { Cache } from '../cache.js'
-import { type FastHits, fastHitsOf } from '../local/fast-hits.js'
+import type { Cache } from '../../cache.js'
+import { type FastHits, fastHitsOf } from '../fast-hits.js'
 
 interface PlainHits {
   readonly hasPlainHits: FastHits['hasFastHits']

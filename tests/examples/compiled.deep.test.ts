@@ -8,9 +8,9 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { describe, expect, it } from 'vitest'
-import { keeps, promisesOf } from '../tests/examples/promises.js'
+import { keeps, promisesOf } from './promises.js'
 
-const folder = fileURLToPath(new URL('.', import.meta.url))
+const folder = fileURLToPath(new URL('../../examples/snippets', import.meta.url))
 
 function compilerOptions(directory: string): ts.CompilerOptions {
   const { config } = ts.readConfigFile(join(directory, 'tsconfig.json'), ts.sys.readFile)
@@ -45,11 +45,11 @@ describe.each([
 })
 
 it('caches and their namespaces can be exported from a library with declarations', () => {
-  const file = join(folder, '../tests/examples/library.ts')
+  const file = fileURLToPath(new URL('library.ts', import.meta.url))
   const options = {
     ...compilerOptions(folder),
     declaration: true,
-    rootDir: join(folder, '..'),
+    rootDir: join(folder, '../..'),
     outDir: join(folder, 'dist/library'),
   }
   expect(complaintsOf(ts.createProgram([file], options))).toEqual([])

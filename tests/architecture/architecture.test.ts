@@ -1,11 +1,11 @@
 /** Checks the import graph of the packages against the rules of docs/architecture.md. */
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { circlesOf } from './architecture/circles.js'
-import { type Graph, parseSource, readGraph } from './architecture/import-graph.js'
-import * as rules from './architecture/rules.js'
+import { circlesOf } from './circles.js'
+import { type Graph, parseSource, readGraph } from './import-graph.js'
+import * as rules from './rules.js'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** A made-up graph: path → what its file says. */
 function graphOf(files: Record<string, string>): Graph {

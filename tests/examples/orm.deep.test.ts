@@ -1,14 +1,18 @@
-/** The shop of `orm/` answers the same, with the same number of queries, wherever its cache is. */
+/** The shop of `examples/orm` answers the same, with the same number of queries, wherever its cache is. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { requireRedis, startRedisServer, temporaryFolder } from '../packages/distributed/test-support/redis-server.js'
-import { plain, RespClient } from '../packages/distributed/test-support/resp-client.js'
-import { sqliteNode } from '../scripts/lib/sqlite-node.mjs'
-import { startServer } from '../tests/frameworks/server.js'
+import {
+  requireRedis,
+  startRedisServer,
+  temporaryFolder,
+} from '../../packages/distributed/test-support/redis-server.js'
+import { plain, RespClient } from '../../packages/distributed/test-support/resp-client.js'
+import { sqliteNode } from '../../scripts/lib/sqlite-node.mjs'
+import { startServer } from '../frameworks/server.js'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 const MAIN = 'examples/orm/dist/main.js'
 
 function start(CACHE_URL: string | undefined, [command, ...args]: string[]) {

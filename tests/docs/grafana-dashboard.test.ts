@@ -10,7 +10,7 @@ interface Panel {
   readonly targets: readonly { readonly expr: string }[]
 }
 
-const file = new URL('../docs/public/grafana-dashboard.json', import.meta.url)
+const file = new URL('../../docs/public/grafana-dashboard.json', import.meta.url)
 const { panels } = JSON.parse(readFileSync(file, 'utf8')) as { panels: readonly Panel[] }
 
 /** Every metric of a cluster, with its labels, as Prometheus stores it. */

@@ -1,6 +1,6 @@
 /** What `npm test` prints at its end. A failed run never counts as a good one. */
 import { describe, expect, it } from 'vitest'
-import { countTests, slowestFiles } from '../scripts/lib/tests.mjs'
+import { countTests, slowestFiles } from '../../scripts/lib/tests.mjs'
 
 /** A test file as vitest reports it. */
 const file = (isOk: boolean, ...states: string[]) => ({

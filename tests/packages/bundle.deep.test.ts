@@ -6,9 +6,9 @@ import vm from 'node:vm'
 import { gzipSync } from 'node:zlib'
 import { build } from 'esbuild'
 import { describe, expect, it } from 'vitest'
-import { addedBytes } from '../scripts/lib/bundle.mjs'
+import { addedBytes } from '../../scripts/lib/bundle.mjs'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /** `code`, bundled and minified for browsers; and what went into it. As a `script` it leaves its exports in `bundled`. */
 async function bundle(code: string, format: 'esm' | 'script' = 'esm') {

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { pnpm, root } from '../scripts/lib/run.mjs'
+import { pnpm, root } from '../../scripts/lib/run.mjs'
 
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-pack-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
