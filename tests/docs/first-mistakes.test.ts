@@ -108,6 +108,10 @@ it.each([
   expect(() => new DistributedCache({ nodes: '127.0.0.1:1', [name]: 1 })).toThrow(error('DistributedCache'))
 })
 
+it('maxSize on Redis is not taken for maxBatchSize', () => {
+  expect(() => new DistributedCache({ nodes: '127.0.0.1:1', maxSize: 1 } as never)).toThrow('the options are')
+})
+
 it('a timeout that looks like milliseconds causes one warning for each option', async () => {
   const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue()
   onTestFinished(() => emitWarning.mockRestore())

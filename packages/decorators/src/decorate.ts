@@ -75,7 +75,7 @@ export function decorator(
     }
     if (typeof target === 'function') return wrap(target as AnyFunction).wrapper
     const text = `${what} wraps functions and decorates methods and getters, not ${quoted(target)}`
-    throw new CacheConfigError(`${text}: write ${what}(cache)(yourFunction)`)
+    throw new CacheConfigError(`${text}: write ${what}(cache, { namespace })(yourFunction)`)
   }
 }
 

@@ -758,7 +758,7 @@ describe('withCache refuses', () => {
   it('what is neither a function nor a method', () => {
     const decorator = withCache(cache) as unknown as (...args: unknown[]) => unknown
     expect(() => decorator(7)).toThrow(
-      /wraps functions and decorates methods and getters, not 7: write withCache\(cache\)\(/,
+      /wraps functions and decorates methods and getters, not 7: write withCache\(cache, \{ namespace \}\)\(/,
     )
     expect(() => decorator(() => 1, { kind: 'setter', name: 'x' })).toThrow(/'x' is neither/)
     expect(() => decorator({}, 'x', { set: () => 1 })).toThrow(/'x' is neither/)

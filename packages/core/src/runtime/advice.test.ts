@@ -18,7 +18,7 @@ it.each([
   expect(await messageOf({ [name]: 1 })).toBe(`getOrSet has no option '${name}': did you mean ${suggestion}?`)
 })
 
-it.each(['colour', 'leaes', '', 'x'.repeat(100_000)])(
+it.each(['colour', 'leaes', 'negativeTTL', '', 'x'.repeat(100_000)])(
   'lists the options that are not deprecated (%#)',
   async (name) => {
     const message = await messageOf({ [name]: 1 })

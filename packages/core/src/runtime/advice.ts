@@ -14,7 +14,8 @@ export function explainSeconds(seconds: number): string {
 /** Returns the end of a message: the options that `name` resembles, or else all of them. */
 export function adviseOnOption(name: string, known: readonly string[]): string {
   const current = known.filter((option) => !DEPRECATED.includes(option))
-  const similar = similarTo(name, current)
+  // A misspelled deprecated option is about that option, and not about one that shares a word with it.
+  const similar = similarTo(name, known).filter((option) => current.includes(option))
   if (similar.length === 0 || similar.length > MAX_SUGGESTIONS) return `the options are ${current.join(', ')}`
   return `did you mean ${similar.map((option) => `'${option}'`).join(' or ')}?`
 }
@@ -30,8 +31,9 @@ function similarTo(name: string, options: readonly string[]): string[] {
   })
   const fewest = Math.min(...typos)
   if (fewest <= maxTypos) return options.filter((_, index) => typos[index] === fewest)
+  // The words must stand together: `maxSize` does not mean `maxBatchSize`.
   const isWithin = (part: string[], whole: string[]): boolean =>
-    part.length > 0 && part.every((word) => whole.includes(word))
+    part.length > 0 && ` ${whole.join(' ')} `.includes(` ${part.join(' ')} `)
   return options.filter((option) => isWithin(words, wordsOf(option)) || isWithin(wordsOf(option), words))
 }
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import type { ConnectionOptions } from 'node:tls'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type CacheKind, kindOf } from '../create/cache-kind.js'
+import { checkTimeout } from '../front/options.js'
 import { type ParsedOptions, quote } from './terminal.js'
 
 /** For `parseOptions`. */
@@ -74,7 +75,7 @@ export function connectionOf({ values, lists }: ConnectionArguments, env = proce
     password,
     tls: tlsOf(values),
     encryption: env.MTAIO_ENCRYPTION_KEY || undefined,
-    operationTimeout: values.timeout ?? '5s',
+    operationTimeout: `${checkTimeout(values.timeout ?? '5s', '--timeout')}ms`,
   }
   return { isFile, options, names, path: [namespace, ...names].join('/'), hasNamespace: path !== undefined }
 }
