@@ -17,7 +17,7 @@ import { startTable } from '../start/results.js'
 import { tagTable } from '../tags/results.js'
 import { localTable } from './local-table.js'
 import { readStored, type Stored } from './stored.js'
-import { copiesTable, drillSummaryTable, examplesTable, inProcessTable, oneServerTable } from './summaries.js'
+import { copiesTable, examplesTable, inProcessTable, oneServerTable } from './summaries.js'
 
 /** The paragraphs of each block, by its name. */
 type Blocks = Readonly<Record<string, readonly string[]>>
@@ -49,15 +49,12 @@ function fillBlocks(path: string, page: string, blocks: Blocks): string {
 }
 
 function performanceBlocks(stored: Stored): Blocks {
-  const { file, redis, postgres } = stored
-  const { 'raw statements': raw, mtaio } = file.scattered
+  const { redis, postgres } = stored
   return {
     'in-process': [inProcessTable(stored)],
-    file: [fileTable({ 'raw statements': raw, mtaio })],
     'one-server': [oneServerTable(stored)],
     'entry-size': [entrySizeTable(redis.entrySizes)],
     staleness: [stalenessTable(postgres.staleness), followerSummary(postgres)],
-    drill: [drillSummaryTable(stored)],
     start: [startTable(stored.start)],
   }
 }

@@ -1,5 +1,4 @@
 /** The small tables of the README and of docs/performance.md, which pick from the results what a user can act on. */
-import type { Outcome } from '../drill/trial.js'
 import { relativeToFastestPeer } from '../local/memoized-results.js'
 import type { HitCell } from '../local/memoizers.js'
 import { DEFAULT_WORKLOAD_NAME } from '../local/workload.js'
@@ -9,9 +8,6 @@ import type { Operation } from '../redis/workload.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { count } from '../report/numbers.js'
 import type { Stored } from './stored.js'
-
-const DRILL_CONTENDERS = ['mtaio', 'ioredis by hand', 'BentoCache']
-const DRILL_FIGURES = ['failed', 'slow', 'logouts', 'stale', 'queries'] as const satisfies (keyof Outcome)[]
 
 /** The calls that the README's examples make, whether mtaio wins or loses them. */
 export function examplesTable(stored: Stored): string {
@@ -64,18 +60,6 @@ export function copiesTable({ redis: { suites } }: Stored): string {
     ])
   })
   return markdownTable(['', 'in flight', 'two copies, one is read', 'three copies, two are read'], rows)
-}
-
-/** A row per event. A cell has one number if all contenders agree. */
-export function drillSummaryTable({ drill }: Stored): string {
-  const rows = Object.entries(drill.events).map(([event, outcomes]) => [
-    event,
-    ...DRILL_FIGURES.map((figure) => {
-      const counts = DRILL_CONTENDERS.map((contender) => count(outcomes[contender][figure]))
-      return new Set(counts).size === 1 ? counts[0] : counts.join(' / ')
-    }),
-  ])
-  return markdownTable(['', ...DRILL_FIGURES], rows)
 }
 
 /** Returns the cell with one call in flight, and then that with many. */
