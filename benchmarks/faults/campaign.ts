@@ -4,6 +4,7 @@ import { SeededRandom } from './history.js'
 import { type Engine, Member } from './member.js'
 import { PROFILES, type Profile } from './profile.js'
 import { type Round, runRound } from './round.js'
+import type { TimedTrouble } from './trouble.js'
 
 export interface CampaignOptions {
   readonly engine: Engine
@@ -14,6 +15,8 @@ export interface CampaignOptions {
   readonly profiles?: readonly Profile[] | undefined
   /** The load of one round, ms. @defaultValue 6000 */
   readonly span?: number | undefined
+  /** The faults of every round. @defaultValue drawn anew for each */
+  readonly troubles?: readonly TimedTrouble[] | undefined
   readonly onRound?: ((round: Round) => void) | undefined
 }
 
@@ -22,7 +25,7 @@ const HEALING = 40_000
 
 /** No round begins after the time is up; the last one is brought to its end. */
 export async function runCampaign(options: CampaignOptions): Promise<Round[]> {
-  const { engine, nodes, seconds, seed, profiles = PROFILES, span = 6000, onRound } = options
+  const { engine, nodes, seconds, seed, profiles = PROFILES, span = 6000, troubles, onRound } = options
   const end = performance.now() + seconds * 1000
   const random = new SeededRandom(seed)
   const ofProxies = random.fork()
@@ -41,6 +44,7 @@ export async function runCampaign(options: CampaignOptions): Promise<Round[]> {
         random: random.fork(),
         span,
         healing: HEALING,
+        troubles,
       })
       rounds.push(round)
       onRound?.(round)

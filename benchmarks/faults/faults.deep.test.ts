@@ -11,6 +11,7 @@ import { SeededRandom } from './history.js'
 import { Member } from './member.js'
 import { PROFILES, type Profile, WEAK } from './profile.js'
 import { linesOf } from './report.js'
+import type { TimedTrouble } from './trouble.js'
 
 const closers: (() => unknown)[] = []
 
@@ -38,9 +39,13 @@ describe('real processes under attack', () => {
 
   it('settings that keep less than is claimed of them are found out', async () => {
     const rules = new Set<string>()
-    // What a round meets is chance; most meet it.
-    for (let seed = 1; seed <= 10 && !rules.has('stale-read'); seed++) {
-      const weak = { engine: 'redis', nodes: 3, seconds: 1, span: 4000, seed, profiles: [WEAK] } as const
+    // Each server in turn misses writes and comes back. Most such rounds have a stale read, and few with drawn faults do.
+    const troubles = Array.from({ length: 9 }, (_, turn): TimedTrouble => {
+      const from = 300 + turn * 400
+      return { trouble: { what: 'cut' }, node: turn % 3, share: 1, from, until: from + 380 }
+    })
+    for (let seed = 1; seed <= 20 && !rules.has('stale-read'); seed++) {
+      const weak = { engine: 'redis', nodes: 3, seconds: 1, span: 4000, seed, profiles: [WEAK], troubles } as const
       for (const { violations } of await runCampaign(weak)) for (const { rule } of violations) rules.add(rule)
     }
     expect([...rules]).toContain('stale-read')

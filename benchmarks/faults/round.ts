@@ -32,6 +32,8 @@ export interface RoundOptions {
   readonly span: number
   /** How long the repair of all copies may take, ms. */
   readonly healing: number
+  /** @defaultValue drawn for the attack */
+  readonly troubles?: readonly TimedTrouble[] | undefined
 }
 
 export interface Round {
@@ -74,7 +76,8 @@ export async function runRound(options: RoundOptions): Promise<Round> {
   try {
     let values = 0
     const unique = () => values++
-    const troubles = drawTroubles(random, attack, { nodes: members.length, engine: members[0]!.engine, span })
+    const field = { nodes: members.length, engine: members[0]!.engine, span }
+    const troubles = options.troubles ?? drawTroubles(random, attack, field)
     const end = performance.now() + span
     const isOver = () => performance.now() >= end
     const workers = clients.flatMap((client) =>
