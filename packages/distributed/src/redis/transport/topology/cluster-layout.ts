@@ -146,6 +146,8 @@ export class ClusterLayout {
   moveSlot(slot: number, owner: ClusterServer): void {
     this.refreshSoon()
     if (this.owners[slot] === owner) return
+    // A promoted replica may be connected already, and then answers before the slot map shows the failover.
+    if (!this.owners.includes(owner)) this.context.onConnected()
     this.owners[slot] = owner
     this.context.onChanged(changedError(this.context.node, `has moved slot ${slot} to ${owner.name}`))
   }

@@ -512,3 +512,24 @@ describe.runIf(requireRedis())('a Redis Cluster with TLS', () => {
     await expect(byIp.send(['PING'])).rejects.toMatchObject({ code: 'CERTIFICATE' })
   })
 })
+
+describe.runIf(requireRedis())('a Redis Cluster whose client is connected to a replica', () => {
+  it('reports the failover to that replica before the first answer from there', async () => {
+    const cluster = await startRedisCluster({ masters: 1 })
+    closeAfterTest(() => cluster.stop())
+    const [master, replica] = [cluster.masters[0]!, cluster.replicas[0]!]
+    const { send, transport, node, optionsOf } = openTransport(cluster.url)
+    await send(['SET', 'key', 'value'])
+    const servers = async () => (await transport.describe(node, optionsOf())).servers
+    await until(async () => (await servers()).length === 2)
+    for (const server of await servers()) await server.request(['PING'], optionsOf())
+    await cluster.promote(replica)
+    await until(async () => textOf(await command(master, 'INFO', 'replication')).includes('role:slave'))
+    const onConnected = vi.fn()
+    transport.watch(onConnected)
+    // The slot map must not be what tells the client.
+    for (const server of cluster.servers) await command(server, 'ACL', 'SETUSER', 'default', '-cluster')
+    expect(await send(['GET', 'key'])).toBe('value')
+    expect(onConnected).toHaveBeenCalled()
+  })
+})
