@@ -33,6 +33,8 @@ export class TypeComparison {
   readonly #isReleased: (file: ts.SourceFile) => boolean
   /** What was found for each named type. It also ends the walk at types that refer to themselves. */
   readonly #known = new Map<ts.Symbol, Map<string, string[]>>()
+  /** The compiler prints types slowly, and the walk meets the same ones again and again. */
+  readonly #texts = new Map<ts.Type, string>()
 
   /** @param isReleased - tells the released declarations from those of the language and of other libraries */
   constructor(checker: ts.TypeChecker, isReleased: (file: ts.SourceFile) => boolean) {
@@ -171,9 +173,15 @@ export class TypeComparison {
   /** Each released overload needs one that does as much. */
   #signatures(olds: readonly ts.Signature[], nows: readonly ts.Signature[], flow: Flow, subject: string): string[] {
     if (flow === 'in' && olds.length === 0 && nows.length > 0) return [`${subject} must now be a function`]
-    return olds.flatMap(
-      (old) => fewest(nows.map((now) => this.#signature(old, now, flow, subject))) ?? [`${subject}() is gone`],
-    )
+    return olds.flatMap((old) => {
+      const ofOverloads: string[][] = []
+      for (const now of nows) {
+        const found = this.#signature(old, now, flow, subject)
+        if (found.length === 0) return found
+        ofOverloads.push(found)
+      }
+      return fewest(ofOverloads) ?? [`${subject}() is gone`]
+    })
   }
 
   #signature(old: ts.Signature, now: ts.Signature, flow: Flow, subject: string): string[] {
@@ -222,7 +230,9 @@ export class TypeComparison {
   }
 
   #text(type: ts.Type): string {
-    return this.#checker.typeToString(type)
+    const text = this.#texts.get(type) ?? this.#checker.typeToString(type)
+    this.#texts.set(type, text)
+    return text
   }
 }
 
