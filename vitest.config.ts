@@ -58,7 +58,8 @@ export default async function config(): Promise<ViteUserConfig> {
           resolve,
           test: { ...common, name: 'isolated', include: ['**/*.test.ts'], exclude: [generated, deep, ...shared] },
         },
-        { resolve, test: { ...common, name: 'shared', include: shared, isolate: false } },
+        // Vitest reuses a worker only if it has the name of its pool, which the workers of `sqlitePool` do not.
+        { resolve, test: { ...common, name: 'shared', include: shared, isolate: false, pool: 'forks' } },
         { resolve, test: { ...common, name: 'deep', include: [deep], exclude: [generated] } },
       ],
     },
