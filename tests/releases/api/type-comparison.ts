@@ -59,31 +59,18 @@ export class TypeComparison {
 
   #unions(old: ts.Type, now: ts.Type, flow: Flow, subject: string): string[] {
     const [olds, nows] = [old, now].map((type) => (type.isUnion() ? type.types : [type]))
-    const closest = (pairs: [ts.Type, ts.Type][], otherwise: string): string[] => {
-      const ofObjects: string[][] = []
-      for (const [a, b] of pairs) {
-        const found = this.breaks(a, b, flow, subject)
-        if (found.length === 0) return found
-        if (isObject(a) && isObject(b)) ofObjects.push(found)
-      }
-      return fewest(ofObjects) ?? [otherwise]
+    const compare = (a: ts.Type, b: ts.Type): string[] | undefined => {
+      const found = this.breaks(a, b, flow, subject)
+      return found.length === 0 || (isObject(a) && isObject(b)) ? found : undefined
     }
     // Literals are names, such as those of events: new ones may come, and old ones stay.
     const required = flow === 'out' ? olds.filter(isLiteral) : olds
     const unexpected = flow === 'out' ? nows.filter((type) => !(isLiteral(type) && olds.some(isLiteral))) : []
     return [
-      ...required.flatMap((a) =>
-        closest(
-          nows.map((b) => [a, b]),
-          `${subject} can no longer be ${this.#text(a)}`,
-        ),
+      ...required.flatMap(
+        (a) => closest(nows, (b) => compare(a, b)) ?? [`${subject} can no longer be ${this.#text(a)}`],
       ),
-      ...unexpected.flatMap((b) =>
-        closest(
-          olds.map((a) => [a, b]),
-          `${subject} can now be ${this.#text(b)}`,
-        ),
-      ),
+      ...unexpected.flatMap((b) => closest(olds, (a) => compare(a, b)) ?? [`${subject} can now be ${this.#text(b)}`]),
     ]
   }
 
@@ -173,15 +160,9 @@ export class TypeComparison {
   /** Each released overload needs one that does as much. */
   #signatures(olds: readonly ts.Signature[], nows: readonly ts.Signature[], flow: Flow, subject: string): string[] {
     if (flow === 'in' && olds.length === 0 && nows.length > 0) return [`${subject} must now be a function`]
-    return olds.flatMap((old) => {
-      const ofOverloads: string[][] = []
-      for (const now of nows) {
-        const found = this.#signature(old, now, flow, subject)
-        if (found.length === 0) return found
-        ofOverloads.push(found)
-      }
-      return fewest(ofOverloads) ?? [`${subject}() is gone`]
-    })
+    return olds.flatMap(
+      (old) => closest(nows, (now) => this.#signature(old, now, flow, subject)) ?? [`${subject}() is gone`],
+    )
   }
 
   #signature(old: ts.Signature, now: ts.Signature, flow: Flow, subject: string): string[] {
@@ -247,8 +228,15 @@ function fileOf(type: ts.Type): string | undefined {
   return (type.aliasSymbol ?? type.symbol)?.declarations?.[0]?.getSourceFile().fileName
 }
 
-function fewest(lists: string[][]): string[] | undefined {
-  return lists.toSorted((a, b) => a.length - b.length)[0]
+/** Returns the breaks of the candidate that has the fewest. `breaksOf` returns `undefined` for one that is not comparable. */
+function closest<T>(candidates: readonly T[], breaksOf: (candidate: T) => string[] | undefined): string[] | undefined {
+  let fewest: string[] | undefined
+  for (const candidate of candidates) {
+    const found = breaksOf(candidate)
+    if (found?.length === 0) return found
+    if (found !== undefined && (fewest === undefined || found.length < fewest.length)) fewest = found
+  }
+  return fewest
 }
 
 function isObject(type: ts.Type): boolean {
