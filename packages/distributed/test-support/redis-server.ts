@@ -14,6 +14,8 @@ import { encodeCommand } from './encode-command.js'
 
 const NAMES = ['valkey-server', 'redis-server']
 const START_WITHIN_MS = 10_000
+/** Another process can take a free port before the server has bound it. */
+const PORTS_TO_TRY = 3
 /** Nothing is written to disk. */
 export const IN_MEMORY = ['--save', '', '--appendonly', 'no'] as const
 
@@ -80,10 +82,20 @@ export function temporaryFolder(): string {
 export async function startRedisServer(options: RedisServerOptions = {}): Promise<RedisServer> {
   const path = findRedisServer()
   if (path === undefined) throw new Error('there is no valkey-server or redis-server to start')
-  const port = options.port || (await freePort())
+  const args = options.args ?? IN_MEMORY
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await startOnPort(path, args, options.port || (await freePort()))
+    } catch (error) {
+      if (options.port || attempt === PORTS_TO_TRY) throw error
+    }
+  }
+}
+
+async function startOnPort(path: string, args: readonly string[], port: number): Promise<RedisServer> {
   const server = spawn(
     path,
-    [...(options.args ?? IN_MEMORY), '--bind', '127.0.0.1', '--port', String(port), '--loglevel', 'warning'],
+    [...args, '--bind', '127.0.0.1', '--port', String(port), '--loglevel', 'warning'],
     // A primary saves a file for each new replica.
     { stdio: 'ignore', cwd: tmpdir() },
   )
@@ -110,7 +122,10 @@ export async function startRedisServer(options: RedisServerOptions = {}): Promis
   return { port, process: server, stop: () => end('SIGTERM'), kill: () => end('SIGKILL') }
 }
 
-/** A port on loopback that was free a moment ago. */
+/** The system may name a port again before its server has bound it. */
+const portsGiven = new Set<number>()
+
+/** A port on loopback that was free a moment ago, and that no earlier call has returned. */
 export async function freePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')
@@ -118,6 +133,8 @@ export async function freePort(): Promise<number> {
   server.close()
   await once(server, 'close')
   if (address === null || typeof address === 'string') throw new Error('the probe has no port')
+  if (portsGiven.has(address.port)) return freePort()
+  portsGiven.add(address.port)
   return address.port
 }
 
