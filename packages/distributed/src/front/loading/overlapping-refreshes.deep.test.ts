@@ -89,6 +89,17 @@ describe.each(KINDS)('forced loads that overlap %s', (_, open) => {
     expect(await caches[1].get('k')).toBe('last')
   })
 
+  it('never replace the value of a later one, also while a third is running', async () => {
+    const [a, b] = await open()
+    await a.set('k', 'old')
+    const [first, second, third] = [await begin(a, 'k'), await begin(b, 'k'), await begin(b, 'k')]
+    await second.end('second')
+    await first.end('first')
+    expect(await a.get('k')).toBe('second')
+    await third.end('third')
+    expect(await a.get('k')).toBe('third')
+  })
+
   it('keep the earlier value if the later load fails', async () => {
     const [a, b] = await open()
     for (const failsFirst of [true, false]) {

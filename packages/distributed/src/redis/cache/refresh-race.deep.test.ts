@@ -18,19 +18,31 @@ it.runIf(requireRedis())(
     const reader = openCache([server], { operationTimeout: 60 })
     let source = 0
     const behind: unknown[] = []
-    /** The refreshes whose loads have ended. */
-    const storing: Promise<unknown>[] = []
+    /** The refreshes whose loads have ended and that have not returned yet, with their values. */
+    const storing = new Map<Promise<unknown>, number>()
+    /** A refresh gives way to a later one whose value is on its way to the server, and that one may give way in turn. */
+    const readAfterLaterRefreshes = async (changed: number) => {
+      for (;;) {
+        const later = [...storing].filter(([, value]) => value >= changed).map(([refresh]) => refresh)
+        const read = await reader.get('k')
+        if (Number(read) >= changed || later.length === 0) return read
+        await Promise.race(later)
+      }
+    }
     await reader.set('k', source)
     const refreshAgainAndAgain = async () => {
       const cache = openCache([proxy], { operationTimeout: 60 })
       for (let i = 0; i < 15; i++) {
         const changed = ++source
-        const load = () => sleep(10 + random(60), source).finally(() => storing.push(refresh))
+        const load = async () => {
+          const value = await sleep(10 + random(60), source)
+          storing.set(refresh, value)
+          return value
+        }
         const refresh: Promise<unknown> = cache.getOrSet('k', load, { force: true })
         await refresh
-        // A refresh gives way to a later one whose value is on its way to the server.
-        if (Number(await reader.get('k')) < changed) await Promise.all(storing)
-        const read = await reader.get('k')
+        storing.delete(refresh)
+        const read = await readAfterLaterRefreshes(changed)
         if (!(Number(read) >= changed)) behind.push({ changed, read })
       }
     }
