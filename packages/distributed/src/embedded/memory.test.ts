@@ -1,0 +1,38 @@
+/** The memory that the store really takes, as the runtime measures it. Its own count cannot show what it forgets to count. */
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import { lru } from '@mtaio/policies'
+import { expect, it } from 'vitest'
+import { ByteStore } from './store.js'
+
+const MAX_MEMORY = 16 * 2 ** 20
+
+setFlagsFromString('--expose-gc')
+const collectGarbage = runInNewContext('gc')
+
+function usedBytes() {
+  // The second collection waits until the buffers that the first one has found are freed.
+  collectGarbage()
+  collectGarbage()
+  const { heapUsed, arrayBuffers } = process.memoryUsage()
+  return heapUsed + arrayBuffers
+}
+
+it.each([
+  { valueBytes: 50, leastPayload: 0.4 },
+  { valueBytes: 2000, leastPayload: 0.7 },
+])('a full store of $valueBytes-byte values really takes about maxMemory', ({ valueBytes, leastPayload }) => {
+  const before = usedBytes()
+  const store = new ByteStore({ maxMemory: MAX_MEMORY, evictionPolicy: lru })
+  const value = new Uint8Array(valueBytes)
+  const key = Buffer.alloc(20)
+  // Each entry is replaced twice, so whatever an eviction leaves behind adds up.
+  for (let index = 0; store.evictions <= 2 * store.size; index++) {
+    key.writeUInt32BE(index)
+    store.set(key, 0, key.length, value, Number.POSITIVE_INFINITY)
+  }
+
+  expect((usedBytes() - before) / MAX_MEMORY).toBeLessThan(1.25)
+  // A store could also keep its limit by holding few entries.
+  expect((store.size * (key.length + valueBytes)) / MAX_MEMORY).toBeGreaterThan(leastPayload)
+})
