@@ -1,6 +1,20 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareVersions, counterOf, makeVersion, NO_VERSION, timeOf, VERSION_BYTES, writerOf } from './version.js'
+import {
+  areSiblings,
+  compareVersions,
+  counterOf,
+  type Derivation,
+  isDerivedFrom,
+  isWithinForcedLoads,
+  isWithinRenewals,
+  makeVersion,
+  NO_VERSION,
+  successorOf,
+  timeOf,
+  VERSION_BYTES,
+  writerOf,
+} from './version.js'
 
 const u16 = fc.integer({ min: 0, max: 0xffff })
 const u32 = fc.integer({ min: 0, max: 0xffffffff })
@@ -40,5 +54,60 @@ describe('a version', () => {
   it('is newer than none', () => {
     expect(compareVersions(makeVersion(0, 0, 0, 1), NO_VERSION)).toBeGreaterThan(0)
     expect(compareVersions(NO_VERSION, new Uint8Array(14))).toBe(0)
+  })
+})
+
+describe('the distance from a version that was read', () => {
+  const read = makeVersion(1_700_000_000_000, 0, 0x1234_5678)
+  const nextWrite = makeVersion(1_700_000_000_000, 1, 0)
+  const [LEAST, MOST] = [0, 1 - Number.EPSILON]
+
+  /** The version after steps such as `2 renewal, 1 fill`, which all draw `random`. */
+  function after(steps: string, random: number) {
+    let version = read
+    for (const [count, derivation] of steps.split(', ').map((step) => step.split(' '))) {
+      for (let i = 0; i < Number(count); i++) version = successorOf(version, random, derivation as Derivation)
+    }
+    return version
+  }
+
+  it.each`
+    steps                          | onlyRenewed | onlyForcedLoads
+    ${'1 renewal'}                 | ${true}     | ${false}
+    ${'128 renewal'}               | ${true}     | ${false}
+    ${'1 fill'}                    | ${false}    | ${false}
+    ${'1 forced-load'}             | ${false}    | ${true}
+    ${'100 forced-load'}           | ${false}    | ${true}
+    ${'2 forced-load, 50 renewal'} | ${false}    | ${true}
+    ${'1 forced-load, 1 fill'}     | ${false}    | ${false}
+    ${'1 change'}                  | ${false}    | ${false}
+    ${'1 change, 1 forced-load'}   | ${false}    | ${false}
+  `('shows what has happened after $steps', ({ steps, onlyRenewed, onlyForcedLoads }) => {
+    for (const random of [LEAST, 0.5, MOST]) {
+      const later = after(steps, random)
+      expect(isWithinRenewals(later, read)).toBe(onlyRenewed)
+      expect(isWithinForcedLoads(later, read)).toBe(onlyForcedLoads)
+      expect(isDerivedFrom(later, read)).toBe(true)
+      expect(compareVersions(later, nextWrite)).toBeLessThan(0)
+    }
+  })
+
+  it.each`
+    winner             | loser
+    ${'1 fill'}        | ${'128 renewal'}
+    ${'1 forced-load'} | ${'100 fill'}
+    ${'1 change'}      | ${'1 forced-load, 1 fill'}
+  `('lets $winner win over $loser, whatever they draw', ({ winner, loser }) => {
+    expect(compareVersions(after(winner, LEAST), after(loser, MOST))).toBeGreaterThan(0)
+  })
+
+  it('tells two fills of one version from a fill that follows another', () => {
+    expect(areSiblings(after('1 fill', LEAST), after('1 fill', MOST))).toBe(true)
+    expect(areSiblings(after('2 fill', LEAST), after('1 fill', MOST))).toBe(false)
+  })
+
+  it('means nothing for a write that did not read', () => {
+    const write = successorOf(makeVersion(timeOf(read), 1, writerOf(read)), 0.5)
+    expect([isDerivedFrom(write, read), isWithinRenewals(write, read)]).toEqual([false, false])
   })
 })
