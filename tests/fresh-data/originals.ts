@@ -1,4 +1,4 @@
-/** Sessions and rate limits within `aroundTransaction`. */
+/** Namespaces of originals, sessions and rate limits within `aroundTransaction`. */
 import { promisify } from 'node:util'
 import { aroundTransaction } from '@mtaio/core'
 import { SessionStore } from '@mtaio/core/express-session'
@@ -17,6 +17,24 @@ export function testOriginals(open: Open): void {
         )
       return { cache, inTransaction }
     }
+
+    it('originals and the namespaces within them change at once, and their neighbours do not', async () => {
+      const { cache, inTransaction } = await openWithTransaction()
+      const auth = cache.namespace('auth', { originals: true })
+      const parts = [auth, auth.namespace('a').namespace('b'), cache.namespace('authors'), cache]
+      for (const part of parts) await part.setMany({ changed: 'old', deleted: 'old' })
+      await inTransaction(async () => {
+        for (const part of parts) {
+          await part.set('changed', 'new')
+          await part.getOrSet('loaded', () => 'new')
+          await part.delete('deleted')
+        }
+        expect(await Promise.all(parts.map((part) => part.has('deleted')))).toEqual([false, false, true, true])
+      })
+      for (const key of ['changed', 'loaded']) {
+        expect(await Promise.all(parts.map((part) => part.get(key)))).toEqual(['new', 'new', undefined, undefined])
+      }
+    })
 
     it('sessions are created, changed and destroyed at once', async () => {
       const { cache, inTransaction } = await openWithTransaction()

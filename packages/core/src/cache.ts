@@ -33,9 +33,18 @@ export interface SchemaIssue {
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined
 }
 
-export interface NamespaceOptions {
+/** The options of `cache.namespace`. Each holds for the handle that the call returns. */
+export interface NamespaceOptions<T = any> {
   /** Checks what this handle writes, and is applied to what it reads. A stored value of another shape is a miss. */
-  schema?: StandardSchema | undefined
+  schema?: StandardSchema<any, T> | undefined
+  /**
+   * For values that cannot be loaded again, such as sessions: a failed write deletes nothing, and `aroundTransaction` does not
+   * cover the namespace. Namespaces within it always inherit this. A shared cache skips a `touch` that would move the expiry
+   * by less than a second and less than 1 % of the TTL.
+   *
+   * @defaultValue false
+   */
+  originals?: boolean | undefined
 }
 
 /** How an entry is stored. */
@@ -408,10 +417,13 @@ export interface Cache<T = any, Input = T>
   values(options?: IterationOptions): AsyncIterableIterator<T>
 
   /** With a `schema`, which checks what this handle writes, is applied to what it reads, and gives the types. */
-  namespace<I, O extends T>(name: string, options: { schema: StandardSchema<I, O> }): Cache<O, I>
+  namespace<I, O extends T>(
+    name: string,
+    options: { schema: StandardSchema<I, O>; originals?: boolean | undefined },
+  ): Cache<O, I>
   /** Returns a handle of a part with its own keys, statistics and `clear()`. The same name gives the same entries. Names are free of `/` and `:`. */
-  namespace(name: string): Cache<T>
-  namespace<V extends T>(name: string): Cache<V>
+  namespace(name: string, options?: NamespaceOptions<T>): Cache<T>
+  namespace<V extends T>(name: string, options?: NamespaceOptions<V>): Cache<V>
   /** Runs `body` and commits when it returns; rolls back and rethrows when it throws. */
   transaction<R>(body: (txn: Transaction<T, Input>) => R | Promise<R>, options?: TransactionOptions): Promise<R>
   /** Opens a transaction for `await using`; it needs `commit()`. */
@@ -531,9 +543,12 @@ export interface SyncCache<T = any, Input = T>
   entries(options?: IterationOptions): IterableIterator<[key: string, value: T]>
   keys(options?: IterationOptions): IterableIterator<string>
   values(options?: IterationOptions): IterableIterator<T>
-  namespace<I, O extends T>(name: string, options: { schema: StandardSchema<I, O> }): SyncCache<O, I>
-  namespace(name: string): SyncCache<T>
-  namespace<V extends T>(name: string): SyncCache<V>
+  namespace<I, O extends T>(
+    name: string,
+    options: { schema: StandardSchema<I, O>; originals?: boolean | undefined },
+  ): SyncCache<O, I>
+  namespace(name: string, options?: NamespaceOptions<T>): SyncCache<T>
+  namespace<V extends T>(name: string, options?: NamespaceOptions<V>): SyncCache<V>
   /** Runs `body`, which must not return a promise, and commits when it returns; rolls back and rethrows when it throws. */
   transaction<R>(body: (txn: SyncTransaction<T, Input>) => R, options?: TransactionOptions): R
   /** Opens a transaction for `using`; it needs `commit()`. */

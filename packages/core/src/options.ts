@@ -280,9 +280,12 @@ export function checkEntries<T>(
 }
 
 /** Checks the second argument of `namespace`. @throws CacheConfigError that names the option and its value */
-export function checkNamespaceOptions(options: NamespaceOptions = {}): { readonly schema: StandardSchema | undefined } {
-  const checked = { schema: undefined as StandardSchema | undefined }
-  return assignOptions(checked, options, { schema: checkSchema }, 'namespace')
+export function checkNamespaceOptions(options: NamespaceOptions = {}): {
+  readonly schema: StandardSchema | undefined
+  readonly originals: boolean
+} {
+  const checked = { schema: undefined as StandardSchema | undefined, originals: false }
+  return assignOptions(checked, options, { schema: checkSchema, originals: checkBoolean }, 'namespace')
 }
 
 /** Returns the TTL of a new counter in milliseconds. @throws CacheConfigError for invalid options */

@@ -5,9 +5,9 @@ import { valid } from '../checks.js'
 import { describeCache } from '../description.js'
 import { parseDuration } from '../duration.js'
 import { TTLCache } from '../local/ttl-cache.js'
-import { forOriginals, REPLACE, type ReplacingCache } from '../originals.js'
+import { REPLACE, type ReplacingCache } from '../originals.js'
 import { SIGHT, type Sighting } from '../sighting.js'
-import { lifetime, listOf, namespaceFor } from './namespace.js'
+import { lifetime, listOf, originalsFor } from './namespace.js'
 import { PendingWrites } from './pending-writes.js'
 
 export interface SessionStoreOptions {
@@ -52,7 +52,7 @@ export class SessionStore extends Store {
 
   constructor(cache: Cache, options: SessionStoreOptions = {}) {
     super()
-    this.#sessions = forOriginals(namespaceFor<string>(cache, 'session', options, ['ttl', 'disableTouch']))
+    this.#sessions = originalsFor<string>(cache, 'session', options, ['ttl', 'disableTouch'])
     const { ttl, disableTouch = false } = options
     this.#ttlMs = parseDuration(ttl ?? '1d', 'ttl')
     this.#disableTouch = valid(typeof disableTouch === 'boolean', 'disableTouch', 'true or false', disableTouch)

@@ -5,6 +5,17 @@ import { checkKnownOptions, invalid, quoted } from '../checks.js'
 
 /** Returns the namespace of an adapter. @throws CacheConfigError where `cache` is none, and for options that are not `known` */
 export function namespaceFor<T>(cache: Cache, name: string, options: object = {}, known: readonly string[] = []) {
+  checkArguments(cache, name, options, known)
+  return cache.namespace<T>(name)
+}
+
+/** The same for an adapter whose values cannot be loaded again. */
+export function originalsFor<T>(cache: Cache, name: string, options: object, known: readonly string[]): Cache<T> {
+  checkArguments(cache, name, options, known)
+  return cache.namespace<T>(name, { originals: true })
+}
+
+function checkArguments(cache: Cache, name: string, options: object, known: readonly string[]): void {
   if (typeof cache?.namespace !== 'function') throw invalid('cache', 'a TTLCache or another cache', cache)
   if (known.length === 0 && Object.keys(options ?? {}).length > 0) {
     throw new CacheConfigError(
@@ -12,7 +23,6 @@ export function namespaceFor<T>(cache: Cache, name: string, options: object = {}
     )
   }
   checkKnownOptions(options, known, `the ${name} store`)
-  return cache.namespace<T>(name)
 }
 
 /**

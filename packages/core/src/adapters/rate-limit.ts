@@ -2,10 +2,9 @@
 import type { Cache } from '../cache.js'
 import { checkFunction, valid } from '../checks.js'
 import { findNamespace } from '../freshness/namespaces.js'
-import { forOriginals } from '../originals.js'
 import { digestOf } from './digest.js'
 import { isOutage, type Report, reportTo } from './failures.js'
-import { lifetime, namespaceFor } from './namespace.js'
+import { lifetime, originalsFor } from './namespace.js'
 import { PendingWrites } from './pending-writes.js'
 
 export interface RateLimitStoreOptions {
@@ -31,7 +30,7 @@ export class RateLimitStore {
   #windowMs = 60_000
 
   constructor(cache: Cache, options: RateLimitStoreOptions = {}) {
-    this.#counts = forOriginals(namespaceFor<number>(cache, 'rate-limit', options, ['prefix']))
+    this.#counts = originalsFor<number>(cache, 'rate-limit', options, ['prefix'])
     const namespace = findNamespace(this.#counts)
     this.#report = reportTo(namespace && ((error) => namespace.reportError(error)), 'RateLimitStore')
     this.prefix = options.prefix ?? 'rl:'
@@ -114,7 +113,7 @@ export class NestThrottlerStorage {
   readonly #onError: ((error: unknown) => void) | undefined
 
   constructor(cache: Cache, options: NestThrottlerOptions = {}) {
-    this.#counts = forOriginals(namespaceFor<number>(cache, 'throttler', options, ['onError']))
+    this.#counts = originalsFor<number>(cache, 'throttler', options, ['onError'])
     this.#onError = checkFunction(options.onError, 'onError')
   }
 

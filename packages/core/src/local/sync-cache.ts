@@ -324,11 +324,12 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     const { shared, store } = this
     this.checkOpen()
     checkNamespaceName(name)
-    const { schema } = checkNamespaceOptions(options)
+    const { schema, originals } = checkNamespaceOptions(options)
     const space = store.openNamespace(this.space, name)
     const Type = this.constructor as typeof SyncTTLCache
     const handle = openHandle((space.view as LocalEntries<T> | undefined) ?? new Type(shared, space))
     const cache = new Type(shared, space, schema, handle)
+    if (originals || scopes.originals?.has(this.view)) scopes.originals?.add(cache.view)
     shared.handles.watch(cache, handle, store.namespaces)
     return cache
   }

@@ -300,9 +300,12 @@ export interface LocalCache<T, Input = T> extends Cache<T, Input> {
   readonly size: number
   /** Waits for the callbacks that are under way, for 10 seconds at most. */
   flush(): Promise<void>
-  namespace<I, O extends T>(name: string, options: { schema: StandardSchema<I, O> }): LocalCache<O, I>
-  namespace(name: string): LocalCache<T>
-  namespace<V extends T>(name: string): LocalCache<V>
+  namespace<I, O extends T>(
+    name: string,
+    options: { schema: StandardSchema<I, O>; originals?: boolean | undefined },
+  ): LocalCache<O, I>
+  namespace(name: string, options?: NamespaceOptions<T>): LocalCache<T>
+  namespace<V extends T>(name: string, options?: NamespaceOptions<V>): LocalCache<V>
 }
 
 /** Adds the members that have registered symbols as names. Within their classes, they would keep these in every bundle. */

@@ -43,9 +43,8 @@ const MAX_WARNED_PAIRS = 100
 
 class FollowingScopes extends SynchronousScopes implements Scopes {
   checks = 0
+  readonly originals = new WeakSet<NamespaceName>()
   readonly #runtime: ScopeRuntime
-  /** The paths of the namespaces that ignore transactions, by cache. */
-  readonly #outsideTransactions = new WeakMap<object, Set<string>>()
   #storage: Storage | undefined
   /** How many scopes are open. */
   #open = 0
@@ -102,11 +101,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
 
   transactionOver(namespace: NamespaceName): ScopedTransaction | undefined {
     const transaction = this.transactions === 0 ? undefined : this.current?.transaction?.over(namespace)
-    return transaction && this.#outsideTransactions.get(namespace.shared)?.has(namespace.path) ? undefined : transaction
-  }
-
-  ignoreTransactions({ shared, path }: NamespaceName): void {
-    this.#outsideTransactions.set(shared, (this.#outsideTransactions.get(shared) ?? new Set<string>()).add(path))
+    return transaction && this.originals.has(namespace.view ?? namespace) ? undefined : transaction
   }
 
   defer(namespace: ScopedNamespace, call: DeferredCall, names: readonly string[]): boolean {
@@ -210,7 +205,7 @@ function nameOf({ path }: NamespaceName): string {
 /** Returns the scopes of the process. The ESM and the CommonJS build share one object, because a process may load both. */
 export function followingScopes(runtime: ScopeRuntime): Scopes {
   // Raise the number when an interface in `types.ts` changes, so that two releases in one process do not share the object.
-  const name = Symbol.for('@mtaio/scopes/2')
+  const name = Symbol.for('@mtaio/scopes/3')
   const registry = globalThis as { [name]?: Scopes }
   registry[name] ??= new FollowingScopes(runtime)
   return registry[name]

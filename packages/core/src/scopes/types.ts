@@ -6,6 +6,8 @@ export interface NamespaceName {
   readonly shared: object
   /** The names from the outermost namespace inward, joined by `/`; `''` for the cache itself. */
   readonly path: string
+  /** On a handle of a local cache: the object that all handles of the namespace share. */
+  readonly view?: NamespaceName
 }
 
 export interface ScopedNamespace extends NamespaceName {
@@ -143,8 +145,11 @@ export interface Scopes {
   run<R>(scope: Scope | undefined, call: () => R): R
   /** Returns the caller's transaction, if that transaction covers the namespace. */
   transactionOver?(namespace: NamespaceName): ScopedTransaction | undefined
-  /** Keeps a namespace out of all transactions, because its values do not come from the database. */
-  ignoreTransactions?(namespace: NamespaceName): void
+  /**
+   * The namespaces of originals, each by the object that its handles share. No transaction covers them, because their values do
+   * not come from the database.
+   */
+  readonly originals?: WeakSet<NamespaceName>
   /** Hands an invalidation of a local cache to the caller's transaction. Returns `false` if the caller is in none. */
   defer?(namespace: ScopedNamespace, call: DeferredCall, names: readonly string[]): boolean
   /** Returns the options for a `getOrSet` in the caller's scope. In a transaction or a check it reads, shares and stores nothing. */

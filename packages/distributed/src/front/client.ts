@@ -24,7 +24,7 @@ export interface CallSettings {
   /** ms */
   readonly timeout?: number | undefined
   readonly consistency?: StoreCall['consistency']
-  /** Set by `forOriginals`, and not by `cache.with`. */
+  /** Set by the option `originals` of `cache.namespace`, and not by `cache.with`. */
   readonly isOriginal?: boolean | undefined
 }
 

@@ -144,11 +144,6 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return new Front({ ...this.#dependencies, settings, origin: this })
   }
 
-  /** Returns a view through which a failed write deletes nothing. Core's `forOriginals` calls it. */
-  [Symbol.for('@mtaio/originals')](): Front<T> {
-    return new Front({ ...this.#dependencies, settings: { ...this.#settings, isOriginal: true }, origin: this })
-  }
-
   /** Replaces a live value in one step, and stores nothing if the key is absent. `SessionStore` calls it. */
   [Symbol.for('@mtaio/replace')](key: string, change: (stored: T) => T, ttl?: Duration): Promise<object | undefined> {
     const { entries, writes } = this.#state
@@ -588,7 +583,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     this.#checkOpen()
     checkNamespaceName(name)
     this.#client.checkName(name, 'a namespace')
-    const { schema } = checkNamespaceOptions(options)
+    const { schema, originals } = checkNamespaceOptions(options)
     const { options: own, handles } = this.#client
     const state = this.#state.open(name)
     const handle = handleOf(state)
@@ -596,7 +591,9 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       {},
       schema ? { ...own.loading.defaults, schema } : own.loading.defaults,
     )
-    const front = new Front({ state, defaults, settings: this.#settings, schema, handle })
+    const settings = originals ? { ...this.#settings, isOriginal: true } : this.#settings
+    if (originals || scopes.originals?.has(this.#state.loads)) scopes.originals?.add(state.loads)
+    const front = new Front({ state, defaults, settings, schema, handle })
     handles.watch(front, handle, state.tree.count)
     return front
   }

@@ -1,5 +1,5 @@
 /** What a shared cache offers beyond `Cache<T>`. */
-import type { Cache, CacheStats, Duration, StandardSchema } from '@mtaio/core'
+import type { Cache, CacheStats, Duration, NamespaceOptions, StandardSchema } from '@mtaio/core'
 
 /** Options of `cache.with(…)`, for every call of the cache that it returns. */
 export interface CallOptions {
@@ -36,9 +36,12 @@ export interface SharedCache<T = any, Input = T> extends Cache<T, Input> {
    * await cache.with({ signal: request.signal, timeout: '200ms' }).get('key')
    */
   with(options: CallOptions): SharedCache<T, Input>
-  namespace<I, O extends T>(name: string, options: { schema: StandardSchema<I, O> }): SharedCache<O, I>
-  namespace(name: string): SharedCache<T>
-  namespace<V extends T>(name: string): SharedCache<V>
+  namespace<I, O extends T>(
+    name: string,
+    options: { schema: StandardSchema<I, O>; originals?: boolean | undefined },
+  ): SharedCache<O, I>
+  namespace(name: string, options?: NamespaceOptions<T>): SharedCache<T>
+  namespace<V extends T>(name: string, options?: NamespaceOptions<V>): SharedCache<V>
   getStats(): SharedCacheStats
   /** Reaches the store, which the first call does otherwise. @throws CacheConnectionError when it cannot */
   start(): Promise<void>

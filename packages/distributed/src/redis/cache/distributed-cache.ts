@@ -1,6 +1,6 @@
 /** The cache that users make: options checked, real connections opened, nodes added and removed. */
 import { randomInt } from 'node:crypto'
-import type { StandardSchema } from '@mtaio/core'
+import type { NamespaceOptions, StandardSchema } from '@mtaio/core'
 import { systemClock } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Front } from '../../front/front.js'
@@ -24,9 +24,12 @@ export interface ClusterCache<T = any, Input = T> extends SharedCache<T, Input> 
    * await cache.with({ signal: request.signal, consistency: 'quorum' }).get('key')
    */
   with(options: CallOptions): ClusterCache<T, Input>
-  namespace<I, O extends T>(name: string, options: { schema: StandardSchema<I, O> }): ClusterCache<O, I>
-  namespace(name: string): ClusterCache<T>
-  namespace<V extends T>(name: string): ClusterCache<V>
+  namespace<I, O extends T>(
+    name: string,
+    options: { schema: StandardSchema<I, O>; originals?: boolean | undefined },
+  ): ClusterCache<O, I>
+  namespace(name: string, options?: NamespaceOptions<T>): ClusterCache<T>
+  namespace<V extends T>(name: string, options?: NamespaceOptions<V>): ClusterCache<V>
   getStats(): DistributedCacheStats
   on<E extends keyof DistributedCacheEvents<T>>(
     event: E,

@@ -1,0 +1,71 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** A write that fails deletes the old value of a copy, and never that of an original. */
+import { KeyvStore } from '@mtaio/core/keyv'
+import { cacheDriver } from '@mtaio/core/unstorage'
+import { CacheError, type SharedCache } from '@mtaio/distributed'
+import { describe, expect, it } from 'vitest'
+import { openFile, openRaw, tempPath } from '../../../packages/distributed/test-support/cache-files.js'
+import { openCache } from '../../../packages/distributed/test-support/open-cache.js'
+import { requireRedis, startRedisServer } from '../../../packages/distributed/test-support/redis-server.js'
+import { fillMemory } from '../../../packages/distributed/test-support/server-trouble.js'
+
+interface Access {
+  write(value: unknown): Promise<unknown>
+  read(): Promise<unknown>
+}
+
+/** Returns each way to write through a handle, each with a key of its own. */
+function waysInto(cache: SharedCache): Access[] {
+  const [keyv, driver, inner] = [new KeyvStore(cache), cacheDriver(cache), cache.namespace('inner')]
+  return [
+    { write: (value) => cache.set('set', value), read: () => cache.get('set') },
+    { write: (value) => cache.setMany({ many: value }), read: () => cache.get('many') },
+    { write: (value) => cache.with({}).set('view', value), read: () => cache.get('view') },
+    { write: (value) => inner.set('key', value, { tags: ['tag'] }), read: () => inner.get('key') },
+    { write: (value) => keyv.set('key', value), read: () => keyv.get('key') },
+    { write: (value) => driver.setItem('key', value), read: () => driver.getItem('key') },
+  ]
+}
+
+/** @param trouble - begins the trouble, and returns what ends it */
+async function expectOnlyCopiesToGo(
+  cache: SharedCache,
+  value: unknown,
+  trouble?: () => Promise<() => unknown>,
+): Promise<void> {
+  cache.on('error', () => undefined)
+  const originals = waysInto(cache.namespace('auth', { originals: true }))
+  const copies = waysInto(cache.namespace('pages'))
+  for (const { write } of [...originals, ...copies]) await write('old')
+  await cache.set('bystander', 'old')
+  const end = await trouble?.()
+  const [first] = await Promise.allSettled([...originals, ...copies].map(({ write }) => write(value)))
+  expect(first).toMatchObject({ reason: expect.any(CacheError) })
+  await end?.()
+  await expect.poll(() => Promise.all(copies.map(({ read }) => read())), { timeout: 20_000 }).not.toContain('old')
+  expect(await Promise.all(originals.map(({ read }) => read()))).toEqual(originals.map(() => 'old'))
+  expect(await cache.get('bystander')).toBe('old')
+}
+
+describe('originals outlast a write that fails', () => {
+  it.runIf(requireRedis()).each([1, 2])('on %i full Redis servers', async (length) => {
+    const servers = await Promise.all(Array.from({ length }, () => startRedisServer()))
+    await expectOnlyCopiesToGo(openCache(servers, { operationTimeout: 10 }), 'longer'.repeat(100), async () => {
+      const ends = await Promise.all(servers.map(fillMemory))
+      return () => Promise.all(ends.map((end) => end()))
+    })
+  })
+
+  it('in a file that another program has locked', async () => {
+    const path = tempPath()
+    await expectOnlyCopiesToGo(openFile(path, { operationTimeout: '500ms' }), 'new', async () => {
+      const other = openRaw(path)
+      other.exec('BEGIN IMMEDIATE')
+      return () => other.exec('ROLLBACK')
+    })
+  })
+
+  it('for a value that cannot be encoded', async () => {
+    await expectOnlyCopiesToGo(openFile(tempPath()), { method: () => 1 })
+  })
+})
