@@ -36,6 +36,7 @@ const LAYERS = [
   'codec',
   'store',
   'builtins',
+  'event-loop',
 ]
 /** Entries of the package, which may import every layer and which no layer imports. */
 const ENTRIES = ['index', 'edge', 'testing', 'deprecated']

@@ -68,7 +68,7 @@ export class LimitedLoads {
   ): Group<T> {
     const newest = this.#newest as Group<T> | undefined
     if (newest?.namespace === namespace && newest.load === load && newest.tags === tags) return newest
-    queueMicrotask(() => {
+    void Promise.resolve().then(() => {
       this.#newest = undefined
     })
     const slot = limit.take(isPart)

@@ -12,6 +12,7 @@ import { runDetached } from '#runtime'
 import { type CancelTimer, setBackgroundTimer, systemClock, withTimeout } from '../clock.js'
 import { describeCache } from '../description.js'
 import { FOREVER } from '../duration.js'
+import { isError } from '../realms.js'
 import { type Guarded, type GuardHandle, register } from './guard.js'
 import type { Invalidator, InvalidatorDependencies } from './invalidator.js'
 import type { LoadLimit } from './load-limit.js'
@@ -212,7 +213,7 @@ export class Poller implements Guarded {
   }
 
   #lagError(): CacheError {
-    const why = this.#failure instanceof Error ? `: ${this.#failure.message}` : ''
+    const why = isError(this.#failure) ? `: ${this.#failure.message}` : ''
     const text = `no poll has succeeded within maxLag (${this.timing.maxLag} ms), so followed entries count as stale`
     return new CacheError(text + why, { code: 'POSTGRES_LAG', cause: this.#failure })
   }

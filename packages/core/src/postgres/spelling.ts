@@ -43,7 +43,7 @@ export function keyOf(table: string, column: string, spelling: Spelling, value: 
   const text = spell(value)
   if (text === undefined) throw invalid(`${table}.${column}`, expected, value, CacheKeyError)
   // A UTF-16 unit takes at most 3 bytes, so most values need no count.
-  const isLong = text.length * 3 > MAX_VALUE_BYTES && new TextEncoder().encode(text).length > MAX_VALUE_BYTES
+  const isLong = text.length * 3 > MAX_VALUE_BYTES && new Blob([text]).size > MAX_VALUE_BYTES
   return isLong ? `${column} is long` : `${column}=${text}`
 }
 

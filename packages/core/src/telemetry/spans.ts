@@ -1,5 +1,6 @@
 /** One span around one call. */
 import { type Attributes, type Span, SpanKind, SpanStatusCode, type Tracer } from '@opentelemetry/api'
+import { isError } from '../realms.js'
 
 /** The name under which OpenTelemetry knows the spans and metrics of caches. */
 export const SCOPE = '@mtaio/core'
@@ -18,7 +19,7 @@ export function inSpan<R>(
     } catch (error) {
       // Messages may hold keys and values.
       span.setStatus({ code: SpanStatusCode.ERROR })
-      span.setAttribute('error.type', error instanceof Error ? error.name : typeof error)
+      span.setAttribute('error.type', isError(error) ? error.name : typeof error)
       throw error
     } finally {
       span.end()

@@ -2,11 +2,8 @@
  * Keeps the process alive while a caller waits. The sockets and timers of stores do not, so that an idle cache lets a script end.
  * Without this, Node would exit inside an `await` whenever a call waits for one of those alone.
  */
-import timers from 'node:timers'
 import { runDetached } from '@mtaio/core/engine'
-
-// Taken now, so that fake timers in a user's test do not replace it.
-const { setInterval } = timers
+import { realSetInterval } from '../event-loop.js'
 
 let holders = 0
 let timer: NodeJS.Timeout | undefined
@@ -20,7 +17,7 @@ export interface KeepAlive {
 export const PROCESS: KeepAlive = {
   hold() {
     if (holders++ > 0) return
-    timer ??= runDetached(() => setInterval(() => undefined, 2 ** 30))
+    timer ??= runDetached(() => realSetInterval(() => undefined, 2 ** 30))
     timer.ref()
   },
   release() {

@@ -6,6 +6,7 @@
 import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
 import { fs } from '../builtins.js'
+import { runInMicrotask } from '../event-loop.js'
 import { Database } from './database.js'
 import { asCacheError, discardedError, fileError, lostLogError } from './errors.js'
 import { createFile, identityOf, inodeOf, LOG_SUFFIXES, sizeOf } from './file-system.js'
@@ -173,7 +174,7 @@ export class CacheFile {
       if (startsAnew) {
         replaceWithEmpty(realPath)
         // A listener may use the cache, which must not happen while the guard is held.
-        queueMicrotask(() => this.onDiscarded(discardedError(path, cause)))
+        runInMicrotask(() => this.onDiscarded(discardedError(path, cause)))
       }
       this.#discarded = undefined
       this.#logLostAt = undefined

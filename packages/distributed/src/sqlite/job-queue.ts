@@ -8,10 +8,10 @@
  * - A job that fails was rolled back or has never run, and its error says so.
  */
 import { performance } from 'node:perf_hooks'
-import timers from 'node:timers'
 import type { Clock } from '@mtaio/core'
 import { closedError } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
+import { realSetImmediate, realSetTimeout } from '../event-loop.js'
 import { markRefused } from '../store/outcome.js'
 import type { CacheFile } from './cache-file.js'
 import type { Database } from './database.js'
@@ -69,9 +69,6 @@ interface Queued {
   reject(error: unknown): void
 }
 
-// Taken now, so that fake timers in a user's test do not stop writes.
-const { setImmediate, setTimeout } = timers
-
 const MAX_BATCH = 1024
 /** A transaction takes no further job after so many ms. */
 const MAX_BATCH_TIME = 10
@@ -88,8 +85,8 @@ const PATH_CHECK_PAUSE = 1
 const REAL_LOOP: EventLoop = {
   now: performance.now.bind(performance),
   schedule(turn, isLocked) {
-    if (isLocked) setTimeout(turn, 1 + Math.floor(Math.random() * MAX_PAUSE))
-    else setImmediate(turn)
+    if (isLocked) realSetTimeout(turn, 1 + Math.floor(Math.random() * MAX_PAUSE))
+    else realSetImmediate(turn)
   },
 }
 

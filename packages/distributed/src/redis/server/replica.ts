@@ -1,6 +1,7 @@
 /** A server that holds records: reads and writes go to it here, and reads only if its data is up to date. */
 
 import type { CacheError } from '@mtaio/exceptions'
+import { runInMicrotask } from '../../event-loop.js'
 import { NO_TAGS, VERSION_AT } from '../format/envelope.js'
 import { copyVersion } from '../format/version.js'
 import { cannotSave, isTransient } from '../transport/errors.js'
@@ -91,7 +92,7 @@ export class Replica extends RemoteServer {
 
   read(fetch: Fetch): void {
     const refusal = this.refusalOf(fetch.key, fetch.markerKeys, fetch.moreKeys)
-    if (refusal !== undefined) return queueMicrotask(() => fetch.onReadError(this, refusal))
+    if (refusal !== undefined) return runInMicrotask(() => fetch.onReadError(this, refusal))
     this.#batcher.addRead(fetch)
   }
 
