@@ -26,7 +26,8 @@ export function checkKey(key: unknown): asserts key is string {
 }
 
 function checkBytes(key: unknown): void {
-  if (isText(key) && new TextEncoder().encode(key).length <= 65_536) return
+  // A `Blob` counts the bytes, because jsdom has no `TextEncoder`.
+  if (isText(key) && new Blob([key]).size <= 65_536) return
   throw invalid('a key', 'a non-empty string of at most 64 KiB', key, CacheKeyError)
 }
 
