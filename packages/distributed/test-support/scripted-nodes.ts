@@ -53,7 +53,7 @@ export class ScriptedNodes {
       root: 'c',
       quorums: resolveQuorums(nodes.length, options),
       operationTimeout: 1000,
-      events: { onDown: nothing, onUp: nothing, onOverflow: nothing, onDropped: nothing, onError: nothing },
+      events: { onDown: nothing, onUp: nothing, onOverflow: nothing, onError: nothing },
     }
     this.replicas = new ReplicaSet(parts, chooseLayout, ({ layouts }) => ({
       current: new Format2('c', layouts),

@@ -3,8 +3,9 @@
  * the deletions by which the front cleans up after a failed write.
  *
  * They are written before anything else as soon as that is possible. Until then reads of this process miss what they concern.
- * A backlog that overflows no longer knows what has to go, and becomes the deletion of the whole cache.
+ * A backlog that overflows drops the names of the namespaces that have the most, and deletes all entries of those namespaces.
  */
+import { groupsToDrop, MAX_LOST_NAMESPACES } from '../store/overflow.js'
 import type { Database } from './database.js'
 import { deleteKey } from './entry-rows.js'
 import { type InvalidationKind, invalidate } from './invalidation.js'
@@ -20,7 +21,8 @@ export class Backlog {
     'delete-tag': new Set<string>(),
     'expire-tag': new Set<string>(),
   }
-  #size = 0
+  /** The prefixes that stand for the dropped names. */
+  readonly #lost = new Set<string>()
 
   /**
    * @param cachePrefix - what all names of the cache start with
@@ -32,24 +34,51 @@ export class Backlog {
   ) {}
 
   get isEmpty(): boolean {
-    return this.#size === 0
+    return this.#size === 0 && this.#lost.size === 0
+  }
+
+  get #size(): number {
+    const names = this.#names
+    return names.key.size + names.prefix.size + names['delete-tag'].size + names['expire-tag'].size
   }
 
   add(kind: InvalidationKind | 'key', names: readonly string[]): void {
     if (this.#names.prefix.has(this.cachePrefix)) return
-    const own = this.#names[kind]
-    this.#size -= own.size
-    for (const name of names) own.add(name)
-    this.#size += own.size
-    if (this.#size <= MAX_BACKLOG) return
-    for (const each of Object.values(this.#names)) each.clear()
-    this.#names.prefix.add(this.cachePrefix)
-    this.#size = 1
-    this.onOverflow()
+    for (const name of names) if (!this.#isLost(name)) this.#names[kind].add(name)
+    if (this.#size > MAX_BACKLOG) this.#makeRoom()
+  }
+
+  #makeRoom(): void {
+    const isRepeated = this.#lost.size > 0
+    const sets = Object.values(this.#names)
+    const queued = sets.flatMap((names) => [...names])
+    for (const [prefix, names] of groupsToDrop(queued, (name) => this.#namespaceOf(name))) {
+      this.#lost.add(prefix)
+      for (const name of names) for (const set of sets) set.delete(name)
+    }
+    if (this.#lost.size > MAX_LOST_NAMESPACES) {
+      this.#lost.clear()
+      this.#lost.add(this.cachePrefix)
+    }
+    if (!isRepeated) this.onOverflow()
+  }
+
+  /** Returns the `ownPrefix` of a name (`names.ts`). The prefix of a `clear` has no colon, and stands for itself. */
+  #namespaceOf(name: string): string {
+    const colon = name.indexOf(':', this.cachePrefix.length)
+    return colon < 0 ? name : name.slice(0, colon + 1)
+  }
+
+  #isLost(name: string): boolean {
+    if (this.#lost.size === 0) return false
+    const { length } = this.#namespaceOf(name)
+    for (let end = this.cachePrefix.length; end <= length; end++) if (this.#lost.has(name.slice(0, end))) return true
+    return false
   }
 
   concerns(key: string, tags: readonly string[]): boolean {
     const names = this.#names
+    if (this.#isLost(key)) return true
     if (names.key.has(key) || [...names.prefix].some((prefix) => key.startsWith(prefix))) return true
     return tags.some((tag) => names['delete-tag'].has(tag) || names['expire-tag'].has(tag))
   }
@@ -57,8 +86,9 @@ export class Backlog {
   /** Writes all of it, in transactions of its own. What is left when one fails, or when `beforeCommit` throws, stays. */
   write(database: Database, now: number, beforeCommit: () => void): void {
     // Tags come last, because they remove pages. Another process would build those again from parts that are yet to be deleted.
-    for (const kind of ['prefix', 'key', 'delete-tag', 'expire-tag'] as const) {
-      const own = this.#names[kind]
+    const kinds = ['prefix', 'key', 'delete-tag', 'expire-tag'] as const
+    const queued = kinds.map((kind) => [kind, this.#names[kind]] as const)
+    for (const [kind, own] of [['prefix', this.#lost] as const, ...queued]) {
       while (own.size > 0) {
         const names = takeFirst(own, STEP)
         database.write(() => {
@@ -67,7 +97,6 @@ export class Backlog {
           beforeCommit()
         })
         for (const name of names) own.delete(name)
-        this.#size -= names.length
       }
     }
   }

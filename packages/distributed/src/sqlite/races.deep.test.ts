@@ -113,10 +113,11 @@ describe('expire', () => {
 })
 
 describe('changes that could not be written', () => {
-  it('clear the cache, and no other in the file, when they are more than the queue holds', async () => {
+  it('cost their namespace, and no other namespace or cache in the file, when they are more than the queue holds', async () => {
     const { a, b, path, clock, failing } = twoClients()
     const neighbour = openFile(path, { clock, namespace: 'mtaio2' })
     await Promise.all([a.set('first', 1), a.namespace('n').set('last', 1, { tags: ['t'] }), neighbour.set('k', 1)])
+    await a.namespace('n').set('session', 1)
     const unlock = await failing(() => [
       a.deleteMany(['first', ...numbered('absent ', 10_000)]),
       a.namespace('n').deleteByTag('t'),
@@ -127,6 +128,7 @@ describe('changes that could not be written', () => {
     await a.set('later', 1)
     const values = [b.get('first'), b.namespace('n').get('last'), b.get('later'), neighbour.get('k')]
     expect(await Promise.all(values)).toEqual([undefined, undefined, 1, 1])
+    expect(await b.namespace('n').get('session')).toBe(1)
   })
 
   it('are made up for, although another namespace was cleared meanwhile', async () => {

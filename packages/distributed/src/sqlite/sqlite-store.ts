@@ -73,6 +73,6 @@ export class SqliteStore implements CacheStore<Found> {
 }
 
 function backlogFull(path: string): CacheConnectionError {
-  const text = `more than ${MAX_BACKLOG} deletions and writes could not be made in the cache file ${path}, which is all that is queued, so the whole cache is cleared as soon as the file can be written again`
+  const text = `more than ${MAX_BACKLOG} deletions and writes could not be made in the cache file ${path}, which is all that is queued, so the namespaces with the most of them lose their entries as soon as the file can be written again`
   return new CacheConnectionError(text, { node: path, code: 'QUEUE_FULL' })
 }

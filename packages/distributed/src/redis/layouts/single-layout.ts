@@ -141,7 +141,7 @@ export class SingleLayout implements Layout {
     return server.store(() => clearStep(space, version))
   }
 
-  /** One marker vouches for all keys. */
+  /** Without slots, a namespace has no parts. */
   withLostKey(): ClearProgress {
     return {}
   }
@@ -149,7 +149,7 @@ export class SingleLayout implements Layout {
   /** Unlike a `clear`, this leaves the copies on other servers valid. */
   async forgetOn(server: RemoteServer, { markers, clearSignal }: KeySpace): Promise<CacheError | undefined> {
     const options = { deadline: server.probeDeadline, background: true }
-    const { error } = await server.request(['DEL', markers[0]!, spareOf(markers[0]!)], options)
+    const { error } = await server.request(['DEL', markers.at(-1)!, spareOf(markers.at(-1)!)], options)
     if (error !== undefined) return error
     await server.request(['SET', clearSignal, '', 'PX', '1000'], options)
     await server.announcer.announce([clearSignal], options)

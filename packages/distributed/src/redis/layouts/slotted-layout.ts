@@ -150,8 +150,8 @@ export class SlottedLayout implements Layout {
     return widened
   }
 
-  forgetOn(server: RemoteServer, cache: KeySpace, progress: ClearProgress): Promise<CacheError | undefined> {
-    return this.clearOn(server, cache, progress)
+  forgetOn(server: RemoteServer, space: KeySpace, progress: ClearProgress): Promise<CacheError | undefined> {
+    return this.clearOn(server, space, progress)
   }
 
   async forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined> {

@@ -37,7 +37,7 @@ export interface ReplicaSetDependencies extends Pick<ReplicaDependencies, 'isVis
   readonly quorums: Quorums
   /** ms */
   readonly operationTimeout: number
-  readonly events: Pick<ReplicaDependencies, 'onDown' | 'onUp' | 'onOverflow' | 'onDropped'> & {
+  readonly events: Pick<ReplicaDependencies, 'onDown' | 'onUp' | 'onOverflow'> & {
     readonly onError: (error: CacheError) => void
   }
 }

@@ -41,13 +41,13 @@ export interface Layout extends KeyLayout {
     version: Version,
   ): Promise<CacheError | undefined>
   /**
-   * Extends the work of `forgetOn` to a key whose deletion was lost.
+   * Extends the part of a namespace that has to be removed to a key whose deletion was lost.
    *
    * @param key - `undefined` if any key may be concerned
    */
   withLostKey(progress: ClearProgress | undefined, key: string | undefined): ClearProgress
-  /** Deletes the markers of the cache that vouch for the lost keys, so that none of these counts. Resolves with the error that prevents it. */
-  forgetOn(server: RemoteServer, cache: KeySpace, progress: ClearProgress): Promise<CacheError | undefined>
+  /** Deletes the markers of a namespace on one server, so that no entry in or below it counts there. Resolves with the error that prevents it. */
+  forgetOn(server: RemoteServer, space: KeySpace, progress: ClearProgress): Promise<CacheError | undefined>
   /** Calls `send` with each set of markers that the namespace has on a server. Resolves with the first error. */
   forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined>
   /** Finds out whether the servers can be read, beyond that they have told their time. @throws CacheError */

@@ -161,23 +161,20 @@ describe('hints', () => {
 })
 
 describe('more hints than a node may have', () => {
-  it('drop the oldest, except those that stand for many others, and say so once', async () => {
-    const { node, missedWrites, add, deliver } = setUp()
-    add('prefix', { concerns: (key) => key.startsWith('user:') })
+  it('are reported, so that some are removed', () => {
+    const { node, missedWrites, add } = setUp()
+    node.onOverflow.mockImplementation(() => missedWrites.remove(missedWrites.list()[0]!))
     add('tag', { marker: 'tag' })
-    for (let i = 2; i < MAX_MISSED_WRITES; i++) add(`k${i}`)
+    for (let i = 1; i < MAX_MISSED_WRITES; i++) add(`k${i}`)
     expect(node.onOverflow).not.toHaveBeenCalled()
-    for (const id of ['one more', 'two more']) add(id)
-    expect([missedWrites.size, node.onOverflow.mock.calls.length]).toEqual([MAX_MISSED_WRITES, 1])
-    expect(['user:1', 'k2', 'k3'].map((key) => missedWrites.concern(key, ['tag']))).toEqual([true, false, true])
-    await deliver()
-    for (let i = 0; i <= MAX_MISSED_WRITES; i++) add(`k${i}`)
-    expect(node.onOverflow).toHaveBeenCalledTimes(2)
+    add('one more')
+    expect([missedWrites.size, missedWrites.concern(undefined, ['tag'])]).toEqual([MAX_MISSED_WRITES, false])
   })
 
   it('call an overflow repeated until a delivery has succeeded', async () => {
-    const { node, add, deliver } = setUp()
+    const { node, missedWrites, add, deliver } = setUp()
     node.isUp = false
+    node.onOverflow.mockImplementation(() => missedWrites.remove(missedWrites.list().at(-1)!))
     const overflow = async (error?: CacheError) => {
       for (let i = 0; i <= MAX_MISSED_WRITES; i++) add(`k${i}`, {}, error)
       await deliver()
@@ -188,18 +185,24 @@ describe('more hints than a node may have', () => {
     expect(node.onOverflow.mock.calls).toEqual([[false], [true], [false]])
   })
 
-  it('make room for the hint that replaces what was dropped, and deliver that first', async () => {
-    const { node, missedWrites, sent, add, deliver } = setUp()
-    node.onOverflow.mockImplementation(() => add('everything', { concerns: () => true }))
-    for (let i = 0; i < MAX_MISSED_WRITES + 100; i++) add(`k${i}`)
-    expect([missedWrites.size, missedWrites.concern('k0', [])]).toEqual([MAX_MISSED_WRITES, true])
-    await deliver()
-    expect([sent[0], sent.length]).toEqual(['everything', MAX_MISSED_WRITES])
-  })
-
-  it('stay bounded where all of them stand for many others', () => {
+  it('stay bounded if nobody makes room', () => {
     const { missedWrites, add } = setUp()
     for (let i = 0; i < MAX_MISSED_WRITES + 10; i++) add(`prefix ${i}`, { concerns: () => false })
     expect(missedWrites.size).toBe(MAX_MISSED_WRITES)
+  })
+
+  it('are replaced by a write of many steps, which holds up no other write', async () => {
+    const { missedWrites, sent, add, deliver } = setUp()
+    missedWrites.add({
+      id: 'walk',
+      concerns: () => true,
+      send: async () => void sent.push('step'),
+      get isUnfinished() {
+        return sent.length < 4
+      },
+    })
+    add('logout')
+    await deliver()
+    expect([sent, missedWrites.size]).toEqual([['step', 'logout', 'step', 'step'], 0])
   })
 })

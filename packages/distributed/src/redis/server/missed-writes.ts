@@ -5,6 +5,7 @@
  * A missed write holds no value. By the time of delivery the value may have been invalidated, and the marker that said so may be gone.
  */
 import type { CacheError } from '@mtaio/exceptions'
+import type { KeySpace } from '../format/keys.js'
 import { compareVersions, type Version } from '../format/version.js'
 import { concernsCommand, isTransient } from '../transport/errors.js'
 
@@ -12,6 +13,8 @@ export interface MissedWrite {
   /** Of two writes with one id, the newer version is kept, or else the later write. If the id is a record's key, reads of that key wait. */
   readonly id: string
   readonly version?: Version | undefined
+  /** The namespace whose entries it removes, if the id is not the key of an entry or of a signal. */
+  readonly space?: KeySpace | undefined
   /** Reads that need this marker wait for the write. */
   readonly marker?: string | undefined
   /** For the few writes that concern many keys and no one marker. */
@@ -20,6 +23,8 @@ export interface MissedWrite {
   readonly isLast?: boolean | undefined
   /** Resolves with the error that kept it from arriving. */
   send(): Promise<CacheError | undefined>
+  /** True while a write of many steps needs another `send`. */
+  readonly isUnfinished?: boolean | undefined
   readonly onArrived?: (() => void) | undefined
 }
 
@@ -38,10 +43,8 @@ export interface AbsentServer {
   onDelivered?(): void
   /** Returns a promise if something has to be learned before a delivery. It resolves with the error that prevents that. */
   prepareDelivery?(): Promise<CacheError | undefined> | undefined
-  /** The oldest write was dropped. Called once for each attempt to deliver the others; `isRepeated` until one succeeds. */
+  /** There are too many writes, and some have to be removed. @param isRepeated - true from the second call until a delivery succeeds */
   onOverflow(isRepeated: boolean): void
-  /** Called for each write that is dropped. @param key - of its entry; `undefined` for an invalidation */
-  onDropped?(key: string | undefined): void
 }
 
 export class MissedWrites {
@@ -59,8 +62,6 @@ export class MissedWrites {
   readonly #lastAttempts = new WeakMap<MissedWrite, number>()
   #attempts = 0
   #delivering: Promise<void> | undefined
-  /** Since the last attempt to deliver began. */
-  #hasOverflowed = false
   /** Since all writes were last delivered. */
   #hasLostWrites = false
 
@@ -100,7 +101,7 @@ export class MissedWrites {
   add(write: MissedWrite): void {
     const present = this.#writes.get(write.id)
     if (present?.version && write.version && compareVersions(present.version, write.version) > 0) return
-    if (present !== undefined) this.#remove(present)
+    if (present !== undefined) this.remove(present)
     this.#writes.set(write.id, write)
     if (write.marker !== undefined) this.#markers.set(write.marker, (this.#markers.get(write.marker) ?? 0) + 1)
     if (write.concerns !== undefined) this.#wide.add(write)
@@ -109,10 +110,14 @@ export class MissedWrites {
     this.server.probeSoon()
   }
 
+  list(): MissedWrite[] {
+    return [...this.#writes.values()]
+  }
+
   /** Gives all writes to another address of the same server. */
   moveTo(other: MissedWrites): void {
-    for (const write of [...this.#writes.values()]) {
-      this.#remove(write)
+    for (const write of this.list()) {
+      this.remove(write)
       other.add(write)
     }
     other.deliver()
@@ -130,18 +135,11 @@ export class MissedWrites {
   }
 
   #overflow(): void {
-    for (const oldest of this.#writes.values()) {
-      // A write that concerns many keys would cost more to lose.
-      if (oldest.concerns !== undefined && this.#wide.size < MAX_MISSED_WRITES) continue
-      this.#remove(oldest)
-      this.server.onDropped?.(isOfOneKey(oldest) ? oldest.id : undefined)
-      break
-    }
-    if (this.#hasOverflowed) return
-    this.#hasOverflowed = true
     const isRepeated = this.#hasLostWrites
     this.#hasLostWrites = true
     this.server.onOverflow(isRepeated)
+    // Nobody makes room for a server that the cache no longer uses.
+    if (this.#writes.size > MAX_MISSED_WRITES) this.remove(this.#writes.values().next().value!)
   }
 
   async #deliverAll(): Promise<void> {
@@ -150,8 +148,7 @@ export class MissedWrites {
     if (failure === undefined && this.isRefused) failure = await this.#tryOne()
     while (failure === undefined && this.#writes.size > 0) {
       // Invalidations first: they concern more reads. A shard that is down must not hold back the writes of the others.
-      const all = [...this.#writes.values()].sort((a, b) => Number(isOfOneKey(a)) - Number(isOfOneKey(b)))
-      this.#hasOverflowed = false
+      const all = this.list().sort((a, b) => Number(isOfOneKey(a)) - Number(isOfOneKey(b)))
       for (const writes of [all.filter(({ isLast }) => !isLast), all.filter(({ isLast }) => isLast)]) {
         for (let from = 0; from < writes.length && (failure === undefined || this.server.isUp); from += AT_ONCE) {
           const errors = await Promise.all(writes.slice(from, from + AT_ONCE).map((write) => this.#send(write)))
@@ -177,7 +174,6 @@ export class MissedWrites {
       if (this.hasEarlierWrites && this.#arrivedEarly.has(write)) continue
       if (next === undefined || lastAttemptOf(write) < lastAttemptOf(next)) next = write
     }
-    this.#hasOverflowed = false
     return next && this.#send(next)
   }
 
@@ -189,13 +185,15 @@ export class MissedWrites {
     this.#lastAttempts.set(write, ++this.#attempts)
     const error = await write.send()
     if (error !== undefined && !concernsCommand(error)) return error
+    if (write.isUnfinished && error === undefined) return undefined
     if (isEarly) return void this.#arrivedEarly.add(write)
-    if (this.#writes.get(write.id) === write) this.#remove(write)
+    if (this.#writes.get(write.id) === write) this.remove(write)
     if (error === undefined) write.onArrived?.()
     return undefined
   }
 
-  #remove(write: MissedWrite): void {
+  /** @param write - one that is in the queue */
+  remove(write: MissedWrite): void {
     this.#writes.delete(write.id)
     this.#wide.delete(write)
     if (write.isLast) this.#lastCount--

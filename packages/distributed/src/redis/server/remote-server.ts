@@ -42,9 +42,7 @@ export interface ServerDependencies {
   readonly patience?: number | undefined
   readonly onDown: (server: string, cause: unknown) => void
   readonly onUp: (server: string) => void
-  /** Called for each missed write that the queue of a server has no room for. @param key - `undefined` for an invalidation */
-  readonly onDropped: (server: string, key: string | undefined) => void
-  /** The server has missed more writes than are queued. Called again after each failed attempt to deliver the others. */
+  /** The server has missed more writes than its queue holds. The listener has to make room there. */
   readonly onOverflow: (server: string, isRepeated: boolean) => void
 }
 
@@ -103,10 +101,6 @@ export class RemoteServer {
 
   get layout(): KeyLayout {
     return this.deps.layouts.current
-  }
-
-  onDropped(key: string | undefined): void {
-    this.deps.onDropped(this.id, key)
   }
 
   onOverflow(isRepeated: boolean): void {

@@ -167,7 +167,7 @@ function queuePartTags(
     for (const other of replicas.all) {
       if (other === replica) continue
       const write = missedBy(other, tag)
-      other.missedWrites.add({ ...write, id: `again ${write.id}` })
+      other.missedWrites.add({ ...write, id: `again ${write.id}`, space })
       if (other.isUp) other.missedWrites.deliver()
     }
   }

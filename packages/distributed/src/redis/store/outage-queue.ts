@@ -3,10 +3,9 @@
  * Reads that it concerns skip a server until the server has it.
  */
 
-import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
-import { KeySpace } from '../format/keys.js'
+import { CacheQuorumError } from '@mtaio/exceptions'
+import type { KeySpace } from '../format/keys.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { ClearProgress } from '../server/layout.js'
 import { MAX_MISSED_WRITES } from '../server/missed-writes.js'
 import type { Replica } from '../server/replica.js'
 import { mayPass } from '../transport/errors.js'
@@ -37,32 +36,4 @@ export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: stri
   if (replica.missedWrites.size >= MAX_MISSED_WRITES / 2) return
   const change = new FailedChange(replicas)
   replica.missedWrites.add({ id: `tombstone of ${key}`, send: () => change.deleteOn(replica, key) })
-}
-
-/** Makes up for the writes that the queue of a server had no room for: what they might have removed no longer counts there. */
-export class LostWrites {
-  readonly #progress = new WeakMap<Replica, ClearProgress>()
-  readonly #cache: KeySpace
-
-  constructor(private readonly replicas: ReplicaSet) {
-    this.#cache = new KeySpace(replicas.deps.root)
-  }
-
-  /** @param key - `undefined` if any key may be concerned */
-  add(replica: Replica, key: string | undefined): void {
-    const progress = this.replicas.layout.withLostKey(this.#progress.get(replica), key)
-    this.#progress.set(replica, progress)
-    const concerns = (each: string): boolean => !progress.hasReached?.(each)
-    replica.missedWrites.add({ id: 'lost writes', concerns, send: () => this.#forget(replica, progress) })
-  }
-
-  async #forget(replica: Replica, progress: ClearProgress): Promise<CacheError | undefined> {
-    const { layout, formats, time } = this.replicas
-    const error = await layout.forgetOn(replica, this.#cache, progress)
-    if (error !== undefined) return error
-    // Records of an older format have no markers to lose, so the whole cache is cleared in that format.
-    const deferred = formats.current.invalidations.defer(this.#cache, () => time.nextVersion())
-    const clear = deferred.writeAfterMarker({ kind: 'clear' })
-    return clear && replica.store(clear)
-  }
 }

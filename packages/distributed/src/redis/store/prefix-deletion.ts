@@ -107,7 +107,8 @@ async function fenceLoads(
     throw tooFew(replicas, `${done} of ${needed} nodes have taken note of the prefix`, needed, done, errors)
 }
 
-async function fenceLoadsOn(
+/** Logs the prefix on one server. Resolves with the error that prevents it. */
+export async function fenceLoadsOn(
   replicas: ReplicaSet,
   replica: Replica,
   space: KeySpace,
@@ -141,7 +142,7 @@ function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix
   const start = space.keyOf(prefix)
   const callNow = (): Call => ({ ...replicas.call(), maxWaitWhileDown: 0 })
   const remove = async (key: string): Promise<void> => {
-    if (await belongsToAnotherCache(replica, space, key, callNow())) return
+    if (belongsToAnotherCache(space, key, await headOn(replica, key, callNow()))) return
     const error = await change.deleteOn(replica, key)
     if (error !== undefined) throw error
   }
@@ -157,13 +158,22 @@ function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix
       return error as CacheError
     }
   }
-  replica.missedWrites.add({ id: `${space.prefixLog}:${prefix}`, concerns: (key) => key.startsWith(start), send })
+  replica.missedWrites.add({
+    id: `${space.prefixLog}:${prefix}`,
+    space,
+    concerns: (key) => key.startsWith(start),
+    send,
+  })
 }
 
 /** Looks at the bytes themselves, because ordinary reads of this server wait for the queued deletion. @throws CacheError */
-async function belongsToAnotherCache(replica: Replica, space: KeySpace, key: string, call: Call): Promise<boolean> {
+export async function headOn(replica: Replica, key: string, call: Call): Promise<Uint8Array | null> {
   const head = await requestHead(replica, { key, headBytes: HEAD_BYTES, deadline: call.deadline })
   if (head instanceof Error) throw head
+  return head
+}
+
+export function belongsToAnotherCache(space: KeySpace, key: string, head: Uint8Array | null): boolean {
   // A marker begins with a checksum, which can look like the start of a record.
   if (head !== null && decodeMarker(head) !== null) return true
   if (head?.[0] === FORMAT && head.length > OWNER_AT) return head[OWNER_AT] !== space.owner

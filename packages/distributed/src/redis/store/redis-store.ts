@@ -14,15 +14,16 @@ import { ReplicaSet, type ReplicaSetDependencies } from '../replicas/replica-set
 import { Sweeper } from '../replicas/sweep.js'
 import type { Found } from '../server/found.js'
 import { MAX_MISSED_WRITES } from '../server/missed-writes.js'
+import type { Replica } from '../server/replica.js'
 import { RedisFeed } from './change-feed.js'
 import { callOf, type RedisContext } from './context.js'
 import { LastSeenTags } from './last-seen-tags.js'
-import { LostWrites } from './outage-queue.js'
+import { LostWrites } from './lost-writes.js'
 import { RedisNamespace } from './redis-namespace.js'
 import { SlowLoads } from './slow-loads.js'
 
 export type RedisStoreDependencies = Omit<ReplicaSetDependencies, 'events'> & {
-  readonly events: Omit<ReplicaSetDependencies['events'], 'onOverflow' | 'onDropped'>
+  readonly events: Omit<ReplicaSetDependencies['events'], 'onOverflow'>
   readonly inheritsTags?: boolean | undefined
 } & KeySpaceOptions
 
@@ -31,11 +32,11 @@ export class RedisStore implements CacheStore<Found> {
   readonly clock: ReplicaSetDependencies['clock']
   readonly needsWellFormedNames = true
   readonly #context: RedisContext
-  readonly #lostWrites: LostWrites
+  readonly #lostWrites = new WeakMap<Replica, LostWrites>()
   readonly #catchUp: CatchUp
 
   constructor({ encryption, writesJson, inheritsTags = false, ...deps }: RedisStoreDependencies) {
-    const events = { ...deps.events, onOverflow: this.#overflowed.bind(this), onDropped: this.#dropped.bind(this) }
+    const events = { ...deps.events, onOverflow: this.#overflowed.bind(this) }
     const replicas = new ReplicaSet(
       { ...deps, events },
       chooseLayout,
@@ -43,7 +44,6 @@ export class RedisStore implements CacheStore<Found> {
     )
     this.replicas = replicas
     this.clock = deps.clock
-    this.#lostWrites = new LostWrites(replicas)
     this.#catchUp = new CatchUp(replicas)
     if (!deps.isVisitor) replicas.notes.listeners.add(() => this.#catchUp.runIfNeeded())
     this.#context = {
@@ -89,15 +89,15 @@ export class RedisStore implements CacheStore<Found> {
     return leaving.length === 0 ? replicas.close() : Promise.all(leaving).then(() => replicas.close())
   }
 
-  #dropped(server: string, key: string | undefined): void {
-    const replica = this.replicas.byId(server)
-    if (replica !== undefined && !this.replicas.deps.isVisitor) this.#lostWrites.add(replica, key)
-  }
-
   #overflowed(server: string, isRepeated: boolean): void {
     const { replicas } = this
-    if (isRepeated || replicas.byId(server) === undefined) return
-    const text = `${server} has missed more than ${MAX_MISSED_WRITES} deletions and writes, which is all that is queued for a node, so the entries that the others may concern will not count when it is back`
+    const replica = replicas.withFormer.find(({ id }) => id === server)
+    if (replica === undefined) return
+    const lostWrites = this.#lostWrites.get(replica) ?? new LostWrites(replicas, replica)
+    this.#lostWrites.set(replica, lostWrites)
+    lostWrites.makeRoom()
+    if (isRepeated) return
+    const text = `${server} has missed more than ${MAX_MISSED_WRITES} deletions and writes, which is all that is queued for a node, so the namespaces with the most of them lose their entries there when it is back`
     replicas.deps.events.onError(new CacheConnectionError(text, { node: server, code: 'QUEUE_FULL' }))
   }
 }

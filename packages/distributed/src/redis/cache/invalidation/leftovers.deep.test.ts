@@ -89,7 +89,7 @@ describe.runIf(requireRedis())('a queued change', () => {
     expect([await eventually(() => all.get('user:1')), await eventually(() => all.get('kept'))]).toEqual([undefined, 1])
   })
 
-  /** Pushes the oldest writes out of the queue. Real calls would take many seconds to fill it. */
+  /** Pushes the deletions of keys out of the queue. Real calls would take many seconds to fill it. */
   function overflow(cache: ReturnType<typeof openCache>) {
     const [{ missedWrites }] = (storeOf(cache) as RedisStore).replicas.all
     for (let i = 0; i < MAX_MISSED_WRITES; i++)

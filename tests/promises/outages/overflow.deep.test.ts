@@ -1,0 +1,174 @@
+/** An overflow of the outage queue costs only the namespaces whose deletions were dropped, and those deletions still hold. */
+import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
+import { describe, expect, it, vi } from 'vitest'
+import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/server/missed-writes.js'
+import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
+import { numbered, storeOf } from '../../../packages/distributed/test-support/cache-files.js'
+import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
+import {
+  closeAfterTest,
+  requireRedis,
+  startRedisServer,
+} from '../../../packages/distributed/test-support/redis-server.js'
+import {
+  command,
+  startRedisCluster,
+  startSentinels,
+  type Topology,
+} from '../../../packages/distributed/test-support/redis-topologies.js'
+import { stall } from '../../../packages/distributed/test-support/server-trouble.js'
+
+type Namespace = ReturnType<DistributedCache<unknown>['with']>
+
+interface Deployment {
+  /** The addresses for the client that has the outage, and for another one. */
+  readonly nodes: string[]
+  readonly direct: string[]
+  /** Begins the outage, and returns what ends it. */
+  fail(): () => void
+}
+
+const USERS = numbered('user ', 20)
+/** Each name serves as a key, a tag and a prefix. */
+const FLOOD = numbered('k', MAX_MISSED_WRITES + 1)
+const STORED = FLOOD.slice(0, 100)
+const eventually = <R>(call: () => R | Promise<R>) => vi.waitFor(call, { timeout: 100_000, interval: 20 })
+const addressOf = ({ port }: { readonly port: number }): string => `127.0.0.1:${port}`
+
+async function behindProxies(count: number, failing = count, refusesScan = false): Promise<Deployment> {
+  const servers = await Promise.all(Array.from({ length: count }, () => startRedisServer()))
+  const proxies = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
+  for (const proxy of proxies) proxy.delay = 1
+  if (refusesScan) await command(servers[0]!, 'ACL', 'SETUSER', 'default', '-scan')
+  const cut = { what: 'cut' } as const
+  const fail = () => {
+    for (const proxy of proxies.slice(0, failing)) proxy.begin(cut)
+    return () => {
+      for (const proxy of proxies.slice(0, failing)) proxy.end(cut)
+    }
+  }
+  // Notes name independent servers by their addresses, so all clients need the same ones.
+  return { nodes: proxies.map(addressOf), direct: (count === 1 ? servers : proxies).map(addressOf), fail }
+}
+
+function stalling({ url, servers }: Topology): Deployment {
+  const fail = () => {
+    const resumes = servers.map(stall)
+    return () => {
+      for (const resume of resumes) resume()
+    }
+  }
+  return { nodes: [url], direct: [url], fail }
+}
+
+async function countIn(cache: Namespace, keys: readonly string[]): Promise<number> {
+  return [...(await eventually(() => cache.getMany(keys))).values()].filter((value) => value !== undefined).length
+}
+
+/** Twenty users are logged in, in a namespace within the root. `outage` resolves when the queues have overflowed and were delivered. */
+async function open({ nodes, direct, fail }: Deployment, options: Partial<DistributedCacheOptions> = {}) {
+  const writer = new DistributedCache<unknown>({ nodes, operationTimeout: 20, ...options })
+  const reader = new DistributedCache<unknown>({ nodes: direct, operationTimeout: 20, ...options })
+  closeAfterTest(() => Promise.all([writer.close(), reader.close()]))
+  const codes = new Set<unknown>()
+  writer.on('error', (error) => codes.add((error as { code?: string }).code))
+  reader.on('error', () => undefined)
+  await writer.namespace('sessions').setMany(
+    USERS.map((user) => [user, 'session'] as const),
+    '1h',
+  )
+  await writer.setMany(STORED.map((key) => [key, 'old', { tags: [key], ttl: '1h' }] as const))
+  const { all } = (storeOf(writer) as RedisStore).replicas
+  const outage = async (change: (impatient: Namespace) => Promise<unknown>, meanwhile?: () => Promise<unknown>) => {
+    const restore = fail()
+    await change(writer.with({ timeout: '200ms' })).catch(() => undefined)
+    await eventually(() => expect(codes).toContain('QUEUE_FULL'))
+    await meanwhile?.()
+    restore()
+    await eventually(() => expect(all.filter(({ missedWrites }) => missedWrites.size > 0).length).toBe(0))
+  }
+  const survivors = async () => ({
+    sessions: await countIn(reader.namespace('sessions'), USERS),
+    entries: await countIn(reader, STORED),
+  })
+  return { writer, reader, outage, survivors }
+}
+
+const FLOODS = {
+  keys: (cache: Namespace) => cache.deleteMany(FLOOD),
+  tags: (cache: Namespace) => cache.deleteByTag(FLOOD),
+  prefixes: (cache: Namespace) => Promise.allSettled(FLOOD.map((prefix) => cache.deleteByPrefix(prefix))),
+}
+
+describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240_000 }, () => {
+  it.each([
+    ['keys', 'one server', () => behindProxies(1)],
+    ['prefixes', 'one server', () => behindProxies(1)],
+    ['tags', 'two servers', () => behindProxies(2)],
+    ['tags', 'Sentinel', async () => stalling(await startSentinels())],
+    ['keys', 'a Cluster', async () => stalling(await startRedisCluster({ replicas: false }))],
+  ] as const)('by %s of the root on %s keeps the sessions, and an earlier logout', async (flood, _, deploy) => {
+    const { outage, survivors } = await open(await deploy())
+    await outage(async (cache) => {
+      await cache
+        .namespace('sessions')
+        .delete(USERS[0]!)
+        .catch(() => undefined)
+      await FLOODS[flood](cache)
+    })
+    expect(await survivors()).toEqual({ sessions: 19, entries: 0 })
+  })
+
+  it('keeps the copies on a server that has all changes', async () => {
+    const deployment = await behindProxies(2, 1)
+    const { writer, reader, outage, survivors } = await open(deployment)
+    const kept = numbered('kept ', 20)
+    await writer.setMany(kept.map((key) => [key, 1] as const))
+    await outage(() => writer.deleteMany(FLOOD))
+    const alone = new DistributedCache<unknown>({ nodes: deployment.nodes.slice(0, 1), operationTimeout: 20 })
+    closeAfterTest(() => alone.close())
+    alone.on('error', () => undefined)
+    expect([await countIn(alone, STORED), await countIn(alone.namespace('sessions'), USERS)]).toEqual([0, 20])
+    expect([await survivors(), await countIn(reader, kept)]).toEqual([{ sessions: 20, entries: 0 }, 20])
+  })
+
+  it.each([
+    ['allows', false],
+    ['forbids', true],
+  ])('holds a dropped logout and spares the root, if the server %s SCAN', async (_, refusesScan) => {
+    const { writer, reader, outage, survivors } = await open(await behindProxies(1, 1, refusesScan))
+    await writer.namespace('sessions').set(USERS[0]!, 'session', { tags: [FLOOD[0]!] })
+    await outage((cache) => FLOODS.tags(cache.namespace('sessions')))
+    expect([await reader.namespace('sessions').has(USERS[0]!), (await survivors()).entries]).toEqual([false, 100])
+  })
+
+  it('keeps out a load that was under way, and keeps what another client has stored since', async () => {
+    const { reader, outage } = await open(await behindProxies(1))
+    let finish: ((value: string) => void) | undefined
+    const loading = reader.getOrSet('slow', () => new Promise((resolve) => (finish = resolve)), { tags: [FLOOD[500]!] })
+    await eventually(() => expect(finish).toBeDefined())
+    await outage(FLOODS.tags, async () => {
+      // After this time, two clients cannot disagree on the order.
+      await new Promise((resolve) => setTimeout(resolve, 1200))
+      await reader.set('later', 'new')
+    })
+    finish!('old')
+    await loading
+    expect([await reader.get('slow'), await reader.get('later')]).toEqual([undefined, 'new'])
+  })
+
+  it('removes the pages that another client has built from old parts meanwhile', async () => {
+    const { reader, outage, survivors } = await open(await behindProxies(1), { inheritTags: true })
+    await outage(FLOODS.tags, () => reader.getOrSet('page', () => reader.get(STORED[0]!), { force: true }))
+    expect([await reader.get('page'), await survivors()]).toEqual([undefined, { sessions: 20, entries: 0 }])
+  })
+
+  it('by many namespaces keeps the others', async () => {
+    const { writer, reader, outage, survivors } = await open(await behindProxies(1))
+    const tenants = numbered('tenant ', 301)
+    await Promise.all(tenants.map((name) => writer.namespace(name).set('k', 'old', { tags: STORED.slice(0, 1) })))
+    await outage((cache) => Promise.allSettled(tenants.map((name) => cache.namespace(name).deleteByTag(STORED))))
+    expect(await Promise.all(tenants.map((name) => reader.namespace(name).has('k')))).not.toContain(true)
+    expect(await survivors()).toEqual({ sessions: 20, entries: 100 })
+  })
+})
