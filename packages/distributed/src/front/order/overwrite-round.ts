@@ -52,14 +52,15 @@ export class OverwriteRound extends Round {
       this.finished = { steps, outcomes: [{ result: await store.remove(key, this.send(steps)) }] }
       return
     }
-    // The store would count an entry as live whose tag this client has invalidated. If the read fails, the deletion meets the same failure.
-    const found = invalidations.hasTags
-      ? await store.read(key, HEAD, this.take([first])).catch(() => undefined)
-      : undefined
+    // The store would count an entry as live whose tag this client has invalidated. If the read fails, any entry may have that tag.
+    const { hasTags } = invalidations
+    const found = hasTags ? await store.read(key, HEAD, this.take([first])).catch(() => undefined) : undefined
     const ahead = this.context.deleteAhead(key)
     if (ahead !== undefined) return this.wait(ahead)
     if (first.request.kind !== 'delete') return
-    const isInvalidated = invalidations.effectOn(key, found?.entry?.tags ?? NO_TAGS, 0, first.position) !== undefined
+    const isInvalidated =
+      (hasTags && found === undefined) ||
+      invalidations.effectOn(key, found?.entry?.tags ?? NO_TAGS, 0, first.position) !== undefined
     const plan = this.fold(new Draft(key, this))!
     const wasLive = await store.remove(key, this.send(plan.steps))
     plan.outcomes[0] = { result: wasLive && !isInvalidated }

@@ -1,6 +1,6 @@
 /** A deletion reads its key first. These tests make that read late, or make it fail. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { FaultProxy } from '../../../test-support/fault-proxy.js'
 import { openCache } from '../../../test-support/open-cache.js'
 import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
@@ -19,14 +19,47 @@ describe.runIf(requireRedis())('a deletion that was stored', () => {
     expect([await cache.has('a'), await cache.has('b')]).toEqual([false, false])
   }, 30_000)
 
-  it('resolves although no read succeeds', async () => {
+  it('resolves although no read succeeds, and claims no key that it has not seen', async () => {
     const server = await startRedisServer()
     const proxy = await FaultProxy.open(server.port)
     proxy.refuse = (command) =>
-      !command[0]!.startsWith('EVAL') && command.includes('mtaio:a') ? 'NOPERM no' : undefined
-    const other = openCache([server], { operationTimeout: 30 })
-    await other.set('a', 1)
-    await expect(openCache([proxy], { operationTimeout: 30 }).delete('a')).resolves.toBe(true)
-    expect(await other.has('a')).toBe(false)
+      !command[0]!.startsWith('EVAL') && command.some((word) => word.startsWith('mtaio:token'))
+        ? 'NOPERM no'
+        : undefined
+    const [cache, other] = [openCache([proxy], { operationTimeout: 30 }), openCache([server], { operationTimeout: 30 })]
+    const reported: string[] = []
+    cache.on('delete', (key) => reported.push(key))
+    await other.setMany({ token: 1, bystander: 1 })
+    const results = [
+      cache.delete('token'),
+      cache.delete('token 1'),
+      cache.touch('token 2', { expiresAt: new Date(1e12) }),
+      cache.deleteMany(['token 3', 'token 4']),
+    ]
+    expect([await Promise.all(results), reported]).toEqual([[false, false, false, 0], []])
+    expect([await other.has('token'), await other.has('bystander')]).toEqual([false, true])
+  })
+
+  it('accepts no unknown token, wherever in its timeout a stall ends', async () => {
+    const server = await startRedisServer()
+    const [cache, other] = [openCache([server], { operationTimeout: 1 }), openCache([server], { operationTimeout: 30 })]
+    await other.set('bystander', 1)
+    await vi.waitFor(() => cache.start(), 20_000)
+    const resume = stall(server)
+    const results: Promise<unknown>[] = []
+    for (let i = 0; i < 60; i++) {
+      const calls = [
+        cache.delete(`a${i}`),
+        cache.deleteMany([`b${i}`]),
+        cache.take(`c${i}`),
+        cache.expire(`d${i}`),
+        cache.touch(`e${i}`, 9),
+      ]
+      results.push(...calls.map((call) => call.catch(() => false)))
+      await sleep(20)
+    }
+    resume()
+    expect((await Promise.all(results)).filter(Boolean)).toEqual([])
+    expect(await other.get('bystander')).toBe(1)
   })
 })

@@ -18,7 +18,7 @@ const WRITE_FRACTION = 1 / 8
 
 /**
  * Returns whether the key held a live entry. The key is read first, so that the result is right even if the write has to be repeated.
- * If only the read fails, the key is deleted all the same, and counts as having held an entry.
+ * If only the read fails, the key is deleted all the same. The result is `false` then, because callers redeem tokens by it.
  *
  * @param isWanted - decides whether what was found needs a tombstone
  */
@@ -38,7 +38,7 @@ export async function removeEntry(
     const found = await readEntry(context, space, name, HEAD_ONLY, forRead).catch(ignore)
     if (found === undefined) {
       await overwrite(replicas, space, name, DELETION, call)
-      return true
+      return false
     }
     if (isWanted?.(found) === false) return false
     sweeper.noteReplaced(space, found.entry)
