@@ -2,6 +2,7 @@
 import { type MaybePromise, quoted } from '@mtaio/core/engine'
 import { CacheBatchError, CacheConnectionError } from '@mtaio/exceptions'
 import type { StoreCall } from '../store/cache-store.js'
+import { isAnswer } from '../store/outcome.js'
 import type { Client } from './client.js'
 
 /** This many keys of one call are with the store at a time. Each takes a few kilobytes meanwhile. */
@@ -22,10 +23,22 @@ export function batchError(operation: string, succeeded: string[], failed: Map<s
   return new CacheBatchError(text, { succeeded, failed, cause })
 }
 
+/** The errors of a batch, by key. An error with its stack and its cause takes kilobytes, so keys that fail alike share one. */
+export class Failures {
+  readonly byKey = new Map<string, unknown>()
+  readonly #byMessage = new Map<string, CacheConnectionError>()
+
+  add(key: string, error: unknown): void {
+    const isShared = error instanceof CacheConnectionError && error.key === undefined
+    if (isShared && !this.#byMessage.has(error.message)) this.#byMessage.set(error.message, error)
+    this.byKey.set(key, isShared ? this.#byMessage.get(error.message) : error)
+  }
+}
+
 /** The results of a read of many keys, window by window. */
 export class Batch<R> {
   readonly #results = new Map<string, R>()
-  readonly #failures = new Map<string, unknown>()
+  readonly #failures = new Failures()
 
   /** @param call - the limits of the next window */
   constructor(
@@ -35,12 +48,12 @@ export class Batch<R> {
 
   #note(key: string, result: PromiseSettledResult<R>): void {
     if (result.status === 'fulfilled') this.#results.set(key, result.value)
-    else this.#failures.set(key, result.reason)
+    else this.#failures.add(key, result.reason)
   }
 
   /** @throws what `batchError` returns, if a key has failed */
   finish(operation: string): Map<string, R> {
-    const [results, failed] = [this.#results, this.#failures]
+    const [results, failed] = [this.#results, this.#failures.byKey]
     if (failed.size > 0) throw batchError(operation, [...results.keys()], failed)
     return results
   }
@@ -48,7 +61,7 @@ export class Batch<R> {
   /** Takes the results of a window. The next window has the time of a call again, unless the store has answered for no key. */
   add(keys: readonly string[], results: readonly PromiseSettledResult<R>[]): void {
     for (const [index, key] of keys.entries()) this.#note(key, results[index]!)
-    if (results.every((each) => each.status === 'rejected' && each.reason instanceof CacheConnectionError)) return
+    if (results.every((each) => each.status === 'rejected' && !isAnswer(each.reason))) return
     this.call = { ...this.call, deadline: this.client.store.clock.now() + this.call.timeout }
   }
 }

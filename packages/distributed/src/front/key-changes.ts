@@ -1,7 +1,7 @@
 /** The calls that change keys, as steps of `CallOrder`, with their statistics and events. Arguments have been checked. */
 import type { CheckedSetOptions, Fences } from '@mtaio/core/engine'
 import type { Counter, EncodedValue, Lookup, StoreCall } from '../store/cache-store.js'
-import { batchError } from './batch.js'
+import { batchError, Failures } from './batch.js'
 import { outdatesOldValue } from './clean-up.js'
 import type { Entries } from './entries.js'
 import type { Draft } from './order/draft.js'
@@ -20,7 +20,7 @@ export interface NewValue<T> {
 interface Overwritten {
   /** The keys that had a live value and have none now. */
   readonly deleted: string[]
-  readonly failed: Map<string, unknown>
+  readonly failed: Failures
 }
 
 /** A live entry as a call has just read or stored it. */
@@ -101,7 +101,7 @@ export class KeyChanges<T> {
     validation?: Promise<unknown>,
     calledAt?: number,
   ): Promise<Overwritten> {
-    const results: Overwritten = { deleted: [], failed: new Map() }
+    const results: Overwritten = { deleted: [], failed: new Failures() }
     let open = keys.length
     if (open === 0) return Promise.resolve(results)
     return new Promise((resolve) => {
@@ -113,7 +113,7 @@ export class KeyChanges<T> {
         // The other calls report after one promise, too, so the events of a round keep their order.
         resolve: (wasThere, key) => void Promise.resolve().then(() => report(key, wasThere)),
         reject: (reason, key) => {
-          results.failed.set(key, reason)
+          results.failed.add(key, reason)
           if (--open === 0) resolve(results)
         },
       }
@@ -220,7 +220,7 @@ export class KeyChanges<T> {
   }
 }
 
-function throwIfFailed(operation: string, keys: readonly string[], failed: Map<string, unknown>): void {
+function throwIfFailed(operation: string, keys: readonly string[], { byKey: failed }: Failures): void {
   if (failed.size === 0) return
   const succeeded = keys.filter((key) => !failed.has(key))
   throw batchError(operation, succeeded, failed)

@@ -27,3 +27,12 @@ export function outcomeOf(error: unknown): FailedOutcome {
   if (error instanceof CacheQuorumError) return 'partial'
   return error instanceof CacheConnectionError ? 'unknown' : 'refused'
 }
+
+/** The codes with which a store that works says no at once. Hosted services say `ERR` when they are full. */
+const REFUSALS = new Set(['OOM', 'MISCONF', 'DISK_FULL', 'ERR', 'NOPERM', 'UNKNOWN_COMMAND', 'CROSSSLOT'])
+
+/** Whether the store has answered the call that fails with this error. A refusal is an answer, and so is no sign of an outage. */
+export function isAnswer(error: unknown): boolean {
+  if (!(error instanceof CacheConnectionError)) return true
+  return error.causes.size > 0 ? [...error.causes.values()].every(isAnswer) : REFUSALS.has(error.code)
+}

@@ -12,6 +12,12 @@ import { Backlog } from './backlog.js'
 /** The limit for the calls of one key each. A call for many keys has a smaller window of its own, so that it delays no other call. */
 const MAX_KEYS_AT_ONCE = 10_000
 const MAX_CLEAN_UPS_AT_ONCE = 1000
+/** A call counts as large above this weight, bytes. That is a few percent of the smallest usual backlog. */
+const LARGE_CALL = 4 * 2 ** 20
+/** A call counts as small up to this weight, bytes. That covers a logout, a counter, and a session of 15 kB. */
+const SMALL_CALL = 32 * 2 ** 10
+/** The room that only small calls can take, bytes. It holds the logins of about a thousand requests at a time. */
+const RESERVE = 2 * 2 ** 20
 
 /** A queue that waits for room in a window. */
 export interface Applicant {
@@ -27,14 +33,23 @@ export class Admission {
   /** For those that find no room either. They do not wait for the store, so this window is soon free again. */
   readonly overflow = new Window(this, MAX_CLEAN_UPS_AT_ONCE)
   readonly backlog = new Backlog()
-  /** Large batches have a backlog of their own, so that one of them does not get all other calls refused. */
+  /** Large calls have a backlog of their own, so that one of them does not get all other calls refused. */
   readonly batchBacklog = new Backlog()
+  /** Small calls use this one first, so that they also find room beside a burst of large values. */
+  readonly reserve = new Backlog()
   /** False if the latest round has failed to reach the store. */
   isStoreAnswering = true
   #position = 0
   #progressAt = Number.NEGATIVE_INFINITY
 
   constructor(private readonly clock: Required<Clock>) {}
+
+  /** Returns the backlog that takes or refuses a call. @param weight - of all its keys, bytes */
+  backlogFor(weight: number): Backlog {
+    const { reserve, backlog, batchBacklog } = this
+    if (weight <= SMALL_CALL && reserve.bytes < RESERVE) return reserve
+    return weight <= LARGE_CALL || (batchBacklog.isFull && backlog.canSpare(weight)) ? backlog : batchBacklog
+  }
 
   /** Numbers the calls of the client, from 1. */
   nextPosition(): number {

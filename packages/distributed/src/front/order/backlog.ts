@@ -33,19 +33,28 @@ export class Backlog {
 
   /** Returns the error for a further call, if there is no room. A call that finds room is accepted whole, however large it is. */
   refusal(): Error | undefined {
-    this.#error = this.#isBelow(1) ? undefined : (this.#error ?? fullError(this.bytes))
+    this.#error = this.isFull ? (this.#error ?? fullError(this.bytes)) : undefined
     return this.#error
   }
 
-  /** Clean-ups take the room of later changes. The store's own queue is small, and its overflow discards sessions, too. */
+  /** Clean-ups take the room of later changes. The store's own queue is small, and its overflow costs a namespace its entries. */
   get hasRoomForCleanUp(): boolean {
     return this.#isBelow(1 + CLEAN_UP_RESERVE)
   }
 
-  #isBelow(timesLimit: number): boolean {
-    if (this.bytes < MIN_LIMIT) return true
+  get isFull(): boolean {
+    return !this.#isBelow(1)
+  }
+
+  /** Whether a call of this weight would leave half of the room to others. */
+  canSpare(weight: number): boolean {
+    return this.#isBelow(1 / 2, this.bytes + weight)
+  }
+
+  #isBelow(timesLimit: number, bytes = this.bytes): boolean {
+    if (bytes < MIN_LIMIT) return true
     this.#limit ??= limitForHeap()
-    return this.bytes < this.#limit * timesLimit
+    return bytes < this.#limit * timesLimit
   }
 }
 

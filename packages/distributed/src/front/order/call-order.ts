@@ -42,7 +42,7 @@ import type { Invalidation, InvalidationProgress, Lookup, ReadOptions, StoreCall
 import { WINDOW_SIZE } from '../batch.js'
 import { cleanUpCall, outdatesOldValue } from '../clean-up.js'
 import { Window } from './admission.js'
-import { BYTES_PER_CLEAN_UP, weightOf } from './backlog.js'
+import { type Backlog, BYTES_PER_CLEAN_UP, weightOf } from './backlog.js'
 import { InvalidValue, KeyQueue, type QueueOwner } from './key-queue.js'
 import { Lane } from './lane.js'
 import { LargeBatch } from './large-batch.js'
@@ -177,9 +177,10 @@ export class CallOrder implements QueueOwner {
   change<R>(key: string, request: Request, call: StoreCall, validation?: Promise<unknown>): Promise<R> {
     return new Promise((resolve, reject) => {
       const caller = { resolve: resolve as Caller['resolve'], reject }
+      const backlog = this.entries.client.admission.backlogFor(weightOf(request))
       // Fills and commits wait for no room, so their deadlines bound them.
-      const refusal = request.kind === 'conditional' ? undefined : this.entries.client.admission.backlog.refusal()
-      if (refusal === undefined) this.#submit(key, request, this.#submission(call, validation), caller)
+      const refusal = request.kind === 'conditional' ? undefined : backlog.refusal()
+      if (refusal === undefined) this.#submit(key, request, this.#submission(call, validation), caller, backlog)
       else this.#refuse(key, request, call, refusal, caller)
     })
   }
@@ -195,22 +196,26 @@ export class CallOrder implements QueueOwner {
   ): void {
     const { admission } = this.entries.client
     const isLarge = keys.length > STEPS_PER_BATCH
-    const refusal = (isLarge ? admission.batchBacklog : admission.backlog).refusal()
+    const backlog = isLarge
+      ? admission.batchBacklog
+      : admission.backlogFor(keys.reduce((sum, _, index) => sum + weightOf(requestAt(index)), 0))
+    const refusal = backlog.refusal()
     if (refusal !== undefined) {
       for (const [index, key] of keys.entries()) this.#refuse(key, requestAt(index), call, refusal, caller)
       return
     }
     const submission = { ...this.#submission(call, validation, calledAt), window: new Window(admission, WINDOW_SIZE) }
     if (isLarge) this.#beginBatch(keys, requestAt, submission, caller)
-    else for (const [index, key] of keys.entries()) this.#submit(key, requestAt(index), submission, caller)
+    else for (const [index, key] of keys.entries()) this.#submit(key, requestAt(index), submission, caller, backlog)
   }
 
-  #submit(key: string, request: Request, submission: Submission, caller: Caller): void {
+  #submit(key: string, request: Request, submission: Submission, caller: Caller, backlog: Backlog): void {
     const { admission } = this.entries.client
     const waiting = this.#queueOf(key)
     const step = new Step(request, submission.call, admission.nextPosition(), submission.calledAt, caller)
     step.weight = weightOf(request)
-    admission.backlog.bytes += step.weight
+    step.backlog = backlog
+    backlog.bytes += step.weight
     this.#enqueue(key, step, waiting, submission)
   }
 
@@ -272,6 +277,7 @@ export class CallOrder implements QueueOwner {
     const cleanUp: Request = { kind: 'clean-up', cleanUp: 'deletion', error, isOverflow }
     const step = new Step(cleanUp, call, admission.nextPosition(), calledAt, undefined)
     step.weight = isOverflow ? 0 : BYTES_PER_CLEAN_UP
+    step.backlog = admission.backlog
     admission.backlog.bytes += step.weight
     this.#enqueue(key, step, waiting, {
       call,

@@ -1,5 +1,6 @@
 /** The open calls of one key, in their order. The queue runs one round at a time, and sees to it that no caller waits too long. */
-import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
+import { CacheTimeoutError } from '@mtaio/exceptions'
+import { isAnswer } from '../../store/outcome.js'
 import { outdatesOldValue } from '../clean-up.js'
 import { type Applicant, lateError, type Window } from './admission.js'
 import { ConditionalRound } from './conditional-round.js'
@@ -77,7 +78,7 @@ export class KeyQueue implements RoundQueue, Applicant {
   end(step: Step, outcome: Outcome): void {
     if (step.isEnded) return
     step.isEnded = true
-    this.owner.entries.client.admission.backlog.bytes -= step.weight
+    if (step.backlog !== undefined) step.backlog.bytes -= step.weight
     if (step.request.kind !== 'read') this.owner.entries.near?.drop(this.key)
     if (step.counters !== undefined) for (const counter of step.counters) counter.stepEnded()
     this.#answer(step, outcome)
@@ -162,8 +163,7 @@ export class KeyQueue implements RoundQueue, Applicant {
       round.succeed()
       next(true)
     }
-    const fail = (error: unknown): Promise<void> =>
-      round.fail(error).then(() => next(!(error instanceof CacheConnectionError)))
+    const fail = (error: unknown): Promise<void> => round.fail(error).then(() => next(isAnswer(error)))
     try {
       round.run().then(succeed, fail)
     } catch (error) {

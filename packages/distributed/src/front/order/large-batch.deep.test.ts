@@ -58,6 +58,6 @@ it.each([1, 2, 3])('law: calls that are not awaited answer and end as in a local
     expect(await run(root), story).toEqual(await run(localRoot))
   }
   await root.close()
-  const { backlog, batchBacklog } = stateOf(root, 'the test').entries.client.admission
-  expect([backlog.bytes, batchBacklog.bytes]).toEqual([0, 0])
+  const { reserve, backlog, batchBacklog } = stateOf(root, 'the test').entries.client.admission
+  expect([reserve.bytes, backlog.bytes, batchBacklog.bytes]).toEqual([0, 0, 0])
 })

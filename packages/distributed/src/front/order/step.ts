@@ -85,8 +85,9 @@ export class Step {
   isEnded = false
   /** False only while the step is being submitted, when it cannot be late yet. */
   hasWaited = false
-  /** What the step counts for in the client's backlog, bytes. */
+  /** What the step counts for in its backlog, bytes. */
   weight = 0
+  backlog: { bytes: number } | undefined
   cancelTimer: CancelTimer | undefined
   /** The later invalidations wait for the step through these. */
   counters: StepCounter[] | undefined
