@@ -1,6 +1,7 @@
 /** All commands that wait for a reply: one timer for their deadlines, and one write for each connection at the end of a tick. */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
+import { realSetImmediate } from '../../event-loop.js'
 import { PROCESS } from '../../front/keep-alive.js'
 import { closedError } from './errors.js'
 import { PendingReply, type Server } from './pending-reply.js'
@@ -8,8 +9,6 @@ import type { Command, Reply } from './reply.js'
 import type { RespConnection } from './resp-connection.js'
 import type { ReplyHandler, SendOptions } from './transport.js'
 
-/** The real `setImmediate` is saved here, because fake timers would hold back every command. */
-const { setImmediate } = globalThis
 /** New commands are refused while the waiting commands together take more than 512 MiB. */
 const MAX_BYTES = 512 * 1024 * 1024
 
@@ -102,7 +101,7 @@ export class CommandTracker {
     this.cancelCheck?.()
     this.checkAt = at
     // Timers run before sockets are read: replies that arrived while the loop was busy are read first.
-    this.cancelCheck = this.clock.setTimer(() => setImmediate(this.check), Math.max(0, at - this.clock.now()))
+    this.cancelCheck = this.clock.setTimer(() => realSetImmediate(this.check), Math.max(0, at - this.clock.now()))
   }
 
   private readonly check = (): void => {
@@ -123,7 +122,7 @@ export class CommandTracker {
   private scheduleFlush(): void {
     if (this.isFlushScheduled) return
     this.isFlushScheduled = true
-    setImmediate(this.flush)
+    realSetImmediate(this.flush)
   }
 
   /** Writes the new commands. This runs after all ready sockets were read, so that one write carries many commands. */

@@ -220,7 +220,7 @@ function reasonOf(
   hasAnswered: boolean,
 ): [code: string | undefined, way: string] {
   // A host with several addresses has an error for each, and none of its own.
-  const { code = '', message = '' } = (cause instanceof AggregateError ? cause.errors[0] : cause) ?? {}
+  const { code = '', message = '' } = (cause as Partial<AggregateError> | undefined)?.errors?.[0] ?? cause ?? {}
   if (isTls && /wrong version number|packet length too long|EPROTO/i.test(`${code} ${message}`)) {
     return ['TLS', `${TLS_PORT_HINT} (${message.trim()})`]
   }

@@ -1,5 +1,6 @@
 /** A command that waits for its reply, and the two things that carry it: the server that it goes to, and the route that chose it. */
 import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { runInMicrotask } from '../../event-loop.js'
 import { wrongReply } from './errors.js'
 import type { Command, Reply, ReplyError } from './reply.js'
 import type { ReplyHandler, SendOptions } from './transport.js'
@@ -113,7 +114,7 @@ export class PendingReply {
 
   /** Fails the command in a microtask, so that the handler is not called before `send` has returned. */
   failSoon(error: CacheError): void {
-    queueMicrotask(() => this.fail(error))
+    runInMicrotask(() => this.fail(error))
   }
 
   /** Settles the command with the outcome of other commands that were sent in its place. */

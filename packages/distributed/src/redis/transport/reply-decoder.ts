@@ -5,6 +5,8 @@
  * Byte strings are views of the chunks that were written, which therefore must not change. An incomplete line or string is
  * kept in pieces and joined once when it is complete.
  */
+
+import { decodeUtf8 } from '../../codec/utf8.js'
 import { type Reply, ReplyError } from './reply.js'
 import { CR, DOLLAR, LF, STAR } from './resp-writer.js'
 
@@ -25,7 +27,6 @@ interface Aggregate {
 /** The decoder releases a buffer of more than 1 MiB as soon as the buffer has been read. */
 const MAX_KEPT_BYTES = 2 ** 20
 const NOTHING = new Uint8Array(0)
-const decoder = new TextDecoder()
 
 export class ReplyDecoder {
   private bytes: Uint8Array = NOTHING
@@ -90,7 +91,7 @@ export class ReplyDecoder {
       }
       if (type === 0x3a) return this.complete(isNegative ? -number : number)
     }
-    const text = decoder.decode(bytes.subarray(start + 1, at - 1))
+    const text = decodeUtf8(bytes, start + 1, at - 1)
     if (type === 0x2b) return this.complete(text)
     if (type === MINUS) return this.complete(new ReplyError(text))
     if (type === 0x5f && text === '') return this.complete(null)

@@ -7,7 +7,6 @@ const FIRST_BYTES = 2 ** 16
 const MAX_LOOP_BYTES = 40
 /** A binary word of 4,096 bytes or more is sent as a chunk of its own, because copying the word would cost more. */
 const LARGE = 4096
-const encoder = new TextEncoder()
 
 /**
  * Thrown if the peer does not speak RESP or exceeds a limit. The message is an error reply in the form that Redis uses.
@@ -82,7 +81,7 @@ export class RespWriter {
     this.header(DOLLAR, text.length)
     if (this.raw(text)) return void this.raw('\r\n')
     this.length = start
-    this.bulk(encoder.encode(text))
+    this.bulk(Buffer.from(text))
   }
 
   /** Writes a command. Binary words of 4,096 bytes or more are not copied, and must not change until they are sent. */

@@ -1,6 +1,7 @@
 /** Sends commands over the user's own client. The client manages connections, topology and pipelining; the transport keeps the deadlines. */
-import { setImmediate } from 'node:timers/promises'
+import types from 'node:util/types'
 import { CacheConnectionError, CacheError } from '@mtaio/exceptions'
+import { realSetImmediate, runInMicrotask } from '../../../event-loop.js'
 import { firstKeyOf } from '../command-keys.js'
 import { errorOfReply, isInterruptedScript } from '../errors.js'
 import type { PendingReply, Server } from '../pending-reply.js'
@@ -47,14 +48,15 @@ export class ClientConnection implements Server {
     } catch (cause) {
       const [error, mayHaveRun] = this.errorOf(cause)
       // The client may have thrown at once.
-      queueMicrotask(() => pending.fail(error, mayHaveRun))
+      runInMicrotask(() => pending.fail(error, mayHaveRun))
     }
   }
 
   private errorOf(cause: unknown): [error: CacheError, mayHaveRun: boolean] {
     if (cause instanceof CacheError) return [cause, true]
     const node = this.name
-    const message = cause instanceof Error ? cause.message || cause.constructor.name : String(cause)
+    const message =
+      cause instanceof Error || types.isNativeError(cause) ? cause.message || cause.constructor.name : String(cause)
     // The server's answer begins with capitals, as in `NOSCRIPT No matching script`.
     if (/^[A-Z][A-Z0-9]{2,} /.test(message)) {
       return [errorOfReply(new ReplyError(message), node), isInterruptedScript(message)]
@@ -104,7 +106,7 @@ function inOrder(send: Send): Send {
   let followsSplit = false
   return (command) => {
     const isSplit = command[0] === 'MGET' || command[0] === 'DEL'
-    if (followsSplit && !isSplit) turn = turn.then(() => setImmediate())
+    if (followsSplit && !isSplit) turn = turn.then(() => new Promise<void>((resolve) => realSetImmediate(resolve)))
     followsSplit = isSplit
     return turn.then(() => send(command))
   }
@@ -119,8 +121,8 @@ function wordOf(word: string | Uint8Array): string | Buffer {
  * `Buffer` does not copy.
  */
 function plain(reply: unknown): Reply {
-  if (reply instanceof Uint8Array) return new Uint8Array(reply.buffer, reply.byteOffset, reply.byteLength)
+  if (types.isUint8Array(reply)) return new Uint8Array(reply.buffer, reply.byteOffset, reply.byteLength)
   if (Array.isArray(reply)) return reply.map(plain)
   if (typeof reply !== 'object' || reply === null) return (reply ?? null) as Reply
-  return (reply instanceof Map ? [...reply] : Object.entries(reply)).flat().map(plain)
+  return (types.isMap(reply) ? [...reply] : Object.entries(reply)).flat().map(plain)
 }

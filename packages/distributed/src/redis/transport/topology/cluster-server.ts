@@ -3,6 +3,7 @@
  * which is up, and would wait for each command until its deadline.
  */
 import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { runInMicrotask } from '../../../event-loop.js'
 import type { CommandTracker } from '../command-tracker.js'
 import { Endpoint, type EndpointEvents } from '../endpoint.js'
 import type { NodeAddress } from '../node-address.js'
@@ -40,7 +41,7 @@ export class ClusterServer implements Server {
       onDisconnected: () => {
         events.onTrouble()
         // Not within the call: the commands of the lost connection go first.
-        queueMicrotask(() => void this.probe())
+        runInMicrotask(() => void this.probe())
       },
     })
   }

@@ -10,6 +10,7 @@
  */
 import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
+import { runInMicrotask } from '../../../event-loop.js'
 import { SLOT_COUNT } from '../../format/slot.js'
 import type { PendingReply } from '../pending-reply.js'
 
@@ -119,6 +120,6 @@ export class SlotQueues {
     }
     if (pause!.until < giveUpAt) return void this.clock.setTimer(resume, delay)
     pending.failSoon(pause!.error)
-    queueMicrotask(resume)
+    runInMicrotask(resume)
   }
 }
