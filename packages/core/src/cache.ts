@@ -391,7 +391,7 @@ export interface Cache<T = any, Input = T>
   /** Removes a key and returns its value. Atomic: of concurrent callers, one gets the value. */
   take(key: string): Promise<NoInfer<T> | undefined>
   take<V extends T>(key: string): Promise<V | undefined>
-  /** Ends the TTL of an entry, which stays available as a stale value; returns whether it was live. Loads under way are not stored. */
+  /** Ends the TTL of an entry, which stays available as a stale value; returns whether it was live. Loads under way are not stored. `touch` sets a TTL. */
   expire(key: string): Promise<boolean>
 
   /** Returns a `Map` with one entry a key, in order; absent ones hold `fallback` or `undefined`. */

@@ -45,6 +45,7 @@ import {
   checkSetOptions,
   type Prepared,
 } from '../options.js'
+import { refuseTtlOfExpire, warnOfPattern } from '../redis-habits.js'
 import { parseValue } from '../schema.js'
 import { type DeferredCall, scopes } from '../scope.js'
 import { hidingPartTags } from '../scopes/part-tags.js'
@@ -196,7 +197,8 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
     return this.extend(key, checkExpiry(ttl, this.defaultTtl))
   }
 
-  expire(key: string): boolean {
+  expire(key: string, ...extra: unknown[]): boolean {
+    refuseTtlOfExpire(extra)
     const slot = this.slotOf(key)
     if (scopes.defer?.(this.view, 'expire', [key])) return slot !== 0
     this.fences.breakKey(key, false)
@@ -247,6 +249,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   deleteByPrefix(prefix: string): void {
     this.checkOpen()
     checkPrefix(prefix)
+    warnOfPattern(prefix)
     if (scopes.defer?.(this.view, 'deleteByPrefix', [prefix])) return
     for (const key of this.#keysWith(prefix)) this.remove(key)
     this.fences.breakPrefix(prefix)

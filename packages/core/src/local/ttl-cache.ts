@@ -31,6 +31,7 @@ import { DefaultLoading } from '../loading/defaults.js'
 import { type CheckedLoading, optionsInScope } from '../loading/options.js'
 import { allOf, andThen, type MaybePromise } from '../maybe-promise.js'
 import { checkCacheOptions, type Limits, type TTLCacheOptions } from '../options.js'
+import { warnOfSecondKey } from '../redis-habits.js'
 import { runTransaction, StagedTransaction } from '../transaction.js'
 import { CacheState, type Hooks } from './cache-state.js'
 import { currentLimits, currentOptions } from './compat/options.js'
@@ -171,15 +172,16 @@ class TTLNamespace<T> extends RenamedCalls<T> implements Cache<T> {
     }
   }
 
-  async expire(key: string): Promise<boolean> {
-    return this.sync.expire(key)
+  async expire(key: string, ...extra: unknown[]): Promise<boolean> {
+    return this.sync.expire(key, ...extra)
   }
 
   async touch(key: string, ttl?: Expiry): Promise<boolean> {
     return this.sync.touch(key, ttl)
   }
 
-  async delete(key: string): Promise<boolean> {
+  async delete(key: string, ...extra: unknown[]): Promise<boolean> {
+    warnOfSecondKey(extra)
     return this.sync.delete(key)
   }
 

@@ -45,6 +45,7 @@ import {
   optionsInScope,
   parseStored,
   prefixOf,
+  refuseTtlOfExpire,
   runTransaction,
   StagedTransaction,
   scopes,
@@ -53,6 +54,8 @@ import {
   sumOf,
   tagsOf,
   valid,
+  warnOfPattern,
+  warnOfSecondKey,
   withStaleWindows,
 } from '@mtaio/core/engine'
 import { CacheKeyError, CacheSerializationError } from '@mtaio/exceptions'
@@ -423,11 +426,15 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.#change(async (call) => this.#present(await this.#state.writes.take(key, call)))
   }
 
-  expire(key: string): Promise<boolean> {
-    return this.#change((call) => this.#deferred()?.expire(key) ?? this.#state.writes.expire(key, call))
+  expire(key: string, ...extra: unknown[]): Promise<boolean> {
+    return this.#change((call) => {
+      refuseTtlOfExpire(extra)
+      return this.#deferred()?.expire(key) ?? this.#state.writes.expire(key, call)
+    })
   }
 
-  delete(key: string): Promise<boolean> {
+  delete(key: string, ...extra: unknown[]): Promise<boolean> {
+    warnOfSecondKey(extra)
     return this.#change((call) => this.#writes().delete(key, call))
   }
 
@@ -491,6 +498,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const { entries, loads, reporter } = this.#state
     return this.#change((call) => {
       checkPrefix(prefix)
+      warnOfPattern(prefix)
       this.#client.checkName(prefix, 'a prefix', CacheKeyError)
       const deferred = this.#deferred()
       if (deferred) return deferred.defer('deleteByPrefix', [prefix])

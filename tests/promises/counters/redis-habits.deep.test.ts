@@ -1,0 +1,53 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** Calls in plain JavaScript that are written as for a Redis client do not silently do something else. */
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { tempPath } from '../../../packages/distributed/test-support/cache-files.js'
+import { warningsOf } from '../../fresh-data/fixture.js'
+
+type Call = 'set' | 'get' | 'getMany' | 'expire' | 'delete' | 'deleteMany' | 'deleteByPrefix'
+type Untyped = Record<Call, (...args: unknown[]) => unknown>
+
+/** Imports the library anew, because each warning is emitted once. */
+async function open(kind: string): Promise<Untyped> {
+  vi.resetModules()
+  const { TTLCache } = await import('@mtaio/core')
+  if (kind !== 'a shared cache')
+    return (kind === 'cache.sync' ? new TTLCache().sync : new TTLCache()) as unknown as Untyped
+  const { SqliteCache } = await import('@mtaio/distributed/sqlite')
+  const cache = new SqliteCache({ path: tempPath() })
+  onTestFinished(() => cache.close())
+  return cache as unknown as Untyped
+}
+
+describe.each(['TTLCache', 'cache.sync', 'a shared cache'])('%s', (kind) => {
+  it('refuses the arguments of Redis commands, and keeps the entry', async () => {
+    const cache = await open(kind)
+    await cache.set('k', 1)
+    for (const extra of [[60], [0], ['1m'], [{ ttl: 60 }], [60, 'NX'], [60, () => undefined]]) {
+      await expect(async () => cache.expire('k', ...extra)).rejects.toThrow('use touch(key, ttl)')
+    }
+    for (const extra of [['EX', 60], ['NX'], [{ EX: 60 }]]) {
+      await expect(async () => cache.set('k', 2, ...extra)).rejects.toMatchObject({ code: 'INVALID_CONFIG' })
+    }
+    await expect(async () => cache.getMany('k', 'other')).rejects.toThrow('an array of keys')
+    await expect(async () => cache.deleteMany('k', 'other')).rejects.toThrow('must be')
+    expect(await cache.get('k')).toBe(1)
+  })
+
+  it('takes expire and delete as callbacks of map and forEach', async () => {
+    const [cache, warnings] = [await open(kind), warningsOf(/delete/)]
+    for (const method of [cache.expire, cache.delete]) {
+      for (const key of ['a', 'b', 'c']) await cache.set(key, 1)
+      expect(await Promise.all(['a', 'b'].map(method, cache))).toEqual([true, true])
+      new Set(['c']).forEach(method, cache)
+      expect([await cache.get('c'), warnings]).toEqual([undefined, []])
+    }
+  })
+})
+
+it.each(['TTLCache', 'a shared cache'])('%s warns of a second key and of a pattern', async (kind) => {
+  const [cache, warnings] = [await open(kind), warningsOf(/delete/)]
+  await cache.delete('a', 'b')
+  await cache.deleteByPrefix('user:*')
+  expect(warnings).toEqual([expect.stringContaining('deleteMany'), expect.stringContaining("leave out the '*'")])
+})
