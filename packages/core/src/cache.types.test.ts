@@ -1,6 +1,6 @@
 /** The types of a cache: what they infer, and what they refuse to compile. */
 import { describe, expectTypeOf, it } from 'vitest'
-import type { Cache, CacheEntry, SyncCache } from './cache.js'
+import type { Cache, CacheEntry, StandardSchema, SyncCache } from './cache.js'
 import { TTLCache } from './local/ttl-cache.js'
 
 interface User {
@@ -16,6 +16,30 @@ const compiled = (_calls: () => unknown) => undefined
 describe('the types of a cache', () => {
   const anything = new TTLCache()
   const users = new TTLCache<User>()
+
+  it('a namespace of originals has the types of any other', () => {
+    const schema = {} as StandardSchema<string, User>
+    compiled(async () => {
+      expectTypeOf(await users.namespace('n', { originals: true }).getOrThrow('k')).toEqualTypeOf<User>()
+      expectTypeOf(users.sync.namespace<Admin>('n', { originals: true })).toEqualTypeOf<SyncCache<Admin>>()
+      expectTypeOf(await anything.namespace('n', { originals: true, schema }).getOrThrow('k')).toEqualTypeOf<User>()
+      // @ts-expect-error: the schema gives no number
+      new TTLCache<number>().namespace('n', { originals: true, schema })
+    })
+  })
+
+  it('an implementation need not know the option originals', () => {
+    interface WithOverloads<T> {
+      namespace<I, O extends T>(name: string, options: { schema: StandardSchema<I, O> }): Cache<O, I>
+      namespace(name: string): Cache<T>
+      namespace<V extends T>(name: string): Cache<V>
+    }
+    interface WithOneSignature {
+      namespace(name: string, options?: { schema: StandardSchema }): Cache
+    }
+    expectTypeOf<WithOverloads<User>>().toExtend<Pick<Cache<User>, 'namespace'>>()
+    expectTypeOf<WithOneSignature>().toExtend<Pick<Cache<User>, 'namespace'>>()
+  })
 
   it('new TTLCache() holds anything, and a call may say what it reads', () => {
     expectTypeOf(anything).toExtend<Cache>()

@@ -4,6 +4,7 @@ export {
   CacheError,
   CacheKeyError,
   CacheLoadError,
+  CacheLockError,
   CacheSerializationError,
   CacheTransactionError,
   CacheValueError,
@@ -34,5 +35,6 @@ export {
   TTLLFUCache,
   TTLLRUCache,
 } from './local/ttl-cache.js'
+export { type LockContext, type LockOptions, withLock } from './locks/with-lock.js'
 export { type Bytes, memoryLimit } from './memory-limit.js'
 export type { Limits, TTLCacheOptions } from './options.js'

@@ -6,6 +6,7 @@ export {
   CacheError,
   CacheKeyError,
   CacheLoadError,
+  CacheLockError,
   CacheQuorumError,
   CacheSerializationError,
   CacheTimeoutError,

@@ -53,6 +53,9 @@ export class CacheTransactionError extends CacheError {
 /** A load exceeded `timeout` (code `'TIMEOUT'`), requested its own key (`'CYCLE'`), or failed in the background. */
 export class CacheLoadError extends CacheError {}
 
+/** Another caller has held a lock until `timeout` (code `'LOCKED'`), or a holder has lost its lock (`'LOCK_LOST'`). */
+export class CacheLockError extends CacheError {}
+
 /** The cache was closed and can no longer be used. */
 export class CacheClosedError extends CacheError {}
 
@@ -62,4 +65,5 @@ brandError(CacheValueError, 'CacheValueError', 'INVALID_VALUE')
 brandError(CacheConfigError, 'CacheConfigError', 'INVALID_CONFIG')
 brandError(CacheTransactionError, 'CacheTransactionError', 'TRANSACTION')
 brandError(CacheLoadError, 'CacheLoadError', 'LOAD_FAILED')
+brandError(CacheLockError, 'CacheLockError', 'LOCKED')
 brandError(CacheClosedError, 'CacheClosedError', 'CLOSED')

@@ -1,0 +1,98 @@
+import { CacheClosedError, CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { holdLock } from '../../test-support/hold-lock.js'
+import type { Cache } from '../cache.js'
+import { TTLCache } from '../local/ttl-cache.js'
+import { ManualClock } from '../testing/manual-clock.js'
+import { withLock } from './with-lock.js'
+
+const LOCKED = { name: 'CacheLockError', code: 'LOCKED', key: 'k' }
+const tryOnce = (cache: Cache): Promise<string> => withLock(cache, 'k', () => 'ran', { timeout: 0 })
+
+describe('withLock', () => {
+  it('returns the result or throws the error, and leaves no lock or timer', async () => {
+    const clock = new ManualClock()
+    const cache = new TTLCache({ clock })
+    const failure = new Error('failed')
+    const calls = [withLock(cache, 'k', () => Promise.reject(failure)), withLock(cache, 'k', () => 7)]
+    expect(await Promise.allSettled(calls)).toMatchObject([{ reason: failure }, { value: 7 }])
+    expect([await tryOnce(cache), clock.pendingTimers]).toEqual(['ran', 0])
+  })
+
+  it('keeps the lock for many TTLs under fake timers, and ends a wait at its timeout', async () => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const cache = new TTLCache()
+    const holder = await holdLock(cache)
+    vi.advanceTimersByTime(3_600_000)
+    const onError = vi.fn()
+    void withLock(cache, 'k', () => 'ran').catch(onError)
+    await vi.advanceTimersByTimeAsync(9999)
+    expect(onError).not.toHaveBeenCalled()
+    await vi.advanceTimersByTimeAsync(2)
+    expect([onError.mock.calls, holder.signal.aborted]).toMatchObject([[[LOCKED]], false])
+    await holder.finish()
+  })
+
+  it("ends a wait with the caller's signal, and keeps the lock of an aborted function until it ends", async () => {
+    const cache = new TTLCache({ clock: new ManualClock() })
+    const controller = new AbortController()
+    const { signal } = controller
+    const holder = await holdLock(cache, { signal })
+    const work = vi.fn()
+    const waiting = withLock(cache, 'k', work, { signal })
+    await new Promise(setImmediate)
+    controller.abort('gone')
+    await expect(waiting).rejects.toBe('gone')
+    await expect(withLock(cache, 'free', work, { signal })).rejects.toBe('gone')
+    await expect(tryOnce(cache)).rejects.toMatchObject(LOCKED)
+    expect([holder.signal.reason, work.mock.calls]).toEqual(['gone', []])
+    await holder.finish()
+  })
+
+  it("neither evicts a lock nor shows it to the user's hooks", async () => {
+    const seen: string[] = []
+    class Hooked extends TTLCache<number> {
+      protected override preSet(key: string): void {
+        seen.push(key)
+      }
+      protected override postGet(): number {
+        return 0
+      }
+    }
+    const cache = new Hooked({ maxSize: 1, onEvicted: (key) => void seen.push(`evicted ${key}`) })
+    const holder = await holdLock(cache)
+    for (const key of ['a', 'b']) await cache.set(key, 1)
+    await expect(tryOnce(cache)).rejects.toMatchObject(LOCKED)
+    await holder.finish()
+    expect([await tryOnce(cache), seen]).toEqual(['ran', ['a', 'b', 'evicted a']])
+  })
+
+  it("works on a cache of the user's own", async () => {
+    const own = (inner: Cache): Cache =>
+      ({
+        namespace: (name: string) => own(inner.namespace(name)),
+        transaction: inner.transaction.bind(inner),
+        close: () => inner.close(),
+      }) as Cache
+    const cache = own(new TTLCache())
+    const holder = await holdLock(cache)
+    await expect(tryOnce(cache)).rejects.toMatchObject(LOCKED)
+    await holder.finish()
+    expect(await tryOnce(cache)).toBe('ran')
+  })
+
+  it('refuses bad input, and a cache that is disabled or closed', async () => {
+    const [cache, work] = [new TTLCache(), vi.fn()]
+    for (const options of [{ ttl: 0 }, { ttl: Infinity }, { timeout: -1 }, { signal: 1 }, { retries: 1 }, '30s']) {
+      await expect(withLock(cache, 'k', work, options as never)).rejects.toThrow(CacheConfigError)
+    }
+    await expect(withLock(cache, '', work)).rejects.toThrow(CacheKeyError)
+    await expect(withLock(cache, 'k', {} as never)).rejects.toThrow('third argument')
+    await expect(withLock({} as never, 'k', work)).rejects.toThrow('first argument')
+    await expect(withLock(new TTLCache({ enabled: false }), 'k', work)).rejects.toThrow('enabled: false')
+    await cache.close()
+    await expect(withLock(cache, 'k', work)).rejects.toThrow(CacheClosedError)
+    expect(work).not.toHaveBeenCalled()
+  })
+})

@@ -1,0 +1,289 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** A lock has one holder on every kind of cache, and a holder learns when trouble has cost it the lock. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { aroundTransaction, type Cache, type StandardSchema, TTLCache, withLock } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
+import { CacheConnectionError, CacheQuorumError, createCache, type SharedCacheOptions } from '@mtaio/distributed'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { holdLock } from '../../../packages/core/test-support/hold-lock.js'
+import { buildDistributed } from '../../../packages/distributed/test-support/build-distributed.js'
+import { openFile, tempFolder, tempPath } from '../../../packages/distributed/test-support/cache-files.js'
+import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
+import { openCache } from '../../../packages/distributed/test-support/open-cache.js'
+import {
+  type RedisServer,
+  requireRedis,
+  startRedisServer,
+} from '../../../packages/distributed/test-support/redis-server.js'
+import {
+  command,
+  startOneShardCluster,
+  startSentinels,
+} from '../../../packages/distributed/test-support/redis-topologies.js'
+import { fillMemory, stall } from '../../../packages/distributed/test-support/server-trouble.js'
+import { errorsOf, turn, until } from '../../fresh-data/fixture.js'
+
+type Options = Pick<SharedCacheOptions, 'clock' | 'defaultTtl' | 'loading' | 'inheritTags'>
+type OpenPair = (options?: Options) => Promise<[Cache, Cache]>
+
+const PATIENT = { operationTimeout: 20 }
+const NEAR = { ...PATIENT, nearCache: true }
+/** Renewed after a second, which leaves a loaded machine almost two more. */
+const SHORT = { ttl: '3s' }
+const REMOVED = { code: 'LOCK_LOST', message: expect.stringContaining('removed') }
+
+const tryOnce = (cache: Cache): Promise<string> =>
+  withLock(cache, 'k', () => 'ran', { timeout: 0 }).catch((error) => error.code)
+const startServers = (length: number): Promise<RedisServer[]> =>
+  Promise.all(Array.from({ length }, () => startRedisServer()))
+const twice = (open: () => Cache): [Cache, Cache] => [open(), open()]
+
+function openUrl(url: string, options?: Options): Cache {
+  const cache = createCache(url, { ...PATIENT, ...options })
+  errorsOf(cache)
+  onTestFinished(() => cache.close())
+  return cache
+}
+
+/** Resolves when the holder of `k` has renewed the lock once more. Each commit counts its read as a hit. */
+async function nextRenewal(cache: Cache): Promise<void> {
+  const locks = cache.namespace('lock')
+  const { hits } = locks.getStats()
+  await until(() => expect(locks.getStats().hits).toBeGreaterThan(hits))
+}
+
+const inMemory: OpenPair = async (options) => {
+  const cache = new TTLCache(options)
+  return [cache, cache]
+}
+const inFile: OpenPair = async (options) => {
+  const path = tempPath()
+  return twice(() => openFile(path, { ...NEAR, ...options }))
+}
+const onServers =
+  (count: number): OpenPair =>
+  async (options) => {
+    const proxies = await Promise.all((await startServers(count)).map(({ port }) => FaultProxy.open(port)))
+    for (const proxy of proxies) proxy.begin({ what: 'latency', direction: 'both', ms: 1 })
+    return twice(() => openCache(proxies, { ...NEAR, replicationFactor: count, ...options }))
+  }
+const inCluster: OpenPair = async () => {
+  const cluster = await startOneShardCluster()
+  onTestFinished(() => cluster.stop())
+  return twice(() => openUrl(cluster.url))
+}
+const STORES = Object.entries({
+  'in memory': inMemory,
+  'in a file': inFile,
+  ...(requireRedis() && { 'on Redis': onServers(1) }),
+})
+const TOPOLOGIES = requireRedis()
+  ? Object.entries({
+      'on two servers': onServers(2),
+      'on three servers': onServers(3),
+      'in a Redis Cluster': inCluster,
+    })
+  : []
+
+/** Runs twenty calls at once, each of which would overwrite the increment of another holder. */
+async function expectExclusion(clients: readonly Cache[]): Promise<void> {
+  let count = 0
+  const increment = async (cache: Cache): Promise<void> => {
+    const before = count
+    await Promise.all([cache.has('other'), turn()])
+    count = before + 1
+  }
+  const callers = Array.from({ length: 20 }, (_, index) => clients[index % clients.length]!)
+  await Promise.all(callers.map((cache) => withLock(cache, 'k', () => increment(cache), { timeout: '25s' })))
+  expect(count).toBe(20)
+}
+
+it.each([...STORES, ...TOPOLOGIES])('two clients hold a lock in turn %s', async (_, open) => {
+  const clients = await open()
+  await expectExclusion(clients)
+  const attempts = await Promise.allSettled([...clients, ...clients].map((cache) => holdLock(cache, { timeout: 0 })))
+  const winners = attempts.filter((attempt) => attempt.status === 'fulfilled')
+  expect(winners).toHaveLength(1)
+  await winners[0]!.value.finish()
+})
+
+describe.each(STORES)('a lock %s', (_, open) => {
+  it('passes to the next caller while the clock stands still', async () => {
+    const [cache] = await open({ clock: new ManualClock() })
+    await expectExclusion([cache])
+  })
+
+  it('ignores schemas, defaults, loaders, transactions and the entry with its key', async () => {
+    const loading = { staleIfError: '1h', staleWhileRevalidate: '1h', jitter: 0.9 }
+    const [root, otherRoot] = await open({ defaultTtl: '1ms', loading, inheritTags: true })
+    const schema: StandardSchema = { '~standard': { version: 1, validate: () => ({ issues: [{ message: 'no' }] }) } }
+    const [cache, other] = [root.namespace('n', { schema }), otherRoot.namespace('n')]
+    await other.set('k', 'entry', '1h')
+    const probe = async (): Promise<string[]> => [
+      await withLock(cache, 'k', () => tryOnce(other)),
+      await tryOnce(other),
+      await withLock(cache, 'k', () => tryOnce(otherRoot)),
+    ]
+    const expected = ['LOCKED', 'ran', 'ran']
+    expect(await aroundTransaction(root, probe)).toEqual(expected)
+    expect(await root.transaction(probe)).toEqual(expected)
+    expect(await root.getOrSet('k', probe)).toEqual(expected)
+    expect(await other.get('k')).toBe('entry')
+  })
+
+  it("is lost by clear(), and its holder neither renews nor frees the next holder's", async () => {
+    const [cache, other] = await open()
+    const first = await holdLock(cache, SHORT)
+    await other.clear()
+    const second = await holdLock(other, { timeout: 0 })
+    await until(() => expect(first.signal.reason).toMatchObject(REMOVED))
+    expect([await first.finish(), await tryOnce(cache)]).toEqual(['finished', 'LOCKED'])
+    await second.finish()
+  })
+})
+
+it('a lock in a file outlasts its TTL by renewals, also after the signal of its view has aborted', async () => {
+  const clock = new ManualClock()
+  const cache = openFile(tempPath(), { clock })
+  const controller = new AbortController()
+  const holder = await holdLock(cache.with({ signal: controller.signal }))
+  controller.abort()
+  for (let round = 0; round < 6; round++) await Promise.all([nextRenewal(cache), clock.advance(10_000)])
+  expect([holder.signal.aborted, await tryOnce(cache)]).toEqual([false, 'LOCKED'])
+  await holder.finish()
+  expect(await tryOnce(cache)).toBe('ran')
+})
+
+it('a lock in a file is renewed and passed on under fake timers', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const cache = openFile(tempPath())
+  const holder = await holdLock(cache)
+  await vi.advanceTimersByTimeAsync(100_000)
+  expect([holder.signal.aborted, await tryOnce(cache)]).toEqual([false, 'LOCKED'])
+  expect(await Promise.all([withLock(cache, 'k', () => 'ran'), holder.finish()])).toEqual(['ran', 'finished'])
+})
+
+it('a function does not run if acquiring its lock has taken up the TTL', async () => {
+  const clock = new ManualClock()
+  const cache = openFile(tempPath(), { clock })
+  cache.namespace('lock').on('set', () => clock.advance(30_000))
+  expect(await tryOnce(cache)).toBe('LOCK_LOST')
+})
+
+describe.runIf(requireRedis())('a lock in trouble', () => {
+  it.each([
+    ['SIGKILL', 'file'],
+    ['SIGKILL', 'Redis'],
+    ['SIGSTOP', 'Redis'],
+  ] as const)('passes on after its holder got %s (%s)', async (signal, store) => {
+    const url =
+      store === 'file' ? pathToFileURL(tempPath()).href : `redis://127.0.0.1:${(await startRedisServer()).port}`
+    const program = join(tempFolder(), 'holder.mjs')
+    await buildDistributed(program, '../../../tests/promises/originals/lock-holder.ts')
+    const child = spawn(process.execPath, [program, url], { stdio: ['ignore', 'pipe', 'inherit'] })
+    onTestFinished(() => void child.kill('SIGKILL'))
+    const closed = once(child, 'close')
+    let output = ''
+    child.stdout.on('data', (piece) => (output += piece))
+    await once(child.stdout, 'data')
+    child.kill(signal)
+    const cache = openUrl(url)
+    const next = await holdLock(cache)
+    child.kill('SIGCONT')
+    await closed
+    expect([output, await tryOnce(cache)]).toEqual([signal === 'SIGSTOP' ? 'held\nLOCK_LOST\n' : 'held\n', 'LOCKED'])
+    await next.finish()
+  })
+
+  it('aborts its holder while a renewal still waits, and a waiter leaves no lock behind', async () => {
+    const server = await startRedisServer()
+    const cache = openCache([server], PATIENT)
+    const holder = await holdLock(cache, { ttl: '1s' })
+    const resume = stall(server)
+    const work = vi.fn()
+    await expect(withLock(cache, 'free', work, { signal: holder.signal })).rejects.toMatchObject({ code: 'LOCK_LOST' })
+    resume()
+    await holder.finish()
+    expect([await withLock(cache, 'free', () => 'ran'), work.mock.calls]).toEqual(['ran', []])
+  })
+
+  it('outlasts a renewal that is refused', async () => {
+    const server = await startRedisServer()
+    const cache = openCache([server], PATIENT)
+    const holder = await holdLock(cache, SHORT)
+    await command(server, 'ACL', 'SETUSER', 'default', '-@scripting')
+    await until(async () => expect(await command(server, 'ACL', 'LOG')).not.toEqual([]))
+    await Promise.all([nextRenewal(cache), command(server, 'ACL', 'SETUSER', 'default', '+@all')])
+    expect([holder.signal.aborted, await holder.finish()]).toEqual([false, 'finished'])
+  })
+
+  it('is renewed and freed on a full server', async () => {
+    const server = await startRedisServer()
+    const cache = openCache([server], PATIENT)
+    await cache.set('bystander', 1)
+    const holder = await holdLock(cache, SHORT)
+    const end = await fillMemory(server)
+    await nextRenewal(cache)
+    await holder.finish()
+    await end()
+    expect([await tryOnce(cache), await cache.get('bystander')]).toEqual(['ran', 1])
+  })
+
+  it('aborts its holder after an eviction', async () => {
+    const server = await startRedisServer()
+    const holder = await holdLock(openCache([server], PATIENT), SHORT)
+    await command(server, 'CONFIG', 'SET', 'maxmemory-policy', 'allkeys-lru')
+    await fillMemory(server)
+    await until(() => expect(holder.signal.reason).toMatchObject(REMOVED))
+    await holder.finish()
+  })
+
+  it.each([
+    [1, 0, CacheConnectionError],
+    [2, 0, CacheQuorumError],
+    [2, 1, CacheQuorumError],
+  ])('of %i servers with number %i down lets work finish, and starts none', async (count, down, Type) => {
+    const servers = await startServers(count)
+    const cache = openCache(servers, { operationTimeout: '500ms' })
+    const errors = errorsOf(cache)
+    await cache.with({ timeout: 20 }).start()
+    const holder = await holdLock(cache)
+    await servers[down]!.kill()
+    expect(await holder.finish()).toBe('finished')
+    expect(errors).not.toEqual([])
+    const work = vi.fn()
+    await expect(withLock(cache, 'free', work)).rejects.toThrow(Type)
+    expect(work).not.toHaveBeenCalled()
+  })
+
+  it('keeps its holder while one of three copies is down', async () => {
+    const servers = await startServers(3)
+    const [cache, other] = twice(() => openCache(servers, { ...PATIENT, replicationFactor: 3 }))
+    await cache.set('bystander', 1)
+    const holder = await holdLock(cache, SHORT)
+    await servers[0]!.kill()
+    await nextRenewal(cache)
+    expect([holder.signal.aborted, await tryOnce(other)]).toEqual([false, 'LOCKED'])
+    await holder.finish()
+    await expectExclusion([cache, other])
+    expect(await other.get('bystander')).toBe(1)
+  })
+
+  it('keeps its holder through a failover to a replica that has the lock', async () => {
+    const group = await startSentinels()
+    onTestFinished(() => group.stop())
+    const [cache, other] = twice(() => openUrl(group.url))
+    await cache.set('bystander', 1)
+    const holder = await holdLock(cache)
+    await until(async () => expect(await command(group.replica, 'DBSIZE')).toBe(await command(group.master, 'DBSIZE')))
+    await group.failover()
+    await group.master.kill()
+    expect([await tryOnce(other), await cache.get('bystander')]).toEqual(['LOCKED', 1])
+    await holder.finish()
+    expect(await tryOnce(other)).toBe('ran')
+  })
+})
