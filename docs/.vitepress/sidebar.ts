@@ -24,6 +24,7 @@ const GROUPS: Group[] = [
       ['postgres', 'PostgreSQL tells the cache'],
       ['pools', 'Pools, batches and queues'],
       ['counters', 'Counters and rate limits'],
+      ['sessions', 'Sessions, tokens and locks'],
       ['transactions', 'Transactions'],
       ['choosing', 'TTL, size and policy'],
       ['types', 'Types and schemas'],
