@@ -35,6 +35,7 @@ export {
   checkNamespaceOptions,
   checkSetOptions,
 } from './options.js'
+export { isDatePrototype, isError, typeTagOf } from './realms.js'
 export { refuseTtlOfExpire, warnOfPattern, warnOfSecondKey } from './redis-habits.js'
 export { checkSchema, parseStored, parseValue } from './schema.js'
 export {

@@ -192,9 +192,17 @@ function attributesOf({ cookie }: SessionData): string {
 function answer<R>(work: () => Promise<R>, callback: (error: unknown, result: R) => void = () => {}): void {
   const run = async (): Promise<R> => work()
   // `util.callbackify` does the same, and builds a function with copied properties for each call.
-  run().then(
-    (result) => queueMicrotask(() => callback(null, result)),
-    (error: unknown) =>
-      queueMicrotask(() => callback(error || new Error('the session store has failed'), undefined as R)),
-  )
+  run()
+    .then(
+      (result) => callback(null, result),
+      (error: unknown) => callback(error || new Error('the session store has failed'), undefined as R),
+    )
+    .catch(throwUncaught)
+}
+
+/** Only an exception waits for `queueMicrotask`, because the fake timers of Jest hold that function's tasks back. */
+function throwUncaught(error: unknown): void {
+  queueMicrotask(() => {
+    throw error
+  })
 }
