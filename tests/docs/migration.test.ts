@@ -207,9 +207,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       sync.set('a', 2)
       expect(sync.ttl('a')).toBe(10)
     },
-    'peek, has, delete, clear': async () => {
+    'peek, has, delete, clear, size': async () => {
       const { sync } = cacheOf()
       sync.set('a', 1)
+      expect(sync.size).toBe(1)
       expect([sync.peek('a'), sync.has('a'), sync.delete('a'), sync.has('a')]).toEqual([1, true, true, false])
       sync.set('a', 1)
       sync.clear()
@@ -234,15 +235,10 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       expect(next.sync.get('a')).toBe(1)
     },
     ttlAutopurge: sweepsWithoutReads,
-    size: async () => {
-      const { cache, sync } = cacheOf()
-      sync.set('a', 1)
-      expect(cache.getStats().items).toBe(1)
-    },
     'keys of any type': keysAreStrings,
   },
   'node-cache': {
-    'stdTTL, 0 = forever': lifeIsLimitedInSeconds,
+    stdTTL: lifeIsLimitedInSeconds,
     checkperiod: sweepsWithoutReads,
     'maxKeys: set throws when full': async () => {
       const { sync } = cacheOf({ maxSize: 1 })
@@ -293,7 +289,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
     'keys of numbers': keysAreStrings,
   },
   Keyv: {
-    'ttl (ms), forever by default': lifeIsLimitedInSeconds,
+    'ttl (ms)': lifeIsLimitedInSeconds,
     'new Keyv(new KeyvRedis(url))': nodesAreServers,
     'getMany(keys) returns an array': manyAtOnce,
     "namespace: 'users'": namespacesAreApart,
@@ -302,10 +298,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       await cache.set('a', 1)
       for await (const entry of cache.entries()) expect(entry).toEqual(['a', 1])
     },
-    'a failing store reads as a miss': failuresAreThrown,
   },
   'cache-manager': {
-    'ttl (ms), forever by default': lifeIsLimitedInSeconds,
+    'ttl (ms)': lifeIsLimitedInSeconds,
     'wrap(key, fn, ttl, threshold)': async () => {
       const { clock, cache } = cacheOf<string>()
       await cache.getOrSet('a', () => 'old', { ttl: 10, refreshAhead: 5 })
@@ -335,7 +330,6 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       expect(reported).toContainEqual(['set', 'a', 1])
       expect(reported.at(-1)).toEqual(['delete', 'a'])
     },
-    'a failing store answers a miss': failuresAreThrown,
   },
   BentoCache: {
     'one object per call: { key, value }': async () => {
@@ -441,3 +435,5 @@ describe.each(Object.entries(PROOFS))('the table for users of %s', (library, pro
     await proof()
   })
 })
+
+it('a failing store is no miss', failuresAreThrown)
