@@ -1,23 +1,29 @@
-/** The recipes of docs/adapters.md with the libraries that they are for, over a local cache and over Redis. */
+/** The recipes of docs/adapters.md and docs/frameworks.md with the libraries that they are for, over a local cache and over Redis. */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { TTLCache } from '@mtaio/core'
+import { KeyvStore } from '@mtaio/core/keyv'
+import fastify from 'fastify'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { plain, RespClient } from '../../packages/distributed/test-support/resp-client.js'
 import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
+import { tableBelow } from '../docs/printed.js'
 import { snippetsOf } from '../docs/snippets.js'
 
 const require = createRequire(import.meta.url)
-const page = readFileSync(new URL('../../docs/adapters.md', import.meta.url), 'utf8')
+const pages = ['adapters', 'frameworks']
+  .map((name) => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8'))
+  .join('')
 const folder = fileURLToPath(new URL('dist/recipes', import.meta.url))
 let redis: DistantRedis | undefined
 let modules = 0
 
 /** Returns what the snippet below a heading exports. Only its constructor changes for a cluster. */
 async function recipe(heading: string, kind: string): Promise<any> {
-  const [snippet] = snippetsOf(heading, page.slice(page.indexOf(`\n## ${heading}\n`)))
+  const [snippet] = snippetsOf(heading, pages.slice(pages.indexOf(`## ${heading}\n`)))
   const code = snippet!.code
   const inCluster = code
     .replace("import { TTLCache } from '@mtaio/core'", "import { DistributedCache } from '@mtaio/distributed'")
@@ -27,10 +33,42 @@ async function recipe(heading: string, kind: string): Promise<any> {
   expect(inCluster).toContain('new DistributedCache')
   mkdirSync(folder, { recursive: true })
   // A module of its own for each test: it holds the cache.
-  const path = join(folder, `${heading}-${++modules}.ts`)
+  const path = join(folder, `adapter-${++modules}.ts`)
   writeFileSync(path, kind === 'TTLCache' ? code : inCluster)
   return import(path)
 }
+
+/** Returns a function that returns what the recipes have logged in this test. */
+function captureErrors(): () => string {
+  const logged = vi.spyOn(console, 'error').mockImplementation(() => {})
+  onTestFinished(() => logged.mockRestore())
+  return () => logged.mock.calls.join('\n')
+}
+
+it.each(tableBelow('adapters.md', 'Adapters').map(([, names, from]) => [from![0]!, names!] as const))(
+  '%s exports %j',
+  async (from, names) => {
+    expect(Object.keys(await import(from))).toEqual(expect.arrayContaining(names))
+  },
+)
+
+it.each([
+  ['keyv', undefined],
+  ['keyv-6', 'rejected'],
+])('%s counts in its namespace, and a failed read without a listener is %s', async (name, outcome) => {
+  const { Keyv } = require(name)
+  const cache = new TTLCache()
+  const users = new Keyv({ store: new KeyvStore(cache), namespace: 'users' })
+  await users.set('7', 'Ada')
+  await users.get('7')
+  expect(cache.namespace('keyv').namespace('users').getStats().hits).toBe(1)
+  await cache.close()
+  expect(await users.get('7').catch(() => 'rejected')).toBe(outcome)
+  const listener = vi.fn()
+  users.on('error', listener)
+  expect(await users.get('7')).toBeUndefined()
+  expect(listener).toHaveBeenCalled()
+})
 
 it('DataLoader loads a key once, also for another loader', async () => {
   const DataLoader = require('dataloader')
@@ -83,6 +121,89 @@ describe.each(KINDS)('over %s', (kind) => {
     expect(await keysInRedis()).not.toContain('secret')
     await redis?.stop()
     expect(await send({ query })).toBe('Ada')
+  })
+
+  /** Returns a recipe as two servers of an application see it. */
+  async function twice(heading: string) {
+    const first = await recipe(heading, kind)
+    return [first, redis ? await recipe(heading, kind) : first]
+  }
+
+  it('@fastify/rate-limit shares its limits between servers, and keeps those of routes apart', async () => {
+    const apps = await Promise.all(
+      (await twice('@fastify/rate-limit')).map(async ({ Store }) => {
+        const app = fastify()
+        onTestFinished(() => app.close())
+        await app.register(require('@fastify/rate-limit'), {
+          store: Store,
+          max: 5,
+          timeWindow: '1h',
+          skipOnError: true,
+        })
+        app.get('/', async () => 'ok')
+        for (const path of ['/login', '/reset']) app.get(path, { config: { rateLimit: { max: 2 } } }, async () => 'ok')
+        return app
+      }),
+    )
+    const admitted = async (path: string) => {
+      const responses = await Promise.all(Array.from({ length: 20 }, (_, n) => apps[n % 2]!.inject(path)))
+      return responses.filter(({ statusCode }) => statusCode === 200).length
+    }
+    expect([await admitted('/'), await admitted('/login'), await admitted('/reset')]).toEqual([5, 2, 2])
+    const { statusCode, headers } = await apps[0]!.inject('/')
+    expect([statusCode, Math.round(Number(headers['retry-after']) / 3600)]).toEqual([429, 1])
+    expect((await apps[0]!.inject({ url: '/', remoteAddress: '127.0.0.2' })).statusCode).toBe(200)
+    await redis?.stop()
+    expect(await admitted('/')).toBe(redis ? 20 : 0)
+  })
+
+  it('GraphQL Yoga shares and invalidates responses, and survives those that cannot be stored', async () => {
+    const { createSchema, createYoga } = require('graphql-yoga')
+    const { useResponseCache } = require('@graphql-yoga/plugin-response-cache')
+    const errors = captureErrors()
+    let name = 'Ada'
+    const schema = createSchema({
+      typeDefs: `type User { id: ID, name: String }
+        type Query { users(count: Int): [User] }
+        type Mutation { save(id: ID): User }`,
+      resolvers: {
+        Query: {
+          users: (_: unknown, { count }: { count: number }) => Array.from({ length: count }, (_, id) => ({ id, name })),
+        },
+        Mutation: { save: (_: unknown, user: object) => user },
+      },
+    })
+    const recipes = await twice('GraphQL Yoga')
+    const stored = vi.spyOn(recipes[0].cache, 'set')
+    const servers = recipes.map(({ cache }) =>
+      createYoga({ schema, plugins: [useResponseCache({ session: () => null, cache, ttl: 60_000 })] }),
+    )
+    const send = async (server: number, query: string) => {
+      const request = {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({ query }),
+      }
+      return (await (await servers[server].fetch('/graphql', request)).json()).data
+    }
+    const read = async (server: number, count: number) =>
+      (await send(server, `{ users(count: ${count}) { id name } }`)).users[0].name
+
+    for (const count of [1, 2, 1200]) expect(await read(0, count)).toBe('Ada')
+    // Yoga would leave a rejection among these unhandled.
+    await Promise.all(stored.mock.results.map(({ value }) => value))
+    expect(errors()).toMatch(redis ? /tags/ : /^$/)
+    name = 'Grace'
+    expect([await read(1, 2), await read(1, 1200)]).toEqual(['Ada', redis ? 'Grace' : 'Ada'])
+    await send(0, 'mutation { save(id: 1) { id } }')
+    await expect.poll(() => read(1, 2)).toBe('Grace')
+    expect(await read(1, 1)).toBe('Ada')
+    await recipes[0].cache.invalidate([{ typename: 'User' }])
+    expect(await read(1, 1)).toBe('Grace')
+
+    await redis?.stop()
+    const [answer] = await Promise.all([read(0, 3), recipes[0].cache.invalidate([{ typename: 'User' }])])
+    expect(answer).toBe('Grace')
   })
 
   it('TanStack Query restores what another client has kept', async () => {
@@ -139,6 +260,9 @@ describe.each(KINDS)('over %s', (kind) => {
   it('MikroORM answers from the cache until the result is removed', async () => {
     const { defineEntity, MikroORM, p } = await import(require.resolve('@mikro-orm/libsql'))
     const { ResultCache } = await recipe('MikroORM', kind)
+    const errors = captureErrors()
+    await new ResultCache().set('links', [new URL('https://example.com')], '')
+    expect(errors()).toMatch(redis ? /CacheSerializationError/ : /^$/)
     const User = defineEntity({
       name: 'User',
       properties: { id: p.integer().primary(), name: p.string(), born: p.datetime() },
