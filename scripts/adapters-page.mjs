@@ -7,6 +7,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { addedBytes } from './lib/bundle.mjs'
+import { commandLine } from './lib/command-line.mjs'
 import { install, prepare, root } from './lib/run.mjs'
 
 const PAGE = join(root, 'packages/core/src/adapters/README.md')
@@ -42,7 +43,7 @@ const page = readFileSync(PAGE, 'utf8')
 const [begin, end] = [page.indexOf(BEGIN), page.indexOf(END)]
 if (begin < 0 || end < begin) throw new Error(`${PAGE} lacks its marks, ${BEGIN} and ${END}`)
 writeFileSync(PAGE, `${page.slice(0, begin)}${BEGIN}\n\n${table.join('\n')}\n\n${page.slice(end)}`)
-execFileSync(join(root, 'node_modules/.bin/biome'), ['format', '--write', PAGE], { cwd: root, stdio: 'ignore' })
+execFileSync(...commandLine('biome', ['format', '--write', PAGE]), { cwd: root, stdio: 'ignore' })
 console.log(table.join('\n'))
 
 /** Returns the results of each test, with its file and the names of its groups. */
@@ -57,7 +58,7 @@ function runTests() {
     `--outputFile=${output}`,
   ]
   try {
-    execFileSync(join(root, 'node_modules/.bin/vitest'), args, { cwd: root, stdio: 'ignore' })
+    execFileSync(...commandLine('vitest', args), { cwd: root, stdio: 'ignore' })
   } catch {
     // Some failed: the table says how many.
   }

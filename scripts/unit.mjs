@@ -2,4 +2,4 @@
 import { become, prepare } from './lib/run.mjs'
 
 await prepare()
-become(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...process.argv.slice(2)])
+become('vitest', ['run', ...process.argv.slice(2)])

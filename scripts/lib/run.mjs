@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { commandLine } from './command-line.mjs'
 
 /** The checkout. */
 export const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -48,7 +49,7 @@ export async function prepare(filter, folder) {
 
 /** Runs a program in this process's place: its output, its signals, its exit code. */
 export function become(command, args) {
-  const child = spawn(command, args, { cwd: root, env: environment(), stdio: 'inherit' })
+  const child = spawn(...commandLine(command, args), { cwd: root, env: environment(), stdio: 'inherit' })
   // Ctrl-C reaches the whole group; the program decides when it ends.
   process.on('SIGINT', () => {})
   child.once('exit', (code) => process.exit(code ?? 1))
@@ -62,12 +63,13 @@ const running = new Set()
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ env?: Record<string, string> }} [options] more variables for its environment
- * @returns {Promise<{ ok: boolean, output: string }>} never rejects: a command that cannot be started has failed
+ * @returns {Promise<{ ok: boolean, output: string }>} a program that the system cannot start has failed
+ * @throws Error as `commandLine` does
  */
 export function run(command, args, { env = {} } = {}) {
   return new Promise((resolve) => {
     // A group of its own, so that ending it ends what it started.
-    const child = spawn(command, args, {
+    const child = spawn(...commandLine(command, args), {
       cwd: root,
       env: environment(env),
       stdio: ['ignore', 'pipe', 'pipe'],

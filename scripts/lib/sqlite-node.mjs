@@ -4,6 +4,7 @@
  */
 import { execFileSync } from 'node:child_process'
 import { isBuiltin } from 'node:module'
+import { commandLine } from './command-line.mjs'
 
 /** The oldest release line that has it. */
 const NODE = 'node@22'
@@ -16,7 +17,7 @@ let found = hasSqlite ? process.execPath : undefined
 /** @returns {string} the path of a Node that has `node:sqlite` */
 export function sqliteNode() {
   const command = ['-y', '--prefer-offline', '-p', NODE, 'node', '-p', 'process.execPath']
-  found ??= execFileSync('npx', command, { encoding: 'utf8' }).trim()
+  found ??= execFileSync(...commandLine('npx', command), { encoding: 'utf8' }).trim()
   return found
 }
 
