@@ -72,7 +72,7 @@ async function checksAfterBuild() {
     check('types of tests, examples and benchmarks', typesOfEverything),
     check('unused code', () => run('knip', [])),
   ])
-  await check('the demo', () => run('node', ['scripts/example.mjs', 'demo']))
+  await check('the demo', () => run('node', ['scripts/demo.mjs']))
 }
 
 /** This is TypeScript 5.9, because the tests of types must hold for its users. It keeps what it found for the next time. */
