@@ -5,6 +5,7 @@
 import { withTimeout } from '@mtaio/core/engine'
 import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { CacheStore, ChangeFeed, Invalidation, StoreCall, StoreNamespace } from '../store/cache-store.js'
+import { aboutMs, LIMIT_ADVICE } from '../store/timeouts.js'
 
 const STORE_METHODS = ['now', 'start', 'namespace', 'close']
 const OPTIONAL_STORE_METHODS = ['ready', 'watch']
@@ -165,9 +166,7 @@ class Deadlines {
     const answer = Promise.resolve(run())
     const late = (): Error => {
       if (onLate) void answer.then(onLate, onLate)
-      return new CacheTimeoutError(
-        `the store has not answered ${method}() in time: check it, or raise operationTimeout`,
-      )
+      return new CacheTimeoutError(`the store has not answered ${method}() in ${aboutMs(ms)}; ${LIMIT_ADVICE}`)
     }
     return withTimeout(this.store.clock, answer, ms + GRACE, late)
   }

@@ -2,6 +2,7 @@
 import type { CacheEvents } from '@mtaio/core'
 import { Emitter, NO_COUNTS, systemClock, warn } from '@mtaio/core/engine'
 import type { Client } from './client.js'
+import { hideKeys } from './secret-keys.js'
 
 /** The events of every cache, and any that a store adds. */
 export type Events<T> = CacheEvents<T> & { [name: string]: unknown[] }
@@ -12,6 +13,8 @@ const DUPLICATE_WINDOW = 100
 export class Reporter<T> {
   counts = { ...NO_COUNTS }
   degradedCalls = 0
+  /** True once the namespace has been opened for originals. */
+  hasSecretKeys = false
   readonly events: Emitter<Events<T>>
   #reported = { text: '', at: 0 }
 
@@ -63,6 +66,7 @@ export class Reporter<T> {
 
   /** Emits an `'error'` event. Without a listener, emits one process warning per kind of error, because outages cause thousands. */
   report(error: unknown): void {
+    if (this.hasSecretKeys) hideKeys(error)
     if (this.events.has('error')) return this.events.emit('error', error)
     if (this.parent !== undefined) return this.parent.report(error)
     const { code = '', message = String(error) } = error as { code?: string; message?: string }

@@ -198,5 +198,5 @@ function unfinishedFor(database: Database, { id, version }: Found, key: string, 
 
 function damaged({ path }: Database, key: string): CacheSerializationError {
   const text = `the entry '${key}' in the cache file ${path} is damaged: delete the key or set it again, and check the disk`
-  return new CacheSerializationError(text, { code: 'FILE_DAMAGED', node: path })
+  return new CacheSerializationError(text, { code: 'FILE_DAMAGED', key, node: path })
 }

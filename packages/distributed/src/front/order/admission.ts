@@ -7,6 +7,7 @@ import { setWaitingTimer } from '@mtaio/core/engine'
 import { CacheTimeoutError } from '@mtaio/exceptions'
 import type { StoreCall } from '../../store/cache-store.js'
 import { markRefused } from '../../store/outcome.js'
+import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
 import { Backlog } from './backlog.js'
 
 /** The limit for the calls of one key each. A call for many keys has a smaller window of its own, so that it delays no other call. */
@@ -42,7 +43,11 @@ export class Admission {
   #position = 0
   #progressAt = Number.NEGATIVE_INFINITY
 
-  constructor(private readonly clock: Required<Clock>) {}
+  /** @param storeName - returns the servers or the file that calls wait for */
+  constructor(
+    private readonly clock: Required<Clock>,
+    readonly storeName: () => string = () => 'the store',
+  ) {}
 
   /** Returns the backlog that takes or refuses a call. @param weight - of all its keys, bytes */
   backlogFor(weight: number): Backlog {
@@ -81,10 +86,16 @@ export class Admission {
     return () => cancel()
   }
 
+  /** Nothing was sent, so the call counts as refused. @param what - such as `'a read'` */
+  lateError(what: string, { timeout }: StoreCall): Error {
+    const text = `${what} has waited ${aboutMs(timeout)} for ${this.storeName()} to answer earlier changes, and was not sent`
+    return markRefused(new CacheTimeoutError(`${text}; ${LIMIT_ADVICE}`))
+  }
+
   /** Waits for the turn of a call. @throws CacheTimeoutError at its deadline */
-  limit(turn: Promise<unknown>, call: StoreCall): Promise<unknown> {
+  limit(what: string, turn: Promise<unknown>, call: StoreCall): Promise<unknown> {
     return new Promise((resolve, reject) => {
-      const cancel = this.setDeadlineTimer(call, () => reject(lateError()))
+      const cancel = this.setDeadlineTimer(call, () => reject(this.lateError(what, call)))
       void turn.then(resolve, reject).then(cancel)
     })
   }
@@ -96,11 +107,6 @@ export class Admission {
   afterLate(call: StoreCall, timeout: number): StoreCall {
     return this.isStoreAnswering ? { ...call, timeout, deadline: this.clock.now() + timeout } : call
   }
-}
-
-/** Nothing was sent, so the call counts as refused. */
-export function lateError(): Error {
-  return markRefused(new CacheTimeoutError('the call has waited too long for earlier calls of this client'))
 }
 
 /** Admits a fixed number of queues, and the others in the order of their arrival. */

@@ -110,7 +110,7 @@ export class CallOrder implements QueueOwner {
   async beforeListing(prefix: string, call: StoreCall): Promise<void> {
     const changes = new Lane()
     this.#collectChanges(prefix, changes)
-    await this.#turnOf(call, allOf([changes.ended(), ...this.#batchesWith(prefix)]))
+    await this.#turnOf('a search for keys', call, allOf([changes.ended(), ...this.#batchesWith(prefix)]))
   }
 
   /** Returns the queue of a key, with the step of an earlier batch in it. */
@@ -149,14 +149,14 @@ export class CallOrder implements QueueOwner {
     const { invalidations } = this
     const { store, client } = this.entries
     const deleted = invalidations.ended(key, options.tags ?? NONE, position)
-    const turn = this.#turnOf(call, deleted?.then(() => this.deleteAhead(key)) ?? this.deleteAhead(key))
+    const turn = this.#turnOf('a read', call, deleted?.then(() => this.deleteAhead(key)) ?? this.deleteAhead(key))
     if (turn !== undefined) await turn
     const hasMissed = invalidations.watchTags()
     const found = await store.read(key, options, client.admission.extended(call))
     if (hasMissed === undefined || found.entry === undefined) return found
     const invalidated = invalidations.ended(key, found.entry.tags, position)
     if (invalidated === undefined && !hasMissed(found.entry.tags)) return found
-    await this.#turnOf(call, invalidated)
+    await this.#turnOf('a read', call, invalidated)
     return store.read(key, options, client.admission.extended(call))
   }
 
@@ -358,7 +358,7 @@ export class CallOrder implements QueueOwner {
     }
     this.#opened()
     try {
-      const turn = this.#turnOf(call, earlier)
+      const turn = this.#turnOf('an invalidation', call, earlier)
       if (turn !== undefined) await turn
     } catch (error) {
       // The caller has waited long enough. The store still has to hear of the invalidation, so that it can apply or queue it.
@@ -460,10 +460,10 @@ export class CallOrder implements QueueOwner {
   }
 
   /** Returns what a call has to wait for, the store's readiness included; `undefined` if the call can go on in this tick. */
-  #turnOf(call: StoreCall, earlier: Promise<unknown> | undefined): Promise<unknown> | undefined {
+  #turnOf(what: string, call: StoreCall, earlier: Promise<unknown> | undefined): Promise<unknown> | undefined {
     const { client } = this.entries
     const ready = client.whenReady(call)
-    return earlier === undefined ? ready : client.admission.limit(Promise.all([earlier, ready]), call)
+    return earlier === undefined ? ready : client.admission.limit(what, Promise.all([earlier, ready]), call)
   }
 }
 

@@ -1,8 +1,9 @@
 /** The open calls of one key, in their order. The queue runs one round at a time, and sees to it that no caller waits too long. */
 import { CacheTimeoutError } from '@mtaio/exceptions'
 import { isAnswer } from '../../store/outcome.js'
+import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
 import { outdatesOldValue } from '../clean-up.js'
-import { type Applicant, lateError, type Window } from './admission.js'
+import type { Applicant, Window } from './admission.js'
 import { ConditionalRound } from './conditional-round.js'
 import { isOverwrite, type Outcome } from './fold.js'
 import { OverwriteRound } from './overwrite-round.js'
@@ -99,9 +100,9 @@ export class KeyQueue implements RoundQueue, Applicant {
   limitWait(step: Step): void {
     if (step.caller === undefined || step.cancelTimer !== undefined) return
     const onLate = (deadline: number): void => {
-      if (step.sentUntil === undefined) this.abandon(step, lateError())
+      if (step.sentUntil === undefined) this.abandon(step, this.#lateError(step))
       // If the write has the step's own deadline, the store ends it now, and names the cause.
-      else if (step.sentUntil > deadline) this.#answer(step, { error: unansweredError(this.key, step) })
+      else if (step.sentUntil > deadline) this.#answer(step, { error: this.#unansweredError(step) })
     }
     step.cancelTimer = this.owner.entries.client.admission.setDeadlineTimer(step.call, (deadline) => {
       if (step.preparing === undefined) return onLate(deadline)
@@ -138,7 +139,7 @@ export class KeyQueue implements RoundQueue, Applicant {
       const step = steps[count]!
       if (step.isEnded) continue
       const isLate = step.hasWaited && step.isReady && admission.deadlineOf(step.call) <= store.clock.now()
-      if (isLate) this.abandon(step, lateError())
+      if (isLate) this.abandon(step, this.#lateError(step))
       if (step.request.kind === 'read') this.end(step, { result: undefined })
       if (!step.isEnded) break
     }
@@ -184,10 +185,22 @@ export class KeyQueue implements RoundQueue, Applicant {
     if ('error' in outcome) caller?.reject(outcome.error, this.key)
     else caller?.resolve(outcome.result, this.key)
   }
+
+  #lateError(step: Step): Error {
+    return this.owner.entries.client.admission.lateError(nameOf(step), step.call)
+  }
+
+  #unansweredError(step: Step): Error {
+    const { key } = this
+    const { request, call } = step
+    const store = this.owner.entries.client.admission.storeName()
+    const text = `${store} did not answer ${nameOf(step)} in ${aboutMs(call.timeout)}; the call may take effect all the same; ${LIMIT_ADVICE}`
+    const mustNotRepeat = request.kind === 'increment' || request.kind === 'update' || request.cleanUp === 'commit'
+    return new CacheTimeoutError(text, mustNotRepeat ? { key, code: 'UNKNOWN_OUTCOME' } : { key })
+  }
 }
 
-function unansweredError(key: string, { request }: Step): Error {
-  const text = `the store has not answered in time for '${key}'; the call may take effect all the same`
-  const mustNotRepeat = request.kind === 'increment' || request.kind === 'update' || request.cleanUp === 'commit'
-  return new CacheTimeoutError(text, mustNotRepeat ? { key, code: 'UNKNOWN_OUTCOME' } : { key })
+function nameOf({ request: { kind } }: Step): string {
+  if (kind === 'read') return 'a read'
+  return kind === 'delete' ? 'a deletion' : 'a write'
 }

@@ -8,12 +8,13 @@
  * A key space is current only on evidence: the guard on each server (`stored-state.ts`). A server without a guard is surveyed, and reads
  * honour timestamps meanwhile. If the state is unknown as well, invalidations write *provisional* timestamps until it is known.
  */
-import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import type { CacheError } from '@mtaio/exceptions'
 import type { Encryption } from '../../codec/encryption.js'
 import type { FormatSource } from '../replicas/format-source.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { RecordFormat } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
+import { notAnsweredError } from '../transport/errors.js'
 import { AgreedState } from './agreed-state.js'
 import { CurrentFormat } from './current-format.js'
 import { Detection } from './detection.js'
@@ -143,7 +144,7 @@ export class KeySpaceFormat implements FormatSource {
     const reading =
       this.#followUps.get(replica) ?? this.detection.readState(replica).finally(() => this.#followUps.delete(replica))
     this.#followUps.set(replica, reading)
-    const late = new CacheTimeoutError(`${replica.id} did not answer in time`, { node: replica.id })
+    const late = notAnsweredError(replica.id, 'a read of the record format', deadline - this.replicas.deps.clock.now())
     return this.replicas.timers.until(deadline, reading, late)
   }
 }

@@ -4,14 +4,14 @@
  */
 
 import type { Clock } from '@mtaio/core'
-import { CacheConfigError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { markRefused } from '../../store/outcome.js'
 import { type Call, RETRY_PAUSES, SAME_DEADLINE } from '../server/call.js'
 import type { ClusterClock } from '../server/cluster-clock.js'
 import type { Replica } from '../server/replica.js'
 import { readServerList, writeServerList } from '../server/server-list.js'
 import type { Timers } from '../server/timers.js'
-import { deniesAccess, isTransient } from '../transport/errors.js'
+import { deniesAccess, isTransient, notAnsweredError } from '../transport/errors.js'
 import { type ServerErrors, unreachable } from './failures.js'
 import type { FormatSource } from './format-source.js'
 
@@ -151,6 +151,7 @@ export class Readiness {
 
   async #prepare(replica: Replica, deadline: number): Promise<CacheError | undefined> {
     const { replicas } = this
+    const limit = deadline - replicas.deps.clock.now()
     // If TIME is forbidden, this machine's date is used.
     const error = await replica.timeCheck.begin(deadline).measured
     if (error !== undefined && isTransient(error)) return error
@@ -160,7 +161,7 @@ export class Readiness {
     const checks = Promise.all([replicas.formats.whenChecked(replica), replica.restartCheck.run()])
     const failures = await replicas.timers.until(deadline, checks, undefined)
     if (failures !== undefined) return failures.find((each) => each !== undefined)
-    return new CacheTimeoutError(`${replica.id} did not answer in time`, { node: replica.id })
+    return notAnsweredError(replica.id, 'the checks before the first call', limit)
   }
 
   #checkInEverywhere(): void {

@@ -8,6 +8,7 @@
 import type { Clock } from '@mtaio/core'
 import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
 import type { Script } from '../format/scripts.js'
 import { isTransient, isWriteRefusal, lacksRoom } from '../transport/errors.js'
 import type { Command } from '../transport/reply.js'
@@ -259,7 +260,14 @@ export class RemoteServer {
     }
   }
 
-  #down(cause: CacheError = new CacheTimeoutError(`${this.id} does not answer`, { node: this.id })): void {
+  #silenceError(): CacheTimeoutError {
+    const now = this.deps.clock.now()
+    const silence = aboutMs(now - (this.#silentSince ?? now - SILENCE))
+    const text = `${this.id} does not answer, and counts as down: commands have waited at least ${silence}; ${LIMIT_ADVICE}`
+    return new CacheTimeoutError(text, { node: this.id })
+  }
+
+  #down(cause: CacheError = this.#silenceError()): void {
     if (this.#isClosed) return
     this.failure = cause
     if (this.isUp) {

@@ -3,6 +3,7 @@
  * reach all keys of a transaction: on several servers, and in a Redis Cluster, a hash tag in their names ensures that.
  */
 
+import { quoted } from '@mtaio/core/engine'
 import { CacheTransactionError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../../store/cache-store.js'
 import { DELETION } from '../format/envelope.js'
@@ -197,6 +198,6 @@ function placeOf(
   const isOnOneServer = (): boolean =>
     replicas.all.length === 1 && replicas.layout.groupsOf(keys.map((name) => space.keyOf(name))).length === 1
   if (keys.length === 1 || isOnOneServer()) return keys[0]!
-  const text = `the keys of a transaction on several servers or in a Redis Cluster must share a tag in braces, as '{cart:7}items' and '{cart:7}total' do: ${keys.slice(0, 3).join(', ')} do not`
+  const text = `the keys of a transaction on several servers or in a Redis Cluster must share a tag in braces, as '{cart:7}items' and '{cart:7}total' do: ${keys.slice(0, 3).map(quoted).join(', ')} do not`
   throw new CacheTransactionError(text, { code: 'CROSS_PLACEMENT', keys })
 }

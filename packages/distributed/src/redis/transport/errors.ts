@@ -1,5 +1,12 @@
 /** Turns failures of nodes and connections into typed errors that say what to do. */
-import { CacheConnectionError, type CacheError, CacheSerializationError, CacheValueError } from '@mtaio/exceptions'
+import {
+  CacheConnectionError,
+  type CacheError,
+  CacheSerializationError,
+  CacheTimeoutError,
+  CacheValueError,
+} from '@mtaio/exceptions'
+import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
 import type { NodeAddress } from './node-address.js'
 import type { ReplyError } from './reply.js'
 
@@ -109,6 +116,11 @@ export function isRedirect({ code }: CacheError): boolean {
 /** Whether the server does not know the command, or does not allow it to this user. */
 export function isForbidden({ code }: CacheError): boolean {
   return code === 'NOPERM' || code === 'UNKNOWN_COMMAND'
+}
+
+/** @param what - the question, such as `'the first checks'` */
+export function notAnsweredError(node: string, what: string, ms: number): CacheTimeoutError {
+  return new CacheTimeoutError(`${node} did not answer ${what} in ${aboutMs(ms)}; ${LIMIT_ADVICE}`, { node })
 }
 
 export function closedError(node: string): CacheConnectionError {

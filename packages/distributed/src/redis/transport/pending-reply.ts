@@ -1,6 +1,7 @@
 /** A command that waits for its reply, and the two things that carry it: the server that it goes to, and the route that chose it. */
 import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import { runInMicrotask } from '../../event-loop.js'
+import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
 import { wrongReply } from './errors.js'
 import type { Command, Reply, ReplyError } from './reply.js'
 import type { ReplyHandler, SendOptions } from './transport.js'
@@ -41,6 +42,18 @@ export interface WaitingPlace {
 
 /** Each command counts as 200 bytes of overhead in addition to the length of its words. */
 const BYTES_EACH = 200
+/** What the commands of ordinary calls are to a user. Only writes wait while a server has paused them, as in a failover. */
+const PURPOSES: Readonly<Record<string, string>> = {
+  MGET: 'a read',
+  GET: 'a read',
+  GETRANGE: 'a read',
+  EVALSHA: 'a write',
+  EVAL: 'a write',
+  SET: 'a write',
+  DEL: 'a write',
+  SCAN: 'a search for keys',
+  TIME: 'a request for the time',
+}
 
 export class PendingReply {
   isSettled = false
@@ -132,16 +145,19 @@ export class PendingReply {
   /** Fails the command because its deadline has passed. */
   expire(now: number): void {
     const node = this.server?.name ?? this.node
+    const name = String(this.command[0])
+    const what = `${PURPOSES[name] ?? 'a command'} (${name})`
+    const time = aboutMs(this.options.deadline - this.sentAt)
     if (this.server?.isCongested?.(this, now)) {
-      const message = `the line to ${node} is too slow for the values under way: read and write fewer large ones at once, use \`compression\`, or raise \`operationTimeout\``
+      const message = `${what} has waited ${time}, because the line to ${node} is too slow for the values under way: read and write fewer large ones at once, use \`compression\`, or raise \`operationTimeout\``
       return this.fail(new CacheTimeoutError(message, { node, code: 'CONGESTED' }))
     }
     if (this.connection?.lastFailure !== undefined) return this.fail(this.connection.lastFailure)
     const why = this.connection?.obstacle ?? 'check the address, and firewalls on the way'
     const message = this.isSent
-      ? `${node} did not answer in time; it is not known whether the command ran`
-      : `no connection to ${node} was ready in time, and nothing was sent: ${why}`
-    this.fail(new CacheTimeoutError(message, { node }))
+      ? `${node} did not answer ${what} in the ${time} that were left for it; it is not known whether the command ran`
+      : `${what} has waited ${time} for a connection to ${node}, and nothing was sent: ${why}`
+    this.fail(new CacheTimeoutError(`${message}; ${LIMIT_ADVICE}`, { node }))
   }
 
   private settle(): boolean {

@@ -1,0 +1,56 @@
+/**
+ * Takes the keys out of the errors of a namespace of originals. The key of a session or a token is a secret, and errors end up in logs.
+ * Codecs and stores do not know which values are originals, so the front edits an error when it hands the error out.
+ */
+import { isPromise, quoted, type TransactionBackend } from '@mtaio/core/engine'
+import { CacheBatchError, CacheError, CacheTransactionError } from '@mtaio/exceptions'
+
+const HIDDEN = '<hidden key>'
+
+/** Edits an error and its causes in place. Programs can still read `key` and `keys`, but logs no longer show them. */
+export function hideKeys(error: unknown): void {
+  const chain: CacheError[] = []
+  for (let each = error; each instanceof CacheError && !chain.includes(each); each = each.cause) chain.push(each)
+  // A message may quote that of its cause, so each error loses the keys of all.
+  const spellings = chain.flatMap(keysNamedBy).flatMap((key) => [`'${key}'`, quoted(key), JSON.stringify(key)])
+  const hide = (text: string): string => spellings.reduce((rest, spelling) => rest.replaceAll(spelling, HIDDEN), text)
+  if (spellings.length === 0) return
+  for (const each of chain) {
+    if (each.stack !== undefined) each.stack = hide(each.stack)
+    each.message = hide(each.message)
+    for (const name of ['key', 'keys']) if (name in each) Object.defineProperty(each, name, { enumerable: false })
+    if (each instanceof CacheBatchError) for (const failure of each.failed.values()) hideKeys(failure)
+  }
+}
+
+/** Returns what `run` does, and hides the keys in the error that it throws or rejects with. */
+export function hidingKeys<R>(run: () => R): R {
+  try {
+    const result = run()
+    return isPromise(result) ? (result.then(undefined, throwWithoutKeys) as R) : result
+  } catch (error) {
+    return throwWithoutKeys(error)
+  }
+}
+
+export function backendHidingKeys<T, Token, Payload>(
+  backend: TransactionBackend<T, Token, Payload>,
+): TransactionBackend<T, Token, Payload> {
+  return {
+    ...backend,
+    read: (key) => hidingKeys(() => backend.read(key)),
+    prepare: (key, value, options) => hidingKeys(() => backend.prepare(key, value, options)),
+    commit: (changes) => hidingKeys(() => backend.commit(changes)),
+  }
+}
+
+function throwWithoutKeys(error: unknown): never {
+  hideKeys(error)
+  throw error
+}
+
+function keysNamedBy(error: CacheError): readonly string[] {
+  const keys = error instanceof CacheTransactionError ? error.keys : []
+  const [firstFailed] = error instanceof CacheBatchError ? error.failed.keys() : []
+  return [error.key, firstFailed, ...keys].filter((key) => key !== undefined)
+}
