@@ -1,7 +1,7 @@
 /** `cachePut` and `cacheEvict`: keep the results of `withCache` up to date where a function writes. */
 import { findNamespace, isPromise, tagsOf, tagsOfChangedParts, tagsOfRemovedParts } from '@mtaio/core/engine'
 import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
-import { decorator } from './decorate.js'
+import { decorator, type FurtherOptions } from './decorate.js'
 import { type Decorated, unlessUncacheable } from './decorated.js'
 import {
   evictByWholeKey,
@@ -22,6 +22,8 @@ export interface CachePutOptions<T = any, A extends any[] = any[], S = any, I = 
   /** What identifies the result, as in the function that reads it: `(user) => user.id`. Called after the function. */
   key: (this: I, ...args: AndMore<A>) => unknown
 }
+
+const PUT_OPTIONS: FurtherOptions<CachePutOptions> = { ttl: true, unless: true }
 
 /**
  * Runs the function on every call and stores its result where a function with the same `namespace` and `key` reads it.
@@ -48,7 +50,7 @@ export function cachePut(
   if (options?.namespace === undefined && options?.key !== undefined) {
     return putByWholeKey(source, options as WholeKeyPutOptions)
   }
-  const decorate = decorator('cachePut', source, options, ['ttl', 'unless'], (decorated) => ({
+  const decorate = decorator('cachePut', source, options, PUT_OPTIONS, (decorated) => ({
     async call(self, args) {
       const answer = when === undefined || when.apply(self, args)
       if (!(isPromise(answer) ? await answer : answer)) return decorated.original.apply(self, args)
@@ -103,6 +105,8 @@ export interface CacheEvictOptions<A extends any[] = any[], S = any, I = any>
   all?: boolean | undefined
 }
 
+const EVICT_OPTIONS: FurtherOptions<CacheEvictOptions> = { all: true }
+
 /**
  * Removes results once the function has returned: that of a function with the same `namespace` and `key`, and all that
  * carry one of `tags`. A load that began before is not stored.
@@ -125,7 +129,7 @@ export function cacheEvict(
 ): CacheWriter<unknown, any[], any>
 export function cacheEvict(source: CacheSource<any, any>, options: CacheEvictOptions = {}): unknown {
   if (evictsByWholeKey(options)) return evictByWholeKey(source, options)
-  const evict = decorator('cacheEvict', source, options, ['all'], (decorated) => ({
+  const evict = decorator('cacheEvict', source, options, EVICT_OPTIONS, (decorated) => ({
     async call(self, args) {
       const answer = when === undefined || when.apply(self, args)
       if (!(isPromise(answer) ? await answer : answer)) return decorated.original.apply(self, args)

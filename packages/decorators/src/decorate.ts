@@ -7,7 +7,12 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { Decorated } from './decorated.js'
 import type { AnyFunction, CallOptions } from './types.js'
 
-const COMMON = ['namespace', 'key', 'keyThis', 'tags', 'when']
+type CommonName = Exclude<keyof CallOptions, 'ttl' | 'unless'>
+
+/** The options of `O` beside those that all decorators have. Unlike an array, a record does not compile if it lacks one. */
+export type FurtherOptions<O> = Readonly<Record<Exclude<keyof O, CommonName>, true>>
+
+const COMMON: Readonly<Record<CommonName, true>> = { namespace: true, key: true, keyThis: true, tags: true, when: true }
 const CHECKS: OptionChecks<Record<string, any>> = {
   // The first `:` of a key ends its namespace.
   namespace: (value, name) =>
@@ -34,13 +39,13 @@ export function decorator(
   what: string,
   source: unknown,
   options: CallOptions,
-  further: readonly string[],
+  further: Readonly<Record<string, true>>,
   callsOf: (decorated: Decorated) => { call: Call } & Record<string, Call>,
 ): (...decorated: unknown[]) => unknown {
   if (typeof source !== 'function' && typeof (source as { getOrSet?: unknown } | null)?.getOrSet !== 'function') {
     throw new CacheConfigError(`${what} needs a cache, or a function that returns one, not ${quoted(source)}`)
   }
-  const known = Object.fromEntries([...COMMON, ...further].map((name) => [name, undefined]))
+  const known = Object.fromEntries(Object.keys({ ...COMMON, ...further }).map((name) => [name, undefined]))
   checkOptions<Record<string, unknown>>(options, known, CHECKS, what)
   const wrap = (original: AnyFunction, member?: string | symbol) => {
     const decorated = new Decorated(source, options, original, member)

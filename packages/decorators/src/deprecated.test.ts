@@ -74,3 +74,8 @@ it('negativeTtl is errorTtl', async () => {
   for (let time = 0; time < 2; time++) await expect(find()).rejects.toThrow('no')
   expect(run).toHaveBeenCalledOnce()
 })
+
+it('withCache takes the deprecated options of getOrSet that its type has', async () => {
+  const find = withCache(new TTLCache<number>(), { lease: '5s', earlyRefresh: undefined })(async (id: number) => id)
+  expect(await find(7)).toBe(7)
+})

@@ -4,7 +4,7 @@ import { checkFunction, tagsOfChangedParts, valid, warn } from '@mtaio/core/engi
 import { CacheConfigError } from '@mtaio/exceptions'
 import { ClassNames, argumentKey as encodeArguments } from './argument-key.js'
 import { withoutSignals } from './call.js'
-import { decorator } from './decorate.js'
+import { decorator, type FurtherOptions } from './decorate.js'
 import { thenRemovePages } from './pages.js'
 import { deletionsOf, isInTransaction, takeAllSteps } from './steps.js'
 import type { AnyFunction, CacheSource, CacheWriter, CallOptions } from './types.js'
@@ -40,6 +40,8 @@ export interface WholeKeyPutOptions<T = any> extends Pick<CallOptions<T>, 'ttl' 
   tags?: OfResult<readonly string[], T> | undefined
 }
 
+const PUT_OPTIONS: FurtherOptions<WholeKeyPutOptions> = { ttl: true, unless: true }
+
 /** @deprecated Give `cacheEvict` the `namespace` and the `key` of the function that reads. */
 export interface WholeKeyEvictOptions extends Pick<CallOptions, 'when' | 'unless'> {
   /** Returns whole keys in the cache. */
@@ -49,6 +51,8 @@ export interface WholeKeyEvictOptions extends Pick<CallOptions, 'when' | 'unless
   /** Removes before the function runs. `keys` and `tags` then get `undefined` for the result. @defaultValue false */
   before?: boolean | undefined
 }
+
+const EVICT_OPTIONS: FurtherOptions<WholeKeyEvictOptions> = { keys: true, all: true, before: true, unless: true }
 
 /**
  * Returns the key under which a function with this namespace, and without `key` and `keyThis`, keeps a result.
@@ -61,7 +65,7 @@ export function argumentKey(namespace: string, args: readonly unknown[]): string
 
 export function putByWholeKey(source: CacheSource<any, any>, options: WholeKeyPutOptions): unknown {
   const { key, tags, when } = options
-  const put = decorator('cachePut', source, options as CallOptions, ['ttl', 'unless'], (decorated) => ({
+  const put = decorator('cachePut', source, options as CallOptions, PUT_OPTIONS, (decorated) => ({
     async call(self, args) {
       const isUsed = when === undefined || (await when.apply(self, args))
       const result = await decorated.original.apply(self, args)
@@ -115,7 +119,7 @@ export function evictByWholeKey(source: CacheSource<any, any>, options: WholeKey
         return removedTags.length > 0 && cache.deleteByTag(removedTags)
       },
     ])
-  return decorator('cacheEvict', source, options as CallOptions, ['keys', 'all', 'before', 'unless'], (decorated) => ({
+  return decorator('cacheEvict', source, options as CallOptions, EVICT_OPTIONS, (decorated) => ({
     async call(self, args) {
       const isUsed = when === undefined || (await when.apply(self, args))
       if (isUsed && before) await evict(decorated.cacheOf(self), self, undefined, args)

@@ -13,7 +13,7 @@ import {
 } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { signalsOf, withSignal } from './call.js'
-import { decorator } from './decorate.js'
+import { decorator, type FurtherOptions } from './decorate.js'
 import { type Decorated, unlessUncacheable } from './decorated.js'
 import type { Copy } from './literal-key.js'
 import { functionsAt } from './naming.js'
@@ -36,10 +36,24 @@ export interface WithCacheOptions<T = any, A extends any[] = any[], S = any, O =
   negativeTtl?: Duration | undefined
 }
 
-const FURTHER = [
-  ...['ttl', 'unless', 'timeout', 'softTimeout', 'staleWhileRevalidate', 'staleIfError', 'refreshAhead'],
-  ...['errorTtl', 'jitter', 'singleFlight', 'waitUntil', 'sliding', 'schema', 'negativeTtl'],
-]
+const FURTHER: FurtherOptions<WithCacheOptions> = {
+  ttl: true,
+  unless: true,
+  timeout: true,
+  softTimeout: true,
+  staleWhileRevalidate: true,
+  staleIfError: true,
+  refreshAhead: true,
+  errorTtl: true,
+  jitter: true,
+  singleFlight: true,
+  waitUntil: true,
+  sliding: true,
+  schema: true,
+  negativeTtl: true,
+  earlyRefresh: true,
+  lease: true,
+}
 
 /** How many runs have had a result that was not for their key. Callers that shared such a run got `undefined`. */
 let withheldResults = 0
