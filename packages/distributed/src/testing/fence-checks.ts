@@ -5,7 +5,7 @@ import { type StoreChecks, type StoreClient, TTL } from './store-client.js'
 type Change = (client: StoreClient) => Promise<unknown>
 
 /** Each concerns a load of `key` that names the tag `t` at its end, whatever the key holds. */
-const CHANGES: readonly Change[] = [
+export const CHANGES: readonly Change[] = [
   (client) => client.write('key', 'newer'),
   (client) => client.remove('key'),
   (client) => client.space.commit(new Map(), new Map([['key', undefined]]), client.call),

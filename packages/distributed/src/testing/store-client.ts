@@ -1,4 +1,6 @@
 /** One client of a store under test, with short forms of its calls. Values are text. */
+
+import { decodeUtf8 } from '../codec/utf8.js'
 import type {
   CacheStore,
   FillResult,
@@ -52,7 +54,7 @@ export class StoreClient {
     return {
       codec: TEXT_CODEC,
       compressed: false,
-      payload: new TextEncoder().encode(text),
+      payload: new Uint8Array(Buffer.from(text)),
       expiresAt: this.after(TTL),
       staleFor: 0,
       sliding: undefined,
@@ -71,7 +73,7 @@ export class StoreClient {
   /** The live value. */
   async get(key: string): Promise<string | undefined> {
     const { entry, staleSince } = await this.read(key)
-    return entry && staleSince === undefined ? new TextDecoder().decode(entry.payload) : undefined
+    return entry && staleSince === undefined ? decodeUtf8(entry.payload) : undefined
   }
 
   write(key: string, text: string, fields?: Partial<StoredEntry>): Promise<void> {

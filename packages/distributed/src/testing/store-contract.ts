@@ -8,6 +8,7 @@ import { changeChecks } from './change-checks.js'
 import { entryChecks } from './entry-checks.js'
 import { fenceChecks } from './fence-checks.js'
 import { loadChecks } from './load-checks.js'
+import { raceChecks } from './race-checks.js'
 import { callTo, type StoreCheck, StoreClient, TIMEOUT } from './store-client.js'
 
 /** Two clients of one new and empty store. The suite closes both. */
@@ -37,7 +38,7 @@ export interface StoreContractSubject {
  * for (const { name, run } of cases) test(name, run)
  */
 export function storeContract(subject: StoreContractSubject): ContractCase[] {
-  const checks = Object.entries({ ...entryChecks, ...fenceChecks, ...loadChecks, ...changeChecks })
+  const checks = Object.entries({ ...entryChecks, ...fenceChecks, ...raceChecks, ...loadChecks, ...changeChecks })
   const cases = [
     ...checks.map(([name, check]) => ({ name: `the store: ${name}`, run: () => runCheck(subject, check) })),
     ...cacheCases(subject),

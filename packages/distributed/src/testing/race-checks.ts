@@ -1,0 +1,84 @@
+/**
+ * Store contract: the check and the write of a conditional call are one step. A store without that lock passes every case
+ * whose calls follow each other, so these cases let two clients call at once.
+ */
+import { strictEqual as equal, notStrictEqual as notEqual, ok } from 'node:assert'
+import type { Lookup } from '../store/cache-store.js'
+import { CHANGES } from './fence-checks.js'
+import { type StoreCheck, type StoreChecks, type StoreClient, TTL } from './store-client.js'
+
+/**
+ * By how many reads a change starts after the conditional call, or before it if negative. The two may need different numbers of
+ * round trips, and a read is a delay that scales with the store.
+ */
+const LAGS = [-2, -1, 0, 1, 2]
+/** How often two equal calls race. The first rounds may not overlap, because a pool still opens its connections. */
+const ROUNDS = 5
+
+async function afterReads(client: StoreClient, reads: number, call: () => Promise<unknown>): Promise<void> {
+  for (let done = 0; done < reads; done++) await client.read('other')
+  await call()
+}
+
+/**
+ * Whichever call comes first, the value must be gone in the end: the change either refuses the write or undoes it.
+ *
+ * @param write - stores the value `old` with the tag `t`, on the condition that the key is as it was found
+ */
+function racesWithChanges(
+  purpose: 'load' | 'change',
+  write: (client: StoreClient, found: Lookup) => Promise<unknown>,
+): StoreCheck {
+  return async (a, b) => {
+    for (const lag of LAGS) {
+      for (const change of CHANGES) {
+        if (purpose === 'load') await a.remove('key')
+        else await a.write('key', 'old', { tags: ['t'] })
+        const found = await a.read('key', purpose)
+        await Promise.all([afterReads(a, -lag, () => write(a, found)), afterReads(b, lag, () => change(b))])
+        notEqual(await b.get('key'), 'old', `the value has outlasted ${change}: check and write in one atomic step`)
+      }
+    }
+  }
+}
+
+export const raceChecks: StoreChecks = {
+  'a fill that runs beside a change does not outlast it': racesWithChanges('load', (a, found) =>
+    a.fill('key', 'old', found, ['t']),
+  ),
+
+  'a replacement that runs beside a change does not outlast it': racesWithChanges('change', (a, found) =>
+    a.space.replace('key', a.entry('old', { tags: ['t'] }), found, a.call),
+  ),
+
+  'a touch that runs beside a change does not undo it': racesWithChanges('change', (a, found) => {
+    const lifetime = { expiresAt: a.after(2 * TTL), staleFor: 0, sliding: undefined, seal: undefined }
+    return a.space.touch('key', lifetime, found, a.call)
+  }),
+
+  'a commit that runs beside a change does not outlast it': racesWithChanges('change', (a, found) =>
+    a.space.commit(new Map([['key', found]]), new Map([['key', a.entry('old', { tags: ['t'] })]]), a.call),
+  ),
+
+  'of two commits that each change what the other has read, at most one succeeds': async (a, b) => {
+    for (let round = 0; round < ROUNDS; round++) {
+      // A store may ask for a common hash tag.
+      const [left, right] = [`{t}left${round}`, `{t}right${round}`]
+      const [ofA, ofB] = [await a.read(left, 'change'), await b.read(right, 'change')]
+      const conflicts = await Promise.all([
+        a.space.commit(new Map([[left, ofA]]), new Map([[right, a.entry('of A')]]), a.call),
+        b.space.commit(new Map([[right, ofB]]), new Map([[left, b.entry('of B')]]), b.call),
+      ])
+      ok(conflicts.some(Boolean), 'both have succeeded: check and write in one atomic step')
+    }
+  },
+
+  'of two clients that ask for a lease at once, one gets it': async (a, b) => {
+    for (let round = 0; round < ROUNDS; round++) {
+      const leases = await Promise.all([a, b].map((client) => client.space.lease(`key${round}`, TTL, client.call)))
+      const releases = leases.filter((release) => release !== undefined)
+      for (const release of releases) await release()
+      equal(releases.length, 1, `${releases.length} clients have got the lease: check and write in one atomic step`)
+    }
+  },
+}
