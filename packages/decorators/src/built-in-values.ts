@@ -1,4 +1,6 @@
 /** What identifies a Date, a Map, a typed array and the other built-in objects in a key. */
+
+import { isDatePrototype, typeTagOf } from '@mtaio/core/engine'
 import { nodeModule } from './node-modules.js'
 
 export type Encode = (value: unknown) => string
@@ -19,26 +21,68 @@ function hexOf(bytes: Uint8Array): string {
     digits[2 * index] = HEX_DIGITS[bytes[index]! >> 4]!
     digits[2 * index + 1] = HEX_DIGITS[bytes[index]! & 0xf]!
   }
-  return new TextDecoder().decode(digits)
+  // Under Jest, jsdom has a `Buffer` but no `TextDecoder`.
+  return globalThis.Buffer?.from(digits.buffer).toString('latin1') ?? new TextDecoder().decode(digits)
 }
 
 const hexOfView = ({ buffer, byteOffset, byteLength }: ArrayBufferView): string =>
   hexOf(new Uint8Array(buffer, byteOffset, byteLength))
 const INTEGERS = [Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array]
-// Not every runtime has a Buffer.
-const VIEWS = [...INTEGERS, Float32Array, Float64Array, BigInt64Array, BigUint64Array, globalThis.Buffer ?? DataView]
+const VIEWS = [...INTEGERS, Float32Array, Float64Array, BigInt64Array, BigUint64Array, DataView]
 
-/** What instances hold, by their exact prototype: those of a subclass may hold more. */
-export const BUILT_IN = new Map<object | null, (value: never, encode: Encode, ignoresOrder: boolean) => string>([
-  [Date.prototype, (date: Date) => `${date.getTime()}`],
-  [RegExp.prototype, (regexp: RegExp, encode) => encode([regexp.source, regexp.flags, regexp.lastIndex])],
-  [URL.prototype, (url: URL, encode) => encode(url.href)],
-  [URLSearchParams.prototype, (parameters: URLSearchParams, encode) => encode(`${parameters}`)],
-  [Map.prototype, members],
-  [Set.prototype, members],
-  [ArrayBuffer.prototype, (buffer: ArrayBuffer) => hexOf(new Uint8Array(buffer))],
-  ...[DataView, ...VIEWS].map((View) => [View.prototype, hexOfView] as const),
+/** What instances hold, by the result of `builtInNameOf`. */
+export const BUILT_IN = new Map<string, (value: never, encode: Encode, ignoresOrder: boolean) => string>([
+  ['Date', (date: Date) => `${date.getTime()}`],
+  ['RegExp', (regexp: RegExp, encode) => encode([regexp.source, regexp.flags, regexp.lastIndex])],
+  ['URL', (url: URL, encode) => encode(url.href)],
+  ['URLSearchParams', (parameters: URLSearchParams, encode) => encode(`${parameters}`)],
+  ['Map', members],
+  ['Set', members],
+  ['ArrayBuffer', (buffer: ArrayBuffer) => hexOf(new Uint8Array(buffer))],
+  ['Buffer', hexOfView],
+  ...VIEWS.map(({ name }) => [name, hexOfView] as const),
 ])
+
+/** Node and jsdom each write these classes in JavaScript, so their source does not show that they are built in. */
+const WEB_CLASSES = ['URL', 'URLSearchParams']
+const NATIVE_CLASS = /^function (\w+)\(\) \{\s*\[native code\]/
+
+/** The results of `builtInNameOf`. It begins with the classes that browsers may have as polyfills. */
+const builtInNames = new WeakMap<object, string | undefined>([
+  [URL.prototype, 'URL'],
+  [URLSearchParams.prototype, 'URLSearchParams'],
+  [Map.prototype, 'Map'],
+  [Set.prototype, 'Set'],
+  [RegExp.prototype, 'RegExp'],
+  // Not every runtime has a Buffer.
+  [globalThis.Buffer?.prototype ?? {}, 'Buffer'],
+])
+
+/** Returns which class of `BUILT_IN` has this prototype, in any realm. A subclass is none of them, because it may hold more. */
+export function builtInNameOf(prototype: object): string | undefined {
+  if (!builtInNames.has(prototype)) builtInNames.set(prototype, findBuiltInName(prototype))
+  return builtInNames.get(prototype)
+}
+
+function findBuiltInName(prototype: object): string | undefined {
+  if (isDatePrototype(prototype)) return 'Date'
+  const type: unknown = prototype.constructor
+  if (typeof type !== 'function' || type.prototype !== prototype) return undefined
+  if (WEB_CLASSES.includes(type.name) && Object.hasOwn(prototype, Symbol.toStringTag)) return type.name
+  const name = NATIVE_CLASS.exec(Function.prototype.toString.call(type))?.[1]
+  return name !== undefined && BUILT_IN.has(name) ? name : undefined
+}
+
+/** Whether a non-enumerable property comes with the class of a built-in object, and adds nothing to what its key says. */
+export function isInternalProperty(value: object, name: string | symbol): boolean {
+  if (Array.isArray(value)) return name === 'length'
+  const type = typeTagOf(value)
+  if (type === 'RegExp') return name === 'lastIndex'
+  // Fake timers give each date the real class as a property.
+  if (type === 'Date') return name === 'constructor' && typeof value.constructor === 'function'
+  // jsdom keeps the state of its objects under this symbol.
+  return WEB_CLASSES.includes(type) && typeof name === 'symbol' && name.description === 'impl'
+}
 
 /** Returns the length of a typed array, and 0 for any other object. */
 export function countElements(value: object): number {

@@ -1,4 +1,6 @@
 /** Arguments as they were when a function was called, for a caller that changes them while the cache is read. */
+
+import { builtInNameOf } from './built-in-values.js'
 import { isSignal } from './call.js'
 import type { Copy } from './literal-key.js'
 import { hiddenKeysOf, isPlainObject, mayHideState } from './plain-objects.js'
@@ -33,12 +35,12 @@ const MOMENT: Kind = {
   partsOf: (moment) => [moment.valueOf()],
   rebuild: ([time], like) => like.clone().add(time - like.valueOf(), 'ms'),
 }
-const BUILT_IN = new Map<object, Kind>([
-  [Map.prototype, { partsOf: (map) => [...map].flat(), rebuild: (parts) => new Map(pairsOf(parts)) }],
-  [Set.prototype, { partsOf: (set) => [...set], rebuild: (parts) => new Set(parts) }],
-  [Date.prototype, { partsOf: (date) => [date.getTime()], rebuild: ([time]) => new Date(time) }],
-  [URL.prototype, { partsOf: (url) => [url.href], rebuild: ([href]) => new URL(href) }],
-  [URLSearchParams.prototype, { partsOf: (query) => [`${query}`], rebuild: ([text]) => new URLSearchParams(text) }],
+const BUILT_IN = new Map<string | undefined, Kind>([
+  ['Map', { partsOf: (map) => [...map].flat(), rebuild: (parts) => new Map(pairsOf(parts)) }],
+  ['Set', { partsOf: (set) => [...set], rebuild: (parts) => new Set(parts) }],
+  ['Date', { partsOf: (date) => [date.getTime()], rebuild: ([time]) => new Date(time) }],
+  ['URL', { partsOf: (url) => [url.href], rebuild: ([href]) => new URL(href) }],
+  ['URLSearchParams', { partsOf: (query) => [`${query}`], rebuild: ([text]) => new URLSearchParams(text) }],
 ])
 
 /** How many parts are saved. Arguments that make up the key have been walked for it already. */
@@ -108,7 +110,7 @@ function kindOf(value: object, isForeign: boolean, room: number): Kind | undefin
   if (Array.isArray(value)) return Array.isArray(prototype) && value.length <= room ? LIST : undefined
   if (isPlainObject(value)) return !isForeign || holdsDataOnly(value, room) ? PROPERTIES : undefined
   if (ArrayBuffer.isView(value)) return (value as Uint8Array).length <= room ? TYPED_ARRAY : undefined
-  const builtIn = BUILT_IN.get(prototype)
+  const builtIn = BUILT_IN.get(builtInNameOf(prototype))
   if (builtIn !== undefined) return ((value as Partial<Set<unknown>>).size ?? 0) <= room ? builtIn : undefined
   if (Object.hasOwn(value, '_isAMomentObject')) return MOMENT
   if (mayHideState(prototype) || isSignal(value)) return undefined

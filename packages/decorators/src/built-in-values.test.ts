@@ -1,0 +1,53 @@
+import vm from 'node:vm'
+import { CacheKeyError } from '@mtaio/exceptions'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { argumentKey, ClassNames } from './argument-key.js'
+import { Snapshot } from './snapshot.js'
+
+const keyOf = (value: unknown): string => argumentKey([value], new ClassNames())
+
+afterEach(() => void vi.useRealTimers())
+
+it.each([
+  ['new Date(5)', '(Date(5))'],
+  ['/a/g', '(RegExp(["a","g",0]))'],
+  ['new Map([[1, 2]])', '(Map([1,2]))'],
+  ['new Set([1])', '(Set(1))'],
+  ['new ArrayBuffer(1)', '(ArrayBuffer(00))'],
+  ['new DataView(new ArrayBuffer(1))', '(DataView(00))'],
+  ['Uint8Array.of(255)', '(Uint8Array(ff))'],
+])('%s has the same key in every realm', (source, key) => {
+  expect([keyOf(vm.runInThisContext(source)), keyOf(vm.runInNewContext(source))]).toEqual([key, key])
+})
+
+it.each(['Date', 'Map', 'URLSearchParams'])('a subclass that is also named %s is refused', (name) => {
+  const value = vm.runInThisContext(`((Base) => new (class ${name} extends Base {})())(${name})`)
+  expect(() => keyOf(value)).toThrow(CacheKeyError)
+})
+
+describe.each([
+  ['useFakeTimers', () => vi.useFakeTimers({ now: 5 })],
+  ['setSystemTime', () => vi.setSystemTime(5)],
+])('a date made after %s', (_name, fake) => {
+  it('has the key of a real date, also when the timers are real again', () => {
+    fake()
+    const date = new Date()
+    vi.useRealTimers()
+    fake()
+    expect([keyOf(date), keyOf(new Date())]).toEqual(['(Date(5))', '(Date(5))'])
+  })
+
+  it('is restored if its caller changes it', () => {
+    fake()
+    const date = new Date()
+    const snapshot = Snapshot.take([date], false)
+    date.setTime(6)
+    expect(snapshot.restore([date], false).map(Number)).toEqual([5])
+  })
+
+  it('is refused if it is of a subclass', () => {
+    fake()
+    class Zoned extends Date {}
+    expect(() => keyOf(Object.setPrototypeOf(new Date(), Zoned.prototype))).toThrow(CacheKeyError)
+  })
+})
