@@ -236,3 +236,24 @@ describe('the option refuses', () => {
     expect(() => new ValueCodec({ codec: 'json', classes: { Money } })).toThrow(/built-in codec only/)
   })
 })
+
+describe('a second copy of a registered class', () => {
+  const classOf = (source: string): (new () => object) => new Function(`return ${source}`)()
+  const store = (registered: string, other: string) => () =>
+    travel(new (classOf(other))(), { User: classOf(registered) })
+
+  it.each([
+    ['class User {}', 'class User { edited() {} }'],
+    ['class e{constructor(t){this.name=t}}', 'class n{constructor(r){this.name=r}}'],
+    ['class e{constructor(t){this.name=t}}', 'class{constructor(r){this.name=r}}'],
+  ])('is named as the cause: %s and %s', (registered, other) => {
+    expect(store(registered, other)).toThrow(/looks like classes\.User.*Next\.js.*keep the class there too/)
+  })
+
+  it.each([
+    ['class User {}', 'class Order {}'],
+    ['class e{constructor(t){this.name=t}}', 'class e{constructor(t){this.price=t}}'],
+  ])('is not suspected of an unrelated class: %s and %s', (registered, other) => {
+    expect(store(registered, other)).toThrow('add its class to the option `classes`')
+  })
+})

@@ -1,7 +1,7 @@
 /** The option `classes`: which classes are known, under which names, and how their instances become data and come back. */
 import { checkKnownOptions, quoted, valid } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
-import { messageOf, Refusal } from './refusal.js'
+import { copiedClass, messageOf, Refusal, unknownClass } from './refusal.js'
 
 /** A class, also one with a private constructor, or a function whose `prototype` its results have, such as `dayjs`. */
 export interface ClassOf<I = any> {
@@ -28,6 +28,8 @@ export const BY_ENCODE = 'encoded'
 const PRIVATE_STATE = /\.#[\p{ID_Start}$_]|(\.set|\.add|[pP]rivate\w*)\(\s*this\s*[,)]/u
 const CONSTRUCTOR: string = 'constructor'
 const NATIVE_CODE = /\{\s*\[native code\]\s*\}\s*$/
+/** Names of one or two characters, as minifiers choose them, each with the space before it. */
+const MINIFIED_NAMES = /\s*(?<![\w$])[\w$]{1,2}(?![\w$])/g
 
 export class RegisteredClass {
   readonly class: ClassOf
@@ -149,6 +151,14 @@ export class ClassRegistry {
     return typeof own === 'function' ? candidates.find((candidate) => candidate.class === own) : candidates[0]
   }
 
+  /** Returns why an instance without a registered class cannot be stored. */
+  refusalOf(instance: object): Refusal {
+    const type: unknown = instance.constructor
+    const similar =
+      typeof type === 'function' && [...this.#byName.values()].find((each) => mayBeCopies(each.class, type))
+    return similar ? copiedClass(similar.name) : unknownClass(instance)
+  }
+
   /** Returns the instance that `[name, data]` stands for. @throws Error if this client cannot restore it */
   restore(kind: string, content: unknown): object {
     const [name, data] = content as [string, unknown]
@@ -158,6 +168,19 @@ export class ClassRegistry {
       `it holds an instance of the class ${quoted(name)}, which is not in the option \`classes\` of this client`,
     )
   }
+}
+
+/** Whether two classes may come from one declaration. The answer only chooses a message, because it can be wrong. */
+function mayBeCopies(one: ClassOf & { name?: string }, other: ClassOf & { name?: string }): boolean {
+  if (one.prototype === other.prototype || Object.prototype.isPrototypeOf.call(one.prototype, other.prototype))
+    return false
+  const [name, otherName] = [one, other].map((type) => String(type.name).replace(MINIFIED_NAMES, ''))
+  if (name && otherName) return name === otherName
+  // A minifier gives a class and its variables other names in each bundle.
+  const [source, otherSource] = [one, other].map((type) =>
+    Function.prototype.toString.call(type).replace(MINIFIED_NAMES, ''),
+  )
+  return source === otherSource
 }
 
 /** Whether the class or one above it keeps state outside of properties, as far as its source shows. */

@@ -11,6 +11,7 @@
  * salt under the secret gives the key, the nonce, and the key of the seal.
  */
 import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
+import types from 'node:util/types'
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../store/cache-store.js'
 
@@ -44,7 +45,7 @@ export class Encryption {
    */
   constructor(keys: EncryptionKey | readonly EncryptionKey[] | undefined) {
     for (const secret of keys === undefined ? [] : [keys].flat().flatMap(secretsIn)) {
-      if (!(secret instanceof Uint8Array) || secret.length !== 32) {
+      if (!types.isUint8Array(secret) || secret.length !== 32) {
         throw new CacheConfigError(
           'an encryption key must have 32 bytes, or be their base64: `openssl rand -base64 32`',
         )

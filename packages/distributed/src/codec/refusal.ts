@@ -1,6 +1,6 @@
 /** Why a part of a value cannot be stored, and where in the value it is. */
 import types from 'node:util/types'
-import { quoted } from '@mtaio/core/engine'
+import { isError, quoted } from '@mtaio/core/engine'
 
 /** Longer paths are cut in messages. */
 const MAX_PATH_LENGTH = 200
@@ -64,6 +64,15 @@ export function unknownClass(instance: object): Refusal {
   )
 }
 
+/** Returns the refusal of an instance whose class looks like the one that is registered as `name`. */
+export function copiedClass(name: string): Refusal {
+  return new Refusal(
+    `an instance of a class that looks like classes.${name}, but is another one. Each bundle of Next.js and each reload of a ` +
+      'module has its own copy of a class: if the cache is kept on `globalThis`, keep the class there too. ' +
+      'If the classes are unrelated, add this one to the option `classes` under another name',
+  )
+}
+
 export function messageOf(cause: unknown): string {
-  return cause instanceof Error ? cause.message : String(cause)
+  return isError(cause) ? cause.message : String(cause)
 }

@@ -75,7 +75,7 @@ function bytesOf({ buffer, byteOffset, byteLength }: ArrayBufferView): Uint8Arra
 
 /** The reader gives each run of bytes an `ArrayBuffer` of its own. A number in its place would be taken for a size. */
 function memoryOf(bytes: unknown): ArrayBuffer {
-  if (bytes instanceof Uint8Array) return bytes.buffer as ArrayBuffer
+  if (types.isUint8Array(bytes)) return bytes.buffer as ArrayBuffer
   throw new Error('bytes are missing')
 }
 

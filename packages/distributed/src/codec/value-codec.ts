@@ -3,6 +3,7 @@
  * user's codec. A record has the number of its format, so a reader needs no setting except that codec and the classes.
  */
 
+import types from 'node:util/types'
 import type { ZlibOptions } from 'node:zlib'
 import { quoted } from '@mtaio/core/engine'
 import { CacheSerializationError, CacheValueError } from '@mtaio/exceptions'
@@ -114,9 +115,9 @@ export class ValueCodec {
       return encodedAs(bytes.length === value.length ? format.ASCII : format.TEXT, bytes)
     }
     if (codec === 'json') return encodedAs(format.JSON_TEXT, Buffer.from(toJson(value)))
-    if (value instanceof Uint8Array) {
+    if (ArrayBuffer.isView(value)) {
       if (Buffer.isBuffer(value)) return encodedAs(format.BUFFER, new Uint8Array(value))
-      if (value.constructor === Uint8Array) return encodedAs(format.BYTES, value.slice())
+      if (value.constructor === Uint8Array) return encodedAs(format.BYTES, (value as Uint8Array).slice())
     }
     return this.writer.write(value)
   }
@@ -159,7 +160,7 @@ export class ValueCodec {
 function encodeCustom(value: unknown, codec: CustomCodec): Encoded {
   const encoded = codec.encode(value)
   // A copy, for encoders that use their buffer again.
-  if (encoded instanceof Uint8Array) return encodedAs(format.CUSTOM_BYTES, new Uint8Array(encoded))
+  if (types.isUint8Array(encoded)) return encodedAs(format.CUSTOM_BYTES, new Uint8Array(encoded))
   if (typeof encoded !== 'string') {
     throw new Error(`the option codec encoded it to ${quoted(encoded)}, which is no Uint8Array and no string`)
   }

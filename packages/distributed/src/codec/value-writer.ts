@@ -5,12 +5,12 @@
  * than `JSON.stringify`. The tests hold the output to what msgpackr reads.
  */
 import types from 'node:util/types'
-import { quoted } from '@mtaio/core/engine'
+import { isDatePrototype, quoted } from '@mtaio/core/engine'
 import { BY_PROPERTIES, type ClassRegistry, isPlainObject, type RegisteredClass } from './classes.js'
 import { type Encoded, MAX_CONTAINERS, MAX_DEPTH, MSGPACK, MSGPACK_CLASSES, MSGPACK_SPECIAL } from './encoded.js'
 import { FALSE, FIRST_RECORD_ID, FIXMAP, NIL, RECORD_IDS, TRUE } from './msgpack-tokens.js'
 import { MsgpackWriter } from './msgpack-writer.js'
-import { Refusal, stepToProperty, unknownClass, within } from './refusal.js'
+import { Refusal, stepToProperty, within } from './refusal.js'
 import { isBuiltInError, isOfBaseClass, type Special, specialOfObject, specialOfPrimitive } from './special-values.js'
 
 /** Cycles are looked for from this depth on, which few values reach. A cycle reaches it after some rounds. */
@@ -139,8 +139,8 @@ export class ValueWriter {
     if (registered !== undefined) return this.registered(value, registered, depth)
     if (Array.isArray(value)) return this.array(value, depth)
     if (isPlainObject(value)) return this.record(value, depth)
-    // A subclass would come back as its base class.
-    if (isOfBaseClass(prototype)) {
+    // A subclass would come back as its base class. That is right only for the dates of fake timers.
+    if (isOfBaseClass(prototype) || (types.isDate(value) && isDatePrototype(prototype))) {
       if (types.isDate(value)) return this.out.timestamp(Date.prototype.getTime.call(value))
       if (types.isMap(value)) return this.map(value, depth)
       if (types.isSet(value)) return this.set(value, depth)
@@ -148,7 +148,7 @@ export class ValueWriter {
     if (types.isUint8Array(value) && !Buffer.isBuffer(value)) return this.out.binary(value)
     if (isBuiltInError(value)) return this.error(value, depth)
     const special = specialOfObject(value)
-    if (special === undefined) throw unknownClass(value)
+    if (special === undefined) throw this.classes.refusalOf(value)
     this.special(special)
   }
 

@@ -1,0 +1,28 @@
+import vm from 'node:vm'
+import { afterEach, expect, it, vi } from 'vitest'
+import { Encryption } from './encryption.js'
+import { ValueCodec } from './value-codec.js'
+
+afterEach(() => void vi.useRealTimers())
+
+it.each([
+  ['useFakeTimers', () => vi.useFakeTimers({ now: 5 })],
+  ['setSystemTime', () => vi.setSystemTime(5)],
+])('a date made after %s is stored as a real one, unless it is of a subclass', (_name, fake) => {
+  const codec = new ValueCodec()
+  const real = codec.encode('key', { at: new Date(5) })
+  fake()
+  class Zoned extends Date {}
+  const at = new Date()
+  expect(codec.encode('key', { at })).toEqual(real)
+  expect(() => codec.encode('key', Object.setPrototypeOf(new Date(), Zoned.prototype))).toThrow('without its methods')
+  vi.useRealTimers()
+  expect(codec.encode('key', { at })).toEqual(real)
+})
+
+it('bytes of another realm serve as an encryption key and as the output of a codec', () => {
+  const bytes: Uint8Array = vm.runInNewContext('new Uint8Array(32)')
+  expect(new Encryption(bytes).isOn).toBe(true)
+  const codec = new ValueCodec({ codec: { encode: () => bytes, decode: () => 'value' } })
+  expect(codec.encode('key', 'value').payload).toEqual(new Uint8Array(32))
+})
