@@ -7,6 +7,7 @@
  */
 import { invalid, numberOf } from './checks.js'
 import { FOREVER } from './duration.js'
+import { typeTagOf } from './realms.js'
 
 /** An amount of memory: bytes, or a string with a unit of 1,024: `'512kb'`, `'64 MB'`, `'1.5GiB'`. */
 export type Bytes = number | string
@@ -105,19 +106,22 @@ function sizeOfTree(root: object): number {
 
 /** What a node takes without its children, how many those are, and where the known ones are found. */
 function partsOf(node: object): { size: number; count: number; children: any; names?: string[] } {
-  if (ArrayBuffer.isView(node) || node instanceof ArrayBuffer)
-    return { size: 192 + node.byteLength, count: 0, children: [] }
   if (Array.isArray(node)) return { size: 48, count: node.length, children: node }
-  const isMap = node instanceof Map
-  if (isMap || node instanceof Set) {
+  // Only objects of another realm pay for their tag.
+  const foreign = node instanceof Object ? undefined : typeTagOf(node)
+  if (ArrayBuffer.isView(node) || node instanceof ArrayBuffer || foreign === 'ArrayBuffer')
+    return { size: 192 + (node as ArrayBuffer).byteLength, count: 0, children: [] }
+  const isMap = node instanceof Map || foreign === 'Map'
+  if (isMap || node instanceof Set || foreign === 'Set') {
     const children: unknown[] = []
     // As the runtime has it, whatever a class has made of its iterator.
     for (const element of (isMap ? Map : Set).prototype[Symbol.iterator].call(node as never)) {
       if (children.push(...(isMap ? element : [element])) >= MOST_CHILDREN) break
     }
-    const count = node.size * (isMap ? 2 : 1)
+    const entries = (node as Set<unknown>).size
+    const count = entries * (isMap ? 2 : 1)
     // Room for a power of two of entries; the words that refer to keys and values are counted with these.
-    return { size: 72 + powerOfTwo(Math.max(4, node.size)) * (isMap ? 28 : 20) - 8 * count, count, children }
+    return { size: 72 + powerOfTwo(Math.max(4, entries)) * (isMap ? 28 : 20) - 8 * count, count, children }
   }
   const names = Object.keys(node)
   const count = names.length

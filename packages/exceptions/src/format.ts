@@ -10,7 +10,7 @@ const MAX_CAUSES = 8
 export function formatException(error: unknown): string {
   const lines = [headline(error)]
   let outer = error
-  while (outer instanceof Error && outer.cause !== undefined && lines.length <= MAX_CAUSES) {
+  while (isError(outer) && outer.cause !== undefined && lines.length <= MAX_CAUSES) {
     outer = outer.cause
     lines.push(`  caused by ${headline(outer)}`)
   }
@@ -32,14 +32,19 @@ export function wrapException<E extends MTAIOError>(
   return new type(message ?? messageOf(error), { cause: error })
 }
 
+/** Under Jest, the errors of Node's modules come from another realm. */
+function isError(value: unknown): value is Error {
+  return value instanceof Error || Object.prototype.toString.call(value) === '[object Error]'
+}
+
 function headline(error: unknown): string {
-  if (!(error instanceof Error)) return messageOf(error)
+  if (!isError(error)) return messageOf(error)
   const code = (error as { code?: unknown }).code
   return `${error.name}${typeof code === 'string' ? ` [${code}]` : ''}: ${error.message}`
 }
 
 function messageOf(error: unknown): string {
-  if (error instanceof Error) return error.message
+  if (isError(error)) return error.message
   try {
     return String(error)
   } catch {

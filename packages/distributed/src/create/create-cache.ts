@@ -1,6 +1,6 @@
 /** Chooses memory, a file or Redis by one setting. */
 import type { Cache } from '@mtaio/core'
-import { checkKnownOptions, checkLimit, parseBytes } from '@mtaio/core/engine'
+import { checkKnownOptions, checkLimit, parseBytes, typeTagOf } from '@mtaio/core/engine'
 import { checkSharedOptions } from '../front/options.js'
 import { DistributedCache } from '../redis/cache/distributed-cache.js'
 import type { NodeInput } from '../redis/transport/node-address.js'
@@ -33,7 +33,7 @@ export function createCache<T = any>(url?: CacheUrl, options: CreateCacheOptions
   if (options.maxBytes !== undefined) parseBytes(options.maxBytes, 'maxBytes')
   checkLimit(options.maxSize, 'maxSize')
 
-  const given = url instanceof URL ? url.href : (url ?? '')
+  const given = isUrl(url) ? url.href : (url ?? '')
   if (typeof given !== 'string') return redisCache(given, options)
   const address = given.trim()
   switch (kindOf(address)) {
@@ -48,4 +48,9 @@ export function createCache<T = any>(url?: CacheUrl, options: CreateCacheOptions
 
 function redisCache<T>(nodes: NodeInput | readonly NodeInput[], options: CreateCacheOptions<T>): Cache<T> {
   return new DistributedCache<T>({ ...pick(options, REDIS_OPTIONS), nodes })
+}
+
+/** Under jsdom, the global `URL` is another class than that of `node:url`. */
+function isUrl(value: unknown): value is URL {
+  return typeTagOf(value) === 'URL'
 }

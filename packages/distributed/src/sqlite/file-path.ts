@@ -2,6 +2,7 @@
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { typeTagOf } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 
 const FILE_URL = /^(?<scheme>file|sqlite3?):(?<slashes>\/\/)?(?<rest>.*)$/is
@@ -17,7 +18,7 @@ export function isFileUrl(text: string): boolean {
  * @throws CacheConfigError that does not quote a URL, which may have a password
  */
 export function filePathOf(given: unknown): string {
-  const text = given instanceof URL ? given.href : given
+  const text = typeTagOf(given) === 'URL' ? String(given) : given
   if (typeof text !== 'string') throw new CacheConfigError(`path must be a string or a file URL: ${FORMS}`)
   const path = isFileUrl(text) ? pathInUrl(text) : text
   if (path === ':memory:') throw new CacheConfigError("for a cache in memory use TTLCache, or createCache('memory:')")

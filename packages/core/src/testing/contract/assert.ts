@@ -1,6 +1,7 @@
 /** The assertions and helpers of the contract, so that it runs under any test runner. */
 import type { Cache, LoadContext } from '../../cache.js'
 import { quoted } from '../../checks.js'
+import { isError, typeTagOf } from '../../realms.js'
 
 type ErrorType = abstract new (...args: never[]) => Error
 
@@ -119,9 +120,10 @@ function matches(
 function isEqual(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
-  if (Object.prototype.toString.call(a) !== Object.prototype.toString.call(b)) return false
-  if (a instanceof Date) return a.getTime() === (b as Date).getTime()
-  if (a instanceof Map || a instanceof Set) return isEqual([...a], [...(b as Iterable<unknown>)])
+  const type = typeTagOf(a)
+  if (type !== typeTagOf(b)) return false
+  if (type === 'Date') return (a as Date).getTime() === (b as Date).getTime()
+  if (type === 'Map' || type === 'Set') return isEqual([...(a as Iterable<unknown>)], [...(b as Iterable<unknown>)])
   const names = Object.keys(a)
   return (
     names.length === Object.keys(b).length &&
@@ -130,7 +132,7 @@ function isEqual(a: unknown, b: unknown): boolean {
 }
 
 function show(value: unknown): string {
-  if (value instanceof Error) return `${value.name}: ${value.message}`
+  if (isError(value)) return `${value.name}: ${value.message}`
   if (value instanceof Map || value instanceof Set) return show([...value])
   return Array.isArray(value) ? `[${value.map(show).join(', ')}]` : quoted(value)
 }
