@@ -1,0 +1,3 @@
+import suite from './suite.cjs'
+
+suite(vi, (name) => import(name), 'before')
