@@ -1,6 +1,7 @@
 /** What goes wrong with a file, as `CacheConnectionError`s that name it in their message and as `node`. */
 import { dirname } from 'node:path'
 import { CacheConnectionError, CacheError, CacheTimeoutError } from '@mtaio/exceptions'
+import { aboutMs, LIMIT_ADVICE } from '../store/timeouts.js'
 import { freeBytesIn } from './file-system.js'
 
 const PROBLEMS = {
@@ -86,7 +87,8 @@ export function lostLogError(path: string): CacheConnectionError {
   return new CacheConnectionError(text, { code: 'FILE_DAMAGED', node: path })
 }
 
-export function lockedTooLong(path: string, cause: CacheError): CacheTimeoutError {
-  const text = `the cache file ${path} was locked by another process for as long as the call could wait: end that transaction, or raise operationTimeout`
+/** @param waited - ms */
+export function lockedTooLong(path: string, isWrite: boolean, waited: number, cause: CacheError): CacheTimeoutError {
+  const text = `${isWrite ? 'a write' : 'a read'} has waited ${aboutMs(waited)}, because the cache file ${path} was locked by another process: end that transaction; ${LIMIT_ADVICE}`
   return new CacheTimeoutError(text, { node: path, cause })
 }

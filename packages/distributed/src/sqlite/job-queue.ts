@@ -63,6 +63,8 @@ export interface EventLoop {
 }
 
 interface Queued {
+  /** When the job was queued, ms. */
+  readonly since: number
   readonly job: Job<unknown>
   readonly isWrite: boolean
   resolve(result: unknown): void
@@ -150,7 +152,7 @@ export class JobQueue {
   #enqueue<R>(job: Job<R>, isWrite: boolean): Promise<R> {
     if (this.#isClosed) return Promise.reject(markRefused(closedError()))
     return new Promise((resolve, reject) => {
-      this.#queue.push({ job, isWrite, resolve: resolve as Queued['resolve'], reject })
+      this.#queue.push({ since: this.clock.now(), job, isWrite, resolve: resolve as Queued['resolve'], reject })
       if (this.#isScheduled) return
       this.#isScheduled = true
       this.loop.schedule(this.#turn, false)
@@ -235,7 +237,7 @@ export class JobQueue {
         this.#queue.push(queued)
         continue
       }
-      timeout ??= cause.code === 'BUSY' ? lockedTooLong(this.file.path, cause) : cause
+      timeout ??= cause.code === 'BUSY' ? lockedTooLong(this.file.path, isWrite, now - queued.since, cause) : cause
       this.#fail(queued, timeout)
     }
   }
