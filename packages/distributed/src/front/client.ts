@@ -36,6 +36,8 @@ export interface ClientDependencies {
   readonly kind: string
   readonly store: CacheStore
   readonly options: CheckedSharedOptions<unknown>
+  /** Returns the servers or the file that calls wait for, for the messages of timeouts. */
+  readonly storeName?: (() => string) | undefined
   /** What the store adds to `getStats()`. */
   readonly storeStats?: (() => object) | undefined
   /** Returns the time with which a user's `expiresAt` is compared, ms since the epoch. @defaultValue `store.now` */
@@ -73,7 +75,7 @@ export class Client {
     this.options = options
     this.checkName(options.namespace, 'namespace')
     this.clock = options.clock ?? systemClock
-    this.admission = new Admission(store.clock)
+    this.admission = new Admission(store.clock, dependencies.storeName)
     this.#keepAlive = this.clock.setTimer === systemClock.setTimer ? PROCESS : NO_KEEP_ALIVE
     if (options.nearCache === undefined || !options.isEnabled) return
     if (store.watch === undefined) throw new CacheConfigError('this store reports no changes: leave nearCache out')
@@ -127,7 +129,9 @@ export class Client {
   limit<R>(result: Promise<R>, signal: AbortSignal | undefined, timeout = FOREVER): Promise<R> {
     if (signal === undefined && timeout === FOREVER) return result
     const late = (): Error =>
-      new CacheTimeoutError(`the call took longer than ${timeout} ms; it may take effect all the same`)
+      new CacheTimeoutError(
+        `the call has waited ${timeout} ms for ${this.admission.storeName()}, which is its \`timeout\` from \`cache.with\`; it may take effect all the same`,
+      )
     return withTimeout(this.store.clock, result, timeout, late, signal)
   }
 

@@ -72,6 +72,7 @@ import { NamespaceState } from './namespace-state.js'
 import type { NearNamespace } from './near/near-namespace.js'
 import { checkTimeout } from './options.js'
 import type { Events, Reporter } from './reporter.js'
+import { backendHidingKeys, hidingKeys } from './secret-keys.js'
 import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
 import { validateValues } from './validation.js'
@@ -195,7 +196,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   async getOrThrow(key: string): Promise<T> {
-    return checkFound(key, (await this.#get(key, undefined)) as T | undefined)
+    const value = (await this.#get(key, undefined)) as T | undefined
+    return this.#hidingSecrets(() => checkFound(key, value))
   }
 
   peek(key: string): Promise<T | undefined> {
@@ -307,7 +309,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
         return Promise.resolve(kept.value)
       }
       const options = hasHitFirst ? optionsInScope(loads, defaults.options(load, more)) : forHit
-      if (!options.wasForced) return loads.getOrSet(key, this.#loadCall(one, options), kept)
+      if (!options.wasForced) return this.#hidingSecrets(() => loads.getOrSet(key, this.#loadCall(one, options), kept))
       const keys = this.#distinct([key])
       return this.#withDeletion(keys, loads.getOrSet(key, this.#loadCall(one, options), undefined))
     } catch (error) {
@@ -321,7 +323,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const distinct = this.#distinct(keys)
     const { loads } = this.#state
     const [many, options] = [defaults.many(load), optionsInScope(loads, defaults.options(load, more))]
-    const values = loads.getOrSetMany(distinct, this.#loadCall(many, options))
+    const values = this.#hidingSecrets(() => loads.getOrSetMany(distinct, this.#loadCall(many, options)))
     return options.wasForced ? this.#withDeletion(distinct, values) : values
   }
 
@@ -576,7 +578,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
           .read(key, reading, call)
           .then((found) => take(key, found, call))
           .catch(skip)
-      for (const [key, value] of await client.limit(inBatch('entries', keys, batch, readOne), settings.signal)) {
+      const values = this.#hidingSecrets(() => inBatch('entries', keys, batch, readOne))
+      for (const [key, value] of await client.limit(values, settings.signal)) {
         this.#checkOpen()
         settings.signal?.throwIfAborted()
         if (value !== undefined) yield [key, value]
@@ -601,6 +604,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     )
     const settings = originals ? { ...this.#settings, isOriginal: true } : this.#settings
     if (originals || scopes.originals?.has(this.#state.loads)) scopes.originals?.add(state.loads)
+    if (settings.isOriginal) state.reporter.hasSecretKeys = true
     const front = new Front({ state, defaults, settings, schema, handle })
     handles.watch(front, handle, state.tree.count)
     return front
@@ -613,7 +617,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     options?: TransactionOptions,
   ): Promise<R> | Transaction<T> {
     const scope = { ...this.#dependencies, checkOpen: () => this.#checkOpen(), deferred: () => this.#deferred() }
-    const open = () => new StagedTransaction(storeBackend(scope))
+    const open = () =>
+      new StagedTransaction(this.#settings.isOriginal ? backendHidingKeys(storeBackend(scope)) : storeBackend(scope))
     if (body === undefined) return open()
     const { clock, dependencies } = this.#client
     // A random pause, so that transactions in conflict do not collide again.
@@ -621,7 +626,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       const ms = Math.min(2 ** attempt, MAX_RETRY_PAUSE) * (dependencies.random ?? Math.random)()
       return new Promise((resolve) => void setWaitingTimer(clock, resolve, ms))
     }
-    return runTransaction(open, body, options, pause)
+    return this.#hidingSecrets(() => runTransaction(open, body, options, pause))
   }
 
   getStats(): SharedCacheStats {
@@ -694,6 +699,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return `${this.#client.dependencies.kind} ${JSON.stringify(this)}`
   }
 
+  #hidingSecrets<R>(run: () => R): R {
+    return this.#settings.isOriginal ? hidingKeys(run) : run()
+  }
+
   #checkOpen(): void {
     if (this.#client.isClosed || this.#dependencies.handle?.isClosed) throw closedError()
   }
@@ -703,7 +712,12 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const settings = this.#settings
     try {
       this.#checkOpen()
-      return this.#client.limit(run(this.#client.call(settings)), settings.signal, settings.timeout)
+      const call = this.#client.call(settings)
+      return this.#client.limit(
+        settings.isOriginal ? hidingKeys(() => run(call)) : run(call),
+        settings.signal,
+        settings.timeout,
+      )
     } catch (error) {
       return Promise.reject(error)
     }

@@ -38,6 +38,7 @@ export class SqliteCache<T = any> extends SharedCacheBase<T> {
     const root: FrontDependencies<T> = rootOf<T>({
       kind: 'SqliteCache',
       store,
+      storeName: () => `the cache file ${path}`,
       options: checked as CheckedSharedOptions<unknown>,
     })
     super(root)

@@ -39,12 +39,18 @@ export function assemble<T>(
     nodes: Object.freeze(store.replicas.all.map(statsOf)),
     repairs: store.replicas.repairs,
   })
+  const storeName = (): string => {
+    const { all } = store.replicas
+    const awaited = all.filter(({ inFlight, isUp }) => inFlight > 0 || !isUp)
+    return (awaited.length > 0 ? awaited : all).map(({ id }) => id).join(', ')
+  }
   const { random } = surroundings
   const root = rootOf<T>({
     kind: 'DistributedCache',
     store,
     options: options as CheckedSharedOptions<unknown>,
     storeStats,
+    storeName,
     date: () => surroundings.time.date(),
     random,
   })
