@@ -7,6 +7,13 @@ import { checkInteger, checkKnownOptions, invalid, parseBytes } from '@mtaio/cor
 import { CacheConfigError } from '@mtaio/exceptions'
 import { createPolicy, type EvictionPolicy, lru, type PolicyName, policyNamed } from '@mtaio/policies'
 import { builtin } from '../builtins.js'
+import {
+  realClearInterval,
+  realClearTimeout,
+  realSetImmediate,
+  realSetInterval,
+  realSetTimeout,
+} from '../event-loop.js'
 import { checkTls } from '../redis/transport/node-address.js'
 import { ProtocolError } from '../redis/transport/resp-writer.js'
 import { runRequest } from './commands.js'
@@ -19,9 +26,6 @@ import {
 import { NodeEngine } from './engine.js'
 import { RequestReader } from './protocol.js'
 import type { Client } from './tracking.js'
-
-/** The real one: fake timers would hold back every reply. */
-const { setImmediate } = globalThis
 
 export interface CacheNodeOptions extends DeprecatedNodeOptions {
   /**
@@ -125,7 +129,7 @@ export class CacheNode {
       // Accepting a client can fail later, when there are no file descriptors left; the node continues.
       server.on('error', () => {})
       this.#server = server
-      this.#sweeper = setInterval(() => this.#engine.sweep(), SWEEP_INTERVAL).unref()
+      this.#sweeper = realSetInterval(() => this.#engine.sweep(), SWEEP_INTERVAL).unref()
     })
   }
 
@@ -134,16 +138,16 @@ export class CacheNode {
     return this.#after(async () => {
       const server = this.#server
       if (server === undefined) return
-      clearInterval(this.#sweeper)
+      realClearInterval(this.#sweeper)
       const closed = new Promise((resolve) => server.close(resolve))
       // Replies of this turn leave first.
-      await new Promise(setImmediate)
+      await new Promise<void>((resolve) => realSetImmediate(resolve))
       for (const socket of this.#sockets) socket.end()
-      const timer = setTimeout(() => {
+      const timer = realSetTimeout(() => {
         for (const socket of this.#sockets) socket.destroy()
       }, CLOSE_TIMEOUT)
       await closed
-      clearTimeout(timer)
+      realClearTimeout(timer)
       this.#server = undefined
       this.#engine = new NodeEngine(this.#options)
     })
@@ -228,7 +232,7 @@ class Connection {
     if (chunk.length < READ_BYTES) return
     // Node would read this socket again at once, up to 2 MB. Other clients have their turn first.
     this.socket.pause()
-    setImmediate(() => this.isBlocked || this.socket.resume())
+    realSetImmediate(() => this.isBlocked || this.socket.resume())
   }
 
   private run(): void {
@@ -260,7 +264,7 @@ class Connection {
     if (!socket.writable) return
     if (socket.writableCorked === 0) {
       socket.cork()
-      setImmediate(() => socket.uncork())
+      realSetImmediate(() => socket.uncork())
     }
     socket.write(replies)
     if (socket.writableLength <= MAX_WAITING_BYTES) return
