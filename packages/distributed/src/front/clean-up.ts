@@ -1,28 +1,28 @@
 /**
  * Decides what becomes of the old value after a change has failed. Every failed change of the front comes through here.
  *
- * | the change                                             | refused                  | unknown                  |
- * | ------------------------------------------------------ | ------------------------ | ------------------------ |
- * | `'copy'`: `set`, `expire`, a forced load               | the old value is deleted | the old value is deleted |
- * | `'deletion'`: `delete`                                 | it is tried again        | it is tried again        |
- * | `'commit'`: a transaction, `take`                      | nothing changes          | its keys are deleted     |
- * | `'original'`: `add`, `increment`, `touch`, any session | nothing changes          | nothing is deleted       |
+ * | the change                                          | refused                  | unknown                  |
+ * | --------------------------------------------------- | ------------------------ | ------------------------ |
+ * | `'copy'`: `set`, `expire`, a forced load            | the old value is deleted | the old value is deleted |
+ * | `'deletion'`: `delete`                              | it is tried again        | it is tried again        |
+ * | `'commit'`: a transaction, `take`                   | nothing changes          | its keys are deleted     |
+ * | `'keeps-old'`: `add`, `increment`, `touch`, a load  | nothing changes          | nothing is deleted       |
  *
  * A copy is written because its source has changed, so the old value is wrong, and deleting it costs one load. An original has no
- * source, so deleting it loses data.
+ * source, so deleting it loses data: every change of an original, except a deletion, is treated as `'keeps-old'`.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { StoreCall, StoreNamespace } from '../store/cache-store.js'
 import { outcomeOf } from '../store/outcome.js'
 
-export type ChangeKind = 'copy' | 'deletion' | 'commit' | 'original'
+export type ChangeKind = 'copy' | 'deletion' | 'commit' | 'keeps-old' | 'original'
 
 /** Whether the old value has to be deleted after a change has failed with `error`. */
 export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOriginal'>, error: unknown): boolean {
   const outcome = outcomeOf(error)
   if (outcome === 'partial') return false
   if (kind === 'deletion') return true
-  if (kind === 'original' || call.isOriginal) return false
+  if (kind === 'keeps-old' || kind === 'original' || call.isOriginal) return false
   return kind === 'copy' || outcome === 'unknown'
 }
 

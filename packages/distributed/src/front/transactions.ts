@@ -118,7 +118,7 @@ function requestFor<T>(key: string, { reads, writes }: Changes<T>): Omit<Conditi
   return {
     kind: 'conditional',
     hasRead: read !== undefined,
-    cleanUp: write === undefined || write.kind === 'touch' ? 'original' : 'commit',
+    cleanUp: write === undefined || write.kind === 'touch' ? 'keeps-old' : 'commit',
     tags: [...new Set([...(read?.token.entry?.tags ?? []), ...(newTags ?? [])])],
     refuse() {
       throw conflictError([key])
