@@ -22,6 +22,7 @@ function waysInto(cache: SharedCache): Access[] {
     { write: (value) => cache.setMany({ many: value }), read: () => cache.get('many') },
     { write: (value) => cache.with({}).set('view', value), read: () => cache.get('view') },
     { write: (value) => inner.set('key', value, { tags: ['tag'] }), read: () => inner.get('key') },
+    { write: (value) => cache.getOrSet('forced', () => value, { force: true }), read: () => cache.get('forced') },
     { write: (value) => keyv.set('key', value), read: () => keyv.get('key') },
     { write: (value) => driver.setItem('key', value), read: () => driver.getItem('key') },
   ]

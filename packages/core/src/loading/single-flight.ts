@@ -145,7 +145,7 @@ export class SingleFlight<T, Found> {
     } finally {
       run.leaveScope()
       releaseHeartbeat?.()
-      target.loadEnded?.(found)
+      target.loadEnded?.(found, run.outdatesOld && flight.isOvertaken)
     }
   }
 

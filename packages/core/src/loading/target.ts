@@ -81,8 +81,12 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
   forJoiners?(answer: Answer<T>, begun: Found): LoadOutcome<T, Found>
   /** Returns the function to call for a load that starts now: `load` under a lease, for example. @defaultValue `load` */
   wrapLoad?(load: Load<T>, options: CheckedLoading, found: Found): Load<T>
-  /** Called once for each load that has started, when it is over in any way and its value is stored. */
-  loadEnded?(found: Found): void
+  /**
+   * Called once for each load that has started, when it is over in any way and its value is stored.
+   *
+   * @param hasGivenWay - whether the source has answered, but a later call of this process has overtaken the load
+   */
+  loadEnded?(found: Found, hasGivenWay: boolean): void
   servedStale(key: string): void
   /** Removes a value that a load has outdated and does not replace, unless it has changed since. */
   delete(key: string, found?: Found): unknown

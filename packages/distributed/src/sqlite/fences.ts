@@ -46,6 +46,9 @@ export function fillRow(
 ): FillResult {
   const { lastWrite, isOvertaken } = rowSince(database, row.key, found)
   const change = changeSince(database, row.key, tags, found, lastWrite, found.isForced)
+  // The change may only be one that the file has forgotten. After `'invalidated'` a forced load removes the old value.
+  if (change === 'changed' && found.isForced && !isWrittenSince(database, row.key, found, lastWrite))
+    return 'invalidated'
   if (change !== undefined) return change
   const origin = found.isForced ? originOfForced(found) : { lastWrite, beganAt: found.readAt }
   if (!isOvertaken) storeRow(database, row, now, origin)
@@ -58,9 +61,9 @@ export function fillRow(
  */
 export function removeForForcedLoad(database: Database, names: Names, key: string, found: Found, now: number): boolean {
   const { lastWrite, isOvertaken } = rowSince(database, key, found)
-  if (isOvertaken || changeSince(database, key, [], found, lastWrite, true) === 'changed') return false
+  if ((isOvertaken && found.database === database) || isWrittenSince(database, key, found, lastWrite)) return false
   // A deletion would refuse the forced loads that have begun since.
-  if (isChangedSince(database, 'load', key, found.position)) {
+  if (found.database === database && isChangedSince(database, 'load', key, found.position)) {
     storeRow(database, newRow(names, key, NO_VALUE), now, originOfForced(found))
   } else deleteKey(database, key, now)
   return true
@@ -105,6 +108,12 @@ export function findUnchanged(
   }
   const isSame = current.valueVersion === found.valueVersion && current.entry !== undefined
   return isSame && (current.staleSince === undefined) === (found.staleSince === undefined) ? current : undefined
+}
+
+/** Whether the key has certainly been written or deleted since `found` was read. */
+function isWrittenSince(database: Database, key: string, found: Found, lastWrite: number): boolean {
+  if (found.database !== database) return false
+  return lastWrite > found.position || isChangedSince(database, 'key', key, found.position)
 }
 
 /** Whether the key was deleted after `position`, or written and removed again. If that is no longer known, it may have been. */

@@ -52,6 +52,11 @@ export interface Lookup {
   readonly staleSince: number | undefined
   /** Why what is stored cannot be read: another application wrote it, or it is damaged. */
   readonly error: Error | undefined
+  /**
+   * True if the read has begun a forced load that the store refuses as `'changed'` only if the old value is gone. Otherwise the cache
+   * looks for that value after such a refusal, and removes it.
+   */
+  readonly isForced?: boolean | undefined
 }
 
 /** The limits of one call of the cache. */

@@ -5,7 +5,7 @@
  */
 import type { Fence, Storing } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
-import type { EncodedValue, Lookup, StoreCall } from '../../store/cache-store.js'
+import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../../store/cache-store.js'
 import type { ChangeKind } from '../clean-up.js'
 import type { Entries } from '../entries.js'
 import { type EntryOptions, entryOf } from '../lifetime.js'
@@ -76,12 +76,18 @@ export class Fills<T> {
     const mayHaveGivenWay = found.fillResult === 'changed'
     const isRemoved = !mayHaveGivenWay && (await entries.removeIfUnchanged(key, lookup, call, cleanUpOf(found)))
     if (isRemoved || !found.call.options.force || (mayHaveGivenWay && found.live === undefined)) return
-    const latest = await entries.read(key, { withValue: false, purpose: 'change' }, call)
-    if (latest.staleSince !== undefined) await entries.removeIfUnchanged(key, latest, call, cleanUpOf(found))
+    // A store that does not order forced loads refuses this one as soon as a later one has begun, and keeps the old value.
+    const mayBeOld = !lookup.isForced
+    const latest = await entries.read(key, { withValue: mayBeOld, purpose: 'change' }, call)
+    if (latest.staleSince !== undefined || (mayBeOld && isSameEntry(lookup.entry, latest.entry))) {
+      await entries.removeIfUnchanged(key, latest, call, cleanUpOf(found))
+    }
   }
 
   /** For a new value that cannot be stored. Never rejects. */
   async #removeOld(key: string, found: Found<T>): Promise<void> {
+    // An original outlasts a failed write.
+    if (found.call.settings.isOriginal) return
     if (found.lookup?.entry !== undefined || found.call.options.force) this.remove(key, found)
     await found.removal
   }
@@ -120,7 +126,7 @@ export class Fills<T> {
   async #store(key: string, value: T, encoded: EncodedValue, storing: Storing, found: Found<T>): Promise<void> {
     const { entries } = this
     const { force } = found.call.options
-    const call = entries.client.optionalCall({})
+    const call = entries.client.optionalCall({ isOriginal: found.call.settings.isOriginal })
     try {
       const result = await entries.fill(key, encoded, optionsOf(storing), found.lookup!, call, cleanUpOf(found))
       if (result === 'stored') this.reporter.stored(key, value)
@@ -140,7 +146,14 @@ function optionsOf({ ttl, slidingMs, tags, fingerprint, staleFor, refreshAhead }
   return { ttlMs: ttl, slidingMs, tags, fingerprint, staleFor, loadedTtl: refreshAhead > 0 ? ttl : undefined }
 }
 
+/** Whether two reads have found the same value with the same end. The renewal of a sliding entry does not count as a difference. */
+function isSameEntry(a: StoredEntry | undefined, b: StoredEntry | undefined): boolean {
+  if (a === undefined || b === undefined) return false
+  if ((a.sliding?.limit ?? a.expiresAt) !== (b.sliding?.limit ?? b.expiresAt)) return false
+  return a.payload.length === b.payload.length && a.payload.every((byte, index) => byte === b.payload[index])
+}
+
 /** A forced load is a change like `set`: if its write fails, the old value is deleted, at once or from the store's queue. */
 function cleanUpOf<T>({ call }: Found<T>): ChangeKind {
-  return call.options.force ? 'copy' : 'original'
+  return call.options.force ? 'copy' : 'keeps-old'
 }

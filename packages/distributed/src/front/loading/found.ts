@@ -39,8 +39,10 @@ export interface Found<T> {
   stopWatching?: (() => void) | undefined
   /** What the store has said to the loaded value. */
   fillResult?: FillResult
-  /** The removal of a value that the load has outdated and does not replace. */
+  /** The removal of a value that the load has outdated and does not replace, by the load itself or by a later call. */
   removal?: Promise<unknown>
+  /** Set once the result of a forced load is on its way to the store: lets the loads that it has overtaken return. */
+  endDelivery?: () => void
 }
 
 export function nothingFound<T>(key: string, call: LoadCall<T>): Found<T> {

@@ -29,6 +29,7 @@ import type { NearEntry } from '../near/near-namespace.js'
 import type { Reads } from '../reads.js'
 import type { Reporter } from '../reporter.js'
 import { Fills } from './fills.js'
+import { ForcedResults } from './forced-results.js'
 import type { Found, LoadCall } from './found.js'
 import { Leases } from './leases.js'
 import { Lookups } from './lookups.js'
@@ -49,6 +50,7 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, Probe<T> {
   readonly loader: Loader<T, Found<T>> = new Loader(this)
   readonly #lookups: Lookups<T>
   readonly #fills: Fills<T>
+  readonly #forced: ForcedResults<T>
   readonly #leases: Leases<T>
   readonly #replaced = new ReplacedResults()
 
@@ -65,6 +67,7 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, Probe<T> {
     this.isDisabled = !options.isEnabled
     this.#lookups = new Lookups(entries, reads, reporter)
     this.#fills = new Fills(entries, reporter)
+    this.#forced = new ForcedResults(entries, reporter)
     this.#leases = new Leases(entries, this.#lookups)
   }
 
@@ -150,10 +153,12 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, Probe<T> {
 
   fill(key: string, loaded: T, storing: Storing, fence: Fence, found: Found<T>): Promise<T> {
     if (storing.isStored) this.#replaced.note(found)
+    if (found.call.options.force && !fence.isOvertaken) this.#forced.begin(found)
     return this.#fills.fill(key, loaded, storing, fence, found)
   }
 
   delete(key: string, found: Found<T> | undefined): void {
+    if (found?.call.options.force) this.#forced.begin(found)
     this.#fills.remove(key, found)
   }
 
@@ -211,7 +216,9 @@ export class Loads<T> implements LoadTarget<T, Found<T>>, Probe<T> {
       : watched
   }
 
-  loadEnded(found: Found<T>): void {
+  loadEnded(found: Found<T>, hasGivenWay: boolean): void {
+    const { force, isPrivate } = found.call.options
+    if (force && !isPrivate) found.removal = this.#forced.end(found, hasGivenWay)
     found.releaseLease?.()
     found.stopWatching?.()
     found.stopWatching = undefined

@@ -18,36 +18,21 @@ it.runIf(requireRedis())(
     const reader = openCache([server], { operationTimeout: 60 })
     let source = 0
     const behind: unknown[] = []
-    /** The refreshes whose loads have ended and that have not returned yet, with their values. */
-    const storing = new Map<Promise<unknown>, number>()
-    /** A refresh gives way to a later one whose value is on its way to the server, and that one may give way in turn. */
-    const readAfterLaterRefreshes = async (changed: number) => {
-      for (;;) {
-        const later = [...storing].filter(([, value]) => value >= changed).map(([refresh]) => refresh)
-        const read = await reader.get('k')
-        if (Number(read) >= changed || later.length === 0) return read
-        await Promise.race(later)
-      }
-    }
+    const bystanders = Array.from({ length: 20 }, (_, i) => `user:${i}`)
+    await reader.setMany(bystanders.map((key) => [key, 'signed in']))
     await reader.set('k', source)
     const refreshAgainAndAgain = async () => {
       const cache = openCache([proxy], { operationTimeout: 60 })
       for (let i = 0; i < 15; i++) {
         const changed = ++source
-        const load = async () => {
-          const value = await sleep(10 + random(60), source)
-          storing.set(refresh, value)
-          return value
-        }
-        const refresh: Promise<unknown> = cache.getOrSet('k', load, { force: true })
-        await refresh
-        storing.delete(refresh)
-        const read = await readAfterLaterRefreshes(changed)
+        await cache.getOrSet('k', () => sleep(10 + random(60), source), { force: true })
+        const read = await reader.get('k')
         if (!(Number(read) >= changed)) behind.push({ changed, read })
       }
     }
     await Promise.all(Array.from({ length: 6 }, refreshAgainAndAgain))
     expect([behind, await reader.get('k')]).toEqual([[], source])
+    expect((await reader.getMany(bystanders)).size).toBe(20)
   },
   120_000,
 )

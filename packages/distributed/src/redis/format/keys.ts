@@ -5,6 +5,7 @@
  *   mtaio/sessions:42            the entry `42` of the namespace `sessions`
  *   mtaio//loading:user:1        who loads `user:1` for all clients
  *   mtaio//refreshed:user:1      the latest that has ended of forced loads of `user:1` that overlap
+ *   mtaio//replaced:user:1       the latest of those whose result is stored
  *   mtaio//commit/t              which transaction of the hash tag `t` is committing
  *   mtaio#//space/sessions       the marker of the namespace `sessions`
  *   mtaio#//spare/sessions       a copy of it, so that one eviction does not take the whole namespace
@@ -113,6 +114,10 @@ export class KeySpace {
 
   refreshedOf(name: string): string {
     return `${this.path}//refreshed:${name}`
+  }
+
+  replacedOf(name: string): string {
+    return `${this.path}//replaced:${name}`
   }
 
   /** @param hashTag - what the keys of the transaction have in common */

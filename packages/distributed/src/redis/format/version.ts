@@ -39,6 +39,8 @@ const STEPS: Readonly<Record<Derivation, { readonly least: number; readonly spre
   'forced-load': { least: FORCED_LOAD_STEP - 2 ** 15, spread: 2 ** 16 },
   change: { least: FORCED_LOAD_STEP + 2 ** 25 + 1, spread: MAX_SPREAD },
 }
+/** The versions that two writers draw in one instant are nearly always further apart than the steps of 1,024 forced loads. */
+const MAX_DERIVED_DISTANCE = 1024 * FORCED_LOAD_STEP
 export const MAX_COUNTER = 0xffff
 const TAIL_RANGE = 2 ** 48
 /** Older than every version that a clock gives. */
@@ -139,6 +141,16 @@ export function isWithinForcedLoads(later: Version, earlier: Version): boolean {
   const loads = Math.round(distance / FORCED_LOAD_STEP)
   const isNear = Math.abs(distance - loads * FORCED_LOAD_STEP) < STEPS.fill.least / 2
   return instantOf(later) === instantOf(earlier) && loads > 0 && isNear && distance % GRID === 0
+}
+
+/**
+ * Whether `later` may follow from `earlier` by renewals and forced loads alone, with more renewals than the two tests above can
+ * recognize. It takes `GRID` fills to return to the grid, and they are as far as about 4,000 renewals.
+ */
+export function mayBeRenewedFrom(later: Version, earlier: Version): boolean {
+  const distance = tailOf(later) - tailOf(earlier)
+  if (!isDerivedFrom(later, earlier) || distance % GRID !== 0 || distance > MAX_DERIVED_DISTANCE) return false
+  return distance < FORCED_LOAD_STEP || distance % FORCED_LOAD_STEP < GRID * STEPS.fill.least
 }
 
 /** Writer and edition as one number of 48 bits. */

@@ -14,7 +14,7 @@ import { Fence } from '../server/fence.js'
 import type { Write } from '../server/format.js'
 import type { Found } from '../server/found.js'
 import { spreadDecided, writeOf } from './new-record.js'
-import { storeAmongForcedLoads } from './overlapping-loads.js'
+import { removeAmongForcedLoads } from './overlapping-loads.js'
 
 /**
  * How often a commit or deletion is sent again because the entry has only got a new lifetime. Without a limit, a key that is
@@ -56,34 +56,19 @@ export async function replace(
       return true
     }
     if ('version' in conflict) replicas.time.observe(conflict.version)
-    if (conflict.kind !== 'newer') return false
-    if (entry === undefined && found.isForced && !isWithinRenewals(conflict.version, found.version)) {
-      return removeAmongForcedLoads(replicas, space, name, found, call)
-    }
     // A new entry would carry the old lifetime, but a deletion loses nothing by passing a renewal.
-    const mayPass =
-      entry === undefined && passed < MAX_RENEWALS_PASSED && isWithinRenewals(conflict.version, found.version)
+    const isRenewed = conflict.kind === 'newer' && isWithinRenewals(conflict.version, found.version)
+    const mayPass = entry === undefined && passed < MAX_RENEWALS_PASSED && isRenewed
+    if (entry === undefined && found.isForced && !mayPass) break
+    if (conflict.kind !== 'newer') return false
     // The replica that decides may have a newer record than the one that was read, which the comparison spreads.
     const later =
       mayPass || replicas.deps.quorums.copies > 1 ? await compareCopies(replicas, space, name, call) : undefined
-    if (!mayPass || !later?.isRenewalOf(found)) return false
-    expected = later.version
+    if (mayPass && later?.isRenewalOf(found)) expected = later.version
+    else if (mayPass && found.isForced) break
+    else return false
   }
-}
-
-/** For a forced load that has no value to store: what the loads before it have stored is outdated, too. */
-async function removeAmongForcedLoads(
-  replicas: ReplicaSet,
-  space: KeySpace,
-  name: string,
-  found: Found,
-  call: Call,
-): Promise<boolean> {
-  const make = (version: Version, expected: Version): Write =>
-    writeOf(replicas, space, space.keyOf(name), DELETION, version, { expected })
-  const later = await compareCopies(replicas, space, name, call)
-  const removal = { after: found.version, make }
-  return (await storeAmongForcedLoads(replicas, { space, name, found }, removal, later, call)) === 'stored'
+  return removeAmongForcedLoads(replicas, { space, name, found }, call)
 }
 
 export async function touch(

@@ -24,6 +24,7 @@ import { storeAmongForcedLoads } from './overlapping-loads.js'
 import { readEntry } from './reads.js'
 import { mayHaveMissedWrite } from './slow-loads.js'
 
+/** @param isOriginal - a full server that refuses the entry keeps the old one, also after a forced load */
 export async function fill(
   context: RedisContext,
   space: KeySpace,
@@ -31,16 +32,18 @@ export async function fill(
   entry: StoredEntry,
   found: Found,
   call: Call,
+  isOriginal = false,
 ): Promise<FillResult> {
   const { replicas, slowLoads } = context
   if (found.startError !== undefined) throw found.startError
   if (replicas.time.isInDoubt) await replicas.readiness.wait(call)
-  // With this result a forced load removes the value that it has outdated.
+  // After `'invalidated'` a forced load removes the value that it has outdated. After `'changed'` it takes that value to be gone.
+  const inDoubt = found.isForced ? 'invalidated' : 'changed'
   if (replicas.time.wasSuspendedSince(found.at)) return 'invalidated'
   const now = replicas.time.now()
   // Deletions since the read may be forgotten after that TTL. If the format has changed, they are in keys that the read has not seen.
-  if (now - found.at >= INVALIDATION_TTL || replicas.formats.hasChangedSince(found.at)) return 'changed'
-  if (mayHaveMissedWrite(found, now) && !(await slowLoads.check({ space, name, found }, call))) return 'changed'
+  if (now - found.at >= INVALIDATION_TTL || replicas.formats.hasChangedSince(found.at)) return inDoubt
+  if (mayHaveMissedWrite(found, now) && !(await slowLoads.check({ space, name, found }, call))) return inDoubt
 
   const key = space.keyOf(name)
   const watched = found.entry?.tags.filter((tag) => !entry.tags.includes(tag)) ?? NO_TAGS
@@ -50,7 +53,7 @@ export async function fill(
   if (found.isForced) base = newest(seen, afterUnseenValues(replicas, name, found.at))!
   else if (!found.isLive) base = newest(seen, afterMissedChanges(replicas, found.at))!
   // Only a forced load outdates the older value. A full server that refuses any other load goes on serving that value.
-  const flags = found.isForced ? undefined : Flag.KEEPS_OLDER
+  const flags = found.isForced && !isOriginal ? undefined : Flag.KEEPS_OLDER
   const writeFor = (version: Version, expected: Version): Write =>
     writeOf(replicas, space, key, entry, version, { expected, fence, flags }, watched)
   for (let expected = found.version, passed = 0; ; passed++) {
@@ -66,13 +69,14 @@ export async function fill(
 
     // The replicas that had accepted the value must have dropped it before they are read.
     for (const replica of replicas.all) replica.flushWrites()
-    if ((found.entry === undefined && !found.isForced) || passed === MAX_RENEWALS_PASSED) {
+    if (!found.isForced && (found.entry === undefined || passed === MAX_RENEWALS_PASSED)) {
       // A replica that was not read may have something newer.
       if (replicas.deps.quorums.copies > 1) compareInBackground(replicas, space, name)
       return kind
     }
     const later = await compareCopies(replicas, space, name, call)
-    if (!later.isRenewalOf(found)) {
+    if (!later.isRenewalOf(found) || passed === MAX_RENEWALS_PASSED) {
+      if (!found.isForced) return kind
       return storeAmongForcedLoads(replicas, { space, name, found }, { after: seen, make: writeFor }, later, call)
     }
     expected = later.version

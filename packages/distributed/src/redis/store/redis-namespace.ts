@@ -65,7 +65,7 @@ export class RedisNamespace implements StoreNamespace<Found> {
   fill(name: string, entry: StoredEntry, found: Found, call: StoreCall): Promise<FillResult> {
     this.#noteWrite(name, entry)
     this.context.sweeper.noteReplaced(this.space, found.entry, entry)
-    return fill(this.context, this.space, name, entry, found, callOf(this.#replicas, call))
+    return fill(this.context, this.space, name, entry, found, callOf(this.#replicas, call), call.isOriginal)
   }
 
   remove(name: string, call: StoreCall, options?: RemoveOptions): Promise<boolean> {

@@ -1,0 +1,248 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** Once a refresh has returned, no client reads the value from before it, and no other entry is lost over that. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Cache, GetOrSetOptions } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
+import { migrate } from '@mtaio/distributed'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { deferred } from '../../../packages/core/src/testing/contract/assert.js'
+import { openFile, tempPath } from '../../../packages/distributed/test-support/cache-files.js'
+import { cachePairs } from '../../../packages/distributed/test-support/cache-pairs.js'
+import { logCommands } from '../../../packages/distributed/test-support/command-log.js'
+import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
+import { openGatedCache, turnsOfTheLoop } from '../../../packages/distributed/test-support/gated-store.js'
+import { openCache } from '../../../packages/distributed/test-support/open-cache.js'
+import {
+  type RedisServer,
+  requireRedis,
+  startRedisServer,
+} from '../../../packages/distributed/test-support/redis-server.js'
+import { command } from '../../../packages/distributed/test-support/redis-topologies.js'
+import { oldBuild } from '../../releases/old-build.js'
+
+const BYSTANDERS = Array.from({ length: 20 }, (_, i) => `user:${i}`)
+
+/** Stores the bystanders, and `'old'` under the keys. */
+async function populate(cache: Cache<any>, keys = ['k']): Promise<void> {
+  await cache.setMany(
+    [...BYSTANDERS, ...keys].map((key) => [key, 'old'] as const),
+    { ttl: '1d' },
+  )
+}
+
+async function expectBystanders(cache: Cache<any>): Promise<void> {
+  expect((await cache.getMany(BYSTANDERS)).size).toBe(BYSTANDERS.length)
+}
+
+/** Resolves when the loader has been called, with a function that ends the load and resolves when the refresh has returned. */
+async function beginRefresh(cache: Cache<any>, key = 'k', options: GetOrSetOptions = {}) {
+  const source = deferred()
+  const call = cache.getOrSet(key, source.load, { force: true, allowUndefined: true, ttl: '1d', ...options })
+  await source.started
+  return async (value: unknown): Promise<void> => {
+    source.resolve(value)
+    expect(await call).toBe(value)
+  }
+}
+
+it.each(cachePairs())(
+  'a refresh that takes six minutes or meets many renewals ends the old value %s',
+  async (_, open) => {
+    const clock = new ManualClock()
+    const [a, b] = await open({ clock })
+    await populate(a, ['renewed', 'slow', 'no row', 'overlapped', 'written'])
+    const renewed = await beginRefresh(a, 'renewed')
+    for (let i = 0; i < 320; i++) await b.touch('renewed', 86_400 + i)
+    await renewed('new')
+    expect(await b.get('renewed')).not.toBe('old')
+
+    const [slow, noRow, overlapped, written] = await Promise.all(
+      ['slow', 'no row', 'overlapped', 'written'].map((key) => beginRefresh(a, key)),
+    )
+    await b.set('written', 'later', { ttl: '1d' })
+    await b.delete('other')
+    await clock.advance(360_000)
+    const later = await beginRefresh(b, 'overlapped')
+    await Promise.all([slow!('new'), noRow!(undefined), overlapped!('new'), written!('new')])
+    expect([...(await b.getMany(['slow', 'no row', 'overlapped'])).values()]).not.toContain('old')
+    await later('later')
+    expect([await a.get('overlapped'), await a.get('written')]).toEqual(['later', 'later'])
+    await expectBystanders(b)
+  },
+)
+
+it.each(['new', undefined])(
+  'a refresh with the result %s ends the old value in a file that forgets changes',
+  async (value) => {
+    const path = tempPath()
+    const [a, b] = [openFile(path, { maxBytes: '1MB' }), openFile(path, { maxBytes: '1MB' })]
+    await populate(a)
+    const end = await beginRefresh(a)
+    await b.deleteMany(Array.from({ length: 500 }, (_, i) => String(i).padEnd(200, '.')))
+    await end(value)
+    expect(await b.get('k')).not.toBe('old')
+    await expectBystanders(b)
+  },
+)
+
+it('a refresh ends the old value, and no newer one, in a store that refuses it because a later one has begun', async () => {
+  const deliver = async (method: string, send: () => Promise<any>) =>
+    method === 'read' ? { ...(await send()), isForced: undefined } : send()
+  const path = tempPath()
+  const [a, b] = [openGatedCache(undefined, { path, deliver }).cache, openFile(path)]
+  await populate(a, ['k', 'written'])
+  const [earlier, later, written] = [await beginRefresh(a), await beginRefresh(b), await beginRefresh(a, 'written')]
+  await b.set('written', 'later')
+  await Promise.all([earlier('new'), written('new')])
+  expect([await b.get('k'), await b.get('written')]).toEqual([undefined, 'later'])
+  await later('later')
+  await expectBystanders(b)
+})
+
+describe.runIf(requireRedis())('on Redis', () => {
+  let server: RedisServer
+  let count = 0
+  beforeAll(async () => {
+    server = await startRedisServer()
+  })
+  afterAll(() => server.stop())
+
+  /** Returns a populated cache with a client next to the server, and one behind a proxy. */
+  async function openClients() {
+    const options = { namespace: `c${count++}`, operationTimeout: 60 }
+    const proxy = await FaultProxy.open(server.port)
+    const [near, far] = [openCache([server], options), openCache([proxy], options)]
+    await populate(near)
+    return { near, far, proxy, options }
+  }
+
+  const slowSchema = {
+    '~standard': { version: 1, validate: (value: unknown) => sleep(value === 'later' ? 5 : 0, { value }) },
+  } as const
+  /** Each prepares a call that overtakes a running refresh, and returns what makes that call. */
+  const OVERTAKERS: Record<
+    string,
+    (cache: Cache<any>, other: Cache<any>) => Promise<(value: string) => Promise<unknown>>
+  > = {
+    'a refresh': (cache) => beginRefresh(cache),
+    'a refresh with an asynchronous schema': (cache) => beginRefresh(cache, 'k', { schema: slowSchema }),
+    'a refresh without a value': (cache) => beginRefresh(cache).then((end) => () => end(undefined)),
+    'a refresh that a tag keeps out': async (cache, other) => {
+      const end = await beginRefresh(cache, 'k', { tags: ['t'] })
+      await other.deleteByTag('t')
+      return end
+    },
+    set: async (cache) => (value) => cache.set('k', value),
+    delete: async (cache) => () => cache.delete('k'),
+  }
+
+  it.each(Object.keys(OVERTAKERS))('a refresh waits for %s of its own process that overtakes it', async (name) => {
+    for (const value of ['new', undefined]) {
+      const { near, far, proxy } = await openClients()
+      const end = await beginRefresh(far)
+      const overtake = await OVERTAKERS[name]!(far, near)
+      proxy.delay = 20
+      const overtaking = overtake('later')
+      await turnsOfTheLoop(1)
+      await end(value)
+      expect(await near.get('k')).not.toBe('old')
+      await overtaking
+      await expectBystanders(near)
+    }
+  })
+
+  /** Of three refreshes, the second one has told the first to give way, and its value is held up on the line. */
+  async function holdSecondOfThree() {
+    const { near, far, proxy, options } = await openClients()
+    const silence = { what: 'silence', direction: 'replies' } as const
+    let isHeld = false
+    proxy.refuse = (sent) => {
+      if (isHeld || !sent.some((word) => word.includes('//refreshed:'))) return undefined
+      isHeld = true
+      proxy.begin(silence)
+      return undefined
+    }
+    const [first, second, third] = [await beginRefresh(near), await beginRefresh(far), await beginRefresh(near)]
+    const storing = second('second')
+    await expect.poll(() => command(server, 'EXISTS', `${options.namespace}//refreshed:k`), { timeout: 20_000 }).toBe(1)
+    const release = (): Promise<void> => {
+      proxy.end(silence)
+      return storing
+    }
+    return { near, first, third, release }
+  }
+
+  it('a refresh that gives way returns when the later value is stored', async () => {
+    const { near, first, third, release } = await holdSecondOfThree()
+    const read = first('first').then(() => near.get('k'))
+    await Promise.race([read, sleep(50)])
+    await release()
+    expect(await read).toBe('second')
+    await third('third')
+    expect(await near.get('k')).toBe('third')
+    await expectBystanders(near)
+  })
+
+  it('a refresh that gives way to a frozen process deletes the old value, and keeps no later one out', async () => {
+    const { near, first, third, release } = await holdSecondOfThree()
+    await first('first')
+    expect(await near.get('k')).toBeUndefined()
+    await release()
+    expect(await near.get('k')).toBe('second')
+    await third('third')
+    expect(await near.get('k')).toBe('third')
+    await expectBystanders(near)
+  })
+
+  it('refreshes that begin without a pause and without waiting for each other store values', async () => {
+    const { near, far, proxy, options } = await openClients()
+    proxy.delay = 2
+    const clients = [far, openCache([proxy], options), openCache([proxy], options)]
+    let source = 0
+    const reads: Promise<number>[] = []
+    while (source < 120) {
+      const changed = ++source
+      const refresh = clients[changed % clients.length]!.getOrSet('k', () => sleep(30, source), { force: true })
+      reads.push(refresh.then(async () => Number(await near.get('k')) - changed))
+      await sleep(5)
+    }
+    expect((await Promise.all(reads)).filter((lead) => !(lead >= 0))).toEqual([])
+    await expectBystanders(near)
+  })
+
+  it('a refresh ends the old value if `migrate` switches the format meanwhile', async () => {
+    const own = await startRedisServer()
+    await command(own, 'SET', 'mtaio#//format', 'mixed 1')
+    const [a, b] = [openCache([own], { operationTimeout: 60 }), openCache([own], { operationTimeout: 60 })]
+    await populate(a, ['k', 'no row', 'other client'])
+    const ends = [await beginRefresh(a), await beginRefresh(a, 'no row'), await beginRefresh(b, 'other client')]
+    await migrate(a, { force: true })
+    await Promise.all([ends[0]!('new'), ends[1]!(undefined), ends[2]!('new')])
+    expect([...(await b.getMany(['k', 'no row', 'other client'])).values()]).not.toContain('old')
+    await expectBystanders(b)
+  })
+
+  it('refreshes that overlap with those of release 1.3.0 are each stored', async ({ onTestFinished }) => {
+    const { near, options } = await openClients()
+    const { DistributedCache } = (await oldBuild('1.3.0')).distributed
+    const old = new DistributedCache({ nodes: [`127.0.0.1:${server.port}`], ...options })
+    onTestFinished(() => old.close())
+    const ends = []
+    for (const cache of [near, old, near, old]) ends.push(await beginRefresh(cache))
+    for (const [i, end] of ends.entries()) {
+      await end(i)
+      expect([await near.get('k'), await old.get('k')]).toEqual([i, i])
+    }
+    await expectBystanders(old)
+  }, 300_000)
+
+  it('a refresh that overlaps none takes three commands', async () => {
+    const log = await logCommands(server)
+    const cache = openCache([log], { namespace: 'alone', operationTimeout: 60 })
+    await populate(cache, ['counted'])
+    const commandsOfKey = () => log.commands.filter((sent) => sent.some((word) => word.endsWith(':counted'))).length
+    const before = commandsOfKey()
+    await cache.getOrSet('counted', () => 'new', { force: true })
+    expect(commandsOfKey() - before).toBe(3)
+  })
+})
