@@ -76,11 +76,11 @@ export class Servers implements Deployment {
     return other === undefined ? node!.addedTombstones : []
   }
 
-  start(name: string, settings: Settings): Member {
+  start(name: string, settings: Settings, nodes: readonly string[] = [...this.#nodes.keys()]): Member {
     const { time, random, mutation } = this
     const own = { ...settings, ...mutation?.settings }
     const skew = random.between(-SKEW, SKEW)
-    const client = new SimulatedClient(name, own, [...this.#nodes.keys()], time, this.network, random, skew)
+    const client = new SimulatedClient(name, own, nodes, time, this.network, random, skew)
     mutation?.client?.(client)
     this.#clients.push(client)
     return client
