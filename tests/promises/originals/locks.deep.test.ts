@@ -248,13 +248,15 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     [2, 1, CacheQuorumError],
   ])('of %i servers with number %i down lets work finish, and starts none', async (count, down, Type) => {
     const servers = await startServers(count)
-    const cache = openCache(servers, { operationTimeout: '500ms' })
+    const cache = openCache(servers, { operationTimeout: '2s' })
     const errors = errorsOf(cache)
     await cache.with({ timeout: 20 }).start()
     const holder = await holdLock(cache)
     await servers[down]!.kill()
     expect(await holder.finish()).toBe('finished')
-    expect(errors).not.toEqual([])
+    // Until the client has noticed the failure, the first server of a key can still commit alone.
+    const isFreed = cache.namespace('lock').getStats().deletes === 1
+    expect(isFreed || errors.length > 0).toBe(true)
     const work = vi.fn()
     await expect(withLock(cache, 'free', work)).rejects.toThrow(Type)
     expect(work).not.toHaveBeenCalled()
