@@ -132,7 +132,10 @@ async function namespacesAreApart() {
 }
 
 async function failuresAreThrown() {
-  await using cache = new DistributedCache({ nodes: ['127.0.0.1:1'], operationTimeout: '500ms' })
+  const node = new CacheNode({ port: 0 })
+  await node.start()
+  await using cache = new DistributedCache({ nodes: [node.address], operationTimeout: '500ms' })
+  await node.stop()
   const error = await cache.get('a').catch((cause: unknown) => cause)
   expect(error instanceof CacheConnectionError || error instanceof CacheTimeoutError).toBe(true)
   expect(await cache.getOrSet('a', () => 1)).toBe(1)
