@@ -267,7 +267,7 @@ export class CallOrder implements QueueOwner {
   /** Fails a change that the backlog has no room for. Its clean-up takes its place in the order. */
   #refuse(key: string, request: Request, refused: StoreCall, error: Error, caller: Caller): void {
     caller.reject(error, key)
-    if (!outdatesOldValue(request.cleanUp ?? 'original', refused, error)) return
+    if (!outdatesOldValue(request.cleanUp ?? 'keeps-old', refused, error)) return
     const waiting = this.#queueOf(key)
     if (waiting?.awaitsCleanUp) return
     const { admission, store } = this.entries.client

@@ -87,7 +87,7 @@ export class KeyQueue implements RoundQueue, Applicant {
 
   abandon(step: Step, error: unknown): void {
     if (step.isEnded || step.request.kind === 'clean-up') return
-    if (outdatesOldValue(step.request.cleanUp ?? 'original', step.call, error)) {
+    if (outdatesOldValue(step.request.cleanUp ?? 'keeps-old', step.call, error)) {
       step.request = { kind: 'clean-up', cleanUp: 'deletion', error }
       step.isReady = true
       this.#answer(step, { error })

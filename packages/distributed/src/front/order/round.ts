@@ -144,7 +144,7 @@ export abstract class Round implements DraftCodec {
   }
 
   protected async failAll(steps: readonly Step[], call: StoreCall, error: unknown): Promise<void> {
-    const isOutdated = steps.some((step) => outdatesOldValue(step.request.cleanUp ?? 'original', step.call, error))
+    const isOutdated = steps.some((step) => outdatesOldValue(step.request.cleanUp ?? 'keeps-old', step.call, error))
     if (isOutdated) await deleteOldValues(this.entries.store, [this.key], call, error)
     for (const step of steps) this.queue.end(step, { error })
   }

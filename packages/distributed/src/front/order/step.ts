@@ -6,7 +6,7 @@ import type { EntryOptions } from '../lifetime.js'
 import type { Draft } from './draft.js'
 
 interface BaseRequest {
-  /** Decides whether the old value goes if the call fails. @defaultValue 'original' */
+  /** Decides whether the old value goes if the call fails. @defaultValue 'keeps-old' */
   readonly cleanUp?: ChangeKind | undefined
   /** The tags of the entry that the call may store. */
   readonly tags?: readonly string[] | undefined
