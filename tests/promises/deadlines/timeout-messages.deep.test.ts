@@ -1,0 +1,55 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** A timeout says what waited, how long, for which server, and which option sets the limit. */
+import { expect, it, vi } from 'vitest'
+import { openFile, openRaw, tempPath } from '../../../packages/distributed/test-support/cache-files.js'
+import { openCache } from '../../../packages/distributed/test-support/open-cache.js'
+import { requireRedis, startRedisServer } from '../../../packages/distributed/test-support/redis-server.js'
+import { command } from '../../../packages/distributed/test-support/redis-topologies.js'
+import { stall } from '../../../packages/distributed/test-support/server-trouble.js'
+
+async function expectFacts(call: Promise<unknown>, ...facts: (string | RegExp)[]): Promise<void> {
+  const message = await call.then(String, (error: Error) => error.message)
+  for (const fact of [...facts, /\d+ ms/, '`cache.with`']) expect(message).toMatch(fact)
+}
+
+async function connect() {
+  const server = await startRedisServer()
+  const cache = openCache([server], { operationTimeout: '600ms' })
+  await vi.waitFor(() => cache.set('k', 1), 20_000)
+  return { server, cache, address: `127.0.0.1:${server.port}` }
+}
+
+it.runIf(requireRedis())('on a frozen server', async () => {
+  const { server, cache, address } = await connect()
+  stall(server)
+  await Promise.all([
+    expectFacts(cache.get('k'), 'a read', address, 'operationTimeout'),
+    expectFacts(cache.increment('n'), address, 'operationTimeout'),
+    expectFacts(cache.with({ timeout: '100ms' }).has('other'), address),
+    expectFacts(openCache([server], { operationTimeout: '300ms' }).get('k'), address, 'operationTimeout'),
+  ])
+})
+
+it.runIf(requireRedis())('while writes are paused, also for a read behind an open write', async () => {
+  const { server, cache, address } = await connect()
+  await command(server, 'CLIENT', 'PAUSE', 60_000, 'WRITE')
+  await Promise.all([
+    expectFacts(cache.set('other', 2), 'a write', address, 'operationTimeout'),
+    expectFacts(cache.with({ timeout: '1500ms' }).set('k', 2), address),
+    expectFacts(
+      cache.get('k'),
+      `a read has waited 600 ms for ${address} to answer earlier changes`,
+      'operationTimeout',
+    ),
+  ])
+})
+
+it('on a locked file', async () => {
+  const path = tempPath()
+  const cache = openFile(path, { operationTimeout: '200ms' })
+  await vi.waitFor(() => cache.set('k', 1), 20_000)
+  const other = openRaw(path)
+  other.exec('BEGIN IMMEDIATE')
+  await expectFacts(cache.set('k', 2), 'a write', path, 'operationTimeout')
+  other.exec('ROLLBACK')
+})

@@ -1,0 +1,63 @@
+/** The key of a session or a token is a secret, so a logged error must not show it. */
+import { inspect } from 'node:util'
+import { expect, it, vi } from 'vitest'
+import { openCache } from '../../../packages/distributed/test-support/open-cache.js'
+import { requireRedis, startRedisServer } from '../../../packages/distributed/test-support/redis-server.js'
+import { command } from '../../../packages/distributed/test-support/redis-topologies.js'
+import { stall } from '../../../packages/distributed/test-support/server-trouble.js'
+
+const TOKEN = 'f81d4fae'
+
+async function expectHidden(calls: readonly Promise<unknown>[]): Promise<void> {
+  for (const result of await Promise.allSettled(calls)) {
+    expect(result.status).toBe('rejected')
+    const { reason } = result as PromiseRejectedResult
+    expect(inspect([reason, reason.message, reason.failed && [...reason.failed.values()]], { depth: 9 })).not.toContain(
+      TOKEN,
+    )
+  }
+}
+
+it.runIf(requireRedis())('errors name no key of an original, and still name those of copies', async () => {
+  const server = await startRedisServer()
+  const cache = openCache([server], { operationTimeout: 30 })
+  const tokens = cache.namespace('auth', { originals: true }).namespace('tokens')
+  const events: unknown[] = []
+  cache.on('error', (error) => events.push(error))
+  const txn = tokens.transaction()
+  await txn.get(TOKEN)
+  await txn.set(TOKEN, 1)
+  await tokens.set(TOKEN, 'text')
+  await command(server, 'SET', `mtaio/auth/tokens:${TOKEN} damaged`, 'not a record')
+  await expectHidden([
+    txn.commit(),
+    tokens.transaction(async (each) => each.set(TOKEN, undefined)),
+    tokens.set(TOKEN, () => 1),
+    tokens.set(TOKEN, undefined),
+    tokens.increment(TOKEN),
+    tokens.get(`${TOKEN} damaged`),
+    tokens.getMany([`${TOKEN} damaged`, 'other']),
+    tokens.getOrThrow(TOKEN.repeat(20)),
+    tokens.getOrSet(`${TOKEN} 1`, () => undefined),
+  ])
+  await tokens.getOrSet(`${TOKEN} 2`, () => () => 1)
+  expect(inspect(events)).toContain('cannot store <hidden key>')
+  expect(inspect(events)).not.toContain(TOKEN)
+  await expect(tokens.getOrThrow('absent')).rejects.toHaveProperty('key', 'absent')
+  await expect(cache.getOrThrow(TOKEN)).rejects.toThrow(TOKEN)
+})
+
+it.runIf(requireRedis())('timeouts name no key of an original', async () => {
+  const server = await startRedisServer()
+  const tokens = openCache([server], { operationTimeout: '400ms' }).namespace('auth', { originals: true })
+  await vi.waitFor(() => tokens.increment(TOKEN), 20_000)
+  stall(server)
+  const keys = [`${TOKEN} 1`, `${TOKEN} 2`]
+  await expectHidden([
+    tokens.increment(TOKEN),
+    tokens.get(TOKEN),
+    tokens.take(TOKEN),
+    tokens.getMany(keys),
+    tokens.deleteMany(keys),
+  ])
+})
