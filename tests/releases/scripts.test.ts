@@ -12,7 +12,8 @@ it.each(recorded)('a node knows every digest of $version', ({ digests }) => {
   expect(digests.filter((digest) => !SCRIPTS.has(digest))).toEqual([])
 })
 
-it.each(Object.entries(today))('%s lists the digests of its releases, and no others', (name, { released }) => {
-  const digests = recorded.flatMap(({ format2 }) => format2[name]?.sha1 ?? [])
-  expect(new Set(released), 'a new release goes to the front of `released`').toEqual(new Set(digests))
+it.each(Object.entries(today))('%s lists its digest in each release, the latest first', (name, { released }) => {
+  const latestFirst = recorded.toSorted((a, b) => b.version.localeCompare(a.version, 'en', { numeric: true }))
+  const digests = latestFirst.flatMap(({ format2 }) => format2[name]?.sha1 ?? [])
+  expect(released, 'a new release goes to the front of `released`').toEqual(digests)
 })

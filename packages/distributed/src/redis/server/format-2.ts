@@ -127,7 +127,7 @@ export class Format2 implements RecordFormat {
     mayStart: boolean,
   ): Promise<Incremented> {
     const { space, key, by, expiresAt, touches } = request
-    if (touches && server.scripts.isOfEarlierRelease) return { kind: 'not-a-number' }
+    if (touches && server.scripts.lacks(INCREMENT)) return { kind: 'not-a-number' }
     const { time } = server.deps
     const payload = Buffer.alloc(8)
     payload.writeDoubleBE(by)

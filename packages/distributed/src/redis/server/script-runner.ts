@@ -16,12 +16,12 @@ export function isLuaRefusal(error: CacheError | undefined): boolean {
 }
 
 export class ScriptRunner {
-  /** The digest of a script that the server has refused → the released digest that it takes instead. */
-  readonly #fallbacks = new Map<string, string>()
+  /** The latest release that the server can be of, as an index of `released`; `undefined` until it has needed a fallback. */
+  #release: number | undefined
 
-  /** True once the server has needed a released script in the place of today's. */
-  get isOfEarlierRelease(): boolean {
-    return this.#fallbacks.size > 0
+  /** Whether the server is known to be of a release that had another text for this script. */
+  lacks(script: VersionedScript): boolean {
+    return this.#likeliestDigestOf(script) !== script.sha1
   }
 
   /** The answer is a Lua refusal only if the server knows no release of the script. */
@@ -34,11 +34,11 @@ export class ScriptRunner {
     const byText = await send('EVAL', script.text)
     if (!isLuaRefusal(byText.error) || !('released' in script)) return byText
 
-    for (const digest of script.released) {
+    for (const digest of new Set(script.released)) {
       if (digest === script.sha1) continue
       const answer = await send('EVALSHA', digest)
       if (isUnknownDigest(answer)) continue
-      if (answer.error === undefined) this.#fallbacks.set(script.sha1, digest)
+      if (answer.error === undefined) this.#release = Math.max(this.#release ?? 0, script.released.indexOf(digest))
       return answer
     }
     return byText
@@ -46,13 +46,13 @@ export class ScriptRunner {
 
   /** Makes the next calls try the current scripts again. A new connection may lead to an upgraded server. */
   forgetFallbacks(): void {
-    this.#fallbacks.clear()
+    this.#release = undefined
   }
 
   /** A server that has needed one fallback knows released scripts only. Later commands overtake one that is sent again, so this spares the attempt. */
   #likeliestDigestOf(script: Script | VersionedScript): string {
-    if (!this.isOfEarlierRelease || !('released' in script) || script.released.length === 0) return script.sha1
-    return this.#fallbacks.get(script.sha1) ?? script.released[0]!
+    if (this.#release === undefined || !('released' in script)) return script.sha1
+    return script.released[this.#release] ?? script.sha1
   }
 }
 
