@@ -54,6 +54,15 @@ it('sends many reads to a node without work before the tick ends, and the others
   ])
 })
 
+it('sends many writes to a node without work before the tick ends, and the others together', async () => {
+  const { nodes, replica } = setUp()
+  const keys = Array.from({ length: 100 }, (_, i) => `k${i}`)
+  for (const [i, key] of keys.entries()) void replica.store(() => storeStep(key, entryWith(), at(i)))
+  expect(nodes.earlyWrites).toHaveLength(1)
+  const batches = (await nodes.take('EVALSHA')).map(({ command }) => command.slice(3, 3 + Number(command[2])))
+  expect(batches).toEqual([keys.slice(0, 32), keys.slice(32)])
+})
+
 it('counts a Redis Cluster as down when no master answers, and not without the master of some key', () => {
   const { nodes, replica, sent } = setUp(true)
   const isUpAfterTimeouts = (...command: string[]) => {
