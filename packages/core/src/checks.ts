@@ -170,7 +170,7 @@ export function isText(value: unknown): value is string {
   return typeof value === 'string' && value !== ''
 }
 
-export function isObjectLiteral(value: unknown): value is Record<string, unknown> {
+function isObjectLiteral(value: unknown): value is Record<string, unknown> {
   return value?.constructor === Object && Object.getPrototypeOf(value) === Object.prototype
 }
 

@@ -5,7 +5,6 @@ import {
   checkBoolean,
   checkFunction,
   checkText,
-  isObjectLiteral,
   isText,
   numberOf,
   type OptionChecks,
@@ -49,7 +48,12 @@ export type CheckedLoading = Readonly<typeof DEFAULTS> & {
   readonly wasForced?: boolean
 }
 
-const CHECKS: OptionChecks<CheckedLoading> = {
+/** The options that decide whether an entry is a hit, or what a hit does. A near cache answers no call whose `signal` is aborted. */
+type HitOption = 'force' | 'schema' | 'fingerprint' | 'refreshAhead' | 'signal'
+type MissOption = Exclude<keyof typeof DEFAULTS, HitOption>
+
+/** A new option does not compile until it is either here or a `HitOption`. */
+const MISS_CHECKS: Required<OptionChecks<Pick<CheckedLoading, MissOption>>> = {
   ttl: parseDuration,
   sliding: parseDuration,
   tags: tagsOf,
@@ -57,7 +61,6 @@ const CHECKS: OptionChecks<CheckedLoading> = {
   softTimeout: parseWait,
   staleWhileRevalidate: checkStaleWindow,
   staleIfError: checkStaleWindow,
-  refreshAhead: parseDurationOrZero,
   errorTtl: parseDurationOrZero,
   jitter(value, name) {
     const share = numberOf(value)
@@ -67,27 +70,20 @@ const CHECKS: OptionChecks<CheckedLoading> = {
   allowUndefined: checkBoolean,
   singleFlight: (value, name) => valid(/^(process|cluster)$/.test(value), name, "'process' or 'cluster'", value),
   waitUntil: checkFunction,
-  signal: (value, name) => valid(typeof value?.addEventListener === 'function', name, 'an AbortSignal', value),
-  // Any truthy value forces a load, except text that says no.
-  force: (value) => Boolean(value) && !/^(false|0)$/i.test(value),
   lease: parseDuration,
   negativeTtl: parseDurationOrZero,
   earlyRefresh: (_value, name) => warn(name, 'earlyRefresh has no effect: use refreshAhead'),
-  fingerprint: checkText,
-  schema: checkSchema,
 }
 
-/** Beside `tags`, the common options that no hit depends on. A call that names another one has its options built first. */
-const FOR_MISS = new Set([
-  'ttl',
-  'sliding',
-  'timeout',
-  'softTimeout',
-  'staleWhileRevalidate',
-  'staleIfError',
-  'errorTtl',
-  'jitter',
-])
+const CHECKS: Required<OptionChecks<typeof DEFAULTS>> = {
+  ...MISS_CHECKS,
+  // Any truthy value forces a load, except text that says no.
+  force: (value) => Boolean(value) && !/^(false|0)$/i.test(value),
+  refreshAhead: parseDurationOrZero,
+  fingerprint: checkText,
+  schema: checkSchema,
+  signal: (value, name) => valid(typeof value?.addEventListener === 'function', name, 'an AbortSignal', value),
+}
 
 function checkStaleWindow(value: Duration, name: string): number {
   const ms = parseDurationOrZero(value, name)
@@ -101,16 +97,22 @@ function checkStaleWindow(value: Duration, name: string): number {
  *
  * @throws CacheConfigError as `checkLoading` does. For some invalid options it returns `false` instead.
  */
-export function isForMissOnly(given: unknown): boolean {
-  if (!isObjectLiteral(given)) return false
-  for (const name of Object.getOwnPropertyNames(given)) {
-    const value = given[name]
+export function isForMissOnly(given: GetOrSetOptions | null): boolean {
+  if (given?.constructor !== Object) return false
+  // `for…in` builds no list of names, but it skips properties that are not enumerable. No `HitOption` may hide that way.
+  if ((given.force ?? given.schema ?? given.fingerprint ?? given.refreshAhead ?? given.signal) !== undefined)
+    return false
+  for (const name in given) {
+    const value = given[name as MissOption]
     if (name === 'tags') {
       // Another iterable may give its tags only once.
       if (!Array.isArray(value)) return false
-      for (const tag of value) if (!isText(tag)) return false
-    } else if (!FOR_MISS.has(name)) return false
-    else if (value !== undefined) CHECKS[name as keyof CheckedLoading]!(value, name)
+      for (let at = 0; at < value.length; at++) if (!isText(value[at])) return false
+    } else if (name === 'ttl') {
+      // The most common option is spared the lookup of its check.
+      if (value !== undefined) parseDuration(value as Duration, name)
+    } else if (!Object.hasOwn(MISS_CHECKS, name)) return false
+    else if (value !== undefined) MISS_CHECKS[name as MissOption](value, name)
   }
   return true
 }

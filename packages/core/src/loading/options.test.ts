@@ -1,0 +1,28 @@
+import { CacheConfigError } from '@mtaio/exceptions'
+import { expect, it } from 'vitest'
+import { type GetOrSetOptions, TTLCache } from '../index.js'
+import { isForMissOnly } from './options.js'
+
+async function callOnCachedKey(options: object): Promise<unknown> {
+  const cache = new TTLCache()
+  await cache.set('key', 'cached')
+  return cache.getOrSet('key', () => 'loaded', options as GetOrSetOptions)
+}
+
+it.for<[string, unknown]>([
+  ['force', true],
+  ['fingerprint', 'other'],
+])('a hit heeds `%s`, also if it is inherited or not enumerable', async ([name, value]) => {
+  const forms = [{ [name]: value }, Object.create({ [name]: value }), Object.defineProperty({}, name, { value })]
+  expect(await Promise.all(forms.map(callOnCachedKey))).toEqual(['loaded', 'loaded', 'loaded'])
+})
+
+it('options with a signal are not for a miss only, because a near cache looks at the signal first', () => {
+  expect(isForMissOnly({ ttl: 60, tags: ['users'] })).toBe(true)
+  expect(isForMissOnly({ ttl: 60, signal: AbortSignal.abort() })).toBe(false)
+})
+
+it.for<object>([{ ttl: 0 }, { ttl: null }, { waitUntil: 1 }, { schema: null }, { toString: 1 }, { tll: 5 }])(
+  'a hit refuses the options %j',
+  (options) => expect(callOnCachedKey(options)).rejects.toThrow(CacheConfigError),
+)
