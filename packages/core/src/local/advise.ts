@@ -33,9 +33,10 @@ export function advise(cache: LocalCacheLike, policies: Readonly<Record<string, 
   advisors.set(core, advisor)
   // The cache's own calls stay as they are, and cost nothing for caches without advice.
   const { read, write } = core
-  core.read = (key, isExact) => {
-    const value = read.call(core, key, isExact)
-    advisor.read(hashString(key, 0))
+  core.read = (...args) => {
+    const [key, , isReadAgain] = args
+    const value = read.apply(core, args)
+    if (value !== undefined || !isReadAgain) advisor.read(hashString(key, 0))
     return value
   }
   core.write = (key, ...rest) => {
