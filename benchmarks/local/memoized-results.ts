@@ -26,11 +26,18 @@ export function memoizedTable(results: MemoizedResults): string {
 }
 
 /** Returns the speed of mtaio, and then that of each peer. A peer that lacks the call has `undefined`. */
-export function relativeToFastestPeer({ contenders }: MemoizedResults, cell: HitCell): (number | undefined)[] {
+function relativeToFastestPeer({ contenders }: MemoizedResults, cell: HitCell): (number | undefined)[] {
   const { mtaio, ...peers } = contenders
   const ofPeers = Object.values(peers).map((times) => speedOf(times[cell], mtaio[cell]))
   const best = Math.max(...ofPeers.filter((speed) => speed !== undefined))
   return [1, ...ofPeers].map((speed) => (speed === undefined ? undefined : speed / best))
+}
+
+/** Returns the speed of mtaio relative to each peer that has the call, by the peer's name. */
+export function relativeToEachPeer({ contenders }: MemoizedResults, cell: HitCell): Record<string, number> {
+  const { mtaio, ...peers } = contenders
+  const ratios = Object.entries(peers).map(([name, times]) => [name, speedOf(mtaio[cell], times[cell])])
+  return Object.fromEntries(ratios.filter(([, ratio]) => ratio !== undefined))
 }
 
 /** Compares round by round, because a shared machine can be twice as fast in one round as in the next. */

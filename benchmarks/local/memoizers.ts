@@ -45,7 +45,7 @@ export const HIT_CELLS: Readonly<Record<HitCell, string>> = {
   getOrSetTags: 'with `{ ttl, tags }`',
 }
 
-/** No peer has tags of this kind or our decorators, so in these cells the peers make the calls of another cell. */
+/** In these cells, a peer that lacks tags or decorators makes the calls of another cell. */
 const PEERS_CELLS: Readonly<Partial<Record<HitCell, 'string' | 'getOrSetTtl'>>> = {
   tagged: 'string',
   method: 'string',
@@ -56,6 +56,9 @@ export interface Memoizer {
   readonly package: string
   load(): Promise<Memoizing>
 }
+
+/** memoizee with a limit on its size, as `withCache` has one. */
+export const BOUNDED_MEMOIZEE = 'memoizee bounded'
 
 /** Peers have a TTL if they offer one, and no bound on their size unless they need one: that is their fastest setting. */
 export const MEMOIZERS: Readonly<Record<string, Memoizer>> = {
@@ -99,16 +102,8 @@ export const MEMOIZERS: Readonly<Record<string, Memoizer>> = {
       }
     },
   },
-  memoizee: {
-    package: 'memoizee',
-    async load() {
-      const { default: memoizee } = await import('memoizee')
-      const options = { promise: true, length: 1, maxAge: TTL_SECONDS * 1000 } as const
-      const byJson = <A>(load: (argument: A) => Promise<Value>) =>
-        memoizee(load, { ...options, normalizer: (args) => JSON.stringify(args[0]) })
-      return { string: (load) => memoizee(load, { ...options, primitive: true }), flat: byJson, query: byJson }
-    },
-  },
+  memoizee: { package: 'memoizee', load: () => memoizeeWith({}) },
+  [BOUNDED_MEMOIZEE]: { package: 'memoizee', load: () => memoizeeWith({ max: ENTRIES }) },
   'p-memoize': {
     package: 'p-memoize',
     async load() {
@@ -132,6 +127,30 @@ export const MEMOIZERS: Readonly<Record<string, Memoizer>> = {
   },
   [REFERENCE]: { package: 'lru-cache', load: () => fetchingOf(REFERENCE, {}) },
   [EXACT_REFERENCE]: { package: 'lru-cache', load: () => fetchingOf(EXACT_REFERENCE, { ttlResolution: 0 }) },
+  BentoCache: {
+    package: 'bentocache',
+    async load() {
+      const { BentoCache, bentostore } = await import('bentocache')
+      const { memoryDriver } = await import('bentocache/drivers/memory')
+      return {
+        getOrSetTags(load) {
+          // BentoCache keeps an entry for each tag, too.
+          const memory = bentostore().useL1Layer(memoryDriver({ maxItems: 3 * ENTRIES, serialize: false }))
+          const cache = new BentoCache({ default: 'memory', stores: { memory } })
+          return (key) =>
+            cache.getOrSet({ key, factory: () => load(key), ttl: TTL_SECONDS * 1000, tags: ['users', key] })
+        },
+      }
+    },
+  },
+}
+
+async function memoizeeWith(bound: { max?: number }): Promise<Memoizing> {
+  const { default: memoizee } = await import('memoizee')
+  const options = { ...bound, promise: true, length: 1, maxAge: TTL_SECONDS * 1000 } as const
+  const byJson = <A>(load: (argument: A) => Promise<Value>) =>
+    memoizee(load, { ...options, normalizer: (args) => JSON.stringify(args[0]) })
+  return { string: (load) => memoizee(load, { ...options, primitive: true }), flat: byJson, query: byJson }
 }
 
 async function loadingOf(contender: string): Promise<Memoizing> {

@@ -1,52 +1,63 @@
 /** The small tables of the README and of docs/performance.md, which pick from the results what a user can act on. */
-import { relativeToFastestPeer } from '../local/memoized-results.js'
-import type { HitCell } from '../local/memoizers.js'
+import { EXACT_REFERENCE } from '../local/contenders.js'
+import { relativeToEachPeer } from '../local/memoized-results.js'
+import { BOUNDED_MEMOIZEE, type HitCell } from '../local/memoizers.js'
 import { DEFAULT_WORKLOAD_NAME } from '../local/workload.js'
-import { type Cell, OPERATION_TITLES, ratioOf } from '../redis/results.js'
+import { type Cell, OPERATION_TITLES } from '../redis/results.js'
 import { TYPICAL_SIZE } from '../redis/suites.js'
 import type { Operation } from '../redis/workload.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { count } from '../report/numbers.js'
+import { besideFastest, ratiosOf } from './peers.js'
 import type { Stored } from './stored.js'
+
+const HEADS = ['call', 'fastest peer', 'fastest that does the same job']
+/** The peers whose `getOrSet` shares loads and has tags. */
+const WITH_TAGS = ['BentoCache']
+/** The memoizers that have a TTL and a limit on their size. */
+const BOUNDED = [BOUNDED_MEMOIZEE, 'async-cache-dedupe']
 
 /** The calls that the README's examples make, whether mtaio wins or loses them. */
 export function examplesTable(stored: Stored): string {
-  const onRedis = (title: string, operation: Operation): string[] => {
-    const ratios = typicalCells(stored.redis.suites.server, operation).map(({ contenders }) => contenders.mtaio.ratio)
-    return [`on Redis: ${title}`, 'ioredis with JSON', ...ratios.map((ratio) => ratio.toFixed(2))]
-  }
   const rows = [
-    ['in memory: `getOrSet` with tags, hit', "lru-cache's `fetch`", memoizedRatio(stored, 'getOrSetTags'), '–'],
-    ['in memory: `getOrSet` without tags, miss', "lru-cache's `fetch`", localRatio(stored, 'getOrSet cold'), '–'],
-    ['in memory: `withCache`, hit', 'the fastest memoizer', memoizedRatio(stored, 'string'), '–'],
-    onRedis('`getOrSet`, hit', 'warm'),
-    onRedis('`getOrSet`, miss', 'cold'),
-    onRedis('a read with two tags', 'tagged'),
-    onRedis('a write with two tags', 'tagged-set'),
+    ['in memory: `getOrSet` with tags, hit', ...localHit(stored, 'getOrSetTags', WITH_TAGS)],
+    ['in memory: `getOrSet`, miss', ...localMiss(stored)],
+    ['in memory: `withCache`, hit', ...localHit(stored, 'string', BOUNDED)],
+    ['on Redis: `getOrSet`, hit', ...onRedis(stored, 'warm')],
+    ['on Redis: `getOrSet`, miss', ...onRedis(stored, 'cold')],
+    ['on Redis: a read with two tags', ...onRedis(stored, 'tagged')],
+    ['on Redis: a write with two tags', ...onRedis(stored, 'tagged-set')],
   ]
-  return markdownTable(['call', 'relative to', 'speed', '64 at a time'], rows, ['left', 'left', 'right', 'right'])
+  return markdownTable(HEADS, rows, ['left', 'left', 'left'])
 }
 
 export function inProcessTable(stored: Stored): string {
   const rows = [
-    ['`getOrSet`, hit', 'lru-cache', memoizedRatio(stored, 'getOrSet')],
-    ['the same with a TTL and tags', 'lru-cache', memoizedRatio(stored, 'getOrSetTags')],
-    ['`getOrSet`, miss', 'lru-cache', localRatio(stored, 'getOrSet cold')],
-    ['`withCache`, hit with a string', 'the fastest memoizer', memoizedRatio(stored, 'string')],
-    ['the same with a query object', 'the fastest memoizer', memoizedRatio(stored, 'query')],
+    ['`getOrSet`, hit', ...localHit(stored, 'getOrSet', [EXACT_REFERENCE])],
+    ['the same with a TTL and tags', ...localHit(stored, 'getOrSetTags', WITH_TAGS)],
+    ['`getOrSet`, miss', ...localMiss(stored)],
+    ['`withCache`, hit with a string', ...localHit(stored, 'string', BOUNDED)],
+    ['the same as a method', ...localHit(stored, 'method', BOUNDED)],
+    ['`withCache`, hit with a query object', ...localHit(stored, 'query', BOUNDED)],
   ]
-  return markdownTable(['call', 'relative to', 'speed'], rows, ['left', 'left', 'right'])
+  return markdownTable(HEADS, rows, ['left', 'left', 'left'])
 }
 
 /** The server's CPU time is that with many calls in flight, as under load. */
-export function oneServerTable({ redis }: Stored): string {
-  const operations = new Set(redis.suites.server.map(({ operation }) => operation))
-  const rows = [...operations].map((operation) => {
-    const [single, concurrent] = typicalCells(redis.suites.server, operation).map(({ contenders }) => contenders)
-    const serverCpu = [concurrent.mtaio, concurrent.ioredis].map((each) => `${each.serverMicroseconds.toFixed(0)} µs`)
-    return [OPERATION_TITLES[operation], ratioOf(single.mtaio), ratioOf(concurrent.mtaio), ...serverCpu]
+export function oneServerTable(stored: Stored): string {
+  const { server } = stored.redis.suites
+  const rows = [...new Set(server.map(({ operation }) => operation))].map((operation) => {
+    const [, { contenders }] = typicalCells(server, operation)
+    const serverCpu = [contenders.mtaio, contenders.ioredis].map((each) => `${each.serverMicroseconds.toFixed(0)} µs`)
+    return [OPERATION_TITLES[operation], ...onRedis(stored, operation), ...serverCpu]
   })
-  return markdownTable(['', 'one call at a time', '64 at a time', "Redis's CPU per call", 'by hand'], rows)
+  return markdownTable([...HEADS, "Redis's CPU per call", 'with ioredis'], rows, [
+    'left',
+    'left',
+    'left',
+    'right',
+    'right',
+  ])
 }
 
 export function copiesTable({ redis: { suites } }: Stored): string {
@@ -67,11 +78,22 @@ function typicalCells(cells: readonly Cell[], operation: Operation): Cell[] {
   return cells.filter((cell) => cell.operation === operation && cell.size === TYPICAL_SIZE)
 }
 
-function localRatio({ local }: Stored, cell: string): string {
-  return local.speed[DEFAULT_WORKLOAD_NAME].mtaio[cell].ratio.toFixed(2)
+function onRedis({ redis }: Stored, operation: Operation): string[] {
+  const loads = typicalCells(redis.suites.server, operation).map(({ contenders }) => ratiosOf(contenders))
+  return [besideFastest(loads, ['ioredis', 'node-redis', ...WITH_TAGS]), besideFastest(loads, WITH_TAGS)]
 }
 
-function memoizedRatio({ memoized }: Stored, cell: HitCell): string {
-  const [ratio] = relativeToFastestPeer(memoized, cell)
-  return ratio!.toFixed(2)
+function localHit({ memoized }: Stored, cell: HitCell, withSameJob: readonly string[]): string[] {
+  const loads = [relativeToEachPeer(memoized, cell)]
+  return [besideFastest(loads), besideFastest(loads, withSameJob)]
+}
+
+/** Every peer that has this call does the same job: it shares the load, and stores the value with a TTL. */
+function localMiss({ local }: Stored): string[] {
+  const speeds = Object.entries(local.speed[DEFAULT_WORKLOAD_NAME]).map(([name, cells]) => [
+    name,
+    cells['getOrSet cold'],
+  ])
+  const cell = besideFastest([ratiosOf(Object.fromEntries(speeds))])
+  return [cell, cell]
 }

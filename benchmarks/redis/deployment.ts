@@ -1,4 +1,4 @@
-/** Fresh servers, and a process for each client of them. */
+/** Fresh servers, and the processes of each of their clients. */
 import { Redis } from 'ioredis'
 import { totalsOf } from '../measure/server-info.js'
 import { startWorker, type WorkerProcess } from '../measure/worker-process.js'
@@ -19,7 +19,7 @@ export interface ServerUsage {
 const WORKER = new URL('worker.js', import.meta.url)
 
 export class Deployment implements AsyncDisposable {
-  readonly #workers = new Map<ClientName, WorkerProcess<Worker>>()
+  readonly #workers = new Map<ClientName, WorkerProcess<Worker>[]>()
   readonly #connections: readonly Redis[]
 
   private constructor(
@@ -29,19 +29,35 @@ export class Deployment implements AsyncDisposable {
     this.#connections = servers.map(({ port }) => new Redis(port, '127.0.0.1', { enableAutoPipelining: true }))
   }
 
-  static async start(kind: Suite['servers'], clients: readonly ClientName[], shape: Shape): Promise<Deployment> {
+  static async start(
+    kind: Suite['servers'],
+    clients: readonly ClientName[],
+    shape: Shape,
+    processes = 1,
+  ): Promise<Deployment> {
     const { servers, stop } = await startServers(kind)
     const deployment = new Deployment(servers, stop)
     const target = { ports: servers.map(({ port }) => port), isCluster: kind === 'cluster' }
-    for (const [index, client] of [...new Set(clients)].entries()) {
-      const settings: Settings = { ...target, client, shape, prefix: `app-${index}` }
-      deployment.#workers.set(client, await startWorker(WORKER, client, settings))
+    let started = 0
+    for (const client of new Set(clients)) {
+      const workers = Array.from({ length: processes }, () => {
+        // One digit of base 36 gives all prefixes the same length.
+        const settings: Settings = { ...target, client, shape, prefix: `app-${(started++).toString(36)}` }
+        return startWorker<Worker>(WORKER, client, settings)
+      })
+      deployment.#workers.set(client, await Promise.all(workers))
     }
     return deployment
   }
 
-  worker(client: ClientName): WorkerProcess<Worker> {
+  workers(client: ClientName): readonly WorkerProcess<Worker>[] {
     return this.#workers.get(client)!
+  }
+
+  /** The processes of a client take the rounds in turn. */
+  worker(client: ClientName, round = 0): WorkerProcess<Worker> {
+    const workers = this.workers(client)
+    return workers[round % workers.length]
   }
 
   async usage(): Promise<ServerUsage> {
@@ -61,7 +77,7 @@ export class Deployment implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all([...this.#workers.values()].map((worker) => worker.stop()))
+    await Promise.all([...this.#workers.values()].flat().map((worker) => worker.stop()))
     for (const connection of this.#connections) connection.disconnect()
     await this.stopServers()
   }

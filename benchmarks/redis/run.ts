@@ -30,13 +30,13 @@ interface Options {
   readonly cpuProf?: string | true
 }
 
-const FULL = { rounds: 7, ms: 120, warmUpMs: 10_000 }
-const QUICK = { rounds: 3, ms: 50, warmUpMs: 1000 }
+const FULL = { rounds: 6, processes: 3, ms: 100, warmUpMs: 10_000 }
+const QUICK = { rounds: 3, processes: 1, ms: 50, warmUpMs: 1000 }
 const SUITE_NAMES = [...Object.keys(SUITES), 'bytes']
 const CLIENT_NAMES = Object.keys(CLIENTS)
 
 const program = benchmarkCommand('redis', 'Compares clients of Redis. A failed call or a wrong answer ends the run.')
-  .option('--quick', 'three short rounds, and values of 2 kB only')
+  .option('--quick', 'three short rounds, one process per client, and values of 2 kB only')
   .option('--suites <a,b>', 'which servers, or the bytes per entry', someOf(SUITE_NAMES), SUITE_NAMES)
   .option('--operations <a,b>', 'which calls', someOf(OPERATIONS), [...OPERATIONS])
   .option('--clients <a,b>', 'which clients beside the baseline', someOf(CLIENT_NAMES), CLIENT_NAMES)
@@ -52,6 +52,8 @@ const defaults = options.quick ? QUICK : FULL
 const sizes = options.sizes ?? (options.quick ? [2000] : undefined)
 const method: Method = {
   rounds: options.rounds ?? defaults.rounds,
+  // A profile is of one process, which then takes all rounds.
+  processes: options.cpuProf === undefined ? defaults.processes : 1,
   ms: options.ms ?? defaults.ms,
   warmUpMs: defaults.warmUpMs,
   shape: options.shape,

@@ -29,6 +29,8 @@ const ON_ONE_SERVER: Lineup = {
   'node-redis': 'node-redis',
   bentocache: 'BentoCache',
 }
+const BY_HAND: Lineup = { ioredis: 'ioredis', 'node-redis': 'node-redis' }
+const WITH_TAGS: Lineup = { mtaio: 'mtaio', bentocache: 'BentoCache' }
 const ON_A_CLUSTER: Lineup = { ioredis: 'ioredis', mtaio: 'mtaio' }
 
 export const SUITES = {
@@ -39,11 +41,8 @@ export const SUITES = {
       warm: all('warm', ON_ONE_SERVER),
       cold: all('cold', { ...ON_ONE_SERVER, 'mtaio-no-wait': 'mtaio, waitForWrite: false' }),
       set: all('set', ON_ONE_SERVER),
-      tagged: tagged({ mtaio: 'mtaio', bentocache: 'BentoCache' }),
-      'tagged-set': [
-        ...all('set', { ioredis: 'ioredis' }),
-        ...all('tagged-set', { mtaio: 'mtaio', bentocache: 'BentoCache' }),
-      ],
+      tagged: tagged(BY_HAND, WITH_TAGS),
+      'tagged-set': [...all('set', BY_HAND), ...all('tagged-set', WITH_TAGS)],
     },
     ...ALL_LOADS,
   },
@@ -54,7 +53,7 @@ export const SUITES = {
       warm: all('warm', ON_A_CLUSTER),
       cold: all('cold', ON_A_CLUSTER),
       set: all('set', ON_A_CLUSTER),
-      tagged: tagged({ mtaio: 'mtaio' }),
+      tagged: tagged({ ioredis: 'ioredis' }, { mtaio: 'mtaio' }),
     },
     ...ALL_LOADS,
   },
@@ -90,9 +89,9 @@ function replicated(title: string, client: ClientName): Suite {
   return { title, servers: 'three', comparisons, ...ALL_LOADS, sizes: [TYPICAL_SIZE] }
 }
 
-/** Hand-written code has no tags, so the baseline reads an entry without. */
-function tagged(lineup: Lineup): Contender[] {
-  return [...all('get', { ioredis: 'ioredis' }), ...all('tagged', lineup)]
+/** Hand-written code has no tags, so it reads an entry without. */
+function tagged(byHand: Lineup, withTags: Lineup): Contender[] {
+  return [...all('get', byHand), ...all('tagged', withTags)]
 }
 
 function all(operation: Operation, lineup: Lineup): Contender[] {
