@@ -28,7 +28,8 @@ interface Deployment {
   fail(): () => void
 }
 
-const USERS = numbered('user ', 20)
+/** In a Cluster, the sessions share their slot with the first key of the flood. */
+const USERS = numbered('{k0}user ', 20)
 /** Each name serves as a key, a tag and a prefix. */
 const FLOOD = numbered('k', MAX_MISSED_WRITES + 1)
 const STORED = FLOOD.slice(0, 100)
