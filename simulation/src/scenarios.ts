@@ -16,6 +16,7 @@ export type Promised = 'regular' | 'converging'
  * - `'storm'`: also messages are lost or take seconds, connections are cut in either direction, nodes are slow or down and
  *   come back with their data, nodes and clients stop for seconds.
  * - `'outage'`: as calm, and for some seconds all nodes are down, a client reaches none, or the file is locked. Its queue may overflow.
+ * - `'overflows'`: the same, and in each outage one namespace floods the queue of a client.
  * - `'refusals'`: as calm, and for some seconds all nodes are full under `noeviction`, or cannot save to disk.
  * - `'stalls'`: as calm, and for some seconds all nodes stop. Then they answer all that has come.
  * - `'lost answers'`: as calm, and up to a quarter of the commands run without an answer.
@@ -28,6 +29,7 @@ export type Promised = 'regular' | 'converging'
 export type Faults =
   | 'calm'
   | 'outage'
+  | 'overflows'
   | 'refusals'
   | 'stalls'
   | 'lost answers'
@@ -57,6 +59,10 @@ export interface Scenario {
   readonly isFull?: boolean
   /** Whether clients make up to 30 calls at once, all on one key. @defaultValue false */
   readonly isHot?: boolean
+  /** Whether loads of one key race, and another client reads the key as soon as a call has returned. @defaultValue false */
+  readonly isRace?: boolean
+  /** Whether half of the calls are in a namespace of originals, and every namespace has a bystander. @defaultValue false */
+  readonly hasOriginals?: boolean
   /** Whether pages are made of parts with `inheritTags`, among database transactions. @defaultValue now and then */
   readonly hasPages?: boolean
   /** Whether the one node is a Redis Cluster. @defaultValue false */
@@ -109,6 +115,7 @@ const HOT = {
   deleteByPrefix: 1,
 }
 const REFRESHES = { force: 45, get: 40, getOrSet: 8, set: 4, delete: 3 }
+const RACE = { force: 45, getOrSet: 3, set: 4, delete: 2, touch: 2 }
 const MAJORITY = { replicationFactor: 3, readQuorum: 2, quorum: 'strict' } as const
 
 export const SCENARIOS: readonly Scenario[] = [
@@ -156,6 +163,19 @@ export const SCENARIOS: readonly Scenario[] = [
   { ...scenario(1, 'refreshes: one server', 1, {}, 'calm'), operations: REFRESHES },
   { ...scenario(1, 'refreshes: two servers', 2, {}, 'calm'), operations: REFRESHES },
   { ...scenario(0.5, 'refreshes: file', 'file', {}, 'calm'), operations: REFRESHES },
+  race(2, 'one server', 1),
+  race(1, 'two servers', 2),
+  race(1, 'majority', 3, MAJORITY),
+  race(0.3, 'file', 'file'),
+
+  bystanders(2, 'one server, refusals', 1, 'refusals'),
+  bystanders(1, 'two servers, refusals', 2, 'refusals'),
+  bystanders(1, 'one server, lost answers', 1, 'lost answers'),
+  // An overflow costs as much time as ten histories.
+  bystanders(1, 'overflows, one server', 1, 'overflows'),
+  bystanders(0.3, 'overflows, majority', 3, 'overflows', MAJORITY),
+  { ...bystanders(0.5, 'overflows, slots', 1, 'overflows'), isSlotted: true },
+  bystanders(0.2, 'overflows, file', 'file', 'overflows'),
 
   pages(1, 'in memory', 'memory', 'calm'),
   pages(2, 'one server', 1, 'calm'),
@@ -185,6 +205,9 @@ export const SCENARIOS: readonly Scenario[] = [
   allCalls(3, 'file', 'file', {}, 'calm'),
   allCalls(2, 'file, outages', 'file', {}, 'outage'),
   allCalls(1, 'file, near cache', 'file', { nearCache: true }, 'calm'),
+  { ...allCalls(2, 'originals, refusals', 1, {}, 'refusals'), hasOriginals: true },
+  { ...allCalls(0.5, 'originals, in memory', 'memory', {}, 'calm'), hasOriginals: true },
+  { ...allCalls(1, 'near cache, originals, outages', 1, { nearCache: true }, 'outage'), hasOriginals: true },
 
   days(20, 'independent servers', 'some servers'),
   days(1, 'one server', 1),
@@ -211,6 +234,14 @@ function days(weight: number, name: string, store: Store): Scenario {
 
 function originals(weight: number, name: string, store: Store, faults: Faults): Scenario {
   return { ...scenario(weight, `originals: ${name}`, store, {}, faults), operations: ORIGINALS }
+}
+
+function race(weight: number, name: string, store: Store, settings: Settings = {}): Scenario {
+  return { ...scenario(weight, `refreshes: race, ${name}`, store, settings, 'calm'), operations: RACE, isRace: true }
+}
+
+function bystanders(weight: number, name: string, store: Store, faults: Faults, settings: Settings = {}): Scenario {
+  return { ...scenario(weight, `bystanders: ${name}`, store, settings, faults), hasOriginals: true }
 }
 
 function pages(weight: number, name: string, store: Store, faults: Faults): Scenario {

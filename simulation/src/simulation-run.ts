@@ -3,7 +3,7 @@ import { type Mismatch, verifyHits } from '@mtaio/core'
 import { INVALIDATION_TTL } from '../../packages/distributed/src/redis/format/marker.js'
 import { AHEAD } from '../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
 import { MAX_STALENESS } from '../../packages/distributed/src/store/cache-store.js'
-import { COUNTER, KEYS, PROBE } from './calls/keys.js'
+import { ALL_NAMESPACES, BYSTANDER, COUNTER, KEYS, PROBE } from './calls/keys.js'
 import { manyOf } from './calls/loading-operations.js'
 import { perform, withTimeout } from './calls/operations.js'
 import { drawProfile, type Profile } from './calls/profile.js'
@@ -15,10 +15,12 @@ import type { Deployment, Fault, Member, Members } from './deployments/deploymen
 import { SharedFile } from './deployments/file.js'
 import { Memory } from './deployments/memory.js'
 import { Servers } from './deployments/servers.js'
+import { keysIn } from './recording/call.js'
 import { RecordedClient } from './recording/recorded-client.js'
 import { recordGetOrSet, type ScriptedLoad } from './recording/recorded-load.js'
 import { HistoryRecorder, OPERATION_TIMEOUT } from './recording/recorder.js'
 import { RECOVERY, type Trouble } from './recording/trouble.js'
+import { lostBystanders } from './rules/bystanders.js'
 import { overdue, unexpectedErrors } from './rules/deadlines.js'
 import { disagreements } from './rules/disagreements.js'
 import { hungLoads } from './rules/hung-loads.js'
@@ -74,7 +76,8 @@ export class SimulationRun implements Run, Members {
     this.trace?.settings({ ...this.#profile.settings, verifyHits: this.#profile.verifiesHits || undefined })
     this.deployment = this.#deploy(random)
     for (let place = 0; place < clients; place++) this.#start(place)
-    this.#plan(this.deployment.drawFaults(clients, this.#workload.span))
+    if (scenario.hasOriginals) time.schedule(() => this.#storeBystanders(), 0)
+    this.#plan(this.deployment.drawFaults(clients, this.#workload.span, this.#profile.namespaces))
   }
 
   get calls(): number {
@@ -149,6 +152,15 @@ export class SimulationRun implements Run, Members {
     this.#started.push(member)
   }
 
+  get #bystanderNamespaces(): readonly string[] {
+    return this.scenario.hasOriginals ? ALL_NAMESPACES : []
+  }
+
+  #storeBystanders(): void {
+    const { client } = this.#clients[0]!
+    for (const path of this.#bystanderNamespaces) void client.within(path).set(BYSTANDER, `idle@${BYSTANDER}`)
+  }
+
   #plan(faults: readonly Fault[]): void {
     const { time } = this
     const { turns, span } = this.#workload
@@ -174,15 +186,26 @@ export class SimulationRun implements Run, Members {
     const actor = this.#clients[client]!
     actor.process.run(() => {
       for (const step of steps) this.trace?.step(actor.name, step)
-      void perform({ client: actor.client, sleep: actor.sleep, loads: actor.loads, request: actor.request }, steps)
+      const ended = perform(
+        { client: actor.client, sleep: actor.sleep, loads: actor.loads, request: actor.request },
+        steps,
+      )
+      if (!this.scenario.isRace) return
+      for (const { key } of steps) void ended.then(() => this.#clients.at(client - 1)!.client.get(key))
     })
   }
 
   #happen(fault: Fault): void {
     this.trace?.note(fault.says)
     if (fault.isTrouble) this.faults++
-    for (const { kind, until, place } of fault.effects ?? []) {
-      this.#troubles.push({ kind, from: fault.at, until, client: place === undefined ? place : this.at(place).name })
+    for (const { kind, until, place, namespace } of fault.effects ?? []) {
+      this.#troubles.push({
+        kind,
+        from: fault.at,
+        until,
+        namespace,
+        client: place === undefined ? place : this.at(place).name,
+      })
     }
     fault.apply(this)
   }
@@ -221,6 +244,7 @@ export class SimulationRun implements Run, Members {
     const { keys, namespaces, operations } = this.#profile
     const all = 'increment' in operations || keys.includes(COUNTER) ? [...KEYS, COUNTER] : KEYS
     await Promise.all(clients.map(({ sessions }) => sessions?.check()))
+    await Promise.all(this.#bystanderNamespaces.map((path) => clients.at(-1)!.client.within(path).get(BYSTANDER)))
     for (const namespace of new Set(namespaces)) {
       await Promise.all(clients.map(({ client }) => client.within(namespace).getMany(all, true)))
       if (this.scenario.operations !== 'all') continue
@@ -265,14 +289,17 @@ export class SimulationRun implements Run, Members {
     }
     const stale = staleReads(calls, tolerances)
     const isRegular = promise === 'regular'
+    const bystanders = keysIn(calls).filter((key) => key.endsWith(BYSTANDER))
+    const others = keysIn(calls).filter((key) => !bystanders.includes(key))
     return [
+      ...lostBystanders(calls, bystanders, tolerances),
       ...overdue(calls, OPERATION_TIMEOUT + (this.deployment.lateness ?? 0)),
       ...unexpectedErrors(calls),
       ...(isRegular ? stale : stale.filter(({ rule }) => rule === 'invention')),
       ...needlessFailures(calls, this.#troubles),
       ...needlessTombstones(calls, servers?.addedTombstones ?? []),
       ...(isRegular ? [...repeatedIncrements(calls), ...overtakenCalls(calls)] : []),
-      ...(isRegular ? [...lostWrites(calls, tolerances), ...lostUpdates(calls, tolerances)] : []),
+      ...(isRegular ? [...lostWrites(calls, tolerances, others), ...lostUpdates(calls, tolerances)] : []),
       ...(isRegular ? hungLoads(calls, tolerances) : []),
       ...(loadsApart ? overlappingLoads(calls) : []),
       ...(isFull ? [] : disagreements(calls)),

@@ -1,7 +1,7 @@
 /** `aroundTransaction`: the source changes when the database commits, so the calls inside count as changes that begin then. */
 import { aroundTransaction } from '@mtaio/core'
 import { CacheLoadError, CacheSerializationError } from '@mtaio/exceptions'
-import type { Call } from '../recording/call.js'
+import { type Call, isAmongOriginals } from '../recording/call.js'
 import { CallerLeft, RecordedClient, WALK_BUDGETS } from '../recording/recorded-client.js'
 import type { CallStart } from '../recording/recorder.js'
 import { LOADING_OPERATIONS } from './loading-operations.js'
@@ -106,7 +106,10 @@ export async function databaseTransaction(actor: Actor, step: Step): Promise<voi
   }
   const body = async (): Promise<void> => {
     for (const inner of step.inside) {
-      if (inner.operation in LOADS) {
+      if (isAmongOriginals(inner.namespace)) {
+        const operation = LOADS[inner.operation] ?? CHANGES[inner.operation]!
+        await operation({ ...actor, client: client.within(inner.namespace) }, inner)
+      } else if (inner.operation in LOADS) {
         const loading = LOADS[inner.operation]!(actor, { ...inner, load: { ...inner.load, isPrivate: true } })
         if (inner !== branch) await loading
       } else if (inner === branch) void changeLate(inner)

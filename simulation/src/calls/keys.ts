@@ -1,4 +1,5 @@
 /** The few names that the calls of a history fight over. */
+import { ORIGINALS } from '../recording/call.js'
 
 /**
  * One key with any placement, and two on the same nodes, for transactions. They are spelled as `withCache` spells its keys, so that
@@ -9,7 +10,12 @@ export const KEYS = ['one:a', '{t}two:b', '{t}two:c'] as const
 export const COUNTER = 'count'
 /** The key that shows whether all is normal after the faults. */
 export const PROBE = '{t}probe'
+/** The key that is written in each namespace at the beginning, and that no call names until the end. */
+export const BYSTANDER = 'idle{t}'
 export const PREFIXES = ['{t}', '{t}two:b', 'one'] as const
 export const TAGS = ['red', 'blue'] as const
 /** The cache itself, two namespaces, and one within the first. */
 export const NAMESPACES = ['', 'n', 'm', 'n/inner'] as const
+/** A namespace of originals, and one within it. */
+export const NAMESPACES_OF_ORIGINALS = [ORIGINALS, `${ORIGINALS}/inner`] as const
+export const ALL_NAMESPACES = [...NAMESPACES, ...NAMESPACES_OF_ORIGINALS] as const

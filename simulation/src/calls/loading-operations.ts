@@ -1,9 +1,11 @@
 /** The calls that may load, and the decorators: how each is made, and what the history records of it. */
+
 import type { GetOrSetOptions, LoadMany } from '@mtaio/core'
 import { findNamespace } from '@mtaio/core/engine'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { scopes } from '../../../packages/core/src/scope.js'
 import type { Call } from '../recording/call.js'
+import { isAmongOriginals } from '../recording/call.js'
 import { CallerLeft, invalidationsOf, WALK_BUDGETS, writeOf } from '../recording/recorded-client.js'
 import {
   type LoadScript,
@@ -153,7 +155,9 @@ function put(actor: Actor, step: Step): Promise<void> {
   const save = cachePut(client.cache, { ...addressOf(step), ttl, tags: () => tags })
   const removal = removalOf(actor, step)
   // With `inheritTags` the tags of the old entry decide whether `cachePut` stores or removes, and a history does not know them.
-  const changes = hasRow ? [write, ...(client.traits.inheritsTags ? [removal] : [])] : [removal]
+  // If the call fails, it may therefore have been the write of an original, which removes nothing.
+  const perhaps = { ...removal, isQueued: !isAmongOriginals(step.namespace) }
+  const changes = hasRow ? [write, ...(client.traits.inheritsTags ? [perhaps] : [])] : [removal]
   const starts = changes.map((start) => ({ ...start, isOrdered: false, budgets: 3 }))
   return client.record(starts, () => save(async (_id: string) => (hasRow ? value : undefined))(idOf(step)))
 }

@@ -1,7 +1,7 @@
 /** Every call that a history can make, and how a client makes several of them without awaiting any. */
 import type { StandardSchema } from '@mtaio/core'
 import type { SharedCache } from '../../../packages/distributed/src/front/types.js'
-import type { RecordedClient } from '../recording/recorded-client.js'
+import { optionsOf, type RecordedClient } from '../recording/recorded-client.js'
 import { databaseTransaction } from './database-transaction.js'
 import { LOADING_OPERATIONS, signalOf } from './loading-operations.js'
 import { type Operation, PLAIN_OPERATIONS, prepareCommit } from './plain-operations.js'
@@ -35,7 +35,10 @@ function handleOf(actor: Actor, { namespace, view, leavesAfter = 1 }: Step): Rec
   if (view === undefined) return client
   if (view === 'schema' || view === 'async schema') {
     if (namespace === '' || namespace.includes('/')) return client
-    const handle = actor.client.cache.namespace(namespace, { schema: view === 'schema' ? SCHEMA : ASYNC_SCHEMA })
+    const handle = actor.client.cache.namespace(namespace, {
+      ...optionsOf(namespace),
+      schema: view === 'schema' ? SCHEMA : ASYNC_SCHEMA,
+    })
     // A write takes its place among the other calls only when its schema has answered.
     return client.through(handle, { isOrdered: view === 'schema' })
   }

@@ -7,7 +7,7 @@ import type { Settings } from '../deployments/client.js'
 import type { Outcome } from '../recording/recorded-load.js'
 import type { Scenario } from '../scenarios.js'
 import type { SeededRandom } from '../seeded-random.js'
-import { COUNTER, KEYS, NAMESPACES, TAGS } from './keys.js'
+import { COUNTER, KEYS, NAMESPACES, NAMESPACES_OF_ORIGINALS, TAGS } from './keys.js'
 import { OPERATION_NAMES, type OperationName, SCHEMA } from './operations.js'
 import { TIMEOUTS, type View } from './step.js'
 
@@ -23,6 +23,8 @@ export interface Profile {
   readonly keys: readonly string[]
   /** The most calls in one turn. */
   readonly burst: number
+  /** The choices for half of the usual time between two turns, ms. */
+  readonly paces: readonly number[]
   readonly namespaces: readonly string[]
   readonly views: readonly (View | undefined)[]
   readonly writing: readonly SetOptions[]
@@ -93,16 +95,37 @@ const VIEWS: readonly View[] = ['timeout', 'hasty', 'patient', 'signal', 'consis
 const OUTCOMES: readonly Outcome[] = ['no row', 'failure', 'noStore', 'unstorable']
 const DECORATORS_WRITERS: readonly OperationName[] = ['invalidate', 'refresh', 'cachePut', 'cacheEvict']
 const SHORT_LOADS = [0, 5, 100, 1000]
+const PACES = [3, 30, 300]
+/** Longer than a store remembers a deletion, ms. */
+const OVERLONG_LOAD = 310_000
 
 export function drawProfile(random: SeededRandom, scenario: Scenario): Profile {
+  const profile = drawCalls(random, scenario)
+  if (!scenario.hasOriginals) return profile
+  return { ...profile, namespaces: [random.pick(NAMESPACES), random.pick(NAMESPACES_OF_ORIGINALS)] }
+}
+
+function drawCalls(random: SeededRandom, scenario: Scenario): Profile {
   // With one key, calls conflict all the time.
   const keys = random.chance(0.6) ? [random.pick(KEYS)] : KEYS
   const { operations, isHot, faults } = scenario
   if (operations === 'all') return drawFeatures(random, scenario, keys)
   const plain = plainProfile(scenario, operations, keys)
   if (isHot) return drawHotKey(random, plain)
+  if (scenario.isRace) return drawRace(random, plain)
   if (faults !== 'stalls') return plain
   return { ...plain, views: [undefined, 'patient'], sessionTimeout: random.pick([2, TIMEOUTS.patient]) }
+}
+
+/** Loads of one key that end within a few round trips of each other, or that all take very long. */
+function drawRace(random: SeededRandom, plain: Profile): Profile {
+  return {
+    ...plain,
+    keys: [KEYS[0]],
+    paces: [1, 3, 10],
+    loadTimes: random.chance(0.05) ? [OVERLONG_LOAD] : [0, 5, 10, 30],
+    outcomes: [...plain.outcomes, ...(random.chance(0.3) ? (['no row', 'noStore'] as const) : [])],
+  }
 }
 
 /** Turns of many calls on one key, of a few kinds. */
@@ -128,6 +151,7 @@ function plainProfile({ loading = {} }: Scenario, operations: Profile['operation
     verifiesHits: false,
     sessionTimeout: 2,
     burst: 1,
+    paces: PACES,
     operations,
     keys,
     namespaces: [''],
@@ -162,6 +186,7 @@ function drawFeatures(random: SeededRandom, { store, hasPages = false }: Scenari
     verifiesHits: isReal && random.chance(0.1),
     sessionTimeout: random.pick([2, TIMEOUTS.patient]),
     burst: 4,
+    paces: PACES,
     operations: isReal ? { ...operations, ...(aroundTransaction && { aroundTransaction }) } : operations,
     keys: nested > 0 ? KEYS : keys,
     namespaces: random.chance(0.75) ? [''] : [random.pick(NAMESPACES), random.pick(NAMESPACES)],

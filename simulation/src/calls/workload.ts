@@ -1,5 +1,6 @@
 /** The calls of all clients in one history and their times, drawn from its seed. */
 
+import { isAmongOriginals } from '../recording/call.js'
 import type { SeededRandom } from '../seeded-random.js'
 import { INNER_OPERATIONS } from './database-transaction.js'
 import { COUNTER, KEYS, PREFIXES, TAGS } from './keys.js'
@@ -24,8 +25,6 @@ export interface Workload {
   readonly loadTime: number
 }
 
-/** Half of what is usually between two turns, ms. */
-const PACES = [3, 30, 300]
 /** So many calls are a history. */
 const FEWEST = 6
 const MOST = 20
@@ -38,7 +37,7 @@ export function drawWorkload(random: SeededRandom, profile: Profile, clients: nu
   const { shares, loadTimes, loadShares, burst } = profile
   const steps = new StepSource(random, profile)
   const turns: Turn[] = []
-  const pace = random.pick(PACES)
+  const pace = random.pick(profile.paces)
   const longest = Math.max(...loadTimes)
   let at = 0
   const addTurn = (own: Step<OperationName>[]): void => {
@@ -75,7 +74,9 @@ class StepSource {
     if (operation === 'aroundTransaction') {
       const inner = (): Step<OperationName> =>
         this.#stepOf(random.pick(INNER_OPERATIONS) as OperationName, random.pick(profile.keys), step.namespace)
-      return { ...step, inside: Array.from({ length: 1 + random.integer(3) }, inner) }
+      // A transaction of the whole cache must leave the calls of originals alone.
+      const namespace = isAmongOriginals(step.namespace) ? '' : step.namespace
+      return { ...step, namespace, inside: Array.from({ length: 1 + random.integer(3) }, inner) }
     }
     // Only the first key has parts, so no load waits for itself.
     const isPage = step.key === KEYS[0] && !operation.endsWith('Many') && random.chance(profile.loadShares.nested)

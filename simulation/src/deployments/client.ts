@@ -8,13 +8,14 @@ import {
   checkDistributedOptions,
   type DistributedCacheOptions,
 } from '../../../packages/distributed/src/redis/cache/options.js'
+import { KeySpace } from '../../../packages/distributed/src/redis/format/keys.js'
 import { slotOf } from '../../../packages/distributed/src/redis/format/slot.js'
 import type { Version } from '../../../packages/distributed/src/redis/format/version.js'
 import { AHEAD } from '../../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
 import type { ReplicaSet } from '../../../packages/distributed/src/redis/replicas/replica-set.js'
 import { ClusterClock } from '../../../packages/distributed/src/redis/server/cluster-clock.js'
 import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/server/missed-writes.js'
-import { COUNTER, KEYS, NAMESPACES } from '../calls/keys.js'
+import { ALL_NAMESPACES, COUNTER, KEYS } from '../calls/keys.js'
 import type { SeededRandom } from '../seeded-random.js'
 import type { VirtualTime } from '../virtual-time.js'
 import type { SimulatedNetwork } from './network.js'
@@ -26,11 +27,12 @@ export const EPOCH = 1_700_000_000_000
 /** Of a Redis Cluster only these slots have entries, which saves each `clear` 16,000 commands. */
 const SLOTS = [
   ...new Set(
-    NAMESPACES.flatMap((path) => [...KEYS, COUNTER].map((key) => slotOf(`mtaio${path && `/${path}`}:${key}`))),
+    ALL_NAMESPACES.flatMap((path) => [...KEYS, COUNTER].map((key) => slotOf(`mtaio${path && `/${path}`}:${key}`))),
   ),
 ]
 
-const FLOOD = Array.from({ length: MAX_MISSED_WRITES }, (_, number) => `other ${number}`)
+/** In a Redis Cluster they share their slot with most keys of a history. */
+const FLOOD = Array.from({ length: MAX_MISSED_WRITES + 1 }, (_, number) => `{t}other ${number}`)
 
 export type Settings = Omit<DistributedCacheOptions, 'nodes' | 'clock'>
 
@@ -86,10 +88,11 @@ export class SimulatedClient {
   }
 
   /** Fills the queue of each node that is away. That many real deletions would cost as much as a thousand histories. */
-  floodQueues(): void {
+  floodQueues(names: readonly string[]): void {
     const send = async (): Promise<undefined> => undefined
-    for (const { missedWrites } of this.set.all) {
-      if (missedWrites.size > 0) for (const id of FLOOD) missedWrites.add({ id, send })
+    const space = new KeySpace(this.set.deps.root, names)
+    for (const { missedWrites, isUp } of this.set.all) {
+      if (missedWrites.size > 0 || !isUp) for (const name of FLOOD) missedWrites.add({ id: space.keyOf(name), send })
     }
   }
 }

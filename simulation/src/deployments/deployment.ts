@@ -26,6 +26,8 @@ export interface Effect {
   readonly until: number
   /** Of the one client that it concerns. @defaultValue all */
   readonly place?: number | undefined
+  /** The one namespace that a loss concerns. @defaultValue all */
+  readonly namespace?: string | undefined
 }
 
 export interface Fault {
@@ -48,8 +50,11 @@ export interface Deployment {
   /** How long after its deadline a call may end, ms. */
   readonly lateness?: number
   start(name: string, settings: Settings): Member
-  /** @param span - when the last call is made, ms */
-  drawFaults(clients: number, span: number): Fault[]
+  /**
+   * @param span - when the last call is made, ms
+   * @param namespaces - those of the calls
+   */
+  drawFaults(clients: number, span: number, namespaces: readonly string[]): Fault[]
   /** Ends all faults. */
   heal(): void
   /** Does what an operator does after the faults. */

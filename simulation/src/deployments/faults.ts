@@ -17,6 +17,8 @@ export interface Targets {
   readonly clients: number
   /** When the last call is made, ms. */
   readonly span: number
+  /** Those of the calls. */
+  readonly namespaces: readonly string[]
 }
 
 /** A time in which the store takes no change. */
@@ -27,16 +29,25 @@ export interface Outage {
   readonly place?: number
   begin(members: Members): void
   end(members: Members): void
-  /** Makes a client queue more changes than it can keep. */
-  flood?(member: Member): void
+  /** Makes a client queue more changes of a namespace than it can keep. */
+  flood?(member: Member, names: readonly string[]): void
 }
+
+export interface Floods {
+  /** Of the outages, in which a queue overflows. */
+  readonly share: number
+  /** One of them is flooded. */
+  readonly namespaces: readonly string[]
+}
+
+const NO_FLOODS: Floods = { share: 0, namespaces: [] }
 
 /** The maximum error of a client's date, ms. */
 export const SKEW = 3_600_000
 
 export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Targets): Fault[] {
   const { faults, isFull = false, operations } = scenario
-  const { network, quorums, clients, span } = targets
+  const { network, quorums, clients, span, namespaces } = targets
   const nodes = [...targets.nodes.values()]
   const drawn: Fault[] = []
   const at = () => random.between(0, span)
@@ -56,9 +67,12 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
   }
   if (operations === 'all' && faults !== 'one-node' && !isStormy(faults))
     drawn.push(...drawClosing(random, clients, span))
-  if (faults === 'outage') drawn.push(...drawOutages(random, clients, span, () => drawOutage(random, targets), 0.1))
-  if (faults === 'refusals') drawn.push(...drawOutages(random, clients, span, () => drawRefusal(random, nodes), 0))
-  if (faults === 'stalls') drawn.push(...drawOutages(random, clients, span, () => stallOf(nodes), 0))
+  if (faults === 'outage' || faults === 'overflows') {
+    const floods = { share: faults === 'overflows' ? 1 : 0.1, namespaces }
+    drawn.push(...drawOutages(random, clients, span, () => drawOutage(random, targets), floods))
+  }
+  if (faults === 'refusals') drawn.push(...drawOutages(random, clients, span, () => drawRefusal(random, nodes)))
+  if (faults === 'stalls') drawn.push(...drawOutages(random, clients, span, () => stallOf(nodes)))
 
   const trouble = (from: number, until: number, canStop: boolean) => {
     const node = random.pick(nodes)
@@ -144,13 +158,13 @@ export function drawClosing(random: SeededRandom, clients: number, span: number)
   return [{ at: random.between(0, span), says, isTrouble: true, apply: (on) => on.replace(place, 'closes') }]
 }
 
-/** One or two outages, most of them longer than a call waits. @param floodShare - of the outages in which a queue overflows */
+/** One or two outages, most of them longer than a call waits. */
 export function drawOutages(
   random: SeededRandom,
   clients: number,
   span: number,
   draw: () => Outage,
-  floodShare: number,
+  floods: Floods = NO_FLOODS,
 ): Fault[] {
   const faults: Fault[] = []
   let from = random.between(0, span)
@@ -158,13 +172,16 @@ export function drawOutages(
     const { says, kind, place, begin, end, flood } = draw()
     const until = from + (random.chance(0.2) ? random.between(1, 2000) : random.between(2000, 6000))
     faults.push({ at: from, says, isTrouble: true, effects: [{ kind, until, place }], apply: begin })
-    if (random.chance(floodShare)) {
-      const flooded = random.integer(clients)
-      const overflow = `the queue of client ${flooded} overflows`
-      const apply = (on: Members): void => flood!(on.at(flooded))
-      const at = random.chance(0.5) ? from : random.between(from, until)
-      // The client discards all entries when it reaches the store, which a second outage may put off. It reads none until then.
-      const effects: Effect[] = [lossUntil(Number.POSITIVE_INFINITY), { kind: 'outage', until, place: flooded }]
+    if (random.chance(floods.share)) {
+      const flooded = place ?? random.integer(clients)
+      const namespace = random.pick(floods.namespaces)
+      const overflow = `the queue of client ${flooded} overflows with changes of the namespace '${namespace}'`
+      const apply = (on: Members): void => flood!(on.at(flooded), namespace.split('/').filter(Boolean))
+      // At the end of the outage, the queue has the most changes of the history to drop.
+      const at = random.pick([from, random.between(from, until), until - 1])
+      // The client discards the namespace's entries when it reaches the store, which a second outage may put off.
+      const loss = { ...lossUntil(Number.POSITIVE_INFINITY), namespace }
+      const effects: Effect[] = [loss, { kind: 'outage', until, place: flooded }]
       faults.push({ at, says: overflow, isTrouble: true, effects, apply })
     }
     faults.push({ at: until, says: `no more: ${says}`, isTrouble: false, apply: end })
@@ -175,7 +192,7 @@ export function drawOutages(
 
 /** All servers are down, or one client reaches none of them. */
 function drawOutage(random: SeededRandom, { nodes, network, clients }: Targets): Outage {
-  const flood = (member: Member): void => (member as SimulatedClient).floodQueues()
+  const flood: Outage['flood'] = (member, names) => (member as SimulatedClient).floodQueues(names)
   const forEachNode = (change: (node: SimulatedNode, on: Members) => void) => (on: Members) => {
     for (const node of nodes.values()) change(node, on)
   }

@@ -56,7 +56,7 @@ export class SharedFile implements Deployment {
     return { name, process, cache: cache as unknown as Cache }
   }
 
-  drawFaults(clients: number, span: number): Fault[] {
+  drawFaults(clients: number, span: number, namespaces: readonly string[]): Fault[] {
     const { random } = this
     const closing = drawClosing(random, clients, span)
     if (this.scenario.faults === 'calm') return closing
@@ -67,7 +67,8 @@ export class SharedFile implements Deployment {
       end: () => this.heal(),
       flood,
     }
-    return [...closing, ...drawOutages(random, clients, span, () => outage, 0.03)]
+    const floods = { share: this.scenario.faults === 'overflows' ? 1 : 0.03, namespaces }
+    return [...closing, ...drawOutages(random, clients, span, () => outage, floods)]
   }
 
   heal(): void {
@@ -88,8 +89,9 @@ export class SharedFile implements Deployment {
   }
 }
 
-const FLOOD = Array.from({ length: MAX_BACKLOG }, (_, number) => `other ${number}`)
+const FLOOD = Array.from({ length: MAX_BACKLOG + 1 }, (_, number) => `other ${number}`)
 
-function flood({ cache }: Member): void {
-  cache.deleteByTag(FLOOD).catch(() => undefined)
+function flood({ cache }: Member, names: readonly string[]): void {
+  const flooded = names.reduce((outer, name) => outer.namespace(name), cache)
+  flooded.deleteByTag(FLOOD).catch(() => undefined)
 }

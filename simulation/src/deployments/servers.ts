@@ -86,10 +86,17 @@ export class Servers implements Deployment {
     return client
   }
 
-  drawFaults(clients: number, span: number): Fault[] {
+  drawFaults(clients: number, span: number, namespaces: readonly string[]): Fault[] {
     const { scenario } = this
     const quorums = resolveQuorums(this.#nodes.size, scenario.settings)
-    return drawFaults(this.random, scenario, { nodes: this.#nodes, network: this.network, quorums, clients, span })
+    return drawFaults(this.random, scenario, {
+      nodes: this.#nodes,
+      network: this.network,
+      quorums,
+      clients,
+      span,
+      namespaces,
+    })
   }
 
   heal(): void {

@@ -10,6 +10,8 @@ export type CallKind = 'read' | 'write' | 'delete' | 'touch' | 'clear' | 'invali
 export const SOME_VALUE = 'some value'
 /** What a caller gets of a load that found no row. */
 export const NO_ROW = 'no row'
+/** The namespace that is opened with `originals: true`. */
+export const ORIGINALS = 'auth'
 
 /** What is known of a call when it begins. Times are in ms. Keys, prefixes and tags begin with their namespace: `n/key`. */
 export interface CallFacts {
@@ -102,6 +104,11 @@ export interface Call extends CallFacts {
 /** The calls that concern a key, in the order of their beginnings. */
 export function callsOn(key: string, calls: readonly Call[]): Call[] {
   return calls.filter((call) => call.key === key || (call.key === undefined && key.startsWith(call.prefix)))
+}
+
+/** Whether a namespace, or a key with its namespace, lies in the namespace of originals. */
+export function isAmongOriginals(path: string): boolean {
+  return `${path}/`.startsWith(`${ORIGINALS}/`)
 }
 
 /** The keys of a history. */

@@ -1,6 +1,6 @@
 /** A cache whose calls go into a history. No method rejects: errors are in the history. */
 import type { Cache, GetOrSetOptions, SetOptions } from '@mtaio/core'
-import { type Call, SOME_VALUE } from './call.js'
+import { type Call, isAmongOriginals, ORIGINALS, SOME_VALUE } from './call.js'
 import type { CallStart, HistoryRecorder } from './recorder.js'
 
 /** What the checkers have to know of a client. Times are in ms. */
@@ -44,7 +44,7 @@ export class RecordedClient {
     if (path === '') return this
     let inner = this.#namespaces.get(path)
     if (inner === undefined) {
-      inner = this.through(path.split('/').reduce((cache, name) => cache.namespace(name), this.cache))
+      inner = this.through(path.split('/').reduce((cache, name) => cache.namespace(name, optionsOf(name)), this.cache))
       inner.#scope = `${path}/`
       this.#namespaces.set(path, inner)
     }
@@ -64,7 +64,14 @@ export class RecordedClient {
     const scope = this.#scope
     const { key, prefix = '', tags = [] } = start
     const scoped = { key: key && scope + key, prefix: scope + prefix, tags: tags.map((tag) => scope + tag) }
-    return this.recorder.begin(this.name, { lag: this.traits.lag, ...this.#facts, ...start, ...scoped }, beganWith)
+    // Of an original, only a deletion is made up for after it has failed.
+    const isOriginal =
+      isAmongOriginals(scope) && key !== undefined && (start.kind !== 'delete' || start.isExpiry === true)
+    return this.recorder.begin(
+      this.name,
+      { lag: this.traits.lag, isOriginal, ...this.#facts, ...start, ...scoped },
+      beganWith,
+    )
   }
 
   /**
@@ -148,6 +155,11 @@ export class RecordedClient {
   expireByTag(...tags: string[]): Promise<void> {
     return this.record(invalidationsOf(tags, true), () => this.cache.expireByTag(tags))
   }
+}
+
+/** The options with which a namespace is opened. */
+export function optionsOf(namespace: string): { readonly originals?: true } {
+  return namespace === ORIGINALS ? { originals: true } : {}
 }
 
 /** What storing a value with these options does. An `expiresAt` is in the past, or after the end of every history. */

@@ -172,7 +172,7 @@ export class RecordedLoad {
     const fill = this.#fillsOf(read).find(({ value, endedAt }) => value === read.value && endedAt < FOREVER)
     if (fill === undefined) return
     if (fill.load!.result === 'failure') this.#hadNoStale(key, this.#options.staleIfError)
-    else if (!read.isDegraded && traits.waitsForWrite) recorder.end(fill)
+    else if (!read.isDegraded && (traits.waitsForWrite || fill.isForced)) recorder.end(fill)
     else if (fill.isForced) recorder.fail(fill, new CacheConnectionError('the loaded value may not be stored yet'))
   }
 

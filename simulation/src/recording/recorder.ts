@@ -1,6 +1,6 @@
 /** Keeps the calls of all clients and their results for the checkers, over a simulated network or over real servers. */
 import { CacheConnectionError, CacheTransactionError } from '@mtaio/exceptions'
-import type { Call, CallFacts } from './call.js'
+import { type Call, type CallFacts, isAmongOriginals } from './call.js'
 
 /** A call when it begins. What it leaves out is as for a plain call without a TTL. */
 export type CallStart = Pick<CallFacts, 'kind'> & Partial<CallFacts>
@@ -127,6 +127,7 @@ export class HistoryRecorder {
     const isOfStore = error instanceof CacheConnectionError || error instanceof CacheTransactionError
     for (const call of changes) {
       this.fail(call, error)
+      if (isAmongOriginals(call.key!)) call.queued = FOREVER
       if (!isOfStore || error.code === 'UNKNOWN_OUTCOME') continue
       call.isVoid = true
       call.queued = FOREVER

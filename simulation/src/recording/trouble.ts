@@ -24,7 +24,18 @@ export function meets(
   return periods?.some(({ from, until }) => from <= endedAt && startedAt <= until) === true
 }
 
-export interface Trouble extends Period {
+export interface Loss extends Period {
+  /** The one namespace whose entries may go, without those within it. @defaultValue all */
+  readonly namespace?: string | undefined
+}
+
+/** The losses that concern a key, which begins with its namespace. */
+export function lossesOf(key: string, losses: readonly Loss[] = []): Loss[] {
+  const own = key.split('/').slice(0, -1).join('/')
+  return losses.filter(({ namespace = own }) => namespace === own)
+}
+
+export interface Trouble extends Loss {
   readonly kind: TroubleKind
   /** The one client that it concerns. @defaultValue all */
   readonly client?: string | undefined

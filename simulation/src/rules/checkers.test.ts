@@ -5,6 +5,7 @@ import { type Call, type CallKind, type LoadFacts, NO_ROW, SOME_VALUE } from '..
 import { HistoryRecorder } from '../recording/recorder.js'
 import { baseFor } from '../recording/sums.js'
 import { RECOVERY, type Trouble, type TroubleKind } from '../recording/trouble.js'
+import { lostBystanders } from './bystanders.js'
 import { hungLoads } from './hung-loads.js'
 import { lostUpdates, lostWrites } from './lost-writes.js'
 import { needlessFailures } from './needless-failures.js'
@@ -41,6 +42,15 @@ const rulesOf = (...calls: Call[]) =>
   [staleReads, lostWrites, lostUpdates, hungLoads, repeatedIncrements, overtakenCalls].flatMap((check) =>
     check(calls).map(({ rule }) => rule),
   )
+
+it('an overflow excuses the bystanders of its own namespace, and of no other', () => {
+  const keys = ['idle', 'n/idle', 'n/inner/idle']
+  const calls = keys.flatMap((key) => [call('write', 'v', 0, 1, { key }), call('read', undefined, 4, 5, { key })])
+  const lostAfter = (namespace?: string) => lostBystanders(calls, keys, { losses: [{ from: 2, until: 3, namespace }] })
+  expect(lostAfter('n')).toEqual([{ rule: 'lost-bystander', says: '2 of 3 bystanders are gone: idle, n/inner/idle' }])
+  expect(lostAfter('')).toEqual([{ rule: 'lost-bystander', says: '2 of 3 bystanders are gone: n/idle, n/inner/idle' }])
+  expect(lostAfter(undefined)).toEqual([])
+})
 
 describe('plain calls', () => {
   it('lets a read see the latest write, and one that overlaps it', () => {

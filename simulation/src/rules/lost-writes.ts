@@ -3,7 +3,7 @@
  * of a copy. The same holds for the stale value of a reader that takes one. Also checks that atomic calls take turns. O(reads · changes²) per key.
  */
 import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from '../recording/call.js'
-import { meets, type Period } from '../recording/trouble.js'
+import { lossesOf, meets, type Period } from '../recording/trouble.js'
 import { beginningOf, isOlder, mustReflect, precedes } from './order.js'
 import { hits, isDecoratorsChange, LONGEST_WAIT, type Tolerances } from './stale-reads.js'
 import { broken, type Violation } from './violation.js'
@@ -14,10 +14,14 @@ const LATE_TAG_MARGIN = 500
 const EXPIRY_MARGIN = 250
 
 /** Returns every miss that nothing excuses. */
-export function lostWrites(calls: readonly Call[], tolerances: Tolerances = {}): Violation[] {
-  return keysIn(calls).flatMap((key) => {
+export function lostWrites(
+  calls: readonly Call[],
+  tolerances: Tolerances = {},
+  keys: readonly string[] = keysIn(calls),
+): Violation[] {
+  return keys.flatMap((key) => {
     const own = callsOn(key, calls).filter(hasSaid)
-    const history = new MissHistory(doubtAfterWalks(concerning(key, calls), tolerances), tolerances)
+    const history = new MissHistory(doubtAfterWalks(concerning(key, calls), tolerances), tolerancesFor(key, tolerances))
     return own.flatMap((call) => (call.kind === 'read' && call.value === undefined && history.judge(call)) || [])
   })
 }
@@ -28,10 +32,14 @@ export function lostUpdates(calls: readonly Call[], tolerances: Tolerances = {})
   return atomic.flatMap((read, index) => {
     const rival = atomic.slice(0, index).find(({ key, value }) => key === read.key && value === read.value)
     if (rival === undefined) return []
-    const history = new MissHistory(callsOn(read.key!, calls), tolerances)
+    const history = new MissHistory(callsOn(read.key!, calls), tolerancesFor(read.key!, tolerances))
     if (history.mayRecur(rival, read)) return []
     return [broken('lost-update', `${describeCall(read)} and ${describeCall(rival)} have both replaced what they read`)]
   })
+}
+
+function tolerancesFor(key: string, tolerances: Tolerances): Tolerances {
+  return { ...tolerances, losses: lossesOf(key, tolerances.losses) }
 }
 
 class MissHistory {
@@ -177,6 +185,8 @@ class MissHistory {
     if (fill.kind !== 'fill' || fill.end === Number.POSITIVE_INFINITY || !isPlainValue(fill)) return false
     const { caller, namesTagsLate } = fill.load!
     if (meets(this.tolerances.refusals, caller)) return false
+    // A store no longer knows what was deleted when such a long load began.
+    if (fill.endedAt - caller.startedAt >= (this.tolerances.tombstoneLife ?? Number.POSITIVE_INFINITY)) return false
     const mayRefuse = ({ start, endedAt }: Call): boolean =>
       start < fill.end && endedAt + LONGEST_WAIT >= caller.startedAt
     if (!fill.isForced && this.#abandoned.some(mayRefuse)) return false

@@ -7,7 +7,7 @@
  */
 import { type Call, callsOn, describeCall, hasSaid, keysIn, SOME_VALUE } from '../recording/call.js'
 import { timesIn } from '../recording/sums.js'
-import { meets, type Period } from '../recording/trouble.js'
+import { type Loss, lossesOf, meets, type Period } from '../recording/trouble.js'
 import { isOlder, mustReflect, precedes } from './order.js'
 import { broken, type Violation } from './violation.js'
 
@@ -29,8 +29,8 @@ export interface Tolerances {
   readonly mayRestoreTombstones?: boolean | undefined
   /** For how long after its failure a change may remove what others write, ms. @defaultValue Infinity */
   readonly failureReach?: number | undefined
-  /** The times in which any entry may have gone, as by an eviction. @defaultValue none */
-  readonly losses?: readonly Period[] | undefined
+  /** The times in which entries may have gone, as by an eviction. @defaultValue none */
+  readonly losses?: readonly Loss[] | undefined
   /** The times in which servers refused writes. @defaultValue none */
   readonly refusals?: readonly Period[] | undefined
   /** When servers could not be reached. */
@@ -70,7 +70,7 @@ export class ValueHistory {
     this.#tombstoneLife = tombstoneLife
     this.#refusals = refusals
     this.#longLeads = longLeads
-    this.#hasLosses = losses.length > 0
+    this.#hasLosses = lossesOf(key, losses).length > 0
     this.#changes = callsOn(key, calls).filter((call) => call.kind !== 'read' && !call.isVoid)
   }
 

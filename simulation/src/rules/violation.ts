@@ -14,6 +14,8 @@ export type Rule =
   | 'leak'
   /** A read missed a value, or a stale value, that nothing had removed. */
   | 'lost-write'
+  /** An entry that no call has named is gone. */
+  | 'lost-bystander'
   /** Two atomic calls have replaced the same value. */
   | 'lost-update'
   /** An increment has taken effect twice. */

@@ -1,0 +1,12 @@
+/** Counts the entries that are lost although no call has named them since the history began. An empty cache passes most other rules. */
+import type { Call } from '../recording/call.js'
+import { lostWrites } from './lost-writes.js'
+import type { Tolerances } from './stale-reads.js'
+import { broken, type Violation } from './violation.js'
+
+/** Only a `clear`, or a loss in its own namespace, excuses a bystander's miss. @param keys - with their namespaces */
+export function lostBystanders(calls: readonly Call[], keys: readonly string[], tolerances: Tolerances): Violation[] {
+  const lost = keys.filter((key) => lostWrites(calls, tolerances, [key]).length > 0)
+  if (lost.length === 0) return []
+  return [broken('lost-bystander', `${lost.length} of ${keys.length} bystanders are gone: ${lost.join(', ')}`)]
+}
