@@ -15,14 +15,14 @@ import { CacheConnectionError } from '@mtaio/exceptions'
 import type { StoreCall, StoreNamespace } from '../store/cache-store.js'
 import { outcomeOf } from '../store/outcome.js'
 
-export type ChangeKind = 'copy' | 'deletion' | 'commit' | 'keeps-old' | 'original'
+export type ChangeKind = 'copy' | 'deletion' | 'commit' | 'keeps-old'
 
 /** Whether the old value has to be deleted after a change has failed with `error`. */
 export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOriginal'>, error: unknown): boolean {
   const outcome = outcomeOf(error)
   if (outcome === 'partial') return false
   if (kind === 'deletion') return true
-  if (kind === 'keeps-old' || kind === 'original' || call.isOriginal) return false
+  if (kind === 'keeps-old' || call.isOriginal) return false
   return kind === 'copy' || outcome === 'unknown'
 }
 
