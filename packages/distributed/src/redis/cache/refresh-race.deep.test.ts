@@ -19,7 +19,7 @@ it.runIf(requireRedis())(
     let source = 0
     const behind: unknown[] = []
     const bystanders = Array.from({ length: 20 }, (_, i) => `user:${i}`)
-    await reader.setMany(bystanders.map((key) => [key, 'signed in']))
+    await reader.setMany(bystanders.map((key) => [key, 'signed in'] as const))
     await reader.set('k', source)
     const refreshAgainAndAgain = async () => {
       const cache = openCache([proxy], { operationTimeout: 60 })
