@@ -39,6 +39,7 @@ describe('the packages', () => {
   it('keep pure modules free of clocks, randomness and timers', () => expect(rules.purity(graph)).toEqual([]))
   it('run everywhere: core, policies and exceptions use nothing of one runtime', () =>
     expect(rules.portability(graph)).toEqual([]))
+  it('use nothing that fake timers or jsdom take away', () => expect(rules.testRunners(graph)).toEqual([]))
   it('import no file that is not there', () => expect(rules.resolved(graph)).toEqual([]))
   it('have no circle of files', () => expect(rules.fileCircles(graph)).toEqual([]))
   it('have no circle of folders', () => expect(rules.folderCircles(graph)).toEqual([]))
@@ -121,6 +122,12 @@ describe('each rule can fail', () => {
         rules.nevers,
         { [`packages/distributed/src/${file}.ts`]: `import { createHash } from 'node:crypto'` },
         /pure and must not import node:crypto/,
+      ],
+      [
+        `${file} that queues a microtask`,
+        rules.testRunners,
+        { [`packages/distributed/src/${file}.ts`]: 'queueMicrotask(f)' },
+        /take queueMicrotask away/,
       ],
       [
         `${file} that sets a timer`,

@@ -17,6 +17,15 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
 
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'requestIdleCallback']
 const CLOCKS = ['Date.now', 'performance.now', 'Math.random', 'crypto.getRandomValues', 'crypto.randomUUID']
+/** Each with the files that may use it: as a fallback, to throw, or only within Next.js. `event-loop.ts` has real schedulers. */
+const UNUSABLE_IN_TESTS: Readonly<Record<string, RegExp | undefined>> = {
+  queueMicrotask: /\/express-session\.ts$/,
+  'process.nextTick': undefined,
+  setImmediate: undefined,
+  structuredClone: undefined,
+  TextEncoder: /\/(digest|sha256)\.ts$/,
+  TextDecoder: /\/built-in-values\.ts$|\/adapters\/next\//,
+}
 const DISTRIBUTED = 'packages/distributed/src/'
 /** The folders of distributed from top to bottom. Each imports only those below it. */
 const LAYERS = [
@@ -193,6 +202,16 @@ export const portability: Rule = (graph) =>
       ...outside.map((imported) => `${file.path} → ${imported}: runs everywhere, so it imports nothing from outside`),
       ...words.map((name) => `${file.path}: ${name} is not everywhere`),
     ]
+  })
+
+/** Code that runs in users' tests uses no scheduler that stands still there, and no global that jsdom lacks. */
+export const testRunners: Rule = (graph) =>
+  [...graph.values()].flatMap(({ path, globals }) => {
+    if (roomOf(path) === 'cli') return []
+    const uses = Object.entries(UNUSABLE_IN_TESTS).filter(
+      ([name, allowed]) => globals.has(name) && !allowed?.test(path),
+    )
+    return uses.map(([name]) => `${path}: fake timers or jsdom take ${name} away`)
   })
 
 /** Every relative import leads to a file of the graph, or to the package's own manifest. */
