@@ -1,7 +1,7 @@
 /** The path of a cache file, from what users write. */
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 import { typeTagOf } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 
@@ -45,8 +45,13 @@ function pathInUrl(url: string): string {
   }
   const path = isLocal ? rest.slice(host.length) : rest
   try {
-    return path.startsWith('/') ? fileURLToPath(`file://${path}`) : decodeURIComponent(path)
+    return path.startsWith('/') ? fileURLToPath(`file://${driveFor(path)}${path}`) : decodeURIComponent(path)
   } catch {
     throw new CacheConfigError(`the URL of a cache file could not be parsed: ${FORMS}, and % as %25`)
   }
+}
+
+/** Windows refuses a file URL without a drive. It gets the current one, as a plain path does. Other systems have none. */
+function driveFor(path: string): string {
+  return /^\/[a-z]([:|]|%3a)/i.test(path) ? '' : pathToFileURL('/').pathname.slice(0, -1)
 }
