@@ -30,10 +30,10 @@ it.each([true, false])('one string or number keeps its stored key (isWellFormed 
 })
 
 it.each([
-  ['no option', {}, async (_id: unknown) => 1],
-  ['key', { key: (id: unknown) => [id] }, async (_id: unknown) => 1],
-  ['keyThis', { keyThis: () => 'tenant' }, async (_id: unknown) => 1],
-  ['no parameter', {}, async () => 1],
+  ['no option', {}, async (_id: unknown): Promise<number> => 1],
+  ['key', { key: (id: unknown) => [id] }, async (_id: unknown): Promise<number> => 1],
+  ['keyThis', { keyThis: () => 'tenant' }, async (_id: unknown): Promise<number> => 1],
+  ['no parameter', {}, async (): Promise<number> => 1],
 ])('a call with one string or number is stored where keyOf says: %s', async (_name, options, load) => {
   for (const [id] of KEYS) {
     const cache = new TTLCache<number>()
