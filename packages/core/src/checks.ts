@@ -58,7 +58,20 @@ export function pairsOf<T>(entries: Entries<T>): (readonly [string, T, unknown?]
   throw invalid('entries', 'a record, a Map or an iterable of [key, value, options?]', entries)
 }
 
+/**
+ * Options whose type has no names beyond `Known`. An option that is added to a type, but not to the list that checks it, then fails
+ * to compile where it would otherwise throw for users. A list of the type `string[]` is not checked, so declare lists `as const`.
+ */
+export type Listed<Given, Known> = Given &
+  ([Unlisted<Given, Known>] extends [never] ? unknown : { readonly unlisted: Unlisted<Given, Known> })
+type Unlisted<Given, Known> = Exclude<keyof Given & string, Known>
+
 /** @throws CacheConfigError for anything but a record that has only `known` options */
+export function checkKnownOptions<Given, Known extends string>(
+  options: Listed<Given, Known>,
+  known: readonly Known[],
+  what: string,
+): void
 export function checkKnownOptions(options: unknown, known: readonly string[], what: string): void {
   if (!isRecord(options)) throw invalid(`the options of ${what}`, 'an object', options)
   for (const name in options) {
@@ -77,8 +90,13 @@ export type OptionChecks<O> = { readonly [N in keyof O]?: (value: any, name: str
  * @param defaults - every option, as objects of one shape are several times faster to make
  * @throws CacheConfigError that names an unknown option, or an invalid one and its value
  */
-export function checkOptions<O extends object>(given: unknown, defaults: O, checks: OptionChecks<O>, what: string): O {
-  return assignOptions({ ...defaults }, given, checks, what)
+export function checkOptions<O extends object, Given = unknown>(
+  given: Listed<Given, keyof O>,
+  defaults: O,
+  checks: OptionChecks<O>,
+  what: string,
+): O {
+  return assignOptions<O, Given>({ ...defaults }, given, checks, what)
 }
 
 /**
@@ -86,6 +104,12 @@ export function checkOptions<O extends object>(given: unknown, defaults: O, chec
  *
  * @param checked - has every option, and is changed
  */
+export function assignOptions<O extends object, Given>(
+  checked: O,
+  given: Listed<Given, keyof O>,
+  checks: OptionChecks<O>,
+  what: string,
+): O
 export function assignOptions<O extends object>(checked: O, given: unknown, checks: OptionChecks<O>, what: string): O {
   // A literal has few options. An instance may have getters, which are not listed: it is asked for every option.
   const isLiteral = isObjectLiteral(given)

@@ -151,7 +151,9 @@ export function checkClock(clock: Clock, name: string): Required<Clock> {
 }
 
 /** @throws CacheConfigError that names the option and its value */
-export function checkCacheOptions(given: TTLCacheOptions): CheckedOptions {
+export function checkCacheOptions(
+  given: Omit<TTLCacheOptions, 'maxMemory' | 'advise' | 'inspectable'>,
+): CheckedOptions {
   const options = checkOptions(given, DEFAULTS, CHECKS, 'TTLCache')
   if (options.weigher && given.maxWeight === undefined) throw new CacheConfigError('weigher needs maxWeight')
   return options

@@ -52,7 +52,7 @@ export class SessionStore extends Store {
 
   constructor(cache: Cache, options: SessionStoreOptions = {}) {
     super()
-    this.#sessions = originalsFor<string>(cache, 'session', options, ['ttl', 'disableTouch'])
+    this.#sessions = originalsFor(cache, 'session', options, ['ttl', 'disableTouch'])
     const { ttl, disableTouch = false } = options
     this.#ttlMs = parseDuration(ttl ?? '1d', 'ttl')
     this.#disableTouch = valid(typeof disableTouch === 'boolean', 'disableTouch', 'true or false', disableTouch)

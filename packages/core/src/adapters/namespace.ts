@@ -1,16 +1,26 @@
 /** Where adapters keep their entries, and for how long. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache, SetOptions } from '../cache.js'
-import { checkKnownOptions, invalid, quoted } from '../checks.js'
+import { checkKnownOptions, invalid, type Listed, quoted } from '../checks.js'
 
 /** Returns the namespace of an adapter. @throws CacheConfigError where `cache` is none, and for options that are not `known` */
-export function namespaceFor<T>(cache: Cache, name: string, options: object = {}, known: readonly string[] = []) {
-  checkArguments(cache, name, options, known)
+export function namespaceFor<T, Given extends object, Known extends string>(
+  cache: Cache,
+  name: string,
+  options?: Listed<Given, Known>,
+  known: readonly Known[] = [],
+): Cache<T> {
+  checkArguments(cache, name, options === undefined ? {} : options, known)
   return cache.namespace<T>(name)
 }
 
 /** The same for an adapter whose values cannot be loaded again. */
-export function originalsFor<T>(cache: Cache, name: string, options: object, known: readonly string[]): Cache<T> {
+export function originalsFor<T, Given extends object, Known extends string>(
+  cache: Cache,
+  name: string,
+  options: Listed<Given, Known>,
+  known: readonly Known[],
+): Cache<T> {
   checkArguments(cache, name, options, known)
   return cache.namespace<T>(name, { originals: true })
 }

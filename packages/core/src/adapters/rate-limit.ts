@@ -30,7 +30,7 @@ export class RateLimitStore {
   #windowMs = 60_000
 
   constructor(cache: Cache, options: RateLimitStoreOptions = {}) {
-    this.#counts = originalsFor<number>(cache, 'rate-limit', options, ['prefix'])
+    this.#counts = originalsFor(cache, 'rate-limit', options, ['prefix'])
     const namespace = findNamespace(this.#counts)
     this.#report = reportTo(namespace && ((error) => namespace.reportError(error)), 'RateLimitStore')
     this.prefix = options.prefix ?? 'rl:'
@@ -113,7 +113,7 @@ export class NestThrottlerStorage {
   readonly #onError: ((error: unknown) => void) | undefined
 
   constructor(cache: Cache, options: NestThrottlerOptions = {}) {
-    this.#counts = originalsFor<number>(cache, 'throttler', options, ['onError'])
+    this.#counts = originalsFor(cache, 'throttler', options, ['onError'])
     this.#onError = checkFunction(options.onError, 'onError')
   }
 

@@ -1,5 +1,6 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import { expect, it } from 'vitest'
+import { checkKnownOptions, checkOptions } from '../checks.js'
 import { type GetOrSetOptions, TTLCache } from '../index.js'
 import { isForMissOnly } from './options.js'
 
@@ -20,6 +21,14 @@ it.for<[string, unknown]>([
 it('options with a signal are not for a miss only, because a near cache looks at the signal first', () => {
   expect(isForMissOnly({ ttl: 60, tags: ['users'] })).toBe(true)
   expect(isForMissOnly({ ttl: 60, signal: AbortSignal.abort() })).toBe(false)
+})
+
+it('a list that lacks an option of its type does not compile', () => {
+  const options: { ttl?: number; added?: boolean } = { added: true }
+  // @ts-expect-error The list lacks `added`.
+  expect(() => checkKnownOptions(options, ['ttl'], 'the call')).toThrow(CacheConfigError)
+  // @ts-expect-error The defaults lack `added`.
+  expect(() => checkOptions(options, { ttl: 1 }, {}, 'the call')).toThrow(CacheConfigError)
 })
 
 it.for<object>([{ ttl: 0 }, { ttl: null }, { waitUntil: 1 }, { schema: null }, { toString: 1 }, { tll: 5 }])(

@@ -1,6 +1,6 @@
 /** The metrics of caches for OpenTelemetry and Prometheus: names, units, how each is read. */
 import type { CacheEvents, CacheStats } from '../cache.js'
-import { checkKnownOptions, invalid, isRecord } from '../checks.js'
+import { checkKnownOptions, invalid, isRecord, type Listed } from '../checks.js'
 
 /** A cache to be measured: any `Cache`, local or distributed. */
 export interface MeasuredCache {
@@ -130,8 +130,12 @@ export function readingsOf(
 }
 
 /** @throws CacheConfigError unless these are caches by name; one cache by itself would be measured as none. So for unknown options */
-export function checkCaches(caches: Readonly<Record<string, MeasuredCache>>, options: object, known: string[]): void {
-  checkKnownOptions(options, known, 'the call')
+export function checkCaches<Given, Known extends string>(
+  caches: Readonly<Record<string, MeasuredCache>>,
+  options: Listed<Given, Known>,
+  known: readonly Known[],
+): void {
+  checkKnownOptions<Given, Known>(options, known, 'the call')
   const isCache = (value: unknown) => isRecord(value) && 'getStats' in value
   if (isRecord(caches) && !isCache(caches) && Object.values(caches).every(isCache)) return
   throw invalid('caches', 'an object of caches, such as { users }', caches)

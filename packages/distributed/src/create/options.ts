@@ -38,9 +38,9 @@ export const MEMORY_OPTIONS = [
   'evictionPolicy',
 ] as const satisfies readonly OptionName[]
 
-export const FILE_OPTIONS: readonly OptionName[] = [...SHARED_OPTIONS, 'maxBytes', 'mustExist']
+export const FILE_OPTIONS = [...SHARED_OPTIONS, 'maxBytes', 'mustExist'] as const satisfies readonly OptionName[]
 
-export const REDIS_OPTIONS: readonly OptionName[] = [
+export const REDIS_OPTIONS = [
   ...SHARED_OPTIONS,
   'replicationFactor',
   'readQuorum',
@@ -49,9 +49,11 @@ export const REDIS_OPTIONS: readonly OptionName[] = [
   'tls',
   'username',
   'password',
-]
+] as const satisfies readonly OptionName[]
 
-export const ALL_OPTIONS: readonly OptionName[] = [...new Set([...FILE_OPTIONS, ...MEMORY_OPTIONS, ...REDIS_OPTIONS])]
+export const ALL_OPTIONS = [
+  ...new Set([...FILE_OPTIONS, ...MEMORY_OPTIONS, ...REDIS_OPTIONS]),
+] as const satisfies readonly OptionName[]
 
 /** Those of the options that are named. */
 export function pick<O extends object, Name extends keyof O>(options: O, names: readonly Name[]): Pick<O, Name> {

@@ -77,7 +77,7 @@ export interface SharedCacheOptions<T = any> {
   clock?: Clock | undefined
 }
 
-export const SHARED_OPTIONS: readonly (keyof SharedCacheOptions)[] = [
+export const SHARED_OPTIONS = [
   'namespace',
   'defaultTtl',
   'operationTimeout',
@@ -94,7 +94,7 @@ export const SHARED_OPTIONS: readonly (keyof SharedCacheOptions)[] = [
   'compression',
   'encryption',
   'clock',
-]
+] as const satisfies readonly (keyof SharedCacheOptions)[]
 
 /** Times in ms. */
 export interface CheckedSharedOptions<T> {

@@ -12,7 +12,7 @@ export interface StoreCacheOptions<T = any> extends Omit<SharedCacheOptions<T>, 
   store: CacheStore
 }
 
-const KNOWN = ['store', ...SHARED_OPTIONS.filter((name) => name !== 'namespace')]
+const KNOWN = ['store', ...SHARED_OPTIONS.filter((name) => name !== 'namespace')] as const
 
 // Typed by the contract alone, so that the published declarations have its overloads and nothing internal.
 export const SharedCacheBase = Front as new <T>(root: object) => SharedCache<T>

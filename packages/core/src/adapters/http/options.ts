@@ -10,7 +10,7 @@ export interface HttpStoreOptions {
   onError?: ((error: unknown) => void) | undefined
 }
 
-export const OPTIONS: readonly (keyof HttpStoreOptions)[] = ['maxEntrySize', 'onError']
+export const OPTIONS = ['maxEntrySize', 'onError'] as const
 
 /** A cache whose errors are reported instead of thrown. */
 export class GuardedCache {

@@ -22,7 +22,7 @@ export class TaggedEntries<E extends Provenance> {
 
   /** @param expireOf - returns the seconds that an entry lives, if it ends */
   constructor(cache: Cache, name: string, options: NextHandlerOptions, expireOf: (entry: E) => number | undefined) {
-    this.#entries = namespaceFor<E>(cache, name, options, ['onError'])
+    this.#entries = namespaceFor(cache, name, options, ['onError'])
     this.#expireOf = expireOf
     this.revalidations = new Revalidations(cache, reportTo(options.onError ?? warnOfRevalidation, ADAPTER))
     this.report = reportTo(options.onError ?? warnOnce, ADAPTER)

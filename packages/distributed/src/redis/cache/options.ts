@@ -51,9 +51,16 @@ export interface DistributedCacheOptions<T = any> extends SharedAndDeprecatedOpt
 }
 
 const KNOWN = [
-  ...['nodes', 'replicationFactor', 'readQuorum', 'writeQuorum', 'quorum', 'tls', 'username', 'password'],
+  'nodes',
+  'replicationFactor',
+  'readQuorum',
+  'writeQuorum',
+  'quorum',
+  'tls',
+  'username',
+  'password',
   ...SHARED_OPTIONS,
-]
+] as const
 
 export interface CheckedDistributedOptions<T> extends CheckedSharedOptions<T> {
   readonly nodes: readonly NodeAddress[]

@@ -84,6 +84,7 @@ const IGNORED_OF_NEAR_CACHE = {
 }
 
 /** Returns what the check of names is to see: the options without the earlier ones. @throws CacheConfigError for `consistency` */
+export function withoutEarlierOptions<O extends object>(given: O): Omit<O, keyof typeof IGNORED | 'maxValueBytes'>
 export function withoutEarlierOptions(given: object): object {
   if (!isRecord(given)) return given
   const { consistency, maxValueBytes: _maxValueBytes, ...options } = given as Record<string, unknown>

@@ -51,7 +51,7 @@ export interface MigrateOptions {
   codecId?: number | undefined
 }
 
-const OPTION_NAMES = ['onProgress', 'signal', 'force', 'discard', 'ambiguous', 'codecId']
+const OPTION_NAMES = ['onProgress', 'signal', 'force', 'discard', 'ambiguous', 'codecId'] as const
 /** The time until every client that makes calls has read a new state, ms. */
 const PROPAGATION_TIME = MAX_STATE_AGE + 2 * STATE_TIMEOUT
 /** If old records still turn up after this many walks, some client is writing them. */
