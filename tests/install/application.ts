@@ -1,11 +1,12 @@
 /** A project outside the checkout, as a new user has it: an empty folder that installs mtaio and runs a program with it. */
-import { execFile } from 'node:child_process'
+import { exec, execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, onTestFinished } from 'vitest'
+import { commandLine } from '../../scripts/lib/command-line.mjs'
 import { entryPointsOf, readPackages } from '../../scripts/lib/packages.mjs'
 
 export const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -26,18 +27,27 @@ const env = {
 }
 
 /** Runs a program in a folder, and returns what it prints. @throws Error with all its output if it fails */
-export async function run(cwd: string, program: string, ...args: string[]): Promise<string> {
+export function run(cwd: string, program: string, ...args: string[]): Promise<string> {
+  return outputOf(promisify(execFile)(...commandLine(program, args), { cwd, env }))
+}
+
+/** Does the same for a line that a user types into the system's shell. */
+export function runInShell(cwd: string, line: string): Promise<string> {
+  return outputOf(promisify(exec)(line, { cwd, env }))
+}
+
+async function outputOf(running: Promise<{ stdout: string }>): Promise<string> {
   try {
-    return (await promisify(execFile)(program, args, { cwd, env })).stdout.trim()
+    return (await running).stdout.trim()
   } catch (error) {
     const { message, stdout } = error as { message: string; stdout: string }
     throw new Error(`${message}\n${stdout}`)
   }
 }
 
-/** Returns a folder that is removed after the test. */
+/** Returns a folder that is removed after the test. Its name has a space, as many home folders do. */
 export function temporaryFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'mtaio-install-'))
+  const folder = mkdtempSync(join(tmpdir(), 'mtaio install-'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   return folder
 }
@@ -104,9 +114,9 @@ export async function expectEveryEntryPoint(project: string, scope: Scope): Prom
 }
 
 export async function expectCommandToRun(project: string): Promise<void> {
-  const mtaio = join(project, 'node_modules/.bin/mtaio')
-  expect(await run(project, mtaio, '--version')).toBe(packages[0].manifest.version)
+  const mtaio = join('node_modules', '.bin', 'mtaio')
+  expect(await runInShell(project, `${mtaio} --version`)).toBe(packages[0].manifest.version)
   // Quoted cells need the parser that is bundled into the command.
   writeFileSync(join(project, 'trace.csv'), 'key,size\n"a,1",1\n"a,2",1\n"a,1",1\n')
-  expect(await run(project, mtaio, 'simulate', 'trace.csv', '--policies', 'lru', '--sizes', '2')).toContain('33.3')
+  expect(await runInShell(project, `${mtaio} simulate trace.csv --policies lru --sizes 2`)).toContain('33.3')
 }

@@ -11,6 +11,7 @@ import {
   expectProgramToRun,
   root,
   run,
+  runInShell,
 } from './application.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-tarballs-'))
@@ -25,7 +26,7 @@ beforeAll(async () => {
 it.each(['npm install', `npx -y ${pnpm} add`])('with %s', async (install) => {
   expect(installLine).toMatch(/^npm install /)
   const project = emptyProject()
-  await run(project, 'sh', '-c', installLine.replace('npm install', install))
+  await runInShell(project, installLine.replace('npm install', install))
   await expectProgramToRun(project, '@mtaio')
   await expectEveryEntryPoint(project, '@mtaio')
   await expectCommandToRun(project)
