@@ -47,6 +47,8 @@ export function whatIsMissing(run) {
   return PROGRAMS.filter(({ isDeep }) => run.isDeep || !isDeep)
     .filter(({ variable, isInstalled }) => !(variable && process.env[variable]) && !isInstalled())
     .map(({ tests, debianPackage, variable }) => {
+      if (process.platform === 'win32')
+        return `${tests}. They need ${debianPackage} and POSIX signals: run them in WSL.`
       const install = `Install ${debianPackage} (on Debian or Ubuntu: .ci/install ${debianPackage})`
       return `${tests}. ${install}${variable ? `, or give its path in ${variable}` : ''}.`
     })

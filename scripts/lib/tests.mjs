@@ -14,6 +14,7 @@ export async function runTests(filters, { isDeep, shard }) {
   await vitest.close()
   const modules = vitest.state.getTestModules()
   console.log(`the slowest files:\n${slowestFiles(modules, SLOWEST_SHOWN[isDeep ? 'deep' : 'quick']).join('\n')}`)
+  for (const line of skippedWithReason(modules)) console.log(`\nNOT RUN: ${line}`)
   return countTests(modules, vitest.state.getUnhandledErrors())
 }
 
@@ -27,6 +28,19 @@ export function slowestFiles(modules, count) {
     .sort((a, b) => b.ms - a.ms)
     .slice(0, count)
     .map(({ path, ms }) => `${(ms / 1000).toFixed(1).padStart(7)} s  ${path}`)
+}
+
+/**
+ * Vitest's default reporter does not show the reason that a test gives to `skip`.
+ *
+ * @param {readonly import('vitest/node').TestModule[]} modules
+ * @returns {string[]} a line for each test that has given one
+ */
+function skippedWithReason(modules) {
+  return modules
+    .flatMap((module) => [...module.children.allTests('skipped')])
+    .filter((test) => test.result().note !== undefined)
+    .map((test) => `"${test.name}" in ${relative('', test.module.moduleId)}. ${test.result().note}.`)
 }
 
 /** Counts tests. What fails outside of a test counts as one failure: a file that does not load, an unhandled error, no test at all. */

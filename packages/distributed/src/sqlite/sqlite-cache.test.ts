@@ -25,14 +25,20 @@ it('keeps entries, tags and counters over a restart, also those that were not aw
   expect(await second.has('user')).toBe(false)
 })
 
-it('creates the file and its folders with the first call, for their owner only', async () => {
+it('creates the file and its folders with the first call', async () => {
   const path = join(tempFolder(), 'a', 'b', 'cache.db')
   await openFile(path).close()
   expect(existsSync(dirname(path))).toBe(false)
   await openFile(path).set('k', 1)
+  expect(openRaw(path).prepare('PRAGMA journal_mode').get()).toEqual(['wal'])
+})
+
+it('creates the file and its folders for their owner only', async ({ skip }) => {
+  skip(process.platform === 'win32', 'Windows has no POSIX file modes')
+  const path = join(tempFolder(), 'a', 'cache.db')
+  await openFile(path).set('k', 1)
   const modes = [dirname(path), path, `${path}-wal`, `${path}-shm`].map((each) => statSync(each).mode & 0o777)
   expect(modes).toEqual([0o700, 0o600, 0o600, 0o600])
-  expect(openRaw(path).prepare('PRAGMA journal_mode').get()).toEqual(['wal'])
 })
 
 it('with mustExist it creates nothing, and opens the file once there is one', async () => {
