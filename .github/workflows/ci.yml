@@ -30,6 +30,32 @@ jobs:
       - run: .ci/install redis-server postgresql
       - run: npm test
 
+  systems:
+    name: Demo, quick tests and installation (${{ matrix.os }})
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    defaults:
+      run:
+        working-directory: path with spaces
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          path: path with spaces
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: npm run demo
+      # Without CI, the tests against Redis and PostgreSQL are skipped. The jobs on Linux run them.
+      - run: env -u CI npm test
+        shell: bash
+      - run: npm run pack
+      - run: npm run unit -- tests/install/tarballs tests/install/git -t 'with npm'
+        shell: bash
+
   deep:
     name: Everything, with real servers and a browser (${{ matrix.part }})
     runs-on: ubuntu-latest
