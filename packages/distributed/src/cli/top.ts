@@ -75,7 +75,8 @@ async function runTop(args: string[]): Promise<void> {
   if (isLive && process.stdin.isTTY) {
     emitKeypressEvents(process.stdin)
     process.stdin.setRawMode(true).on('keypress', (_text, { name, ctrl }: { name?: string; ctrl?: boolean }) => {
-      if (name === 'q' || (ctrl && name === 'c')) process.kill(process.pid, 'SIGINT')
+      // On Windows, `process.kill` would end the process at once, and leave the terminal on the alternate screen.
+      if (name === 'q' || (ctrl && name === 'c')) process.emit('SIGINT')
     })
   }
   observer.start(show)
