@@ -16,7 +16,7 @@ const PROGRAMS = [
     tests: 'tests against PostgreSQL',
     debianPackage: 'postgresql',
     variable: 'MTAIO_POSTGRES_BIN',
-    isInstalled: () => isOnPath('initdb') || hasDebianPostgres(),
+    isInstalled: () => process.platform !== 'win32' && (isOnPath('initdb') || hasDebianPostgres()),
   },
   {
     tests: 'tests in a browser',

@@ -41,6 +41,8 @@ export interface PostgresServerOptions {
 /** Returns the folder with PostgreSQL's programs: `MTAIO_POSTGRES_BIN`, else that of `initdb` on the PATH, else Debian's newest. */
 export function findPostgres(): string | undefined {
   if (process.env.MTAIO_POSTGRES_BIN) return process.env.MTAIO_POSTGRES_BIN
+  // The tests stop their servers with POSIX signals.
+  if (process.platform === 'win32') return undefined
   const initdb = findProgram('initdb')
   if (initdb !== undefined) return dirname(realpathSync(initdb))
   const versions = existsSync(DEBIAN_FOLDER) ? readdirSync(DEBIAN_FOLDER) : []
