@@ -80,6 +80,7 @@ const GROUPS: Group[] = [
       ['policies', 'Eviction policies'],
       ['benchmarks/index', 'Benchmarks'],
       ['writing-a-store', 'Writing a store'],
+      ['packages/store', 'What a store has to do'],
     ],
   ],
 ]
