@@ -101,7 +101,9 @@ function runningScripts(): string[] {
     Error.stackTraceLimit = STACK_FRAMES
     Error.prepareStackTrace = (_error, frames) => frames.map((frame) => frame.getFileName())
     const names: unknown = new Error().stack
-    return Array.isArray(names) ? [...new Set<string>(names)].filter((name) => /^(file:|[/\\]|\w:\\)/.test(name)) : []
+    return Array.isArray(names)
+      ? [...new Set<string>(names)].filter((name) => /^(file:|[/\\]|\w:[/\\])/.test(name))
+      : []
   } catch {
     // `Error` is frozen.
     return []
