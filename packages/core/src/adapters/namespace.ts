@@ -2,6 +2,7 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache, SetOptions } from '../cache.js'
 import { checkKnownOptions, invalid, type Listed, quoted } from '../checks.js'
+import { openOriginals } from '../originals.js'
 
 /** Returns the namespace of an adapter. @throws CacheConfigError where `cache` is none, and for options that are not `known` */
 export function namespaceFor<T, Given extends object, Known extends string>(
@@ -22,7 +23,7 @@ export function originalsFor<T, Given extends object, Known extends string>(
   known: readonly Known[],
 ): Cache<T> {
   checkArguments(cache, name, options, known)
-  return cache.namespace<T>(name, { originals: true })
+  return openOriginals<T>(cache, name)
 }
 
 function checkArguments(cache: Cache, name: string, options: object, known: readonly string[]): void {

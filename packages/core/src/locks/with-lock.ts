@@ -8,6 +8,7 @@ import { findNamespace } from '../freshness/namespaces.js'
 import type { CacheNamespace, LoadTarget } from '../loading/target.js'
 import type { LocalEntries } from '../local/local-entries.js'
 import type { MaybePromise } from '../maybe-promise.js'
+import { openOriginals } from '../originals.js'
 import { LocalLock, type Lock, SharedLock } from './lock.js'
 import { Renewal, validUntil } from './renewal.js'
 import { Waiter, wakeNext } from './waiter.js'
@@ -97,7 +98,7 @@ class LockCall {
     private readonly key: string,
     private readonly options: CheckedLockOptions,
   ) {
-    this.#locks = cache.namespace<string>('lock', { originals: true })
+    this.#locks = openOriginals<string>(cache, 'lock')
     const namespace = findNamespace(this.#locks)
     this.#namespace = namespace
     this.#clock = namespace?.clock ?? systemClock

@@ -148,6 +148,13 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return new Front({ ...this.#dependencies, settings, origin: this })
   }
 
+  /** Returns a view for originals, unless this is one. Core's `openOriginals` calls it. */
+  [Symbol.for('@mtaio/originals')](): Front<T> | undefined {
+    if (this.#settings.isOriginal) return undefined
+    this.#state.reporter.hasSecretKeys = true
+    return new Front({ ...this.#dependencies, settings: { ...this.#settings, isOriginal: true }, origin: this })
+  }
+
   /** Replaces a live value in one step, and stores nothing if the key is absent. `SessionStore` calls it. */
   [Symbol.for('@mtaio/replace')](key: string, change: (stored: T) => T, ttl?: Duration): Promise<object | undefined> {
     const { entries, writes } = this.#state

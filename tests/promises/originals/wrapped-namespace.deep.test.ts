@@ -1,0 +1,34 @@
+/** Sessions and locks stay originals under a subclass or wrapper whose `namespace` passes on only the name. */
+import { promisify } from 'node:util'
+import { aroundTransaction, type Cache, withLock } from '@mtaio/core'
+import { SessionStore } from '@mtaio/core/express-session'
+import { describe, expect, it } from 'vitest'
+import { openCache } from '../../../packages/distributed/test-support/open-cache.js'
+import { requireRedis, startRedisServer } from '../../../packages/distributed/test-support/redis-server.js'
+import { fillMemory } from '../../../packages/distributed/test-support/server-trouble.js'
+
+const PATIENT = { operationTimeout: 20 }
+const wrap = (cache: Cache): Cache => ({ namespace: (name: string) => cache.namespace(`tenant-${name}`) }) as Cache
+
+describe.runIf(requireRedis())('under a wrapper that drops the options of namespace', () => {
+  it('a session outlasts a write that a full server refuses', async () => {
+    const server = await startRedisServer()
+    const store = new SessionStore(wrap(openCache([server], PATIENT)))
+    const [set, get] = [promisify(store.set.bind(store)), promisify(store.get.bind(store))]
+    const session = { cookie: { originalMaxAge: null }, user: 'ada' }
+    const larger = { ...session, cart: 'item'.repeat(200) }
+    for (const id of ['changed', 'bystander']) await set(id, session)
+    const end = await fillMemory(server)
+    await expect(set('changed', larger)).rejects.toMatchObject({ code: 'OOM' })
+    await end()
+    expect([await get('changed'), await get('bystander')]).toEqual([session, session])
+  })
+
+  it('a lock holds within aroundTransaction', async () => {
+    const server = await startRedisServer()
+    const [cache, other] = [openCache([server], PATIENT), openCache([server], PATIENT)]
+    const tryOnce = (): Promise<string> => withLock(wrap(other), 'k', () => 'ran', { timeout: 0 })
+    const nested = aroundTransaction(cache, () => withLock(wrap(cache), 'k', tryOnce))
+    await expect(nested).rejects.toMatchObject({ code: 'LOCKED' })
+  })
+})
