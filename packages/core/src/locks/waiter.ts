@@ -7,6 +7,11 @@ import { type Clock, onAbort, setWaitingTimer } from '../clock.js'
 /** The pause doubles from the first to the longest, ms. The longest bounds how late a waiter notices a free lock. */
 const FIRST_PAUSE = 10
 const MAX_PAUSE = 250
+/**
+ * Only the earliest waiters poll, because the attempts of hundreds would delay the holder's own calls.
+ * One alone would rarely win against another process.
+ */
+const MAX_POLLERS = 10
 
 /** The callers that wait, the earliest first, by namespace and key. */
 const waiting = /* @__PURE__ */ new WeakMap<object, Map<string, Set<Waiter>>>()
@@ -38,9 +43,10 @@ export class Waiter {
 
   /** Resolves when the next attempt is due, after `limit` ms at the latest, or when the signal aborts. */
   async pause(limit: number, signal: AbortSignal | undefined): Promise<void> {
-    if (!this.#isWoken && !signal?.aborted) {
+    const end = this.clock.now() + limit
+    while (!this.#isWoken && !signal?.aborted) {
       // The random half keeps the waiters of many processes from trying together.
-      const delay = Math.min(limit, (this.#backoff * (1 + Math.random())) / 2)
+      const delay = Math.min(end - this.clock.now(), (this.#backoff * (1 + Math.random())) / 2)
       this.#backoff = Math.min(this.#backoff * 2, MAX_PAUSE)
       const undos: (() => void)[] = []
       await new Promise<void>((resolve) => {
@@ -49,6 +55,7 @@ export class Waiter {
         if (signal) undos.push(onAbort(signal, resolve))
       })
       for (const undo of undos) undo()
+      if (this.mayPoll() || this.clock.now() >= end) break
     }
     this.#isWoken = false
   }
@@ -61,5 +68,13 @@ export class Waiter {
   leave(): void {
     this.#queue.delete(this)
     if (this.#queue.size === 0) this.#queues.delete(this.key)
+  }
+
+  mayPoll(): boolean {
+    const waiters = this.#queue.values()
+    for (let position = 0; position < MAX_POLLERS; position++) {
+      if (waiters.next().value === this) return true
+    }
+    return false
   }
 }

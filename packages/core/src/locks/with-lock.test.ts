@@ -82,6 +82,23 @@ describe('withLock', () => {
     expect(await tryOnce(cache)).toBe('ran')
   })
 
+  it('lets only a few of many waiters poll, and keeps the timeout and the turn of the others', async () => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const inner = new TTLCache()
+    const transaction = vi.fn(inner.transaction.bind(inner))
+    const cache = { namespace: () => ({ transaction, close: () => undefined }) } as unknown as Cache
+    const holder = await holdLock(cache)
+    const positions = Array.from({ length: 200 }, (_, position) => position)
+    const calls = positions.map((position) => withLock(cache, 'k', () => position))
+    const impatient = withLock(cache, 'k', () => 'ran', { timeout: '500ms' }).catch((error: unknown) => error)
+    await vi.advanceTimersByTimeAsync(1000)
+    expect(await impatient).toMatchObject(LOCKED)
+    expect(transaction.mock.calls.length).toBeLessThan(calls.length)
+    await holder.finish()
+    expect(await Promise.all(calls)).toEqual(positions)
+  })
+
   it('refuses bad input, and a cache that is disabled or closed', async () => {
     const [cache, work] = [new TTLCache(), vi.fn()]
     for (const options of [{ ttl: 0 }, { ttl: Infinity }, { timeout: -1 }, { signal: 1 }, { retries: 1 }, '30s']) {

@@ -18,13 +18,13 @@ export interface LockOptions {
    * How long a holder that has died blocks the others. The lock is renewed while the function runs, so this does not limit the
    * function.
    *
-   * @defaultValue 30 seconds
+   * @defaultValue 30
    */
   ttl?: Duration | undefined
   /**
    * How long the call waits for other holders before it rejects with the code `LOCKED`. With 0 it tries once.
    *
-   * @defaultValue 10 seconds
+   * @defaultValue 10
    */
   timeout?: Duration | undefined
   /** Ends the wait with the signal's reason. Once the function runs, it aborts the function's `signal`. */
@@ -130,6 +130,7 @@ class LockCall {
     const deadline = clock.now() + timeout
     const waiter = new Waiter(this.#namespace ?? this.cache, this.key, clock)
     try {
+      if (timeout > 0 && !waiter.mayPoll()) await waiter.pause(timeout, signal)
       for (;;) {
         const sentAt = clock.now()
         const isAcquired = await this.#tryOnce()
