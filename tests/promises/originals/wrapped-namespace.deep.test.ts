@@ -16,7 +16,7 @@ describe.runIf(requireRedis())('under a wrapper that drops the options of namesp
     const store = new SessionStore(wrap(openCache([server], PATIENT)))
     const [set, get] = [promisify(store.set.bind(store)), promisify(store.get.bind(store))]
     const session = { cookie: { originalMaxAge: null }, user: 'ada' }
-    const larger = { ...session, cart: 'item'.repeat(200) }
+    const larger = { ...session, draft: 'item'.repeat(200) }
     for (const id of ['changed', 'bystander']) await set(id, session)
     const end = await fillMemory(server)
     await expect(set('changed', larger)).rejects.toMatchObject({ code: 'OOM' })
