@@ -44,6 +44,15 @@ it.runIf(requireRedis())('while writes are paused, also for a read behind an ope
   ])
 })
 
+it.runIf(requireRedis())('for a read whose turn comes just before its deadline', async () => {
+  const { server, cache, address } = await connect()
+  stall(server)
+  await Promise.all([
+    expectFacts(cache.with({ timeout: '450ms' }).set('k', 2), address),
+    expectFacts(cache.get('k'), 'a read has waited', `600 ms for ${address} to answer earlier changes`),
+  ])
+})
+
 it('on a locked file', async () => {
   const path = tempPath()
   const cache = openFile(path, { operationTimeout: '200ms' })

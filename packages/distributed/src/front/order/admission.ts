@@ -92,6 +92,19 @@ export class Admission {
     return markRefused(new CacheTimeoutError(`${text}; ${LIMIT_ADVICE}`))
   }
 
+  /**
+   * Returns the error for a read that has failed after its turn. A store's timeout names only the time that was left, which is
+   * next to nothing behind a write that has timed out.
+   *
+   * @param timeLeft - when the read went to the store, ms
+   */
+  errorAfterTurn(error: unknown, { timeout }: StoreCall, timeLeft: number): unknown {
+    if (!(error instanceof CacheTimeoutError) || timeLeft >= timeout / 2) return error
+    const { code, key, node, causes } = error
+    const text = `a read has waited most of its ${aboutMs(timeout)} for ${node ?? this.storeName()} to answer earlier changes`
+    return new CacheTimeoutError(`${text}; ${LIMIT_ADVICE}`, { code, key, node, causes, cause: error })
+  }
+
   /** Waits for the turn of a call. @throws CacheTimeoutError at its deadline */
   limit(what: string, turn: Promise<unknown>, call: StoreCall): Promise<unknown> {
     return new Promise((resolve, reject) => {

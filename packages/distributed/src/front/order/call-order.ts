@@ -152,7 +152,13 @@ export class CallOrder implements QueueOwner {
     const turn = this.#turnOf('a read', call, deleted?.then(() => this.deleteAhead(key)) ?? this.deleteAhead(key))
     if (turn !== undefined) await turn
     const hasMissed = invalidations.watchTags()
-    const found = await store.read(key, options, client.admission.extended(call))
+    const timeLeft = client.admission.deadlineOf(call) - client.store.clock.now()
+    let found: Lookup
+    try {
+      found = await store.read(key, options, client.admission.extended(call))
+    } catch (error) {
+      throw client.admission.errorAfterTurn(error, call, timeLeft)
+    }
     if (hasMissed === undefined || found.entry === undefined) return found
     const invalidated = invalidations.ended(key, found.entry.tags, position)
     if (invalidated === undefined && !hasMissed(found.entry.tags)) return found
