@@ -31,6 +31,7 @@ it.runIf(requireRedis())('errors name no key of an original, and still name thos
   await command(server, 'SET', `mtaio/auth/tokens:${TOKEN} damaged`, 'not a record')
   await expectHidden([
     txn.commit(),
+    tokens.transaction().set(TOKEN, undefined),
     tokens.transaction(async (each) => each.set(TOKEN, undefined)),
     tokens.set(TOKEN, () => 1),
     tokens.set(TOKEN, undefined),

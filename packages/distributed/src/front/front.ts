@@ -72,7 +72,7 @@ import { NamespaceState } from './namespace-state.js'
 import type { NearNamespace } from './near/near-namespace.js'
 import { checkTimeout } from './options.js'
 import type { Events, Reporter } from './reporter.js'
-import { backendHidingKeys, hidingKeys } from './secret-keys.js'
+import { hidingKeys, TransactionHidingKeys } from './secret-keys.js'
 import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
 import { validateValues } from './validation.js'
@@ -624,8 +624,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     options?: TransactionOptions,
   ): Promise<R> | Transaction<T> {
     const scope = { ...this.#dependencies, checkOpen: () => this.#checkOpen(), deferred: () => this.#deferred() }
-    const open = () =>
-      new StagedTransaction(this.#settings.isOriginal ? backendHidingKeys(storeBackend(scope)) : storeBackend(scope))
+    const Staged = this.#settings.isOriginal ? TransactionHidingKeys : StagedTransaction
+    const open = () => new Staged(storeBackend(scope))
     if (body === undefined) return open()
     const { clock, dependencies } = this.#client
     // A random pause, so that transactions in conflict do not collide again.

@@ -2,7 +2,7 @@
  * Takes the keys out of the errors of a namespace of originals. The key of a session or a token is a secret, and errors end up in logs.
  * Codecs and stores do not know which values are originals, so the front edits an error when it hands the error out.
  */
-import { isPromise, quoted, type TransactionBackend } from '@mtaio/core/engine'
+import { isPromise, quoted, StagedTransaction } from '@mtaio/core/engine'
 import { CacheBatchError, CacheError, CacheTransactionError } from '@mtaio/exceptions'
 
 const HIDDEN = '<hidden key>'
@@ -33,14 +33,9 @@ export function hidingKeys<R>(run: () => R): R {
   }
 }
 
-export function backendHidingKeys<T, Token, Payload>(
-  backend: TransactionBackend<T, Token, Payload>,
-): TransactionBackend<T, Token, Payload> {
-  return {
-    ...backend,
-    read: (key) => hidingKeys(() => backend.read(key)),
-    prepare: (key, value, options) => hidingKeys(() => backend.prepare(key, value, options)),
-    commit: (changes) => hidingKeys(() => backend.commit(changes)),
+export class TransactionHidingKeys<T, Token, Payload> extends StagedTransaction<T, Token, Payload> {
+  protected override call<R>(run: () => R | Promise<R>): Promise<R> {
+    return hidingKeys(() => super.call(run))
   }
 }
 
