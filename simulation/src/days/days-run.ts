@@ -1,10 +1,11 @@
 /**
  * One history that lasts days, judged by this promise: five seconds after the last fault has ended, no client reads a value that an
  * acknowledged change has replaced, deleted or invalidated. With a strict majority that holds at all times. A server that was away
- * costs no entry that another server has.
+ * costs no entry that another server has, and neither does an operator's maintenance.
  */
 import { CacheError } from '@mtaio/exceptions'
 import { INVALIDATION_TTL } from '../../../packages/distributed/src/redis/format/marker.js'
+import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
 import { MAX_LEAD } from '../../../packages/distributed/src/redis/server/cluster-clock.js'
 import { MAX_STALENESS } from '../../../packages/distributed/src/store/cache-store.js'
 import { COUNTER, KEYS } from '../calls/keys.js'
@@ -18,6 +19,7 @@ import { SeededRandom } from '../seeded-random.js'
 import { Trace } from '../trace.js'
 import { VirtualTime } from '../virtual-time.js'
 import { type Entry, Ledger, type Outcome } from './ledger.js'
+import { BYSTANDERS, drawMaintenance, type Maintenance, READ_BYSTANDERS, type Resize, type Restart, WRITE_BYSTANDERS } from './maintenance.js'
 import {
   type Call,
   drawPhases,
@@ -50,6 +52,8 @@ export class DaysRun implements Run {
   isOver = false
   readonly #ledger = new Ledger()
   readonly #started: Member[] = []
+  /** The numbers of the servers that a new process lists. */
+  #list: readonly number[]
   #staying: Member | undefined
   #fault: PhaseFault | undefined
   #healedAt = Number.NEGATIVE_INFINITY
@@ -74,16 +78,22 @@ export class DaysRun implements Run {
     this.trace = isTraced ? new Trace(() => time.now) : undefined
     this.trace?.settings({ store, ...settings })
     const happens = (): boolean => !omitted.has(this.parts++)
-    const phases = drawPhases(random, store === 'file' ? 1 : Number(store), this.#copies).map((phase) => ({
+    const count = store === 'file' ? 1 : Number(store)
+    this.#list = Array.from({ length: count }, (_, number) => number)
+    const phases = drawPhases(random, count, this.#copies).map((phase) => ({
       ...phase,
       fault: happens() ? phase.fault : undefined,
       visits: phase.visits.map((visit) => ({ ...visit, calls: visit.calls.filter(happens) })),
     }))
+    // With a generator of its own, maintenance leaves the phases of a seed as they are.
+    const drawn = drawMaintenance(new SeededRandom(seed + 2 ** 32), count, this.#copies, phases.length)
+    const maintenance = drawn && { ...drawn, steps: drawn.steps.filter(happens) }
+    const withSpare = maintenance === undefined ? this.scenario : { ...this.scenario, store: count + 1 }
     this.deployment =
       store === 'file'
         ? new SharedFile(this.scenario, time, random)
-        : new Servers(this.scenario, time, random, mutation, this.trace)
-    void this.#play(phases).finally(() => this.#finish())
+        : new Servers(withSpare, time, random, mutation, this.trace)
+    void this.#play(phases, maintenance).finally(() => this.#finish())
   }
 
   step(): void {
@@ -100,19 +110,17 @@ export class DaysRun implements Run {
     return this.#fault === undefined && this.time.now >= this.#healedAt + GRACE
   }
 
-  async #play(phases: readonly Phase[]): Promise<void> {
-    for (const { fault, visits, settles, pause } of phases) {
-      if (fault !== undefined) {
-        this.#begin(fault)
-        // Only their versions order two changes that have no server in common, and a version can be this far ahead.
-        await this.#sleep(MAX_LEAD + 200)
-      }
+  async #play(phases: readonly Phase[], maintenance: Maintenance | undefined): Promise<void> {
+    for (const [number, { fault: drawn, visits, settles, pause }] of phases.entries()) {
+      const fault = drawn && this.#amongListed(drawn)
+      if (fault !== undefined) await this.#beginAndWait(fault)
       for (const visit of visits) {
         await this.#visit(visit)
         if (fault !== undefined) await this.#sleep(fault.lasts)
       }
       if (fault !== undefined) this.#end(fault)
       if (settles) await this.#settle()
+      if (number === maintenance?.after) await this.#maintain(maintenance)
       // A near cache and a cache in a file have timers, which would take too many events.
       const hasTimers = this.scenario.settings.nearCache || this.scenario.store === 'file'
       if (hasTimers && pause > 6 * MINUTE) await this.#dismiss('closes')
@@ -122,7 +130,54 @@ export class DaysRun implements Run {
     if (this.#staying !== undefined) await this.#visit({ calls: READ_ALL, end: 'stays' })
     await this.#dismiss('closes')
     await this.#sleep(INVALIDATION_TTL + MINUTE)
-    await this.#visit({ calls: READ_ALL, end: 'closes' })
+    await this.#visit({ calls: maintenance ? [...READ_ALL, ...READ_BYSTANDERS] : READ_ALL, end: 'closes' })
+  }
+
+  async #maintain({ steps }: Maintenance): Promise<void> {
+    await this.#settle()
+    await this.#visit({ calls: WRITE_BYSTANDERS, end: 'closes' })
+    // Young entries get the benefit of some doubts.
+    await this.#sleep(MINUTE)
+    for (const step of steps) await ('list' in step ? this.#resize(step) : this.#restart(step))
+    await this.#dismiss('closes')
+  }
+
+  async #restart({ fault, job, refill }: Restart): Promise<void> {
+    await (refill === 'the application runs' ? this.#runApplication(1) : this.#dismiss('closes'))
+    await this.#beginAndWait(fault)
+    await this.#visit(job)
+    await this.#sleep(fault.lasts)
+    this.#end(fault)
+    await (refill === 'a script repairs' ? this.#runRepairScript() : this.#runApplication(SETTLING))
+    this.#expectAllCopies()
+  }
+
+  async #resize({ list, job, repairsAfter }: Resize): Promise<void> {
+    const before = new Placement(this.#listedIds)
+    this.#list = list
+    const after = new Placement(this.#listedIds)
+    this.trace?.note(`the list becomes ${after.ids.join(' ')}`)
+    // Processes that start with the new list do not look for the only copy on its former owner.
+    if (this.#copies === 1) this.#ledger.mayLose((key) => before.order(key)[0] !== after.order(key)[0])
+    await this.#visit(job)
+    await this.#sleep(repairsAfter)
+    await this.#runRepairScript()
+  }
+
+  get #listedIds(): string[] {
+    const { deployment } = this
+    return deployment instanceof Servers ? this.#list.map((number) => deployment.nodes[number]!.id) : []
+  }
+
+  /** Faults are drawn for the first list of servers. */
+  #amongListed(fault: PhaseFault): PhaseFault {
+    return { ...fault, servers: [...new Set(fault.servers.map((number) => this.#list[number % this.#list.length]!))] }
+  }
+
+  async #beginAndWait(fault: PhaseFault): Promise<void> {
+    this.#begin(fault)
+    // Only their versions order two changes that have no server in common, and a version can be this far ahead.
+    await this.#sleep(MAX_LEAD + 200)
   }
 
   #begin(fault: PhaseFault): void {
@@ -151,8 +206,8 @@ export class DaysRun implements Run {
       const node = deployment.nodes[servers[0]!]!
       if (kind === 'restarts empty') node.restartEmpty()
       else node.restartFromSnapshot()
-      // Until a repair has refilled the server, a fault of another one can cost any entry.
-      for (const key of [...KEYS, COUNTER]) this.#writtenInTrouble.add(key)
+      // Until the server is refilled, a fault of another one can cost any entry.
+      for (const key of [...KEYS, COUNTER, ...BYSTANDERS]) this.#writtenInTrouble.add(key)
     }
     deployment.heal()
     this.#fault = undefined
@@ -171,12 +226,35 @@ export class DaysRun implements Run {
   }
 
   async #settle(): Promise<void> {
-    for (let second = 0; second < SETTLING; second++) {
+    await this.#runApplication(SETTLING)
+    await this.#repair(this.#staying!)
+    await this.#dismiss('closes')
+    this.#expectAllCopies()
+  }
+
+  async #runApplication(seconds: number): Promise<void> {
+    for (let second = 0; second < seconds; second++) {
       await this.#visit({ calls: [READ_ALL[second % READ_ALL.length]!], end: 'stays' })
       await this.#sleep(1000)
     }
-    await this.deployment.repair(this.#staying!)
-    await this.#dismiss('closes')
+  }
+
+  async #runRepairScript(): Promise<void> {
+    const script = this.#start()
+    await this.#repair(script)
+    await this.#exit(script, 'dies')
+  }
+
+  async #repair(member: Member): Promise<void> {
+    this.trace?.note(`${member.name} repairs`)
+    await this.deployment.repair(member).catch((error: unknown) => {
+      this.violations.push(broken('convergence', `no fault is left, and the repair fails: ${error}`))
+    })
+  }
+
+  /** From now on, no earlier fault excuses a miss. */
+  #expectAllCopies(): void {
+    if (this.#staying !== undefined) this.#witnessed.set(this.#staying, new Set())
     this.#failed.clear()
     this.#writtenInTrouble.clear()
   }
@@ -190,7 +268,7 @@ export class DaysRun implements Run {
   }
 
   #start(): Member {
-    const member = this.deployment.start(`c${this.#started.length + 1}`, this.scenario.settings)
+    const member = this.deployment.start(`c${this.#started.length + 1}`, this.scenario.settings, this.#listedIds)
     this.#started.push(member)
     return member
   }

@@ -76,7 +76,7 @@ function drawFault(random: SeededRandom, count: number, mayLoseData: boolean): P
   return { kind, servers, lasts: random.pick([0, 0, 0, 2000, 2000, 40_000, 6 * MINUTE]) }
 }
 
-function drawVisit(random: SeededRandom): Visit {
+export function drawVisit(random: SeededRandom): Visit {
   const calls = Array.from({ length: 1 + random.integer(4) }, () => drawCall(random))
   return { calls, end: random.weighted({ closes: 4, dies: 4, stays: 2 }) }
 }

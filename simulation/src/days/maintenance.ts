@@ -1,0 +1,57 @@
+/** Draws what an operator does to independent servers, beside jobs that exit. None of it may cost an entry that has copies. */
+import type { SeededRandom } from '../seeded-random.js'
+import { type Call, DAY, drawVisit, MINUTE, type PhaseFault, type Visit } from './plan.js'
+
+/** One server stops, a job runs, and the server or its replacement starts. */
+export interface Restart {
+  readonly fault: PhaseFault
+  readonly job: Visit
+  /** What happens before the next server stops. An application that starts has never seen the server's earlier run. */
+  readonly refill: 'a script repairs' | 'the application runs' | 'the application starts'
+}
+
+/** All processes get another list, a job runs, and a script calls `repair()`. */
+export interface Resize {
+  /** The numbers of the servers in the new list. */
+  readonly list: readonly number[]
+  readonly job: Visit
+  /** ms */
+  readonly repairsAfter: number
+}
+
+export interface Maintenance {
+  /** The number of the phase that it follows. */
+  readonly after: number
+  readonly steps: readonly (Restart | Resize)[]
+}
+
+/** Entries that are written before the maintenance, and that nobody reads until the history ends. */
+export const BYSTANDERS = Array.from({ length: 6 }, (_, number) => `idle ${number}`)
+export const WRITE_BYSTANDERS = BYSTANDERS.map((key): Call => ({ kind: 'set', key, tag: 'idle', ttl: 30 * DAY }))
+export const READ_BYSTANDERS = BYSTANDERS.map((key): Call => ({ kind: 'get', key }))
+
+/** The share of the histories on several servers that have maintenance. */
+const SHARE = 0.4
+
+/** A server that is added has the number `count`. */
+export function drawMaintenance(random: SeededRandom, count: number, copies: number, phases: number): Maintenance | undefined {
+  if (count === 1 || !random.chance(SHARE)) return undefined
+  const after = random.integer(phases)
+  const servers = Array.from({ length: count }, (_, number) => number)
+  const drawJob = (): Visit => ({ ...drawVisit(random), end: random.pick(['closes', 'dies']) })
+  const work = copies === 1 ? 'resize' : random.weighted({ restart: 3, replace: 1, resize: 2 })
+  if (work === 'resize') {
+    const removed = count > Math.max(2, copies) && random.chance(0.5) ? random.pick(servers) : undefined
+    const list = removed === undefined ? [...servers, count] : servers.filter((each) => each !== removed)
+    // Only some keys get another owner, so the job deletes several.
+    const deletions = BYSTANDERS.filter(() => random.chance(0.4)).map((key): Call => ({ kind: 'delete', key }))
+    const { calls, end } = drawJob()
+    return { after, steps: [{ list, job: { calls: [...deletions, ...calls], end }, repairsAfter: random.pick([0, 6 * MINUTE]) }] }
+  }
+  // A replacement takes the id of the dead server, so clients see a long outage after which that server is empty.
+  const isReplaced = work === 'replace'
+  const kind = isReplaced || random.chance(0.5) ? 'restarts empty' : 'restarts from a snapshot'
+  const refill = random.pick(['a script repairs', isReplaced ? 'the application starts' : 'the application runs'] as const)
+  const lasts = isReplaced ? 6 * MINUTE : random.pick([0, 2000])
+  return { after, steps: servers.map((each) => ({ fault: { kind, servers: [each], lasts }, job: drawJob(), refill })) }
+}
