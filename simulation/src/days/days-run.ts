@@ -19,7 +19,15 @@ import { SeededRandom } from '../seeded-random.js'
 import { Trace } from '../trace.js'
 import { VirtualTime } from '../virtual-time.js'
 import { type Entry, Ledger, type Outcome } from './ledger.js'
-import { BYSTANDERS, drawMaintenance, type Maintenance, READ_BYSTANDERS, type Resize, type Restart, WRITE_BYSTANDERS } from './maintenance.js'
+import {
+  BYSTANDERS,
+  drawMaintenance,
+  type Maintenance,
+  READ_BYSTANDERS,
+  type Resize,
+  type Restart,
+  WRITE_BYSTANDERS,
+} from './maintenance.js'
 import {
   type Call,
   drawPhases,

@@ -34,7 +34,12 @@ export const READ_BYSTANDERS = BYSTANDERS.map((key): Call => ({ kind: 'get', key
 const SHARE = 0.4
 
 /** A server that is added has the number `count`. */
-export function drawMaintenance(random: SeededRandom, count: number, copies: number, phases: number): Maintenance | undefined {
+export function drawMaintenance(
+  random: SeededRandom,
+  count: number,
+  copies: number,
+  phases: number,
+): Maintenance | undefined {
   if (count === 1 || !random.chance(SHARE)) return undefined
   const after = random.integer(phases)
   const servers = Array.from({ length: count }, (_, number) => number)
@@ -46,12 +51,18 @@ export function drawMaintenance(random: SeededRandom, count: number, copies: num
     // Only some keys get another owner, so the job deletes several.
     const deletions = BYSTANDERS.filter(() => random.chance(0.4)).map((key): Call => ({ kind: 'delete', key }))
     const { calls, end } = drawJob()
-    return { after, steps: [{ list, job: { calls: [...deletions, ...calls], end }, repairsAfter: random.pick([0, 6 * MINUTE]) }] }
+    return {
+      after,
+      steps: [{ list, job: { calls: [...deletions, ...calls], end }, repairsAfter: random.pick([0, 6 * MINUTE]) }],
+    }
   }
   // A replacement takes the id of the dead server, so clients see a long outage after which that server is empty.
   const isReplaced = work === 'replace'
   const kind = isReplaced || random.chance(0.5) ? 'restarts empty' : 'restarts from a snapshot'
-  const refill = random.pick(['a script repairs', isReplaced ? 'the application starts' : 'the application runs'] as const)
+  const refill = random.pick([
+    'a script repairs',
+    isReplaced ? 'the application starts' : 'the application runs',
+  ] as const)
   const lasts = isReplaced ? 6 * MINUTE : random.pick([0, 2000])
   return { after, steps: servers.map((each) => ({ fault: { kind, servers: [each], lasts }, job: drawJob(), refill })) }
 }

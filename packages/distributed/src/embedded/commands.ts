@@ -358,7 +358,7 @@ function info(_request: RequestReader, node: NodeEngine): void {
     `redis_version:${FOLLOWED_VERSION}`,
     'redis_mode:standalone',
     `process_id:${process.pid}`,
-    ...(options.runId === undefined ? [] : [`run_id:${options.runId()}`]),
+    `run_id:${node.runId()}`,
     `uptime_in_seconds:${Math.floor((node.now - node.startedAt) / 1000)}`,
     '# Clients',
     `connected_clients:${clients.size}`,

@@ -1,4 +1,5 @@
 /** What commands work on: the entries, the client, the reply under way, the time. Opens no socket. */
+import { randomBytes } from 'node:crypto'
 import { RespWriter } from '../redis/transport/resp-writer.js'
 import type { RequestReader } from './protocol.js'
 import { ByteStore, type ByteStoreOptions } from './store.js'
@@ -8,12 +9,14 @@ import { Client, Tracking } from './tracking.js'
 const MAX_REPLY_BYTES = 512 * 2 ** 20
 /** What a reply may have beyond `maxMemory`: the headers of a million values. Only a request that repeats keys needs more. */
 const REPLY_HEADERS_BYTES = 16 * 2 ** 20
+/** As long as the run id of Redis. */
+const RUN_ID_BYTES = 20
 
 export interface NodeEngineOptions extends ByteStoreOptions {
   /** Epoch ms. */
   readonly now: () => number
   readonly password?: string | undefined
-  /** `run_id` of INFO. Clients check by it whether a server has restarted from a snapshot, which a node never does. */
+  /** `run_id` of INFO. Clients check by it whether a server has restarted. @defaultValue a random one */
   readonly runId?: (() => string) | undefined
 }
 
@@ -21,6 +24,7 @@ export class NodeEngine {
   readonly store: ByteStore
   readonly out: RespWriter
   readonly tracking: Tracking
+  readonly runId: () => string
   readonly startedAt: number
   readonly clients = new Set<Client>()
   /** Whose request is run. */
@@ -34,6 +38,8 @@ export class NodeEngine {
 
   constructor(readonly options: NodeEngineOptions) {
     this.now = this.startedAt = options.now()
+    const runId = randomBytes(RUN_ID_BYTES).toString('hex')
+    this.runId = options.runId ?? (() => runId)
     this.store = new ByteStore(options)
     this.out = new RespWriter(Math.min(MAX_REPLY_BYTES, options.maxMemory + REPLY_HEADERS_BYTES))
     this.tracking = new Tracking(this.store)

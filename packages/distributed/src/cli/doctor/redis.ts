@@ -5,6 +5,7 @@ import type { Connection } from '../connection.js'
 import { namespaceHint } from '../entries/namespace-hint.js'
 import { OpenRedis } from '../store/redis.js'
 import { describeError } from '../terminal.js'
+import { checkCopies } from './copies.js'
 import { examine, type NodeFacts } from './examine.js'
 import { type Finding, findingsOf, findingsOn, note, ok, problem, type Verdict } from './finding.js'
 import { judgeFormats, sampleRecords } from './formats.js'
@@ -54,6 +55,7 @@ async function checkNodes(nodes: readonly NodeFacts[], store: OpenRedis, connect
     ...findingsOn('tracking', up, (node) => judgeTracking(node, root)),
     ...findingsOn('memory', masters, (server) => judgeMemory(server, records.withoutTtl)),
     ...findingsOn('snapshots', masters, (server) => judgeSnapshots(server, nodes.length > 1)),
+    ...findingsOf('copies', await checkCopies(store, used)),
     ...findingsOf('clocks', judgeClocks(servers)),
     ...findingsOf('formats', [judgeFormats(records, oldNodes)]),
     ...findingsOf('namespace', await judgeNamespace(store, connection, records.sampled)),

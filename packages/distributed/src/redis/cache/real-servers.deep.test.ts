@@ -455,7 +455,8 @@ describe.runIf(requireRedis())('a cache on real servers', () => {
     const cache = open(0, { nodes: [server, other].map(({ port }) => `127.0.0.1:${port}`) })
     await cache.setMany(Array.from({ length: 100 }, (_, i) => [`k${i}`, i]))
     cache.addNode(`127.0.0.1:${await freePort()}`)
-    expect(await cache.repair()).toMatchObject({ compared: 100, removed: 0 })
+    await expect(cache.repair()).rejects.toThrow('repair() could not finish')
+    expect(await redis.keys(`test${namespaces}:k*`)).toHaveLength(100)
   })
 
   it('fails only for the key with a value of another application, and replaces it by a load', async () => {

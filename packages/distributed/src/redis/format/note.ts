@@ -11,8 +11,12 @@
  * 3. Meanwhile every client reads the notes, and `castsDoubt` decides whether a value may be one that the writer has changed.
  *
  * Each client has one note. Servers may hold different revisions of it, of which the latest counts.
+ *
+ * A server that has restarted gets a *restart note*. That is abandoned from the start, so any client refills the server, and it
+ * concerns no record.
  */
 import { MIN_TTL } from './envelope.js'
+import { murmur3 } from './hash.js'
 import { INVALIDATION_TTL } from './marker.js'
 
 /** All times are ms since the epoch. */
@@ -44,6 +48,8 @@ export const EVIDENCE_LASTS = MIN_TTL - 5000
 const UNDER_WAY = 5000
 /** Clients share this many keys for their notes, so that few of them change the same key at a time. Never to be changed. */
 const NOTE_KEYS = 16
+/** The version of a loaded value can have the time 0. */
+const BEFORE_ALL_VERSIONS = -1
 
 /** The keys share a hash tag, so that one command reads them from a server with hash slots, too. */
 export function noteKeysOf(root: string): string[] {
@@ -66,6 +72,17 @@ export function standInKeyOf(root: string): string {
 
 export function receiptFor({ writer, at }: Pick<Note, 'writer' | 'at'>, now: number): Note {
   return { writer, at, servers: [], since: at, until: at, keptUntil: now + RECEIPT_TTL }
+}
+
+/** Each server has one restart note, under a number that no client has. A further restart makes a later revision of it. */
+export function restartNoteFor(server: string, now: number): Note {
+  const at = Math.floor(now)
+  const writer = 2 ** 32 + (murmur3(server, 0) >>> 0)
+  return { writer, at, servers: [server], since: at, until: BEFORE_ALL_VERSIONS, isAbandoned: true }
+}
+
+export function isRestartNote({ until }: Note): boolean {
+  return until === BEFORE_ALL_VERSIONS
 }
 
 export function isReceipt({ servers }: Note): boolean {
@@ -109,9 +126,9 @@ export function withNote(
 
 /** A merged note gets a writer of its own, because the receipt of a writer that wakes up must not settle the debts of others. */
 function merged(notes: readonly Note[], now: number, newWriter: () => number): Note[] {
-  const running = notes.filter((note) => !isAbandonedAt(note, now))
+  const kept = notes.filter((note) => isRestartNote(note) || !isAbandonedAt(note, now))
   const byServers = new Map<string, Note>()
-  for (const note of notes.filter((each) => isAbandonedAt(each, now))) {
+  for (const note of notes.filter((each) => !kept.includes(each))) {
     const servers = [...note.servers].sort().join(' ')
     const other = byServers.get(servers)
     const both = other && {
@@ -123,7 +140,7 @@ function merged(notes: readonly Note[], now: number, newWriter: () => number): N
     }
     byServers.set(servers, both ?? note)
   }
-  return [...byServers.values(), ...running]
+  return [...byServers.values(), ...kept]
 }
 
 /** A new writer whose note is kept under the same key as that of `writer`. @param random - in [0, 1) */

@@ -1,6 +1,7 @@
 /**
  * Settles the notes whose writers have gone (`../format/note.ts`). One client walks over the keys of the named servers, removes
- * what the other servers do not confirm, and writes the receipts. It then copies what the named servers lack.
+ * what the other servers do not confirm, and writes the receipts. It then copies what the named servers lack. For a restart
+ * note that copying is all there is to do, so it is part of the walk, and comes before the receipt.
  *
  * Deleting the cache's marker on those servers would be quicker. But until the walk has ended, another server would then hold the
  * only copies, and short-lived processes never end a walk: two blips in a row would empty the cache. For their sake, too, the
@@ -10,16 +11,17 @@ import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { isTombstone, VERSION_AT } from '../format/envelope.js'
 import { KeySpace, parseKey, spaceAt } from '../format/keys.js'
-import { ABANDONED_AFTER, catchUpKeyOf, type Note, notesIn, receiptFor } from '../format/note.js'
-import { holds, invalidationOf } from '../format/verdict.js'
+import { ABANDONED_AFTER, catchUpKeyOf, isRestartNote, type Note, notesIn, receiptFor } from '../format/note.js'
+import { firstUnvouched, holds, invalidationOf } from '../format/verdict.js'
 import { compareVersions, copyVersion } from '../format/version.js'
 import type { Call } from '../server/call.js'
 import { changeDocument } from '../server/documents.js'
 import type { Copy, Found } from '../server/found.js'
 import type { Replica } from '../server/replica.js'
 import { storeNote } from '../server/store-note.js'
+import { isTransient } from '../transport/errors.js'
 import { MAX_AGE } from './known-notes.js'
-import { compareCopies, readRecord } from './read.js'
+import { readRecord, restoreCopies } from './read.js'
 import { removalOf } from './removal.js'
 import { leaveFormerOwner, leaveStandIn } from './repair.js'
 import type { ReplicaSet } from './replica-set.js'
@@ -56,7 +58,7 @@ export class CatchUp {
   /** Begins in the background if there are abandoned notes. */
   runIfNeeded(): void {
     const { notes, deps, all } = this.replicas
-    const abandoned = notes.standing.filter(({ isAbandoned }) => isAbandoned)
+    const abandoned = [...notes.standing, ...notes.restarts].filter(({ isAbandoned }) => isAbandoned)
     if (abandoned.length === 0 || this.#running !== undefined || this.#isClosing) return
     if (deps.clock.now() < this.#endedAt + RETRY_AFTER) return
     // A server that has not been read yet may have a renewal or a receipt.
@@ -87,7 +89,8 @@ export class CatchUp {
     let progress = await this.#claim((stored) => stored ?? this.#begin(ready))
     if (progress === undefined) return
     const { notes } = progress
-    const named = this.#namedBy(notes)
+    const named = this.#namedBy(notes.filter((note) => !isRestartNote(note)))
+    const restarted = this.#namedBy(notes.filter(isRestartNote))
     while (progress !== undefined && progress.servers.length > 0) {
       const { next, count } = await this.#walkPage(progress)
       const isLeaving = this.#isClosing && next.servers.length > 0
@@ -98,11 +101,19 @@ export class CatchUp {
     if (progress === undefined) return
     await this.#storeEverywhere(notes.map((note) => receiptFor(note, replicas.time.now())))
     for (const server of named) replicas.deps.events.onError(caughtUp(server))
-    for (const server of replicas.all) if (!named.includes(server)) await this.#refillFrom(server, named)
+    const unfilled = named.filter((server) => !restarted.includes(server))
+    for (const server of replicas.all.filter((each) => !named.includes(each))) {
+      // What a stand-in holds can move home only after the receipts.
+      const owners = replicas.notes.hasStoodIn(server) ? named : unfilled
+      if (owners.length > 0) await this.#refillFrom(server, owners)
+    }
   }
 
   #begin(notes: readonly Note[]): Omit<Progress, 'walker' | 'at'> {
-    return { notes, servers: this.#namedBy(notes).map(({ id }) => id), cursor: '0' }
+    const behind = this.#namedBy(notes.filter((note) => !isRestartNote(note)))
+    const restarted = this.#namedBy(notes.filter(isRestartNote))
+    const sources = this.replicas.all.filter((server) => restarted.some((each) => each !== server))
+    return { notes, servers: [...new Set([...behind, ...sources])].map(({ id }) => id), cursor: '0' }
   }
 
   #namedBy(notes: readonly Note[]): Replica[] {
@@ -155,7 +166,9 @@ export class CatchUp {
     if (server === undefined) return { next: { ...progress, servers: others, cursor: '0' }, count: 0 }
     const page = { cursor: progress.cursor, pattern: this.#pattern, count: PAGE }
     const { next: cursor, keys } = await scanPage(replicas, server, page, this.#call())
-    await Promise.all(keys.map((key) => this.#examine(server, key)))
+    const named = this.#namedBy(progress.notes)
+    const among = named.includes(server) ? replicas.all : named
+    await Promise.all(keys.map((key) => this.#examine(server, key, among)))
     return { next: { ...progress, servers: cursor === '0' ? others : progress.servers, cursor }, count: keys.length }
   }
 
@@ -178,7 +191,7 @@ export class CatchUp {
    * @param among - leaves the key alone unless one of these servers owns it
    * @throws CacheError unless that server is known to hold no outdated value of the key
    */
-  async #examine(server: Replica, key: string, among = this.replicas.all): Promise<void> {
+  async #examine(server: Replica, key: string, among: readonly Replica[]): Promise<void> {
     const { replicas } = this
     const { root } = replicas.deps
     const parsed = parseKey(root, key)
@@ -203,8 +216,14 @@ export class CatchUp {
       const error = await (copy.server as Replica).store(() => removalOf(replicas, key, version))
       if (error !== undefined) throw error
     }
-    const isLacking = found.entry !== undefined && found.copies.some((copy) => !holds(copy, found.record!))
-    if (isLacking) await compareCopies(replicas, space, name, this.#call())
+    const { entry } = found
+    if (entry === undefined) return
+    // After a restart from a file, a server holds records for which its markers no longer vouch.
+    const stamping = replicas.formats.current.stampingKeys(space, key, entry)
+    if (found.copies.every((copy) => holds(copy, entry) && !firstUnvouched(copy.record!, stamping, copy))) return
+    const error = await restoreCopies(replicas, space, name, this.#call())
+    // A server that refuses copies, such as a full one, must not keep the notes standing.
+    if (isTransient(error)) throw error
   }
 
   #isOutdated(copy: Copy, found: Found, space: KeySpace, key: string): boolean {

@@ -31,14 +31,17 @@ export class Counters {
     const { replicas } = this
     const { space, key, name } = request
     const { quorums } = call
-    const deciders = replicas.routing.decidersOf(replicas.routing.routeOf(name), key, quorums)
+    const route = replicas.routing.routeOf(name)
+    const deciders = replicas.routing.decidersOf(route, key, quorums)
     return firstAnswer(replicas, deciders, call, async (replica) => {
       let mayStart = quorums.copies === 1
       replicas.notes.refresh()
       const learning = replicas.notes.whenKnown(call.deadline)
       if (learning !== undefined) await learning
       // The script would add to whatever the server has, and the sum would be newer than the change that it has missed.
-      if (replica.isUp && replicas.notes.names(replica)) await compareCopies(replicas, space, name, call)
+      const lacksNotes = replica.hasCopies && route.owners.some(replicas.notes.areMissingFrom)
+      if (replica.isUp && (lacksNotes || replicas.notes.names(replica)))
+        await compareCopies(replicas, space, name, call)
       for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
         const format = replicas.formats.current
         const refusal = replica.refusalOf(key, format.keysToRead(space, key))

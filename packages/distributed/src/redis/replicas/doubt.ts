@@ -1,6 +1,6 @@
 /** Judges the value that a read has found by the notes of other clients (`../format/note.ts`). */
 import type { StoredRecord } from '../format/envelope.js'
-import { castsDoubt } from '../format/note.js'
+import { castsDoubt, type Note } from '../format/note.js'
 import { firstUnvouched, holds } from '../format/verdict.js'
 import { makeVersion, NO_VERSION, timeOf, type Version } from '../format/version.js'
 import { UNCERTAINTY } from '../server/fence.js'
@@ -31,9 +31,15 @@ export function mayBeOutdated(
     holders: holders.map(({ server }) => server.id),
     answered: answered.map(({ server }) => server.id),
     isQuorum: answered.length >= quorum,
-    isDenied: answered.some((copy) => copy.record === undefined && !notes.names(copy.server)),
   }
-  return notes.standing.some((note) => castsDoubt(note, testimony, time.now()))
+  const lacking = answered.filter((copy) => copy.record === undefined && !notes.names(copy.server))
+  // A server that had restarted before a note's changes has their records. That it lacks others until it is refilled says nothing.
+  const denies = ({ id }: Replica, { since }: Note): boolean =>
+    !notes.restarts.some(({ servers, at }) => at <= since && servers.includes(id))
+  return notes.standing.some((note) => {
+    const isDenied = lacking.some(({ server }) => denies(server, note))
+    return castsDoubt(note, { ...testimony, isDenied }, time.now())
+  })
 }
 
 /**

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { STAMPS_AT } from '../format/envelope.js'
 import { type Note, noteKeyOf } from '../format/note.js'
 import type { ClusterClock } from '../server/cluster-clock.js'
+import { Latency } from '../server/latency.js'
 import type { Replica } from '../server/replica.js'
 import { Timers } from '../server/timers.js'
 import { KnownNotes } from './known-notes.js'
@@ -15,7 +16,7 @@ async function isNewsAt(now: number, times: Pick<Note, 'at' | 'since'>): Promise
   const reply = Buffer.concat([Buffer.alloc(STAMPS_AT), Buffer.from(JSON.stringify([note]))])
   const bookkeeping = { get: async (key: string) => ({ reply: key === noteKeyOf('mtaio', 1) ? reply : null }) }
   const notes = new KnownNotes({
-    withFormer: ['a', 'b'].map((id) => ({ id, isUp: true, bookkeeping }) as unknown as Replica),
+    withFormer: ['a', 'b'].map((id) => ({ id, isUp: true, bookkeeping, latency: new Latency() }) as unknown as Replica),
     time: { now: () => now, writer: 2 } as unknown as ClusterClock,
     timers: new Timers(systemClock),
     deps: { root: 'mtaio', clock: systemClock },

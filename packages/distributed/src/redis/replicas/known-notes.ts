@@ -8,6 +8,8 @@ import {
   EVIDENCE_LASTS,
   isAbandonedAt,
   isReceipt,
+  isRestartNote,
+  NOTE_LEASE,
   type Note,
   noteKeysOf,
   notesIn,
@@ -38,6 +40,10 @@ interface Poll {
   readAt: number
   startedAt: number
   running: Promise<void> | undefined
+  /** When the last one began on the monotonic clock, which leaves out the time in which the event loop was blocked. */
+  sentAt: number
+  /** How many commands the server had answered by then. */
+  answers: number
 }
 
 const POLL_EVERY = 1000
@@ -47,6 +53,8 @@ const RETRY_AFTER = 100
 export const MAX_AGE = 1500
 /** A server that is silent for so long is failing, and no longer waited for, ms. */
 const PATIENCE = 400
+/** The same for a server that another client has just failed to reach, ms. If it is back, it answers in this time. */
+const SHORT_PATIENCE = 50
 /** Most notes are settled with their first renewal, ms. */
 const BLIP = RENEW_EVERY / 2
 /** By this age a note has been renewed or settled, unless its writer has ended without closing the cache, ms. */
@@ -57,6 +65,12 @@ const FORGET_AFTER = RECEIPT_TTL - 60_000
 export class KnownNotes {
   /** The latest revision of each note that is not settled. This client's own is left out, because its queue tells more. */
   standing: readonly Note[] = []
+  /** The restart notes that are not settled. They cast no doubt, so they are not among `standing`. */
+  restarts: readonly Note[] = []
+  /** Both kinds, with those about servers that this client does not list or spells in another way. */
+  unsettled: readonly Note[] = []
+  /** When the latest receipt was written, ms since the epoch. */
+  settledAt = LONG_AGO
   /** Called after each poll, with whether a further server has turned out to be behind for longer than a blip. */
   readonly listeners = new Set<(isNews: boolean) => void>()
   #named: ReadonlySet<string> = new Set()
@@ -102,6 +116,24 @@ export class KnownNotes {
     return this.#ageOf(this.#pollOf(server).readAt) < EVIDENCE_LASTS
   }
 
+  /** Whether the notes of a server are out of date although it answers. Another server's copy must then not be trusted alone. */
+  readonly areMissingFrom = (server: Replica): boolean => {
+    const { running, readAt, answers } = this.#pollOf(server)
+    if (!server.isAvailable || this.#ageOf(readAt) < MAX_AGE) return false
+    return running === undefined || server.latency.answers > answers
+  }
+
+  /** Reads the notes of all servers that are up, whether that is due or not. */
+  async pollNow(): Promise<void> {
+    const pollAnew = async (server: Replica): Promise<void> => {
+      const poll = this.#pollOf(server)
+      if (poll.running !== undefined) await poll.running
+      poll.running ??= this.#poll(server, poll, this.replicas.time.now())
+      await poll.running
+    }
+    await Promise.all(this.replicas.withFormer.filter(({ isUp }) => isUp).map(pollAnew))
+  }
+
   /** Starts the polls that are due. The layout of the servers must be known. */
   refresh(): void {
     const { withFormer, time } = this.replicas
@@ -118,21 +150,47 @@ export class KnownNotes {
 
   /** Returns a promise if a call has to wait for a poll. That takes at most half of the time that the call has left. */
   whenKnown(deadline: number): Promise<unknown> | undefined {
-    const { withFormer, timers, deps } = this.replicas
-    if (withFormer.length === 1) return undefined
-    let awaited: Promise<unknown>[] | undefined
-    for (const server of withFormer) {
-      const { running, readAt, startedAt } = this.#pollOf(server)
-      if (running === undefined || !server.isUp || this.#ageOf(readAt) < MAX_AGE) continue
-      const now = deps.clock.now()
-      const wait = Math.min(Math.max(PATIENCE, server.slowAfter()) - this.#ageOf(startedAt), (deadline - now) / 2)
-      if (wait > 0) awaited = [...(awaited ?? []), timers.until(now + wait, running, undefined)]
-    }
-    return awaited && Promise.all(awaited)
+    const { withFormer, deps } = this.replicas
+    if (withFormer.length === 1 || !withFormer.some(this.#isOutOfDate)) return undefined
+    // A server may have come back since the call began.
+    this.refresh()
+    return this.#awaitPolls((deps.clock.now() + deadline) / 2, withFormer.filter(this.#isOutOfDate))
+  }
+
+  readonly #isOutOfDate = (server: Replica): boolean =>
+    server.isUp && this.#ageOf(this.#pollOf(server).readAt) >= MAX_AGE
+
+  /** Looks at the other servers again after each poll, whose notes may say that they are failing. */
+  #awaitPolls(limit: number, servers: readonly Replica[]): Promise<unknown> | undefined {
+    const { timers, deps } = this.replicas
+    const endOf = (server: Replica): number => Math.min(limit, this.#pollOf(server).sentAt + this.#patienceWith(server))
+    const awaited = servers.filter((server) => this.#pollOf(server).running && endOf(server) > deps.clock.now())
+    if (awaited.length === 0) return undefined
+    const ended = Promise.race(awaited.map((server) => this.#pollOf(server).running!.then(() => server)))
+    return timers.until(Math.max(...awaited.map(endOf)), ended, undefined).then(
+      (polled) =>
+        polled &&
+        this.#awaitPolls(
+          limit,
+          awaited.filter((server) => server !== polled),
+        ),
+    )
+  }
+
+  /**
+   * Only a fresh note shows that a fault goes on. A server that an older note names may be well again, and may alone hold the note
+   * about a later fault of another server.
+   */
+  #patienceWith(server: Replica): number {
+    const showsFault = ({ servers, isAbandoned, at, since }: Note): boolean =>
+      servers.includes(server.id) && this.#ageOf(at) < NOTE_LEASE && (isAbandoned || at - since >= BLIP)
+    return this.standing.some(showsFault) ? SHORT_PATIENCE : Math.max(PATIENCE, server.slowAfter())
   }
 
   async #poll(server: Replica, poll: Poll, startedAt: number): Promise<void> {
     poll.startedAt = startedAt
+    poll.sentAt = this.replicas.deps.clock.now()
+    poll.answers = server.latency.answers
     const answers = await Promise.all(this.#keys.map((key) => server.bookkeeping.get(key)))
     poll.running = undefined
     if (answers.some(({ error }) => error !== undefined && !isForbidden(error))) return
@@ -159,9 +217,15 @@ export class KnownNotes {
         if (other === undefined || supersedes(note, other)) latest.set(note.writer, note)
       }
     }
+    this.settledAt = Math.max(
+      LONG_AGO,
+      ...[...latest.values()].map(({ keptUntil = LONG_AGO }) => keptUntil - RECEIPT_TTL),
+    )
     latest.delete(time.writer)
     const isAboutUs = ({ servers }: Note): boolean => withFormer.some(({ id }) => servers.includes(id))
-    this.standing = [...latest.values()].filter((note) => !isReceipt(note) && isAboutUs(note))
+    this.unsettled = [...latest.values()].filter((note) => !isReceipt(note))
+    this.standing = this.unsettled.filter((note) => isAboutUs(note) && !isRestartNote(note))
+    this.restarts = this.unsettled.filter((note) => isAboutUs(note) && isRestartNote(note))
     this.#named = new Set(this.standing.flatMap(({ servers }) => servers))
     const lasting = this.standing.filter(
       ({ isAbandoned, at, since }) => isAbandoned || at - since >= BLIP || time.now() - at >= OVERDUE,
@@ -180,7 +244,15 @@ export class KnownNotes {
   #pollOf(server: Replica): Poll {
     let poll = this.#polls.get(server)
     if (poll === undefined) {
-      poll = { notes: [], hasStoodIn: false, readAt: LONG_AGO, startedAt: LONG_AGO, running: undefined }
+      poll = {
+        notes: [],
+        hasStoodIn: false,
+        readAt: LONG_AGO,
+        startedAt: LONG_AGO,
+        running: undefined,
+        sentAt: LONG_AGO,
+        answers: 0,
+      }
       this.#polls.set(server, poll)
     }
     return poll

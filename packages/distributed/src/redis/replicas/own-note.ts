@@ -13,6 +13,7 @@ import { mayPass } from '../transport/errors.js'
 interface Servers {
   readonly all: readonly Replica[]
   readonly withFormer: readonly Replica[]
+  readonly notes: { names(server: Replica): boolean }
   readonly time: ClusterClock
   readonly timers: Timers
   readonly isClosed: boolean
@@ -101,8 +102,10 @@ export class OwnNote {
   }
 
   async #close(): Promise<void> {
-    const { timers, deps } = this.replicas
+    const { notes, timers, deps } = this.replicas
     const deliver = async (server: Replica): Promise<void> => {
+      // Other clients miss this server, too. Each job of a long outage would wait in vain, to save at most a walk.
+      if (!server.isUp && server.hasCopies && notes.names(server)) return
       await Promise.all([...(this.#stragglers.get(server) ?? [])].map(({ answered }) => answered))
       await server.missedWrites.flush()
     }

@@ -1,4 +1,5 @@
 /** Brings the replicas up to date that have answered a read with less than the others, in the background. */
+import type { CacheError } from '@mtaio/exceptions'
 import { isGap, isTombstone, type StoredRecord, VERSION_AT } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { Action, Flag } from '../format/plan.js'
@@ -17,25 +18,30 @@ interface Entry {
   readonly key: string
 }
 
+/** A value on its way to a server. Resolves with the error that has kept it from arriving. */
+type SentCopy = Promise<CacheError | undefined>
+
 export function repairCopies(
   replicas: ReplicaSet,
   entry: Entry,
   found: Found,
   copies: readonly Copy<Replica>[],
   owners: readonly Replica[],
-): void {
+): SentCopy[] {
   const { record } = found
-  if (record === undefined) return
+  if (found.isDoubted) removeDoubted(replicas, entry.key, found, owners)
+  if (record === undefined || found.isDoubted) return []
   const { key } = entry
-  if (found.isDoubted) return removeDoubted(replicas, key, found, owners)
+  const sent: (SentCopy | undefined)[] = []
   for (const copy of copies) {
     const { server } = copy
     const order = copy.record === undefined ? -1 : compareVersions(copy.record, record.version, VERSION_AT)
     if (order < 0 && !owners.includes(server)) {
       if (copy.record !== undefined) void server.storeOrQueue(() => removalOf(replicas, key, record.version))
-    } else if (order < 0) replaceOlder(replicas, entry, found, copy)
-    else if (!record.isTombstone) repairSame(replicas, entry, found, copy)
+    } else if (order < 0) sent.push(replaceOlder(replicas, entry, found, copy))
+    else if (!record.isTombstone) sent.push(repairSame(replicas, entry, found, copy))
   }
+  return sent.filter((each) => each !== undefined)
 }
 
 /** An owner that has not answered may still confirm the record. Without the removal, it would hide a value that is loaded now. */
@@ -48,7 +54,7 @@ function removeDoubted(replicas: ReplicaSet, key: string, found: Found, owners: 
   }
 }
 
-function replaceOlder(replicas: ReplicaSet, entry: Entry, found: Found, copy: Copy<Replica>): void {
+function replaceOlder(replicas: ReplicaSet, entry: Entry, found: Found, copy: Copy<Replica>): SentCopy | undefined {
   const { key } = entry
   const { server, record: old } = copy
   const record = found.record!
@@ -58,17 +64,24 @@ function replaceOlder(replicas: ReplicaSet, entry: Entry, found: Found, copy: Co
   } else if (canCopy(found)) {
     // If there was no value, one may have been loaded and taken back since.
     const isEmpty = old === undefined || isTombstone(old)
-    sendCopy(replicas, entry, found, server, isEmpty ? (old ? copyVersion(old, VERSION_AT) : NO_VERSION) : undefined)
+    return sendCopy(
+      replicas,
+      entry,
+      found,
+      server,
+      isEmpty ? (old ? copyVersion(old, VERSION_AT) : NO_VERSION) : undefined,
+    )
   } else if (old !== undefined && !isTombstone(old)) {
     // The newest record cannot be copied, but the older one must not be read.
     void server.storeOrQueue(() =>
       gapOf(replicas, key, record.isTombstone ? record.version : predecessorOf(record.version)),
     )
   }
+  return undefined
 }
 
 /** For a server that has the newest record: it may have lost a marker, or missed an invalidation. */
-function repairSame(replicas: ReplicaSet, entry: Entry, found: Found, copy: Copy<Replica>): void {
+function repairSame(replicas: ReplicaSet, entry: Entry, found: Found, copy: Copy<Replica>): SentCopy | undefined {
   const { space, key } = entry
   const record = found.record!
   const format = replicas.formats.current
@@ -77,8 +90,9 @@ function repairSame(replicas: ReplicaSet, entry: Entry, found: Found, copy: Copy
     const isBehind = own === undefined || (found.state === 'invalidated' && own.staleSince !== undefined)
     if (isBehind) void copy.server.storeOrQueue(() => removalOf(replicas, key, record.version))
   } else if (canCopy(found) && firstUnvouched(copy.record!, format.stampingKeys(space, key, record), copy)) {
-    sendCopy(replicas, entry, found, copy.server, undefined)
+    return sendCopy(replicas, entry, found, copy.server, undefined)
   }
+  return undefined
 }
 
 /** Only what a server vouches for, and no server has invalidated: another one may lack the markers that say so. */
@@ -86,11 +100,17 @@ function canCopy({ entry, by }: Found): boolean {
   return entry?.hasPayload === true && by === undefined
 }
 
-function sendCopy(replicas: ReplicaSet, entry: Entry, found: Found, to: Replica, expected: Write['expected']): void {
+function sendCopy(
+  replicas: ReplicaSet,
+  entry: Entry,
+  found: Found,
+  to: Replica,
+  expected: Write['expected'],
+): SentCopy {
   replicas.repairs++
   const fence = new Fence(found, entry.space, entry.name, replicas.known, to.probeDeadline)
   const write = { ...copyOf(replicas, entry, found.record!, fence), expected }
-  void to.store(() => write)
+  return to.store(() => write)
 }
 
 /** The write of a record as it was read. The server that stores it fills in its own stamps. */

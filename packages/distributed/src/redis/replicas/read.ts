@@ -78,8 +78,28 @@ export function compareCopies(
   name: string,
   call = replicas.call(),
 ): Promise<Found> {
-  const quorums = { ...call.quorums, read: call.quorums.copies, isStrict: false }
-  return readRecord(replicas, { space, name, key: space.keyOf(name) }, { ...call, quorums })
+  return readRecord(replicas, { space, name, key: space.keyOf(name) }, askingAll(call))
+}
+
+/** The same, but waits for the copies that it sends. Resolves with the reason if an owner may still lack the value. */
+export async function restoreCopies(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  call = replicas.call(),
+): Promise<CacheError | undefined> {
+  const request = { space, name, key: space.keyOf(name), skipsRepair: true }
+  const found = await readRecord(replicas, request, askingAll(call))
+  const { owners } = replicas.routing.routeOf(name)
+  const errors = await Promise.all(
+    repairCopies(replicas, request, found, found.copies as readonly Copy<Replica>[], owners),
+  )
+  const silent = owners.find((owner) => found.copyOn(owner) === undefined)
+  return errors.find(Boolean) ?? silent?.catchingUp('has not answered a comparison')
+}
+
+function askingAll(call: Call): Call {
+  return { ...call, quorums: { ...call.quorums, read: call.quorums.copies, isStrict: false } }
 }
 
 class QuorumRead implements Fetch {
@@ -236,7 +256,11 @@ class QuorumRead implements Fetch {
     if (this.#pending > 0) {
       // Those that are down are not waited for.
       const isAwaited = (each: Replica): boolean => each.isUp && !this.#hasAnswered(each) && !this.#errors?.has(each.id)
-      if (isEnough && !this.#candidates.slice(0, this.#next).some(isAwaited)) this.#judge(true)
+      if (this.#candidates.slice(0, this.#next).some(isAwaited)) return
+      if (isEnough) return this.#judge(true)
+      // A server that is up and has failed, as on a new connection, is a better hope than one that hangs.
+      const pause = this.#errors && pauseBeforeRetry(this.replicas, this.#errors, this.call, this.#rounds, true)
+      if (pause !== undefined) this.#again(this.#rounds + 1, pause)
       return
     }
     // A replica that has just failed may have the value, so the read tries it again. A replica that is catching up soon answers.
@@ -310,7 +334,10 @@ class QuorumRead implements Fetch {
     }
     const isMajority = isStrictMajority(quorums)
     if (isMajority && this.#dropWithoutNotes()) return true
-    if (isFinal || notes.standing.length === 0) return false
+    if (isFinal) return false
+    // The missing notes may name the server that has answered. A strict quorum has read the notes that matter.
+    if (!isMajority && this.#owners.some(notes.areMissingFrom)) return this.#askAll()
+    if (notes.standing.length === 0) return false
     // Even a strict quorum needs one server that has missed nothing, because an increment may be on that server alone.
     const reliable = this.#copies.filter(({ server }) => !notes.names(server))
     return reliable.length < (isMajority ? 1 : quorums.read) && this.#askAll()

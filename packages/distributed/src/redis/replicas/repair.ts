@@ -1,14 +1,23 @@
-/** `repair()`: compares all copies of a cache, sends the missing ones, and removes entries from servers where they do not belong. */
+/**
+ * `repair()`: settles the notes, compares all copies of a cache, sends the missing ones, and removes entries from servers where they
+ * do not belong. When it resolves, any one server may be stopped. If a server fails, it repairs the others and then rejects.
+ */
 
+import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { isGap } from '../format/envelope.js'
 import { KeySpace, mayBeBookkeeping, parseKey, spaceAt } from '../format/keys.js'
+import { INVALIDATION_TTL } from '../format/marker.js'
 import { EVIDENCE_LASTS } from '../format/note.js'
 import { timeOf } from '../format/version.js'
 import type { Replica } from '../server/replica.js'
-import { compareCopies, readRecord } from './read.js'
+import { LIST_TTL, readServerList } from '../server/server-list.js'
+import { Placement } from './placement.js'
+import { readRecord, restoreCopies } from './read.js'
 import { copyOf } from './read-repair.js'
 import { deletionOf, removalOf } from './removal.js'
 import type { ReplicaSet } from './replica-set.js'
+import type { FormerPlacement } from './routing.js'
+import { awaitOtherClients, settleNotes } from './settling.js'
 import { pauseAfter, scan } from './walk.js'
 
 /** How far a `repair` has come. */
@@ -25,56 +34,105 @@ export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promis
   await replicas.readiness.wait(replicas.call())
   const before = replicas.repairs
   const { root } = replicas.deps
+  const former = await formerPlacements(replicas)
+  let failure = await settleNotes(replicas, signal)
   const seen = new Set<string>()
   let removed = 0
   const repairKey = async (replica: Replica, key: string): Promise<void> => {
     const parsed = parseKey(root, key)
     if (parsed?.kind !== 'entry') return
     const space = spaceAt(root, parsed.path)
-    const isMisplaced = !replicas.routing.routeOf(parsed.name).owners.includes(replica)
-    if (isMisplaced && (await leaveFormerOwner(replicas, replica, space, parsed.name))) removed++
-    if (seen.has(key)) return
+    const { owners } = replicas.routing.routeOf(parsed.name)
+    const isMisplaced = !owners.includes(replica)
+    if (seen.has(key) && !isMisplaced) return
     seen.add(key)
-    await compareCopies(replicas, space, parsed.name)
+    const error = await restoreCopies(replicas, space, parsed.name)
+    failure ??= error
+    // A former owner keeps its copy until all owners have theirs.
+    if (!isMisplaced || error !== undefined) return
+    const left = await leaveFormerOwner(replicas, replica, space, parsed.name, former)
+    if (left === true) removed++
+    else if (left !== false) failure ??= left
   }
-  for await (const { replica, keys } of scan(replicas, new KeySpace(root).patternBelow, () => replicas.call())) {
+  const onMissed = (replica: Replica): void => {
+    if (replicas.all.includes(replica)) failure ??= replica.catchingUp('has not listed all its keys')
+  }
+  for await (const { replica, keys } of scan(
+    replicas,
+    new KeySpace(root).patternBelow,
+    () => replicas.call(),
+    onMissed,
+  )) {
     signal?.throwIfAborted()
     await Promise.all(keys.map((key) => repairKey(replica, key)))
     await pauseAfter(replicas, keys.length)
   }
   await Promise.all(replicas.all.map((replica) => replica.isUp && afterWrites(replicas, replica)))
+  // A server may have restarted or missed changes during the walk.
+  failure ??= await settleNotes(replicas, signal)
+  if (failure !== undefined) throw unfinished(failure)
+  await awaitOtherClients(replicas)
   return { compared: seen.size, copied: replicas.repairs - before, removed }
 }
 
-/** Comparisons send their copies in the background. A server answers a ping after it has applied them. */
+function unfinished(cause: CacheError): CacheError {
+  if (!(cause instanceof CacheConnectionError)) return cause
+  const text = `repair() could not finish, so stop no node until it has succeeded: ${cause.message}`
+  return new CacheConnectionError(text, { node: cause.node, code: cause.code, cause })
+}
+
+/** Comparisons send their removals in the background. A server answers a ping after it has applied them. */
 function afterWrites(replicas: ReplicaSet, replica: Replica): Promise<unknown> {
   replica.flushWrites()
   return replica.request(['PING'], replicas.call())
 }
 
-/** Takes a copy away from a server that no longer owns its key. One that the server may have missed a change of is only removed. */
+/** The placements that this client or others have used so recently that the tombstones of all later deletions still exist. */
+async function formerPlacements({ all, routing, deps }: ReplicaSet): Promise<readonly FormerPlacement[]> {
+  if (all.length === 1) return routing.former
+  const until = deps.clock.now() + INVALIDATION_TTL - LIST_TTL
+  const lists = new Set(await Promise.all(all.filter(({ isUp }) => isUp).map(readServerList)))
+  const ofOthers = [...lists].flatMap((list) => (list ? { placement: new Placement(list.split(' ')), until } : []))
+  return [...routing.former, ...ofOthers]
+}
+
+/** Whether a copy is gone from its server, or the error that has kept it there. */
+type Departure = boolean | CacheError
+
+/**
+ * Takes a copy away from a server that no longer owns its key. That server has got no change of the key since, so its copy is treated
+ * like a stand-in's, unless the key has only just lost all its owners. One that a note casts doubt on is only removed.
+ */
 export async function leaveFormerOwner(
   replicas: ReplicaSet,
   from: Replica,
   space: KeySpace,
   name: string,
-): Promise<boolean> {
-  const { notes } = replicas
+  former = replicas.routing.former,
+): Promise<Departure> {
+  const { notes, routing, time, deps } = replicas
   notes.refresh()
   await notes.whenKnown(replicas.call().deadline)
-  return moveHome(replicas, from, space, name, notes.missedUntil(from) + 1)
+  const { owners } = routing.routeOf(name)
+  const hasJustLostOwners = former.some(({ placement, until }) => {
+    const before = placement.order(name, deps.quorums.copies)
+    return deps.clock.now() <= until && before.includes(from.id) && !owners.some(({ id }) => before.includes(id))
+  })
+  const trustedFrom = hasJustLostOwners ? 0 : time.now() - EVIDENCE_LASTS
+  const undoubtedFrom = notes.names(from) ? notes.missedUntil(from) + 1 : 0
+  return moveHome(replicas, from, space, name, Math.max(trustedFrom, undoubtedFrom))
 }
 
 /**
  * Takes a copy away from a stand-in after an owner has come back. Only a recent one moves to the owners: they may have forgotten the
  * change that has replaced an older one.
  */
-export function leaveStandIn(replicas: ReplicaSet, from: Replica, space: KeySpace, name: string): Promise<boolean> {
+export function leaveStandIn(replicas: ReplicaSet, from: Replica, space: KeySpace, name: string): Promise<Departure> {
   return moveHome(replicas, from, space, name, replicas.time.now() - EVIDENCE_LASTS)
 }
 
 /**
- * Moves an entry to its owners, unless they have a newer one. Returns whether it is gone from where it was.
+ * Moves an entry to its owners, unless they have a newer one.
  *
  * @param notBefore - an entry that was written earlier is only removed, ms since the epoch
  */
@@ -84,7 +142,7 @@ async function moveHome(
   space: KeySpace,
   name: string,
   notBefore: number,
-): Promise<boolean> {
+): Promise<Departure> {
   const key = space.keyOf(name)
   const call = replicas.call()
   const alone = { ...call, quorums: { ...call.quorums, read: 1 } }
@@ -102,7 +160,8 @@ async function moveHome(
       replicas.routing.routeOf(name).owners.map((owner) => (owner.isUp ? owner.store(make) : owner.failure)),
     )
     // If an owner has not received the record, this may be the only copy.
-    if (errors.some((error) => error !== undefined)) return false
+    const error = errors.find(Boolean)
+    if (error !== undefined) return error
   }
-  return (await from.store(() => removalOf(replicas, key, version))) === undefined
+  return (await from.store(() => removalOf(replicas, key, version))) ?? true
 }

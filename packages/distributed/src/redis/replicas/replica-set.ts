@@ -18,6 +18,7 @@ import type { FormatSource } from './format-source.js'
 import { KnownNotes } from './known-notes.js'
 import { OwnNote } from './own-note.js'
 import { Readiness } from './readiness.js'
+import { noteRestart } from './restarts.js'
 import { Routing } from './routing.js'
 import { StandIns } from './stand-ins.js'
 
@@ -189,7 +190,11 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
     const { events, ...deps } = this.deps
     const shared = { ...deps, ...events, layouts: this.layouts, formats: this.formats }
     this.routing.place(ids)
-    for (const id of this.routing.ids) if (!this.#servers.has(id)) this.#servers.set(id, new Replica(id, shared))
+    for (const id of this.routing.ids.filter((each) => !this.#servers.has(each))) {
+      const server = new Replica(id, shared)
+      if (!deps.isVisitor) server.restartCheck.onRestart = (sign) => noteRestart(this, server, sign)
+      this.#servers.set(id, server)
+    }
     this.all = this.routing.ids.map((id) => this.#servers.get(id)!)
   }
 

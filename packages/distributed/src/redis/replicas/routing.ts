@@ -14,7 +14,7 @@ export interface Route {
 }
 
 /** Where keys were before servers were added or removed. Reads include those servers up to `until`, ms on the monotonic clock. */
-interface FormerPlacement {
+export interface FormerPlacement {
   readonly placement: Placement
   readonly until: number
 }
@@ -42,6 +42,10 @@ export class Routing {
   /** The servers of the present placement, sorted. */
   get ids(): readonly string[] {
     return this.#placement.ids
+  }
+
+  get former(): readonly FormerPlacement[] {
+    return this.#former
   }
 
   /** How many placements a read consults. */

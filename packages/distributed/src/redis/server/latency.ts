@@ -10,10 +10,13 @@ const GROWTH = 1.15
 const MAX_SAMPLES = 1024
 
 export class Latency {
+  /** How many answers there have ever been. */
+  answers = 0
   readonly #counts = new Uint32Array(BUCKETS)
   #total = 0
 
   record(ms: number): void {
+    this.answers++
     const bucket = Math.ceil(Math.log(Math.max(ms, FIRST) / FIRST) / Math.log(GROWTH) - 1e-9)
     this.#counts[Math.min(BUCKETS - 1, Math.max(0, bucket))]!++
     if (++this.#total < MAX_SAMPLES) return

@@ -5,6 +5,8 @@
  * that server is valid any more: reads ask the other replicas, and copy back what these vouch for. Any client finds this out with
  * each new connection, also one that starts long after the restart.
  *
+ * The first client that connects after a restart also has the server refilled (`../replicas/restarts.ts`), whether it is empty or not.
+ *
  * The only copy of the data is not checked. There is nothing to compare it with, and a restart would empty the cache.
  */
 
@@ -12,7 +14,8 @@ import { createHash } from 'node:crypto'
 import type { CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../format/envelope.js'
 import { murmur3 } from '../format/hash.js'
-import { KeySpace, spareOf, unusedKeyBeside } from '../format/keys.js'
+import { formatKeyOf, KeySpace, spareOf, unusedKeyBeside } from '../format/keys.js'
+import { decodeMarker } from '../format/marker.js'
 import { Action, markerStep } from '../format/plan.js'
 import { NO_VERSION } from '../format/version.js'
 import { isTransient, mayPass } from '../transport/errors.js'
@@ -24,11 +27,26 @@ import type { RemoteServer } from './remote-server.js'
 
 type CheckedServer = { readonly hasCopies: boolean; readonly layout: Layout } & RemoteServer
 
+/** `'blank'`: no client has used this process of the server, which is also so in a new cache. */
+export type RestartSign = 'another run' | 'blank'
+
+/** What earlier clients have left on a server. */
+interface Traces {
+  readonly error?: CacheError | undefined
+  /** The run in the marker of the cache; 0 if there is none. */
+  readonly run: number
+  readonly isBlank: boolean
+}
+
 export class RestartCheck {
   /** Counts the connections that had to be checked. */
   connection = 0
   /** Whether the latest connection was checked. */
   isDone: boolean
+  /** Called before the check removes the signs of a restart. Resolves with the error that has kept it from acting on them. */
+  onRestart: ((sign: RestartSign) => Promise<CacheError | undefined>) | undefined
+  /** Outlasts a check that fails, because this client's own writes cover the signs. */
+  #sign: RestartSign | undefined
   #running: Promise<CacheError | undefined> | undefined
 
   constructor(private readonly server: CheckedServer) {
@@ -78,23 +96,50 @@ export class RestartCheck {
   async #check(options: SendOptions): Promise<CacheError | undefined> {
     const { server } = this
     const { markers } = new KeySpace(server.deps.root)
-    const { reply, error } = await server.request(['INFO', 'server'], options)
-    if (error !== undefined && isTransient(error)) return error
+    const [{ reply, error }, traces] = await Promise.all([
+      server.request(['INFO', 'server'], options),
+      this.#readTraces(markers[0]!),
+    ])
+    const failure = [error, traces.error].find(isTransient)
+    if (failure !== undefined) return failure
     // The first answer may have shown that all addresses are those of one server.
     if (!server.hasCopies) return undefined
     const info = error === undefined ? textOf(reply) : ''
     const runId = /^run_id:(\w+)/m.exec(info)?.[1]
-    if (runId === undefined) {
-      // An embedded server has no files.
+    const run = runId === undefined ? 0 : murmur3(runId, 0) || 1
+    this.#sign ??= signIn(traces, run, server.run)
+    const unreported = await this.#report()
+    if (unreported !== undefined) return unreported
+    if (run === 0) {
+      // An embedded server of an earlier release has no run id, and no files either.
       const isExempt = server.deps.isVisitor || /^server_name:mtaio/m.test(info)
       return isExempt ? undefined : this.#checkScriptCache(markers[0]!, options)
     }
-    server.run = murmur3(runId, 0) || 1
+    server.run = run
     // The application may keep only one copy. If it keeps more, its own clients make the check.
     if (server.deps.isVisitor) return undefined
     const group = { spaces: markers, tags: NO_TAGS, watched: NO_TAGS }
     const write = markerStep(Action.checkRun, unusedKeyBeside(markers[0]!), NO_VERSION, group)
     return (await server.layout.apply(server, [write], options)).error
+  }
+
+  /** The check of the format waits for the same answer. So both read with one command, before that check writes its key. */
+  async #readTraces(markerKey: string): Promise<Traces> {
+    const { server } = this
+    const error = await server.timeCheck.join().answered
+    if (isTransient(error) || !server.hasCopies) return { error, run: 0, isBlank: false }
+    const { bookkeeping, deps } = server
+    const [marker, format] = await Promise.all([bookkeeping.get(markerKey), bookkeeping.get(formatKeyOf(deps.root))])
+    const run = marker.reply instanceof Uint8Array ? decodeMarker(marker.reply)?.run : undefined
+    return { error: marker.error, run: run ?? 0, isBlank: format.reply === null }
+  }
+
+  /** A server that refuses the note is checked all the same. */
+  async #report(): Promise<CacheError | undefined> {
+    const error = this.#sign && (await this.onRestart?.(this.#sign))
+    if (isTransient(error) && error!.code !== 'READONLY') return error
+    this.#sign = undefined
+    return undefined
   }
 
   /** For servers that forbid INFO: a server forgets its scripts when it restarts. `SCRIPT FLUSH` then counts as a restart, too. */
@@ -105,6 +150,15 @@ export class RestartCheck {
     const keys = ['2', marker, spareOf(marker)]
     const { error } = await this.server.request(['EVALSHA', digest, ...keys, 'known'], options)
     if (error?.code !== 'NOSCRIPT') return error
-    return (await this.server.request(['EVAL', text, ...keys, 'restarted'], options)).error
+    this.#sign = 'blank'
+    return (await this.#report()) ?? (await this.server.request(['EVAL', text, ...keys, 'restarted'], options)).error
   }
+}
+
+/** @param before - the run that this client has seen last. A run that is not known is 0 */
+function signIn(traces: Traces, run: number, before: number): RestartSign | undefined {
+  // Only a client that has made the check writes the present run into the marker.
+  const last = traces.run || before
+  if (run !== 0 && last !== 0) return last === run ? undefined : 'another run'
+  return traces.isBlank ? 'blank' : undefined
 }

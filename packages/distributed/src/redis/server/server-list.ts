@@ -4,7 +4,7 @@ import { textOf } from '../transport/reply.js'
 import type { RemoteServer } from './remote-server.js'
 
 /** The list goes soon after its last client, which renews it every minute. ms */
-const LIST_TTL = 150_000
+export const LIST_TTL = 150_000
 
 /** Returns `null` if the server has no list, and `undefined` if it does not answer. */
 export async function readServerList(server: RemoteServer): Promise<string | null | undefined> {

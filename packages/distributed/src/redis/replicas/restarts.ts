@@ -1,0 +1,49 @@
+/** Leaves the note that has a restarted server refilled (`catch-up.ts`), so that the next restart of another server loses nothing. */
+import type { CacheError } from '@mtaio/exceptions'
+import { KeySpace } from '../format/keys.js'
+import { restartNoteFor } from '../format/note.js'
+import type { Replica } from '../server/replica.js'
+import type { RestartSign } from '../server/restart-check.js'
+import { readServerList } from '../server/server-list.js'
+import { storeNote } from '../server/store-note.js'
+import type { Timers } from '../server/timers.js'
+import type { KnownNotes } from './known-notes.js'
+
+/** The part of a `ReplicaSet` that is used here. */
+interface Servers {
+  readonly all: readonly Replica[]
+  readonly notes: KnownNotes
+  readonly timers: Timers
+}
+
+/** How long the check of a blank server waits for the other servers, one of which may hang, ms. The rest runs in the background. */
+const OTHERS_GRACE = 100
+
+/** Resolves with the error that has prevented the note. */
+export function noteRestart(replicas: Servers, server: Replica, sign: RestartSign): Promise<CacheError | undefined> {
+  if (sign === 'another run') return leaveNote(replicas, server)
+  const others = replicas.all.filter((other) => other !== server && other.isUp)
+  const noting = Promise.all(others.map((other) => hasSharedEntries(other, server))).then((answers) =>
+    answers.includes(true) ? leaveNote(replicas, server) : undefined,
+  )
+  return replicas.timers.until(server.deps.clock.now() + OTHERS_GRACE, noting, undefined)
+}
+
+/**
+ * A new cache has no marker anywhere. A server that other clients do not list yet is being added: their changes would not reach the
+ * copies on it, so it waits for `repair()`.
+ */
+async function hasSharedEntries(other: Replica, blank: Replica): Promise<boolean> {
+  const [marker] = new KeySpace(other.deps.root).markers
+  const [{ reply }, list] = await Promise.all([other.bookkeeping.get(marker!), readServerList(other)])
+  return reply instanceof Uint8Array && (!list || ` ${list} `.includes(` ${blank.id} `))
+}
+
+async function leaveNote({ notes }: Servers, server: Replica): Promise<CacheError | undefined> {
+  const { time } = server.deps
+  if (!time.isKnown) await server.timeCheck.join().measured
+  const error = await storeNote(server, restartNoteFor(server.id, time.now()))
+  // A poll starts the catch-up, and the next call that would cause one may be far off.
+  if (error === undefined) void server.restartCheck.run().then(() => notes.pollNow())
+  return error
+}
