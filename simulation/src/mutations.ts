@@ -295,6 +295,20 @@ export const MUTATIONS: readonly Mutation[] = [
       return isOpen ? set(...args) : scopes.run({ load: scopes.current?.load }, () => set(...args))
     }),
   },
+  {
+    name: 'take originals for copies',
+    says: 'a failed write deletes the old value in a namespace of originals',
+    scenario: 'bystanders: one server, refusals',
+    client: onCall('namespace', (namespace) => (name: string) => namespace(name)),
+  },
+  {
+    name: 'clear after an overflow',
+    says: 'the flood of one namespace costs the entries of all',
+    scenario: 'bystanders: overflows, one server',
+    client: (client) => {
+      client.floodQueues = () => void client.cache.clear().catch(() => undefined)
+    },
+  },
 ]
 
 /** @throws Error that names those that there are */
