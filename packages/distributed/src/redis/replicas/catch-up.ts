@@ -135,7 +135,11 @@ export class CatchUp {
     const error = await changeDocument(all[0]!, catchUpKeyOf(deps.root), (content) => {
       const stored = progressIn(content)
       const at = time.now()
-      const isTaken = stored !== undefined && stored.walker !== time.writer && at - stored.at < ABANDONED_AFTER
+      const isTaken =
+        stored !== undefined &&
+        stored.walker !== time.writer &&
+        !this.#isOver(stored) &&
+        at - stored.at < ABANDONED_AFTER
       // A restart makes a cursor meaningless. It also invalidates all entries of the server, but only if they have copies.
       const canContinue = stored !== undefined && stored.servers.length > 0 && all[0]!.hasCopies
       claimed = isTaken
@@ -145,6 +149,13 @@ export class CatchUp {
     })
     if (error !== undefined) throw error
     return claimed
+  }
+
+  /** Whether a walk has ended and its receipts are known, so that the next one need not wait. */
+  #isOver({ servers, notes }: Progress): boolean {
+    const { unsettled } = this.replicas.notes
+    const stands = ({ writer, at }: Note): boolean => unsettled.some((each) => each.writer === writer && each.at === at)
+    return servers.length === 0 && !notes.some(stands)
   }
 
   async #storeEverywhere(notes: readonly Note[]): Promise<void> {
