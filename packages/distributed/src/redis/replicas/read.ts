@@ -4,7 +4,20 @@
  *
  * A replica without a value may have restarted empty, and one that fails or is slow may have the newest version: for each of these,
  * the read also asks the next server. So a key is known to be absent only when as many servers have answered as there are copies. The same
- * goes for a replica that has lost a marker of the record, or that a note names (`doubt.ts`). If all have failed, the read starts again until its time is over.
+ * goes for a replica that has lost a marker of the record, that a note names (`doubt.ts`), or whose peers' notes are missing.
+ *
+ * A `QuorumRead` is one attempt, in one of three states:
+ *
+ *   open        collects answers, and judges them when they suffice or no further one is worth waiting for
+ *   completing  waits for notes, the record format or further markers. Answers are kept, and judged when it is open again
+ *   over        has one of the outcomes below, and ignores late answers
+ *
+ * Its outcomes:
+ *
+ *   found       resolves with a verdict, which may be a miss. Replicas that are behind are repaired in the background
+ *   doubted     resolves with a miss, because only servers that may have missed a change hold the value
+ *   again       a new attempt takes over: after a failure that may pass, a change of format, or a head that was too short
+ *   failed      rejects, because too few replicas have answered in time, or `mustKnow` is set and a marker cannot be reached
  */
 
 import type { CacheError, CacheSerializationError } from '@mtaio/exceptions'

@@ -8,6 +8,21 @@
  *   is removed there.
  * - A replica is down or slow: this client queues the write as missed, and leaves a note before it completes (`own-note.ts`).
  * - All replicas are down: other servers stand in for them (`stand-ins.ts`), unless the quorum is strict.
+ *
+ * A `QuorumWrite` is one attempt with one version, in one of three states:
+ *
+ *   open         sends the record, and repeats that in rounds while failures may pass
+ *   settled      has enough replicas, or has given up. The write is queued for an owner that fails later
+ *   replaced     was refused by a replica. A loaded value that another replica stores later is taken back
+ *
+ * Its outcomes:
+ *
+ *   stored       the quorum has the record, or one server if the quorum is sloppy. A write that is overtaken too often ends so, too
+ *   changed      a conditional write has met a newer record
+ *   invalidated  a marker or a change of format has refused a conditional write
+ *   again        a new attempt with a later version takes over
+ *   refused      rejects, and no server can have the record
+ *   unknown      rejects, but the record may take effect: an answer was lost, too few servers have it, or no note could be left
  */
 
 import type { CacheError } from '@mtaio/exceptions'
