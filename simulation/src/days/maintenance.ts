@@ -63,6 +63,9 @@ export function drawMaintenance(
     'a script repairs',
     isReplaced ? 'the application starts' : 'the application runs',
   ] as const)
-  const lasts = isReplaced ? 6 * MINUTE : random.pick([0, 2000])
-  return { after, steps: servers.map((each) => ({ fault: { kind, servers: [each], lasts }, job: drawJob(), refill })) }
+  const drawOutage = (): number => (isReplaced ? 6 * MINUTE : random.pick([0, 0, 2000, 40_000]))
+  return {
+    after,
+    steps: servers.map((each) => ({ fault: { kind, servers: [each], lasts: drawOutage() }, job: drawJob(), refill })),
+  }
 }

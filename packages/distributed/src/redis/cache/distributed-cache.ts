@@ -110,7 +110,9 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
 
   /**
    * Compares all copies, sends the missing ones and removes entries from nodes where they do not belong. It reads all
-   * entries. Call it after nodes were added, removed or lost; reads repair single entries without it.
+   * entries. Call it after a node was added, removed or restarted. When it resolves, the next node may be stopped.
+   *
+   * @throws CacheConnectionError if a node is down, refuses copies, or makes no progress in catching up for ten seconds
    */
   repair({ signal }: { signal?: AbortSignal | undefined } = {}): Promise<RepairReport> {
     return this.#replicas.timers.keptAlive(() => repair(this.#replicas, signal))

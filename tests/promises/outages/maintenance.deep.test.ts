@@ -1,0 +1,285 @@
+/** An operator restarts, adds, removes and replaces independent servers. No session is lost, and no deleted value comes back. */
+
+import { ManualClock } from '@mtaio/core/testing'
+import { describe, expect, it, vi } from 'vitest'
+import { connectionOf } from '../../../packages/distributed/src/cli/connection.js'
+import { checkRedis } from '../../../packages/distributed/src/cli/doctor/redis.js'
+import { DistributedCache, type DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
+import { noteKeysOf } from '../../../packages/distributed/src/redis/format/note.js'
+import { logCommands } from '../../../packages/distributed/test-support/command-log.js'
+import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
+import {
+  closeAfterTest,
+  IN_MEMORY,
+  requireRedis,
+  startRedisServer,
+  temporaryFolder,
+} from '../../../packages/distributed/test-support/redis-server.js'
+import { command } from '../../../packages/distributed/test-support/redis-topologies.js'
+import { startNodes } from '../../../packages/distributed/test-support/started-nodes.js'
+import { oldBuild } from '../../releases/old-build.js'
+
+type Cache = DistributedCache<unknown>
+type Options = Omit<DistributedCacheOptions, 'nodes'>
+type Address = { readonly port: number; readonly id?: string }
+type Server = Address & { stop(): Promise<unknown>; start(): Promise<unknown> }
+
+const SESSIONS = Array.from({ length: 300 }, (_, index) => `session ${index}`)
+const DELETED = Array.from({ length: 100 }, (_, index) => `deleted ${index}`)
+const INTACT = { sessions: 300, deleted: 0 }
+const SOON = { timeout: 30_000, interval: 100 }
+const CUT = { what: 'cut' } as const
+
+const addressOf = ({ port }: Address): string => `127.0.0.1:${port}`
+
+function open(list: readonly Address[], options: Options = {}): Cache {
+  const nodes = list.map(({ id, port }) => (id ? { id, host: '127.0.0.1', port } : addressOf({ port })))
+  const cache = new DistributedCache<unknown>({ nodes, operationTimeout: 20, ...options })
+  cache.on('error', () => undefined)
+  closeAfterTest(() => cache.close())
+  return cache
+}
+
+/** A short-lived process. */
+function job<R>(list: readonly Address[], work: (cache: Cache) => Promise<R>, options?: Options): Promise<R> {
+  const cache = open(list, options)
+  return work(cache).finally(() => cache.close())
+}
+
+const fill = (cache: Cache) =>
+  cache.setMany(
+    [...SESSIONS, ...DELETED].map((key) => [key, 1] as const),
+    '1d',
+  )
+const remove = (cache: Cache) => cache.deleteMany(DELETED)
+const repair = (cache: Cache) => cache.repair()
+
+async function count(cache: Cache): Promise<typeof INTACT> {
+  const found = await cache.getMany([...DELETED, ...SESSIONS])
+  const hits = (keys: string[]): number => keys.filter((key) => found.get(key) !== undefined).length
+  return { sessions: hits(SESSIONS), deleted: hits(DELETED) }
+}
+
+function startServers(length: number, argsOf = (): readonly string[] => IN_MEMORY): Promise<Server[]> {
+  const startOne = async (): Promise<Server> => {
+    const args = argsOf()
+    let running = await startRedisServer({ args })
+    const { port } = running
+    const start = async (): Promise<void> => {
+      running = await startRedisServer({ args, port })
+    }
+    return { port, start, stop: () => running.stop() }
+  }
+  return Promise.all(Array.from({ length }, startOne))
+}
+
+/** Two filled servers, of which the first has missed the deletions of a job. */
+async function afterBlip(): Promise<[FaultProxy, FaultProxy]> {
+  const [a, b] = await Promise.all((await startServers(2)).map(({ port }) => FaultProxy.open(port)))
+  await job([a!, b!], fill)
+  a!.begin(CUT)
+  await job([a!, b!], remove)
+  a!.end(CUT)
+  return [a!, b!]
+}
+
+/** Removes what would expire in the next six minutes. */
+async function passMinutes(servers: readonly Address[]): Promise<void> {
+  const script = `for _, key in ipairs(redis.call('KEYS', '*')) do
+    local ttl = redis.call('PTTL', key) if ttl > 0 and ttl < 360000 then redis.call('DEL', key) end end`
+  for (const server of servers) await command(server, 'EVAL', script, '0')
+}
+
+/** What `mtaio doctor` says about the copies. */
+async function doctor(list: readonly Address[]): Promise<string> {
+  const findings = await checkRedis(connectionOf({ values: {}, lists: { url: [list.map(addressOf).join()] } }, {}))
+  return findings.flatMap(({ check, level, message }) => (check === 'copies' ? `${level}: ${message}` : [])).join('\n')
+}
+
+describe.runIf(requireRedis())('a rolling restart', () => {
+  it('can go on as soon as repair() resolves, although jobs have left notes', async () => {
+    const servers = await startServers(2)
+    const application = open(servers)
+    await fill(application)
+    for (const server of servers) {
+      await server.stop()
+      await job(servers, remove)
+      expect(await job(servers, count)).toEqual(INTACT)
+      expect(await count(application)).toEqual(INTACT)
+      await server.start()
+      await job(servers, repair)
+    }
+    await servers[0]!.stop()
+    expect(await count(application)).toEqual(INTACT)
+  })
+
+  async function startOldNodes(): Promise<Server[]> {
+    const { CacheNode } = await (await oldBuild('1.3.0')).load('@mtaio/distributed/node')
+    const nodes = [new CacheNode({ port: 0 }), new CacheNode({ port: 0 })]
+    for (const node of nodes) await node.start()
+    closeAfterTest(() => Promise.all(nodes.map((node) => node.stop())))
+    return nodes
+  }
+
+  it.each<[string, () => Promise<Server[]>]>([
+    ['empty', () => startServers(2)],
+    ['with appendonly', () => startServers(2, () => ['--save', '', '--appendonly', 'yes', '--dir', temporaryFolder()])],
+    ['embedded', () => startNodes(2)],
+    ['embedded, of 1.3.0', startOldNodes],
+  ])('needs no repair() under a running application: %s', async (_, start) => {
+    const servers = (await start()).map((each) => ({ port: each.port, process: each }))
+    const clients = [open(servers), open(servers)]
+    await fill(clients[0]!)
+    await remove(clients[1]!)
+    for (const { process } of servers) {
+      await process.stop()
+      await process.start()
+      await vi.waitFor(async () => {
+        await Promise.all(clients.map((cache) => cache.set('busy', 1)))
+        expect(await doctor(servers)).toMatch(/^ok/)
+      }, SOON)
+    }
+    expect(await job(servers, count)).toEqual(INTACT)
+  })
+
+  it('is not suspected in a new cache, even if a server has no entry', async () => {
+    const logs = await Promise.all((await startServers(3)).map((server) => logCommands(server)))
+    await job(logs, repair)
+    for (let round = 0; round < 2; round++) await job(logs, (cache) => cache.set('only', round))
+    for (const log of logs) expect(await command(log, 'EXISTS', ...noteKeysOf('mtaio'))).toBe(0)
+  })
+
+  it('is stopped by a repair() that rejects while a server is down', async () => {
+    const servers = await startServers(2)
+    await job(servers, fill)
+    await servers[0]!.stop()
+    await expect(job(servers, repair, { operationTimeout: 1 })).rejects.toThrow('repair() could not finish')
+    expect((await job(servers, count)).sessions).toBe(300)
+  })
+
+  it('is stopped by a repair() that rejects while a running writer cannot deliver', async () => {
+    const [a, b] = (await startServers(2)).map(({ port }, index) => ({ port, id: `server${index}` }))
+    await job([a!, b!], fill)
+    const line = await FaultProxy.open(a!.port)
+    line.begin(CUT)
+    await remove(open([{ ...a, port: line.port }, b!]))
+    await expect(job([a!, b!], repair)).rejects.toThrow('server0 lacks changes that a running process')
+    expect(await job([a!, b!], count)).toEqual(INTACT)
+  })
+})
+
+describe.runIf(requireRedis())('a change of the servers', () => {
+  it.each([2, 1])(
+    'brings nothing back by a late repair(), with a replicationFactor of %i',
+    async (replicationFactor) => {
+      const servers = await startServers(3)
+      await job(servers.slice(0, 2), fill, { replicationFactor })
+      // The entries have to be older than 25 seconds.
+      const clock = new ManualClock()
+      const cache = open(servers, { replicationFactor, clock })
+      await remove(cache)
+      const sessions = replicationFactor === 1 ? (await count(cache)).sessions : 300
+      await passMinutes(servers)
+      clock.advance(30_000)
+      const ticking = setInterval(() => clock.advance(10), 10)
+      await cache.repair().finally(() => clearInterval(ticking))
+      expect(await job(servers, count, { replicationFactor })).toEqual({ sessions, deleted: 0 })
+    },
+  )
+
+  it.each([
+    ['adding', 2, 3],
+    ['removing', 3, 2],
+  ])('keeps the deletions of processes with the old list, if repair() follows in time: %s', async (_, from, to) => {
+    const servers = await startServers(3)
+    const [before, after] = [servers.slice(0, from), servers.slice(0, to)]
+    await job(before, fill)
+    await job(after, count)
+    await job(before, remove)
+    await job(after, repair)
+    await passMinutes(servers)
+    await servers[0]!.stop()
+    expect(await job(after, count)).toEqual(INTACT)
+  })
+
+  it('loses nothing if a replacement takes the id of a dead server', async () => {
+    const servers = await startServers(3)
+    const [dead, other, replacement] = servers.map(({ port }, index) => ({ port, id: index === 1 ? 'b' : 'a' }))
+    const [before, after] = [
+      [dead!, other!],
+      [replacement!, other!],
+    ]
+    await job(before, fill)
+    await servers[0]!.stop()
+    await job(after, count)
+    await job(before, remove)
+    await passMinutes(after)
+    await job(after, repair)
+    await servers[1]!.stop()
+    expect(await job(after, count)).toEqual(INTACT)
+  })
+})
+
+describe.runIf(requireRedis())('after a job has missed a server', () => {
+  it('a process whose event loop is blocked reads no old value', async () => {
+    const lines = await afterBlip()
+    const cache = open(lines)
+    await cache.start()
+    // The notes come after the other server's values, and the loop is blocked before either has arrived.
+    lines[1].delay = 20
+    const reads = DELETED.map((key) => cache.get(key))
+    await new Promise(setImmediate)
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600)
+    expect((await Promise.all(reads)).filter(Boolean)).toEqual([])
+    expect(await count(cache)).toEqual(INTACT)
+  })
+
+  it('a client that cannot read the notes asks both servers', async () => {
+    const lines = await afterBlip()
+    lines[1].refuse = (words) => (words.some((word) => word.includes('{notes}')) ? 'ERR try later' : undefined)
+    const cache = open(lines)
+    for (const key of DELETED) expect(await cache.get(key)).toBeUndefined()
+    expect(await count(cache)).toEqual(INTACT)
+  })
+
+  it('the other server answers on a new connection while that one hangs', async () => {
+    const [a, b] = await afterBlip()
+    a.lost = 'all'
+    const cache = open([a, b], { operationTimeout: 5 })
+    await cache.set('finds the server down', 1)
+    for (const key of SESSIONS.slice(0, 3)) {
+      b.reset()
+      expect(await cache.get(key)).toBe(1)
+    }
+    expect(await count(cache)).toEqual(INTACT)
+  })
+
+  it('a new client waits only briefly for that server while a writer keeps missing it', async () => {
+    const [a, b] = await afterBlip()
+    a.lost = 'all'
+    await open([a, b]).set('missed', 1)
+    await job([a, b], remove)
+    const clock = new ManualClock()
+    const cache = open([a, b], { clock })
+    const reading = vi.fn(count)
+    void reading(cache)
+    // The clock stops before the usual wait for a silent server is over.
+    const end = clock.now() + 390
+    await vi.waitFor(
+      () => {
+        clock.advance(Math.min(10, end - clock.now()))
+        expect(reading).toHaveResolvedWith(INTACT)
+      },
+      { ...SOON, interval: 50 },
+    )
+  })
+
+  it('the doctor names that server, and one that is nearly empty, until a repair', async () => {
+    const lines = await afterBlip()
+    expect(await doctor(lines)).toContain(`problem: ${addressOf(lines[0])} has missed changes`)
+    await command(lines[0], 'FLUSHALL')
+    expect(await doctor(lines)).toContain(`warning: ${addressOf(lines[0])} is nearly empty`)
+    await job(lines, repair)
+    expect([await doctor(lines), await job(lines, count)]).toEqual([expect.stringMatching(/^ok/), INTACT])
+  })
+})
