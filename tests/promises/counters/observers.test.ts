@@ -41,6 +41,7 @@ async function runWorkload(cache: Cache, length: number, look?: Look): Promise<u
     (key) => cache.getMany([key, 'absent']),
     (key) => cache.getOrSet(key, () => key),
     (key) => cache.getOrSet(key, () => key, { ttl: 600, tags: ['all'] }),
+    (key) => cache.getOrSet(`page:${key}`, () => cache.getOrSet(key, () => key)),
     withCache(cache, { namespace: 'find' })(async (key: string) => key),
     (key) => cache.set(key, key),
     (key) => cache.take(key),

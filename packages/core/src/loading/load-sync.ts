@@ -35,7 +35,7 @@ export function loadSync<T>(
     run.outdatesOld ||= isAbsent
     if (run.mustRemoveOld(fence)) target.delete(key)
     if (isAbsent && options.allowUndefined) return undefined as T
-    target.loadFailed(key, error, run.seconds, false)
+    if (!run.isInCheck) target.loadFailed(key, error, run.seconds, false)
     throw error
   } finally {
     run.leaveScope()

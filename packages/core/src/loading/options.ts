@@ -46,6 +46,8 @@ export type CheckedLoading = Readonly<typeof DEFAULTS> & {
   readonly isPrivate?: true
   /** Whether such a call had `force`. It was to replace the value, so like `set` it counts as a deletion. */
   readonly wasForced?: boolean
+  /** Whether the call is part of a load that `verifyHits` repeats. Statistics and events leave it out. */
+  readonly isInCheck?: boolean
 }
 
 /** The options that decide whether an entry is a hit, or what a hit does. A near cache answers no call whose `signal` is aborted. */

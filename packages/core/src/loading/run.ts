@@ -71,6 +71,10 @@ export class Run<T, Found> implements Storing, ScopedRun {
     return (this.target.clock.now() - this.#startedAt) / 1000
   }
 
+  get isInCheck(): boolean | undefined {
+    return this.request.options.isInCheck
+  }
+
   /** Whether it has taken longer than its own `timeout`, or than that of a later call, or has ended with its request. */
   isOverdueFor({ timeout }: CheckedLoading): boolean {
     if (this.heartbeat?.hasStopped) return true

@@ -211,7 +211,7 @@ export class SingleFlight<T, Found> {
     this.#answer(flight, run, flight.failure, isFailure && errorTtl > 0)
     if (isFailure && (isBackground || errorTtl > 0)) this.#remember(flight, run, error)
     if (flight.errorUntil === -FOREVER && runs.length === 0) this.end(flight)
-    if (isFailure) this.#target.loadFailed(key, error, run.seconds, isBackground)
+    if (isFailure && !run.isInCheck) this.#target.loadFailed(key, error, run.seconds, isBackground)
   }
 
   /** Removes the old value, if the load has outdated it. */

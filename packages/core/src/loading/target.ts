@@ -22,6 +22,8 @@ export interface Storing {
   readonly refreshAhead: number
   /** `false` after `noStore()`, for a TTL of 0 or less, and for `undefined`. */
   isStored: boolean
+  /** `true` within a check of `verifyHits`: statistics and events leave the load out. */
+  readonly isInCheck?: boolean | undefined
   /** How long the load has taken, s. */
   readonly seconds: number
   /**

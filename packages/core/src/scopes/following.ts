@@ -120,6 +120,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
       ...options,
       fingerprint,
       isPrivate: true,
+      isInCheck,
       wasForced: options.force,
       force: true,
       staleIfError: 0,

@@ -29,7 +29,7 @@ export class Fills<T> {
   async fill(key: string, loaded: T, storing: Storing, fence: Fence, found: Found<T>): Promise<T> {
     const { client } = this.entries
     const { lookup, keepInOutage } = found
-    this.reporter.counts.loads++
+    if (!storing.isInCheck) this.reporter.counts.loads++
     const hasPlace = lookup !== undefined || keepInOutage !== undefined
     const { force, schema } = found.call.options
     const mayStore = (): boolean => storing.isStored && fence.holds(storing.tags) && !client.isClosed
@@ -52,7 +52,7 @@ export class Fills<T> {
       if (force || (waits && this.#isStoreReachable)) await stored
     }
     if (isWanted) this.recent.add(key)
-    this.reporter.events.emit('load', key, value, storing.seconds)
+    if (!storing.isInCheck) this.reporter.events.emit('load', key, value, storing.seconds)
     return value
   }
 
