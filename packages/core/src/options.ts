@@ -160,11 +160,16 @@ export function checkCacheOptions(
 }
 
 /** Returns the options with other limits. @throws CacheConfigError that names the limit and its value */
-export function withLimits(options: CheckedOptions, limits: Limits): CheckedOptions {
+export function withLimits(options: CheckedOptions, limits: Omit<Limits, 'maxMemory'>): CheckedOptions {
   const { maxSize, maxWeight } = options
   return {
     ...options,
-    ...checkOptions<{ maxSize: number; maxWeight: number }>(limits, { maxSize, maxWeight }, CHECKS, 'resize'),
+    ...checkOptions<{ maxSize: number; maxWeight: number }, typeof limits>(
+      limits,
+      { maxSize, maxWeight },
+      CHECKS,
+      'resize',
+    ),
   }
 }
 
@@ -184,7 +189,10 @@ export interface CheckedSetOptions {
 /** The same as far as a call has said it. */
 export type GivenSetOptions = Omit<CheckedSetOptions, 'ttlMs'> & { readonly ttlMs?: number | undefined }
 
-const EXPIRY = { ttl: undefined as number | undefined, expiresAt: undefined as SetOptions['expiresAt'] }
+const EXPIRY = {
+  ttl: undefined as number | undefined,
+  expiresAt: undefined as SetOptions['expiresAt'],
+} satisfies Record<keyof Exclude<Expiry, Duration>, unknown>
 const STORING = {
   ...EXPIRY,
   sliding: undefined as number | undefined,

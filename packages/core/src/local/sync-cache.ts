@@ -3,6 +3,7 @@
  * the asynchronous API: they wait only for hooks and schemas that are asynchronous.
  */
 import type {
+  Cache,
   CacheEntry,
   CacheEvents,
   CacheStats,
@@ -221,7 +222,8 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   deleteMany(keys: Iterable<string>, options: { each?: boolean | undefined } = {}): any {
-    const { each } = checkOptions(options, { each: false }, {}, 'deleteMany')
+    const defaults: Record<keyof Parameters<Cache['deleteMany']>[1], boolean> = { each: false }
+    const { each } = checkOptions(options, defaults, {}, 'deleteMany')
     const found = new Map<string, boolean>()
     const all = this.keysOf(keys)
     this.shared.callbacks.after(() => all.forEach((key) => void found.set(key, this.delete(key))))

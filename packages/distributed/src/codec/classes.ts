@@ -44,7 +44,7 @@ export class RegisteredClass {
     const option = `classes.${name}`
     const expected = 'a class, or { class, encode, decode }'
     valid(Object(given) === given, option, expected, given)
-    const codec = typeof given === 'function' ? { class: given } : (given as ClassCodec)
+    const codec: ClassCodec = typeof given === 'function' ? { class: given } : (given as ClassCodec)
     checkKnownOptions(codec, ['class', 'encode', 'decode'], option)
     valid(
       typeof codec.class === 'function' && Object(codec.class.prototype) === codec.class.prototype,

@@ -41,6 +41,7 @@ const REMOVED = {
 }
 
 /** Returns what the check of names is to see. @throws CacheConfigError for an option whose machinery is gone */
+export function withoutEarlierNodeOptions<O extends object>(given: O): Omit<O, keyof typeof IGNORED>
 export function withoutEarlierNodeOptions(given: object): object {
   if (!isRecord(given)) return given
   const options: Record<string, unknown> = { ...withoutIgnored(given, IGNORED) }

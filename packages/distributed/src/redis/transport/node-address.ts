@@ -114,7 +114,7 @@ export type NodeInput =
   | SentinelOptions
 
 const FORMS = "write 'localhost:6379', ['localhost', 6379], a redis:// URL, { host, port } or a client"
-const SETTINGS = ['id', 'tls', 'username', 'password', 'db', 'family']
+const SETTINGS = ['id', 'tls', 'username', 'password', 'db', 'family'] as const
 
 /** @throws CacheConfigError if the input is no node; the message quotes the input without its password */
 export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress {
@@ -127,12 +127,12 @@ export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress
   if (isRedisClient(input)) return clientAddress(nameOf(input), input)
   if (isRecord(input) && 'client' in input) return clientAddress((input as NamedClient).id, input.client)
   if (isRecord(input) && 'host' in input) {
-    checkKnownOptions(input, ['host', 'port', ...SETTINGS], `the node ${hostOf(input.host)}`)
+    checkKnownOptions(input as NodeOptions, ['host', 'port', ...SETTINGS], `the node ${hostOf(input.host)}`)
     return addressOf(input as NodeOptions, shared)
   }
   if (isRecord(input) && 'sentinels' in input) {
-    const known = ['sentinels', 'name', 'sentinelUsername', 'sentinelPassword', ...SETTINGS]
-    checkKnownOptions(input, known, 'a node with `sentinels`')
+    const known = ['sentinels', 'name', 'sentinelUsername', 'sentinelPassword', ...SETTINGS] as const
+    checkKnownOptions(input as SentinelOptions, known, 'a node with `sentinels`')
     return sentinelAddress(input as SentinelOptions, shared)
   }
   // An invalid node may still contain a password.
