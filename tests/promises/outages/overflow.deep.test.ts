@@ -143,6 +143,22 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect([await reader.namespace('sessions').has(USERS[0]!), (await survivors()).entries]).toEqual([false, 100])
   })
 
+  it.each([
+    ['the scan', FLOOD],
+    ['a queue that has not overflowed', FLOOD.slice(0, 900).reverse()],
+  ])('lets close() wait for %s once the server is back', async (_, tags) => {
+    const deployment = await behindProxies(1)
+    const { writer, survivors } = await open(deployment)
+    const restore = deployment.fail()
+    await expect(writer.with({ timeout: '200ms' }).deleteByTag(tags)).rejects.toThrow()
+    const [server] = (storeOf(writer) as RedisStore).replicas.all
+    await eventually(() => expect(server!.isUp).toBe(false))
+    restore()
+    await eventually(() => writer.namespace('other').set('key', 1))
+    await writer.close()
+    expect(await survivors()).toEqual({ sessions: 20, entries: 0 })
+  })
+
   it('keeps out a load that was under way, and keeps what another client has stored since', async () => {
     const { reader, outage } = await open(await behindProxies(1))
     let finish: ((value: string) => void) | undefined

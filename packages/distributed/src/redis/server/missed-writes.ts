@@ -50,6 +50,8 @@ export interface AbsentServer {
 export class MissedWrites {
   /** Why the last delivery has failed. */
   failure: CacheError | undefined
+  /** Grows with each step of a delivery in which nothing has failed so far. */
+  progress = 0
   readonly #writes = new Map<string, MissedWrite>()
   /** How many writes each marker has. */
   readonly #markers = new Map<string, number>()
@@ -153,6 +155,7 @@ export class MissedWrites {
         for (let from = 0; from < writes.length && (failure === undefined || this.server.isUp); from += AT_ONCE) {
           const errors = await Promise.all(writes.slice(from, from + AT_ONCE).map((write) => this.#send(write)))
           failure ??= errors.find((error) => error !== undefined)
+          if (failure === undefined) this.progress++
         }
       }
     }

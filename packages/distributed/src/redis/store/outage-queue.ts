@@ -11,6 +11,9 @@ import type { Replica } from '../server/replica.js'
 import { mayPass } from '../transport/errors.js'
 import { FailedChange } from './failed-change.js'
 
+/** How often a closing cache checks that a delivery still makes progress, ms. One write of a delivery may take as long. */
+const CLOSING_PATIENCE = 5000
+
 /** True if a deletion has failed because the servers are unreachable, or have refused it for a reason that may pass. */
 export function isDeliverableLater(error: unknown): boolean {
   // After a quorum error some servers have stored the change, and it is already queued for the others.
@@ -36,4 +39,20 @@ export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: stri
   if (replica.missedWrites.size >= MAX_MISSED_WRITES / 2) return
   const change = new FailedChange(replicas)
   replica.missedWrites.add({ id: `tombstone of ${key}`, send: () => change.deleteOn(replica, key) })
+}
+
+/**
+ * Lets the deliveries to servers that are back run to their end, because the queue ends with this client. After an overflow a delivery
+ * includes a scan, so only the time without progress is limited. Returns a promise if a delivery is under way.
+ */
+export function finishDeliveries({ withFormer, timers, deps }: ReplicaSet): Promise<unknown> | undefined {
+  const finish = async ({ missedWrites }: Replica): Promise<void> => {
+    let seen: number | undefined
+    while (missedWrites.isDelivering && missedWrites.progress !== seen) {
+      seen = missedWrites.progress
+      await timers.until(deps.clock.now() + CLOSING_PATIENCE, missedWrites.flush(), undefined)
+    }
+  }
+  const receiving = withFormer.filter(({ isUp, missedWrites }) => isUp && missedWrites.isDelivering)
+  return receiving.length === 0 ? undefined : Promise.all(receiving.map(finish))
 }

@@ -19,6 +19,7 @@ import { RedisFeed } from './change-feed.js'
 import { callOf, type RedisContext } from './context.js'
 import { LastSeenTags } from './last-seen-tags.js'
 import { LostWrites } from './lost-writes.js'
+import { finishDeliveries } from './outage-queue.js'
 import { RedisNamespace } from './redis-namespace.js'
 import { SlowLoads } from './slow-loads.js'
 
@@ -83,8 +84,13 @@ export class RedisStore implements CacheStore<Found> {
   }
 
   close(): void | Promise<void> {
-    const { replicas } = this
     this.#context.slowLoads.close()
+    const delivering = finishDeliveries(this.replicas)
+    return delivering === undefined ? this.#leave() : delivering.then(() => this.#leave())
+  }
+
+  #leave(): void | Promise<void> {
+    const { replicas } = this
     const leaving = [replicas.ownNote.close(), this.#catchUp.close()].filter((each) => each !== undefined)
     return leaving.length === 0 ? replicas.close() : Promise.all(leaving).then(() => replicas.close())
   }
