@@ -1,8 +1,8 @@
 /** An overflow of the outage queue costs only the namespaces whose deletions were dropped, and those deletions still hold. */
 import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
-import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/server/missed-writes.js'
 import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
+import { MAX_LOST_NAMESPACES, MAX_MISSED_WRITES } from '../../../packages/distributed/src/store/overflow.js'
 import { numbered, storeOf } from '../../../packages/distributed/test-support/cache-files.js'
 import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
 import {
@@ -17,6 +17,13 @@ import {
   type Topology,
 } from '../../../packages/distributed/test-support/redis-topologies.js'
 import { stall } from '../../../packages/distributed/test-support/server-trouble.js'
+
+// Small limits keep the floods short. `lost-server.deep.test.ts` and the simulator overflow a queue of the real size.
+vi.mock('../../../packages/distributed/src/store/overflow.js', async (original) => ({
+  ...(await original<object>()),
+  MAX_MISSED_WRITES: 1000,
+  MAX_LOST_NAMESPACES: 300,
+}))
 
 type Namespace = ReturnType<DistributedCache<unknown>['with']>
 
@@ -180,11 +187,27 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     expect([await reader.get('page'), await survivors()]).toEqual([undefined, { sessions: 20, entries: 0 }])
   })
 
+  it.each([
+    ['keeps the others', 1, { sessions: 20, entries: 100 }],
+    ['costs the whole cache beyond the limit', 2 * MAX_LOST_NAMESPACES, { sessions: 0, entries: 0 }],
+  ])('by clears empties their namespaces and those within, and %s', async (_, excess, expected) => {
+    const { writer, reader, outage, survivors } = await open(await behindProxies(1))
+    const tenants = numbered('tenant ', MAX_MISSED_WRITES + excess)
+    const sample = tenants.filter((_, index) => index % 20 === 0)
+    const within = (cache: Namespace) => sample.map((name) => cache.namespace(name).namespace('inner'))
+    await Promise.all(within(writer).map((inner) => inner.set('k', 'old')))
+    await outage((cache) => Promise.allSettled(tenants.map((name) => cache.namespace(name).clear())))
+    expect(await Promise.all(within(reader).map((inner) => inner.has('k')))).not.toContain(true)
+    expect(await survivors()).toEqual(expected)
+  })
+
   it('by many namespaces keeps the others', async () => {
     const { writer, reader, outage, survivors } = await open(await behindProxies(1))
     const tenants = numbered('tenant ', 301)
     await Promise.all(tenants.map((name) => writer.namespace(name).set('k', 'old', { tags: STORED.slice(0, 1) })))
-    await outage((cache) => Promise.allSettled(tenants.map((name) => cache.namespace(name).deleteByTag(STORED))))
+    await outage((cache) =>
+      Promise.allSettled(tenants.map((name) => cache.namespace(name).deleteByTag(STORED.slice(0, 4)))),
+    )
     expect(await Promise.all(tenants.map((name) => reader.namespace(name).has('k')))).not.toContain(true)
     expect(await survivors()).toEqual({ sessions: 20, entries: 100 })
   })

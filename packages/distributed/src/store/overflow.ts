@@ -3,6 +3,8 @@
  * drops the flood itself, and keeps the few deletions of other namespaces, however old they are.
  */
 
+/** The size of the queue of one Redis server. A missed write takes about 400 bytes. */
+export const MAX_MISSED_WRITES = 30_000
 /** A store remembers so many namespaces whose deletions it has dropped. Beyond that it discards the whole cache. */
 export const MAX_LOST_NAMESPACES = 100_000
 /** An overflow frees at least this fraction of the queue, so that the search for the flood is rare. */

@@ -5,6 +5,7 @@
  * A missed write holds no value. By the time of delivery the value may have been invalidated, and the marker that said so may be gone.
  */
 import type { CacheError } from '@mtaio/exceptions'
+import { MAX_MISSED_WRITES } from '../../store/overflow.js'
 import type { KeySpace } from '../format/keys.js'
 import { compareVersions, type Version } from '../format/version.js'
 import { concernsCommand, isTransient } from '../transport/errors.js'
@@ -28,8 +29,8 @@ export interface MissedWrite {
   readonly onArrived?: (() => void) | undefined
 }
 
-/** For one server. A missed write takes about 400 bytes. */
-export const MAX_MISSED_WRITES = 30_000
+export { MAX_MISSED_WRITES }
+
 const AT_ONCE = 256
 
 /** The server that missed them. */
