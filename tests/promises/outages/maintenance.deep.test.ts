@@ -6,6 +6,7 @@ import { connectionOf } from '../../../packages/distributed/src/cli/connection.j
 import { checkRedis } from '../../../packages/distributed/src/cli/doctor/redis.js'
 import { DistributedCache, type DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
 import { noteKeysOf } from '../../../packages/distributed/src/redis/format/note.js'
+import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
 import { logCommands } from '../../../packages/distributed/test-support/command-log.js'
 import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
 import {
@@ -107,7 +108,8 @@ describe.runIf(requireRedis())('a rolling restart', () => {
       expect(await job(servers, count)).toEqual(INTACT)
       expect(await count(application)).toEqual(INTACT)
       await server.start()
-      await job(servers, repair)
+      // The application still takes the server for down.
+      await (server === servers[0] ? repair(application) : job(servers, repair))
     }
     await servers[0]!.stop()
     expect(await count(application)).toEqual(INTACT)
@@ -223,13 +225,16 @@ describe.runIf(requireRedis())('a change of the servers', () => {
 describe.runIf(requireRedis())('after a job has missed a server', () => {
   it('a process whose event loop is blocked reads no old value', async () => {
     const lines = await afterBlip()
+    // The loop is blocked while the first poll is under way, and the notes come after the other server's values.
+    const block = vi.fn().mockImplementationOnce(() => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600)
+      lines[1].delay = 50
+    })
+    lines[1].refuse = (words) => void (words.some((word) => word.includes('{notes}')) && block())
     const cache = open(lines)
-    await cache.start()
-    // The notes come after the other server's values, and the loop is blocked before either has arrived.
-    lines[1].delay = 20
-    const reads = DELETED.map((key) => cache.get(key))
-    await new Promise(setImmediate)
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600)
+    // Reads of one tick go to one server, which the first key chooses.
+    const placement = new Placement(lines.map(addressOf))
+    const reads = DELETED.filter((key) => placement.order(key)[0] === addressOf(lines[0])).map((key) => cache.get(key))
     expect((await Promise.all(reads)).filter(Boolean)).toEqual([])
     expect(await count(cache)).toEqual(INTACT)
   })
