@@ -1,6 +1,7 @@
-import { EvictionPolicy } from '@mtaio/policies'
+import { adaptive, EvictionPolicy } from '@mtaio/policies'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { seededRandom } from '../../../policies/src/testing/seeded-random.js'
 import { ByteStore, type ByteStoreOptions } from './store.js'
 
 const NEVER = Number.POSITIVE_INFINITY
@@ -165,4 +166,20 @@ describe('the store', () => {
     cache.store.sweep(200)
     expect(changed).toEqual(['a', 'b', 'a', 'c', 'b', 'b', 'c'])
   })
+})
+
+it('a full adaptive store keeps most one-time codes until they are read', () => {
+  const [CODES, WAITING, REQUESTS_PER_CODE] = [4000, 6, 10]
+  const cache = new Cache({ maxSize: 200, evictionPolicy: adaptive })
+  const [random, value] = [seededRandom(1), Uint8Array.of(1)]
+  let found = 0
+  for (let code = 0; code < CODES + WAITING; code++) {
+    cache.set(`code:${code}`, value)
+    for (let made = 0; made < REQUESTS_PER_CODE; made++) {
+      const key = `page:${Math.floor(10_000 ** (random(2 ** 32) / 2 ** 32))}`
+      if (cache.get(key) === undefined) cache.set(key, value)
+    }
+    if (cache.get(`code:${code - WAITING}`) !== undefined) found++
+  }
+  expect(found / CODES).toBeGreaterThan(0.9)
 })

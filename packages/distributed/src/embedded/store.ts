@@ -105,7 +105,9 @@ export class ByteStore {
 
   /** The slot of a key, valid until the next write; −1 where there is no entry. Removes the entry if it has expired. */
   find(bytes: Uint8Array, start: number, length: number, now: number): number {
-    const slot = this.lookUp(this.hash(bytes, start, length), bytes, start, length)
+    const hash = this.hash(bytes, start, length)
+    const slot = this.lookUp(hash, bytes, start, length)
+    if (slot < 0) this.policy.onMiss?.(hash)
     if (slot < 0 || this.expiryOf(slot) > now) return slot
     this.expirations++
     this.delete(slot)
