@@ -41,7 +41,7 @@ export default async function config(): Promise<ViteUserConfig> {
   const resolve = { alias: workspaceAlias }
   const common = {
     pool: await sqlitePool(),
-    setupFiles: ['tests/setup/random-cases.ts'],
+    setupFiles: ['tests/kit/random-cases.ts'],
     // For tests that hang, not for slow machines.
     testTimeout: 300_000,
     hookTimeout: 300_000,

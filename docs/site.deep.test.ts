@@ -9,7 +9,7 @@ import { extname, join, normalize } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Browser, chromium, type Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { findChromium } from '../packages/distributed/test-support/chromium.js'
+import { findChromium } from '../tests/kit/servers/chromium.js'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const dist = join(root, 'docs/.vitepress/dist')

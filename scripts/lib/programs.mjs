@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path'
 
 const DEBIAN_POSTGRES = '/usr/lib/postgresql'
 
-/** Each is looked for where its helper in packages/distributed/test-support looks. */
+/** Each is looked for where its helper in tests/kit/servers looks. */
 const PROGRAMS = [
   {
     tests: 'tests against real Redis servers, a Cluster and Sentinels',

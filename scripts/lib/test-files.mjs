@@ -23,7 +23,7 @@ const NEEDS_OWN_PROCESS = [
 export function filesOfDeepRun() {
   const paths = sourcesIn('')
   const helpers = paths
-    .filter((path) => path.includes('/test-support/') && DRAWS_CASES.test(textOf(path)))
+    .filter((path) => /\/(test-support|kit)\//.test(path) && DRAWS_CASES.test(textOf(path)))
     .map((path) => `/${basename(path, '.ts')}.js`)
   /** @type {(text: string) => boolean} */
   const drawsCases = (text) => DRAWS_CASES.test(text) || helpers.some((helper) => text.includes(helper))

@@ -4,14 +4,14 @@ import { KeyvStore } from '@mtaio/core/keyv'
 import { withCache } from '@mtaio/decorators'
 import { Keyv } from 'keyv'
 import { expect, it, vi } from 'vitest'
-import { openFile, tempPath } from '../../packages/distributed/test-support/cache-files.js'
+import { openFile, tempPath } from '../kit/clients/cache-files.js'
 import './http.deep.test.js'
 import './next-handlers.deep.test.js'
 import './options.deep.test.js'
 import './sessions.deep.test.js'
 
 vi.mock('./shared-cache.js', async (importOriginal) => {
-  const files = await import('../../packages/distributed/test-support/cache-files.js')
+  const files = await import('../kit/clients/cache-files.js')
   const open = async (_kind: string, options = {}) => {
     const path = files.tempPath()
     return [files.openFile(path, options), files.openFile(path, options)]

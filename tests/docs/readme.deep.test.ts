@@ -3,12 +3,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import {
-  requireRedis,
-  startRedisServer,
-  temporaryFolder,
-} from '../../packages/distributed/test-support/redis-server.js'
 import { workspaceAlias } from '../../vitest.config.js'
+import { requireRedis, startRedisServer, temporaryFolder } from '../kit/servers/redis-server.js'
 import { HAS_POSTGRES, usePostgres } from '../postgres/database.js'
 import { runSnippet } from './run-snippet.js'
 import { snippetsOf } from './snippets.js'

@@ -9,8 +9,8 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
-import { findProgram, requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
 import { workspaceAlias } from '../../vitest.config.js'
+import { findProgram, requireRedis, startRedisServer } from '../kit/servers/redis-server.js'
 import { snippetsOf } from './snippets.js'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))

@@ -5,10 +5,10 @@ import { pathToFileURL } from 'node:url'
 import { type Cache, TTLCache } from '@mtaio/core'
 import { transformSync } from 'esbuild'
 import { describe, expect, it } from 'vitest'
-import { openCache } from '../../packages/distributed/test-support/open-cache.js'
-import { requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
-import { fillMemory } from '../../packages/distributed/test-support/server-trouble.js'
 import { snippetsOf } from '../docs/snippets.js'
+import { openCache } from '../kit/clients/open-cache.js'
+import { fillMemory } from '../kit/faults/server-trouble.js'
+import { requireRedis, startRedisServer } from '../kit/servers/redis-server.js'
 
 const load = (name: string) => import(pathToFileURL(createRequire(import.meta.url).resolve(name)).href)
 const { betterAuth } = await load('better-auth')

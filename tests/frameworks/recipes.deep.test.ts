@@ -8,10 +8,10 @@ import { TTLCache } from '@mtaio/core'
 import { KeyvStore } from '@mtaio/core/keyv'
 import fastify from 'fastify'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { plain, RespClient } from '../../packages/distributed/test-support/resp-client.js'
 import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
 import { tableBelow } from '../docs/printed.js'
 import { snippetsOf } from '../docs/snippets.js'
+import { plain, RespClient } from '../kit/clients/resp-client.js'
 
 const require = createRequire(import.meta.url)
 const pages = ['adapters', 'frameworks']

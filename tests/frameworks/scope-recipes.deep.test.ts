@@ -8,15 +8,11 @@ import { aroundTransaction, type Cache, TTLCache, verifyHits } from '@mtaio/core
 import { ManualClock } from '@mtaio/core/testing'
 import { transformSync } from 'esbuild'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { tempPath } from '../../packages/distributed/test-support/cache-files.js'
-import {
-  type RedisServer,
-  requireRedis,
-  startRedisServer,
-} from '../../packages/distributed/test-support/redis-server.js'
 import { type Snippet, snippetsOf } from '../docs/snippets.js'
 import { typeCheck } from '../docs/type-check.js'
 import { gate, turn, until, warningsOf } from '../fresh-data/fixture.js'
+import { tempPath } from '../kit/clients/cache-files.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../kit/servers/redis-server.js'
 import { HAS_POSTGRES, openPool, requireFramework, usePostgres as startForThisFile } from '../postgres/database.js'
 
 const page = readFileSync(new URL('../../docs/pools.md', import.meta.url), 'utf8')

@@ -2,9 +2,9 @@
 import { withCache } from '@mtaio/decorators'
 import { expect, it, onTestFinished } from 'vitest'
 import { textOf } from '../../packages/distributed/src/redis/transport/reply.js'
-import { openCache } from '../../packages/distributed/test-support/open-cache.js'
-import { requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
-import { command } from '../../packages/distributed/test-support/redis-topologies.js'
+import { openCache } from '../kit/clients/open-cache.js'
+import { requireRedis, startRedisServer } from '../kit/servers/redis-server.js'
+import { command } from '../kit/servers/redis-topologies.js'
 
 const HITS = 200
 

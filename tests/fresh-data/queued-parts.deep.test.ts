@@ -5,15 +5,11 @@ import { cacheEvict, withCache } from '@mtaio/decorators'
 import { DistributedCache } from '@mtaio/distributed'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Backlog } from '../../packages/distributed/src/sqlite/backlog.js'
-import { openFile, openRaw, tempPath } from '../../packages/distributed/test-support/cache-files.js'
-import { FaultProxy } from '../../packages/distributed/test-support/fault-proxy.js'
-import { openCache } from '../../packages/distributed/test-support/open-cache.js'
-import {
-  type RedisServer,
-  requireRedis,
-  startRedisServer,
-} from '../../packages/distributed/test-support/redis-server.js'
-import { startRedisCluster } from '../../packages/distributed/test-support/redis-topologies.js'
+import { openFile, openRaw, tempPath } from '../kit/clients/cache-files.js'
+import { openCache } from '../kit/clients/open-cache.js'
+import { FaultProxy } from '../kit/faults/fault-proxy.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../kit/servers/redis-server.js'
+import { startRedisCluster } from '../kit/servers/redis-topologies.js'
 import { errorsOf, until } from './fixture.js'
 
 const range = (length: number): number[] => Array.from({ length }, (_, n) => n)

@@ -3,13 +3,9 @@ import { cacheEvict, cachePut } from '@mtaio/decorators'
 import { DistributedCache } from '@mtaio/distributed'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Entries } from '../../packages/distributed/src/front/entries.js'
-import { FaultProxy } from '../../packages/distributed/test-support/fault-proxy.js'
-import { openCache } from '../../packages/distributed/test-support/open-cache.js'
-import {
-  type RedisServer,
-  requireRedis,
-  startRedisServer,
-} from '../../packages/distributed/test-support/redis-server.js'
+import { openCache } from '../kit/clients/open-cache.js'
+import { FaultProxy } from '../kit/faults/fault-proxy.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../kit/servers/redis-server.js'
 import { errorsOf, tagsOf, turn, until } from './fixture.js'
 import { testSharedCache } from './shared.js'
 

@@ -5,9 +5,9 @@ import { CacheConnectionError } from '@mtaio/exceptions'
 import { transform } from 'esbuild'
 import { Gauge, register } from 'prom-client'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { FaultProxy } from '../../packages/distributed/test-support/fault-proxy.js'
-import { requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
 import { snippetsOf } from '../docs/snippets.js'
+import { FaultProxy } from '../kit/faults/fault-proxy.js'
+import { requireRedis, startRedisServer } from '../kit/servers/redis-server.js'
 import { eventually, HAS_POSTGRES, readName, usePostgres } from './database.js'
 
 const postgres = usePostgres()

@@ -9,8 +9,8 @@ import { followPostgres, postgresSetup } from '@mtaio/core/postgres'
 import { createCache } from '@mtaio/distributed'
 import { transform } from 'esbuild'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { startPostgres } from '../../packages/distributed/test-support/postgres-server.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
+import { startPostgres } from '../kit/servers/postgres-server.js'
 import { HAS_POSTGRES, openDatabase, openPool, requireFramework, usePostgres } from './database.js'
 
 const postgres = usePostgres()

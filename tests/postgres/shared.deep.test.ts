@@ -7,17 +7,12 @@ import { withCache } from '@mtaio/decorators'
 import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
 import { SqliteCache } from '@mtaio/distributed/sqlite'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { logCommands } from '../../packages/distributed/test-support/command-log.js'
-import { FaultProxy } from '../../packages/distributed/test-support/fault-proxy.js'
-import {
-  IN_MEMORY,
-  requireRedis,
-  startRedisServer,
-  temporaryFolder,
-} from '../../packages/distributed/test-support/redis-server.js'
-import { command, startRedisCluster } from '../../packages/distributed/test-support/redis-topologies.js'
 import { Gate } from '../adapters/listen.js'
 import { sharedCaches, twoReplicas } from '../adapters/shared-cache.js'
+import { logCommands } from '../kit/clients/command-log.js'
+import { FaultProxy } from '../kit/faults/fault-proxy.js'
+import { IN_MEMORY, requireRedis, startRedisServer, temporaryFolder } from '../kit/servers/redis-server.js'
+import { command, startRedisCluster } from '../kit/servers/redis-topologies.js'
 import {
   ALL_FOLLOWED,
   ALL_POSTS,

@@ -4,8 +4,8 @@ import { DistributedCache } from '@mtaio/distributed'
 import { CacheNode } from '@mtaio/distributed/node'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { minifiedBuild } from '../../packages/decorators/test-support/minified-builds.js'
-import { openCache } from '../../packages/distributed/test-support/open-cache.js'
-import { requireRedis, startRedisServer } from '../../packages/distributed/test-support/redis-server.js'
+import { openCache } from '../kit/clients/open-cache.js'
+import { requireRedis, startRedisServer } from '../kit/servers/redis-server.js'
 
 it('refuses a second function of one name in any view of a namespace', async () => {
   await using cache = new DistributedCache({ nodes: ['127.0.0.1:1'] })

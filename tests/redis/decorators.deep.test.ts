@@ -6,14 +6,9 @@ import * as decorators from '@mtaio/decorators'
 import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { FaultProxy } from '../../packages/distributed/test-support/fault-proxy.js'
-import { openCache } from '../../packages/distributed/test-support/open-cache.js'
-import {
-  type RedisServer,
-  requireRedis,
-  startRedisServer,
-  temporaryFolder,
-} from '../../packages/distributed/test-support/redis-server.js'
+import { openCache } from '../kit/clients/open-cache.js'
+import { FaultProxy } from '../kit/faults/fault-proxy.js'
+import { type RedisServer, requireRedis, startRedisServer, temporaryFolder } from '../kit/servers/redis-server.js'
 import { oldBuild } from '../releases/old-build.js'
 import { rawClient } from '../releases/stored/case.js'
 

@@ -2,16 +2,16 @@ import { withCache } from '@mtaio/decorators'
 import { describe, expect, it, vi } from 'vitest'
 import { slotOf } from '../../packages/distributed/src/redis/format/slot.js'
 import { type Reply, textOf } from '../../packages/distributed/src/redis/transport/reply.js'
+import { openCache } from '../kit/clients/open-cache.js'
 import {
   HASH_TAGS,
   PASSING_REFUSALS,
   startRedisEnterprise,
   startRedisEnterpriseWithClusterApi,
   startWithoutLuaLibraries,
-} from '../../packages/distributed/test-support/hosted-services.js'
-import { openCache } from '../../packages/distributed/test-support/open-cache.js'
-import { requireRedis } from '../../packages/distributed/test-support/redis-server.js'
-import { command, startOneShardCluster, until } from '../../packages/distributed/test-support/redis-topologies.js'
+} from '../kit/servers/hosted-services.js'
+import { requireRedis } from '../kit/servers/redis-server.js'
+import { command, startOneShardCluster, until } from '../kit/servers/redis-topologies.js'
 
 const OPTIONS = { operationTimeout: '20s' } as const
 const KEYS = ['plain', 'query{user{id}}', '{}', '{a}{b}', '{foo}bar}', '}{', 'a{', '{ä}{ö}', '({}{"id":7})']

@@ -1,7 +1,7 @@
+import { RespClient } from '../../../tests/kit/clients/resp-client.js'
 import { Observer } from '../src/cli/dashboard/observer.js'
 import { CacheNode } from '../src/embedded/index.js'
 import { parseNodes } from '../src/redis/transport/node-address.js'
-import { RespClient } from './resp-client.js'
 
 /** A node with traffic, and an observer that polls by hand. Each poll is a second after the last one. */
 export async function observed(closers: (() => Promise<unknown>)[]) {

@@ -6,18 +6,14 @@ import { ManualClock } from '@mtaio/core/testing'
 import { migrate } from '@mtaio/distributed'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { deferred } from '../../../packages/core/src/testing/contract/assert.js'
-import { openFile, tempPath } from '../../../packages/distributed/test-support/cache-files.js'
-import { cachePairs } from '../../../packages/distributed/test-support/cache-pairs.js'
-import { logCommands } from '../../../packages/distributed/test-support/command-log.js'
-import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
-import { openGatedCache, turnsOfTheLoop } from '../../../packages/distributed/test-support/gated-store.js'
-import { openCache } from '../../../packages/distributed/test-support/open-cache.js'
-import {
-  type RedisServer,
-  requireRedis,
-  startRedisServer,
-} from '../../../packages/distributed/test-support/redis-server.js'
-import { command } from '../../../packages/distributed/test-support/redis-topologies.js'
+import { openFile, tempPath } from '../../kit/clients/cache-files.js'
+import { cachePairs } from '../../kit/clients/cache-pairs.js'
+import { logCommands } from '../../kit/clients/command-log.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { openGatedCache, turnsOfTheLoop } from '../../kit/faults/gated-store.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { command } from '../../kit/servers/redis-topologies.js'
 import { oldBuild } from '../../releases/old-build.js'
 
 const BYSTANDERS = Array.from({ length: 20 }, (_, i) => `user:${i}`)

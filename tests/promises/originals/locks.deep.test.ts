@@ -9,22 +9,14 @@ import { ManualClock } from '@mtaio/core/testing'
 import { CacheConnectionError, CacheQuorumError, createCache, type SharedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { holdLock } from '../../../packages/core/test-support/hold-lock.js'
-import { buildDistributed } from '../../../packages/distributed/test-support/build-distributed.js'
-import { openFile, tempFolder, tempPath } from '../../../packages/distributed/test-support/cache-files.js'
-import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
-import { openCache } from '../../../packages/distributed/test-support/open-cache.js'
-import {
-  type RedisServer,
-  requireRedis,
-  startRedisServer,
-} from '../../../packages/distributed/test-support/redis-server.js'
-import {
-  command,
-  startOneShardCluster,
-  startSentinels,
-} from '../../../packages/distributed/test-support/redis-topologies.js'
-import { fillMemory, stall } from '../../../packages/distributed/test-support/server-trouble.js'
 import { errorsOf, turn, until } from '../../fresh-data/fixture.js'
+import { buildDistributed } from '../../kit/clients/build-distributed.js'
+import { openFile, tempFolder, tempPath } from '../../kit/clients/cache-files.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { fillMemory, stall } from '../../kit/faults/server-trouble.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { command, startOneShardCluster, startSentinels } from '../../kit/servers/redis-topologies.js'
 
 type Options = Pick<SharedCacheOptions, 'clock' | 'defaultTtl' | 'loading' | 'inheritTags'>
 type OpenPair = (options?: Options) => Promise<[Cache, Cache]>

@@ -7,17 +7,17 @@ import { checkRedis } from '../../../packages/distributed/src/cli/doctor/redis.j
 import { DistributedCache, type DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
 import { noteKeysOf } from '../../../packages/distributed/src/redis/format/note.js'
 import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
-import { logCommands } from '../../../packages/distributed/test-support/command-log.js'
-import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
+import { logCommands } from '../../kit/clients/command-log.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
 import {
   closeAfterTest,
   IN_MEMORY,
   requireRedis,
   startRedisServer,
   temporaryFolder,
-} from '../../../packages/distributed/test-support/redis-server.js'
-import { command } from '../../../packages/distributed/test-support/redis-topologies.js'
-import { startNodes } from '../../../packages/distributed/test-support/started-nodes.js'
+} from '../../kit/servers/redis-server.js'
+import { command } from '../../kit/servers/redis-topologies.js'
+import { startNodes } from '../../kit/servers/started-nodes.js'
 import { oldBuild } from '../../releases/old-build.js'
 
 type Cache = DistributedCache<unknown>

@@ -3,20 +3,11 @@ import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distribut
 import { describe, expect, it, vi } from 'vitest'
 import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
 import { MAX_LOST_NAMESPACES, MAX_MISSED_WRITES } from '../../../packages/distributed/src/store/overflow.js'
-import { numbered, storeOf } from '../../../packages/distributed/test-support/cache-files.js'
-import { FaultProxy } from '../../../packages/distributed/test-support/fault-proxy.js'
-import {
-  closeAfterTest,
-  requireRedis,
-  startRedisServer,
-} from '../../../packages/distributed/test-support/redis-server.js'
-import {
-  command,
-  startRedisCluster,
-  startSentinels,
-  type Topology,
-} from '../../../packages/distributed/test-support/redis-topologies.js'
-import { stall } from '../../../packages/distributed/test-support/server-trouble.js'
+import { numbered, storeOf } from '../../kit/clients/cache-files.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { stall } from '../../kit/faults/server-trouble.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { command, startRedisCluster, startSentinels, type Topology } from '../../kit/servers/redis-topologies.js'
 
 // Small limits keep the floods short. `lost-server.deep.test.ts` and the simulator overflow a queue of the real size.
 vi.mock('../../../packages/distributed/src/store/overflow.js', async (original) => ({

@@ -2,9 +2,9 @@
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import { expect, it, onTestFinished } from 'vitest'
 import { INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
-import { logCommands } from '../../../packages/distributed/test-support/command-log.js'
-import { requireRedis, startRedisServer } from '../../../packages/distributed/test-support/redis-server.js'
-import { startOneShardCluster } from '../../../packages/distributed/test-support/redis-topologies.js'
+import { logCommands } from '../../kit/clients/command-log.js'
+import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { startOneShardCluster } from '../../kit/servers/redis-topologies.js'
 import { oldBuild } from '../old-build.js'
 
 interface Server {

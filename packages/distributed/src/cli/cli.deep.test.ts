@@ -7,9 +7,9 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { gzipSync } from 'node:zlib'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { buildCommand } from '../../../../tests/kit/clients/build-command.js'
+import { plain, RespClient } from '../../../../tests/kit/clients/resp-client.js'
 import { version } from '../../package.json'
-import { buildCommand } from '../../test-support/build-command.js'
-import { plain, RespClient } from '../../test-support/resp-client.js'
 
 let folder: string
 let command: string

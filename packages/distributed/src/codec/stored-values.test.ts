@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto'
 import { deserialize, serialize } from 'node:v8'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
-import { openCache } from '../../test-support/open-cache.js'
-import { closeAfterTest } from '../../test-support/redis-server.js'
-import { RespClient } from '../../test-support/resp-client.js'
+import { openCache } from '../../../../tests/kit/clients/open-cache.js'
+import { RespClient } from '../../../../tests/kit/clients/resp-client.js'
+import { closeAfterTest } from '../../../../tests/kit/servers/redis-server.js'
 import { CacheNode, type DistributedCache, type DistributedCacheOptions } from '../index.js'
 
 async function startNode(): Promise<CacheNode> {

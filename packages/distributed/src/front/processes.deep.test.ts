@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { buildDistributed } from '../../test-support/build-distributed.js'
-import { tempPath } from '../../test-support/cache-files.js'
-import { FaultProxy } from '../../test-support/fault-proxy.js'
-import { requireRedis, startRedisServer } from '../../test-support/redis-server.js'
+import { buildDistributed } from '../../../../tests/kit/clients/build-distributed.js'
+import { tempPath } from '../../../../tests/kit/clients/cache-files.js'
+import { FaultProxy } from '../../../../tests/kit/faults/fault-proxy.js'
+import { requireRedis, startRedisServer } from '../../../../tests/kit/servers/redis-server.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-processes-'))
 const [library, fileLibrary] = [join(folder, 'distributed.mjs'), join(folder, 'sqlite.mjs')]

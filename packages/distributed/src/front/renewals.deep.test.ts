@@ -3,8 +3,8 @@
 import type { Cache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
+import { cachePairs } from '../../../../tests/kit/clients/cache-pairs.js'
 import { deferred } from '../../../core/src/testing/contract/assert.js'
-import { cachePairs } from '../../test-support/cache-pairs.js'
 
 const KINDS = cachePairs()
 const SLIDING = { sliding: 10, ttl: 3600, tags: ['t'] }

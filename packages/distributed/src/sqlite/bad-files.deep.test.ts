@@ -5,8 +5,15 @@ import { join } from 'node:path'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConnectionError, CacheSerializationError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
+import {
+  numbered,
+  openFile,
+  openRaw,
+  passSeconds,
+  tempFolder,
+  tempPath,
+} from '../../../../tests/kit/clients/cache-files.js'
 import { collect, deferred } from '../../../core/src/testing/contract/assert.js'
-import { numbered, openFile, openRaw, passSeconds, tempFolder, tempPath } from '../../test-support/cache-files.js'
 import type { SqliteCache } from './index.js'
 
 const textOf = (key: string) => `the value of ${key}`.padEnd(200, '.')

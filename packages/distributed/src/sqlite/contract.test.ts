@@ -1,8 +1,8 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** The short form of the contract on a file. `contract.deep.test.ts` runs all of it. */
 import { describe, it } from 'vitest'
+import { storeOf, tempPath } from '../../../../tests/kit/clients/cache-files.js'
 import { shortForm } from '../../../core/test-support/short-form.js'
-import { storeOf, tempPath } from '../../test-support/cache-files.js'
 import { storeContract } from '../testing/index.js'
 import { SqliteCache } from './index.js'
 

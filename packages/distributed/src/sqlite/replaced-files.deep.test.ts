@@ -18,8 +18,8 @@ import {
 import { dirname, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { describe, expect, it } from 'vitest'
+import { numbered, openFile, openRaw, tempFolder, tempPath } from '../../../../tests/kit/clients/cache-files.js'
 import { oldBuild } from '../../../../tests/releases/old-build.js'
-import { numbered, openFile, openRaw, tempFolder, tempPath } from '../../test-support/cache-files.js'
 import { fileProcesses } from '../../test-support/file-processes.js'
 
 const start = fileProcesses()

@@ -8,8 +8,15 @@ import { SessionStore } from '@mtaio/core/express-session'
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import {
+  numbered,
+  openFile,
+  openRaw,
+  passSeconds,
+  tempFolder,
+  tempPath,
+} from '../../../../tests/kit/clients/cache-files.js'
 import { deferred } from '../../../core/src/testing/contract/assert.js'
-import { numbered, openFile, openRaw, passSeconds, tempFolder, tempPath } from '../../test-support/cache-files.js'
 import { Database } from './database.js'
 import { SqliteCache } from './index.js'
 

@@ -1,20 +1,20 @@
 /** The checks of `mtaio doctor` on real servers that have each fault. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { useCommand } from '../../../../../tests/kit/clients/run-command.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
 import {
   fillUpstash,
   HASH_TAGS,
   startRedisEnterprise,
   startStandIn,
   startWithoutLuaLibraries,
-} from '../../../test-support/hosted-services.js'
-import { startKvrocks } from '../../../test-support/kvrocks.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { requireRedis, startRedisServer, temporaryFolder } from '../../../test-support/redis-server.js'
-import { command, startRedisCluster, startSentinels, until } from '../../../test-support/redis-topologies.js'
-import { useCommand } from '../../../test-support/run-command.js'
+} from '../../../../../tests/kit/servers/hosted-services.js'
+import { startKvrocks } from '../../../../../tests/kit/servers/kvrocks.js'
+import { requireRedis, startRedisServer, temporaryFolder } from '../../../../../tests/kit/servers/redis-server.js'
+import { command, startRedisCluster, startSentinels, until } from '../../../../../tests/kit/servers/redis-topologies.js'
+import { startNodes } from '../../../../../tests/kit/servers/started-nodes.js'
 import { ENOUGH } from '../../../test-support/secure-server.js'
-import { startNodes } from '../../../test-support/started-nodes.js'
 import { textOf } from '../../redis/transport/reply.js'
 import { connectionOf } from '../connection.js'
 import { checkRedis } from './redis.js'

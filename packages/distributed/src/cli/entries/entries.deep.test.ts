@@ -4,19 +4,19 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
-import { openCache } from '../../../test-support/open-cache.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { ended, useCommand } from '../../../../../tests/kit/clients/run-command.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
 import {
   closeAfterTest,
   findProgram,
   requireRedis,
   startRedisServer,
   temporaryFolder,
-} from '../../../test-support/redis-server.js'
-import { command, startRedisCluster, startSentinels, until } from '../../../test-support/redis-topologies.js'
-import { ended, useCommand } from '../../../test-support/run-command.js'
+} from '../../../../../tests/kit/servers/redis-server.js'
+import { command, startRedisCluster, startSentinels, until } from '../../../../../tests/kit/servers/redis-topologies.js'
+import { startNodes } from '../../../../../tests/kit/servers/started-nodes.js'
 import { PASSWORD, startSecureServer } from '../../../test-support/secure-server.js'
-import { startNodes } from '../../../test-support/started-nodes.js'
 import { DistributedCache, type DistributedCacheOptions } from '../../index.js'
 import { MAX_MISSED_WRITES } from '../../redis/server/missed-writes.js'
 import { textOf } from '../../redis/transport/reply.js'

@@ -2,11 +2,11 @@
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { expect, it } from 'vitest'
-import { openCache } from '../../../test-support/open-cache.js'
-import { answers } from '../../../test-support/redis-server.js'
-import { until } from '../../../test-support/redis-topologies.js'
-import { useCommand } from '../../../test-support/run-command.js'
-import { startNodes } from '../../../test-support/started-nodes.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { useCommand } from '../../../../../tests/kit/clients/run-command.js'
+import { answers } from '../../../../../tests/kit/servers/redis-server.js'
+import { until } from '../../../../../tests/kit/servers/redis-topologies.js'
+import { startNodes } from '../../../../../tests/kit/servers/started-nodes.js'
 
 const mtaio = useCommand()
 

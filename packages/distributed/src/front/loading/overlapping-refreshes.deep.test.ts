@@ -4,8 +4,8 @@ import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { cachePairs } from '../../../../../tests/kit/clients/cache-pairs.js'
 import { deferred } from '../../../../core/src/testing/contract/assert.js'
-import { cachePairs } from '../../../test-support/cache-pairs.js'
 
 /** Resolves when the load has been called. */
 async function begin(cache: Cache<any>, key: string, options: GetOrSetOptions = {}, lateTags: string[] = []) {

@@ -1,8 +1,8 @@
 /** `serveStaleOnOutage`: the near cache in place of a server that is away. */
 import { describe, expect, it, vi } from 'vitest'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
+import { requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
 
 const fail = () => Promise.reject(new Error('the source is down'))
 

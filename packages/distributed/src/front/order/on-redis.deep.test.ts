@@ -1,10 +1,10 @@
 /** The order of calls where Redis itself would not keep it: scripts that are sent again, and walks over many keys. */
 import { type AddressInfo, createServer } from 'node:net'
 import { describe, expect, it } from 'vitest'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { closeAfterTest, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
-import { RespClient } from '../../../test-support/resp-client.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { RespClient } from '../../../../../tests/kit/clients/resp-client.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
 
 async function setUp() {
   const server = await startRedisServer()

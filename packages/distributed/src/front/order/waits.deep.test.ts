@@ -3,7 +3,7 @@
 import { ManualClock } from '@mtaio/core/testing'
 import { CacheBatchError, CacheTimeoutError, CacheValueError } from '@mtaio/exceptions'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { type GatedCall, openGatedCache, turnsOfTheLoop } from '../../../test-support/gated-store.js'
+import { type GatedCall, openGatedCache, turnsOfTheLoop } from '../../../../../tests/kit/faults/gated-store.js'
 import { outcomeOf } from '../../store/outcome.js'
 import { WINDOW_SIZE } from '../batch.js'
 import { stateOf } from '../internals.js'

@@ -1,11 +1,11 @@
 /** What a cache costs its server besides the calls themselves, in commands. Some services bill each one. */
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { logCommands } from '../../../test-support/command-log.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { IN_MEMORY, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
-import { command, startOneShardCluster, startRedisCluster } from '../../../test-support/redis-topologies.js'
-import { addForeignKeys, infoOf } from '../../../test-support/server-keys.js'
+import { logCommands } from '../../../../../tests/kit/clients/command-log.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { addForeignKeys, infoOf } from '../../../../../tests/kit/clients/server-keys.js'
+import { IN_MEMORY, requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
+import { command, startOneShardCluster, startRedisCluster } from '../../../../../tests/kit/servers/redis-topologies.js'
 import { textOf } from '../transport/reply.js'
 
 type Server = { readonly port: number }

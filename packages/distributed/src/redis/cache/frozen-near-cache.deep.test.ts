@@ -3,17 +3,17 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it, vi } from 'vitest'
-import { buildDistributed } from '../../../test-support/build-distributed.js'
-import { openCache } from '../../../test-support/open-cache.js'
+import { buildDistributed } from '../../../../../tests/kit/clients/build-distributed.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { infoOf } from '../../../../../tests/kit/clients/server-keys.js'
 import {
   closeAfterTest,
   IN_MEMORY,
   requireRedis,
   startRedisServer,
   temporaryFolder,
-} from '../../../test-support/redis-server.js'
-import { command } from '../../../test-support/redis-topologies.js'
-import { infoOf } from '../../../test-support/server-keys.js'
+} from '../../../../../tests/kit/servers/redis-server.js'
+import { command } from '../../../../../tests/kit/servers/redis-topologies.js'
 import { textOf } from '../transport/reply.js'
 
 /** Reads a key at the start and for each line of its input, and prints the value. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { startKvrocks } from '../../../test-support/kvrocks.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { requireRedis } from '../../../test-support/redis-server.js'
-import { command } from '../../../test-support/redis-topologies.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { startKvrocks } from '../../../../../tests/kit/servers/kvrocks.js'
+import { requireRedis } from '../../../../../tests/kit/servers/redis-server.js'
+import { command } from '../../../../../tests/kit/servers/redis-topologies.js'
 
 describe.runIf(requireRedis())('on Kvrocks', () => {
   it('calls that read only the head of a record take its nil for an absent key', async () => {

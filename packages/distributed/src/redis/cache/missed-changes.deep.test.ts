@@ -1,9 +1,9 @@
 /** On independent servers, a change holds whoever exits and however long it takes. */
 import { describe, expect, it } from 'vitest'
-import { oldBuild } from '../../../../../tests/releases/old-build.js'
-import { logCommands } from '../../../test-support/command-log.js'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
-import { openCache } from '../../../test-support/open-cache.js'
+import { logCommands } from '../../../../../tests/kit/clients/command-log.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
+import { breakSnapshots, fillMemory } from '../../../../../tests/kit/faults/server-trouble.js'
 import {
   closeAfterTest,
   IN_MEMORY,
@@ -11,9 +11,9 @@ import {
   requireRedis,
   startRedisServer,
   temporaryFolder,
-} from '../../../test-support/redis-server.js'
-import { command, until } from '../../../test-support/redis-topologies.js'
-import { breakSnapshots, fillMemory } from '../../../test-support/server-trouble.js'
+} from '../../../../../tests/kit/servers/redis-server.js'
+import { command, until } from '../../../../../tests/kit/servers/redis-topologies.js'
+import { oldBuild } from '../../../../../tests/releases/old-build.js'
 import type { DistributedCache, DistributedCacheOptions } from '../../index.js'
 import { isReceipt, noteKeysOf, notesIn } from '../format/note.js'
 import { contentOf } from '../server/documents.js'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { startNodes } from '../../../test-support/started-nodes.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
+import { startNodes } from '../../../../../tests/kit/servers/started-nodes.js'
 
 it('a deletion holds although a server has missed it, and its process has exited', async () => {
   const [first, second] = await startNodes(2)

@@ -6,13 +6,13 @@
 import type { Cache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
-import { cases } from '../../../../../tests/setup/random-cases.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { keysOn } from '../../../../../tests/kit/clients/server-keys.js'
+import { cases } from '../../../../../tests/kit/random-cases.js'
+import { requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
+import { command, startRedisCluster } from '../../../../../tests/kit/servers/redis-topologies.js'
 import { ReferenceCache } from '../../../../core/test-support/reference-cache.js'
 import { seededRandom } from '../../../../policies/src/testing/seeded-random.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
-import { command, startRedisCluster } from '../../../test-support/redis-topologies.js'
-import { keysOn } from '../../../test-support/server-keys.js'
 import type { DistributedCacheOptions } from './options.js'
 
 const PATHS = [[], ['n'], ['n', 'm'], ['other']]

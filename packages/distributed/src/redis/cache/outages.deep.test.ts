@@ -2,10 +2,15 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer } from 'node:net'
 import { describe, expect, it, vi } from 'vitest'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { closeAfterTest, freePort, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
-import { RespClient } from '../../../test-support/resp-client.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { RespClient } from '../../../../../tests/kit/clients/resp-client.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
+import {
+  closeAfterTest,
+  freePort,
+  requireRedis,
+  startRedisServer,
+} from '../../../../../tests/kit/servers/redis-server.js'
 import { textOf } from '../transport/reply.js'
 import { DistributedCache } from './distributed-cache.js'
 

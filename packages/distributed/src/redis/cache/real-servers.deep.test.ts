@@ -4,15 +4,15 @@ import { inspect } from 'node:util'
 import { ManualClock } from '@mtaio/core/testing'
 import { Redis } from 'ioredis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { cases } from '../../../../../tests/setup/random-cases.js'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
+import { cases } from '../../../../../tests/kit/random-cases.js'
 import {
   freePort,
   IN_MEMORY,
   type RedisServer,
   requireRedis,
   startRedisServer,
-} from '../../../test-support/redis-server.js'
+} from '../../../../../tests/kit/servers/redis-server.js'
 import { CacheNode } from '../../embedded/index.js'
 import { isTombstone, VERSION_AT } from '../format/envelope.js'
 import { compareVersions } from '../format/version.js'

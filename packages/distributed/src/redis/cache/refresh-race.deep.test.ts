@@ -1,10 +1,10 @@
 /** Forced loads of several clients that race for one key over a slow line. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
 import { seededRandom } from '../../../../policies/src/testing/seeded-random.js'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
-import { openCache } from '../../../test-support/open-cache.js'
-import { closeAfterTest, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
 
 it.runIf(requireRedis())(
   'a read after a refresh is no older than the source was at its call',

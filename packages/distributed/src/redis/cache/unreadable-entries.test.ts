@@ -1,9 +1,9 @@
 /** Entries and markers that a client must not believe: damaged ones, and those of a client with other encryption. */
 import { describe, expect, it } from 'vitest'
-import { openCache } from '../../../test-support/open-cache.js'
+import { openCache } from '../../../../../tests/kit/clients/open-cache.js'
+import { RespClient } from '../../../../../tests/kit/clients/resp-client.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
 import { flipped } from '../../../test-support/records.js'
-import { closeAfterTest, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
-import { RespClient } from '../../../test-support/resp-client.js'
 import { CacheNode } from '../../embedded/index.js'
 
 const UNREADABLE = { name: 'CacheSerializationError' }

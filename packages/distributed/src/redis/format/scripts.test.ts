@@ -2,6 +2,9 @@
 
 import { createHash } from 'node:crypto'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { RespClient } from '../../../../../tests/kit/clients/resp-client.js'
+import { refusalOfRedis60 } from '../../../../../tests/kit/servers/redis-6.0.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
 import {
   applyCommand,
   at,
@@ -15,9 +18,6 @@ import {
   rulesOf,
   storeStep,
 } from '../../../test-support/records.js'
-import { refusalOfRedis60 } from '../../../test-support/redis-6.0.js'
-import { type RedisServer, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
-import { RespClient } from '../../../test-support/resp-client.js'
 import { type Command, type Reply, ReplyError } from '../transport/reply.js'
 import { DELETION, decodeRecord, encodeRecord, GAP, OWNER_AT } from './envelope.js'
 import { KeySpace, spareOf } from './keys.js'

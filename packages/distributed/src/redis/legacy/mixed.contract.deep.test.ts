@@ -1,8 +1,8 @@
 /** The contract with two clients in key spaces that are not current. */
 import { afterAll, beforeAll, describe } from 'vitest'
+import { type RedisServer, requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
+import { command, startOneShardCluster } from '../../../../../tests/kit/servers/redis-topologies.js'
 import { testContract } from '../../../test-support/contract.js'
-import { type RedisServer, requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
-import { command, startOneShardCluster } from '../../../test-support/redis-topologies.js'
 
 /** What format 1 cannot give. */
 const OUT_OF_REACH = [

@@ -6,14 +6,14 @@ import { join } from 'node:path'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Cluster, Redis } from 'ioredis'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { FaultProxy } from '../../../test-support/fault-proxy.js'
+import { FaultProxy } from '../../../../../tests/kit/faults/fault-proxy.js'
 import {
   closeAfterTest,
   freePort,
   IN_MEMORY,
   requireRedis,
   startRedisServer,
-} from '../../../test-support/redis-server.js'
+} from '../../../../../tests/kit/servers/redis-server.js'
 import { PASSWORD, type SecureServer, startSecureServer } from '../../../test-support/secure-server.js'
 import { connect } from './connect.js'
 import { connectionError, errorOfReply } from './errors.js'

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { buildDistributed } from '../../../../../tests/kit/clients/build-distributed.js'
+import { requireRedis, startRedisServer } from '../../../../../tests/kit/servers/redis-server.js'
 import { fullCollections } from '../../../../core/test-support/full-collections.js'
-import { buildDistributed } from '../../../test-support/build-distributed.js'
-import { requireRedis, startRedisServer } from '../../../test-support/redis-server.js'
 
 describe.runIf(requireRedis())('calls that have ended', () => {
   const folder = mkdtempSync(join(tmpdir(), 'mtaio-garbage-'))

@@ -1,10 +1,10 @@
 /** On a healthy server an invalidation removes what it names, and nothing else. */
 import { describe, expect, it, vi } from 'vitest'
-import { FaultProxy } from '../../../../test-support/fault-proxy.js'
-import { openCache } from '../../../../test-support/open-cache.js'
-import { requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
-import { command } from '../../../../test-support/redis-topologies.js'
-import { infoOf, keysOn } from '../../../../test-support/server-keys.js'
+import { openCache } from '../../../../../../tests/kit/clients/open-cache.js'
+import { infoOf, keysOn } from '../../../../../../tests/kit/clients/server-keys.js'
+import { FaultProxy } from '../../../../../../tests/kit/faults/fault-proxy.js'
+import { requireRedis, startRedisServer } from '../../../../../../tests/kit/servers/redis-server.js'
+import { command } from '../../../../../../tests/kit/servers/redis-topologies.js'
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, i) => `${prefix}${i}`)
 const countOf = (values: Map<string, unknown>) => [...values.values()].filter((value) => value !== undefined).length

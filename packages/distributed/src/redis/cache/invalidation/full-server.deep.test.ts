@@ -2,11 +2,16 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { describe, expect, it } from 'vitest'
+import { openCache } from '../../../../../../tests/kit/clients/open-cache.js'
+import { infoOf } from '../../../../../../tests/kit/clients/server-keys.js'
+import {
+  closeAfterTest,
+  IN_MEMORY,
+  requireRedis,
+  startRedisServer,
+} from '../../../../../../tests/kit/servers/redis-server.js'
+import { command } from '../../../../../../tests/kit/servers/redis-topologies.js'
 import { seededRandom } from '../../../../../policies/src/testing/seeded-random.js'
-import { openCache } from '../../../../test-support/open-cache.js'
-import { closeAfterTest, IN_MEMORY, requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
-import { command } from '../../../../test-support/redis-topologies.js'
-import { infoOf } from '../../../../test-support/server-keys.js'
 
 /** With a record's head it stays in the allocator's class of 1,024 bytes, so that a server holds as many as without. */
 const VALUE = 'x'.repeat(900)

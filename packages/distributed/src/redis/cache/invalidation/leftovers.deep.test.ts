@@ -1,12 +1,12 @@
 /** What an invalidation must remove although it fails at first, and what it must leave alone. */
 
 import { describe, expect, it, vi } from 'vitest'
-import { storeOf } from '../../../../test-support/cache-files.js'
-import { FaultProxy } from '../../../../test-support/fault-proxy.js'
-import { openCache } from '../../../../test-support/open-cache.js'
-import { closeAfterTest, requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
-import { command, startOneShardCluster } from '../../../../test-support/redis-topologies.js'
-import { keysOn } from '../../../../test-support/server-keys.js'
+import { storeOf } from '../../../../../../tests/kit/clients/cache-files.js'
+import { openCache } from '../../../../../../tests/kit/clients/open-cache.js'
+import { keysOn } from '../../../../../../tests/kit/clients/server-keys.js'
+import { FaultProxy } from '../../../../../../tests/kit/faults/fault-proxy.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../../../../../tests/kit/servers/redis-server.js'
+import { command, startOneShardCluster } from '../../../../../../tests/kit/servers/redis-topologies.js'
 import { presenceKeyOf } from '../../legacy/format-1-timestamps.js'
 import { MAX_MISSED_WRITES } from '../../server/missed-writes.js'
 import type { RedisStore } from '../../store/redis-store.js'

@@ -1,9 +1,9 @@
 /** Invalidations while a server is away, and servers that come back with old data. */
 import { describe, expect, it, vi } from 'vitest'
-import { FaultProxy } from '../../../../test-support/fault-proxy.js'
-import { openCache } from '../../../../test-support/open-cache.js'
-import { requireRedis, startRedisServer, temporaryFolder } from '../../../../test-support/redis-server.js'
-import { command } from '../../../../test-support/redis-topologies.js'
+import { openCache } from '../../../../../../tests/kit/clients/open-cache.js'
+import { FaultProxy } from '../../../../../../tests/kit/faults/fault-proxy.js'
+import { requireRedis, startRedisServer, temporaryFolder } from '../../../../../../tests/kit/servers/redis-server.js'
+import { command } from '../../../../../../tests/kit/servers/redis-topologies.js'
 import { MAX_MISSED_WRITES } from '../../server/missed-writes.js'
 import type { DistributedCacheOptions } from '../options.js'
 

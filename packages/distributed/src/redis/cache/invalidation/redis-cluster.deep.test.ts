@@ -1,10 +1,10 @@
 /** Invalidation in a Redis Cluster that loses a shard, or is halfway through moving a slot. */
 
 import { describe, expect, it, vi } from 'vitest'
-import { openCache } from '../../../../test-support/open-cache.js'
-import { requireRedis } from '../../../../test-support/redis-server.js'
-import { command, startRedisCluster } from '../../../../test-support/redis-topologies.js'
-import { keysOn } from '../../../../test-support/server-keys.js'
+import { openCache } from '../../../../../../tests/kit/clients/open-cache.js'
+import { keysOn } from '../../../../../../tests/kit/clients/server-keys.js'
+import { requireRedis } from '../../../../../../tests/kit/servers/redis-server.js'
+import { command, startRedisCluster } from '../../../../../../tests/kit/servers/redis-topologies.js'
 import { hashTagForTag, KeySpace } from '../../format/keys.js'
 import { slotOf } from '../../format/slot.js'
 

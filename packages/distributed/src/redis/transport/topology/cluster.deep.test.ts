@@ -5,21 +5,21 @@ import { Cluster } from 'ioredis'
 import { Cluster as ValkeyCluster } from 'iovalkey'
 import { createCluster } from 'redis'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
-import { openTransport } from '../../../../test-support/open-transport.js'
 import {
   closeAfterTest,
   freePort,
   type RedisServer,
   requireRedis,
   startRedisServer,
-} from '../../../../test-support/redis-server.js'
+} from '../../../../../../tests/kit/servers/redis-server.js'
 import {
   type ClusterTopology,
   command,
   startOneShardCluster,
   startRedisCluster,
   until,
-} from '../../../../test-support/redis-topologies.js'
+} from '../../../../../../tests/kit/servers/redis-topologies.js'
+import { openTransport } from '../../../../test-support/open-transport.js'
 import { CLUSTER, ENOUGH, makeCertificate } from '../../../../test-support/secure-server.js'
 import { slotOf } from '../../format/slot.js'
 import { connect } from '../connect.js'

@@ -2,10 +2,19 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Redis } from 'ioredis'
 import { describe, expect, it, vi } from 'vitest'
-import { FaultProxy } from '../../../../test-support/fault-proxy.js'
-import { closeAfterTest, IN_MEMORY, requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
-import { startOneShardCluster, startRedisCluster, startSentinels } from '../../../../test-support/redis-topologies.js'
-import { startTwemproxy, TWEMPROXY } from '../../../../test-support/twemproxy.js'
+import { FaultProxy } from '../../../../../../tests/kit/faults/fault-proxy.js'
+import {
+  closeAfterTest,
+  IN_MEMORY,
+  requireRedis,
+  startRedisServer,
+} from '../../../../../../tests/kit/servers/redis-server.js'
+import {
+  startOneShardCluster,
+  startRedisCluster,
+  startSentinels,
+} from '../../../../../../tests/kit/servers/redis-topologies.js'
+import { startTwemproxy, TWEMPROXY } from '../../../../../../tests/kit/servers/twemproxy.js'
 import { DistributedCache, type DistributedCacheOptions } from '../../../index.js'
 import { slotOf } from '../../format/slot.js'
 

@@ -3,23 +3,23 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { describe, expect, it, vi } from 'vitest'
-import { FaultProxy } from '../../../../test-support/fault-proxy.js'
-import { openCache } from '../../../../test-support/open-cache.js'
-import { openTransport } from '../../../../test-support/open-transport.js'
+import { openCache } from '../../../../../../tests/kit/clients/open-cache.js'
+import { FaultProxy } from '../../../../../../tests/kit/faults/fault-proxy.js'
 import {
   freePort,
   IN_MEMORY,
   requireRedis,
   startRedisServer,
   temporaryFolder,
-} from '../../../../test-support/redis-server.js'
+} from '../../../../../../tests/kit/servers/redis-server.js'
 import {
   command,
   startOneShardCluster,
   startRedisCluster,
   startSentinels,
   until,
-} from '../../../../test-support/redis-topologies.js'
+} from '../../../../../../tests/kit/servers/redis-topologies.js'
+import { openTransport } from '../../../../test-support/open-transport.js'
 import { fieldsOf, textOf } from '../reply.js'
 
 const HOST = '127.0.0.1'

@@ -3,12 +3,17 @@ import dns from 'node:dns'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Redis } from 'ioredis'
 import { describe, expect, it, vi } from 'vitest'
-import { FaultProxy } from '../../../../test-support/fault-proxy.js'
+import { FaultProxy } from '../../../../../../tests/kit/faults/fault-proxy.js'
+import {
+  closeAfterTest,
+  IN_MEMORY,
+  requireRedis,
+  startRedisServer,
+} from '../../../../../../tests/kit/servers/redis-server.js'
+import { command, startOneShardCluster } from '../../../../../../tests/kit/servers/redis-topologies.js'
+import { startTwemproxy, TWEMPROXY } from '../../../../../../tests/kit/servers/twemproxy.js'
 import { openTransport } from '../../../../test-support/open-transport.js'
-import { closeAfterTest, IN_MEMORY, requireRedis, startRedisServer } from '../../../../test-support/redis-server.js'
-import { command, startOneShardCluster } from '../../../../test-support/redis-topologies.js'
 import { ENOUGH } from '../../../../test-support/secure-server.js'
-import { startTwemproxy, TWEMPROXY } from '../../../../test-support/twemproxy.js'
 import { CacheNode } from '../../../embedded/index.js'
 import { textOf } from '../reply.js'
 

@@ -5,7 +5,6 @@ import { Cluster, Redis } from 'ioredis'
 import { Redis as Valkey, Cluster as ValkeyCluster } from 'iovalkey'
 import { createClient, createClientPool, createCluster } from 'redis'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { openTransport } from '../../../../test-support/open-transport.js'
 import {
   closeAfterTest,
   IN_MEMORY,
@@ -13,8 +12,9 @@ import {
   requireRedis,
   startRedisServer,
   temporaryFolder,
-} from '../../../../test-support/redis-server.js'
-import { command, startRedisCluster, type Topology } from '../../../../test-support/redis-topologies.js'
+} from '../../../../../../tests/kit/servers/redis-server.js'
+import { command, startRedisCluster, type Topology } from '../../../../../../tests/kit/servers/redis-topologies.js'
+import { openTransport } from '../../../../test-support/open-transport.js'
 import { PASSWORD, startSecureServer } from '../../../../test-support/secure-server.js'
 import { DistributedCache } from '../../cache/distributed-cache.js'
 import { connect } from '../connect.js'

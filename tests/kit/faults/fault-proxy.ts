@@ -6,8 +6,8 @@
 import { EventEmitter, once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { encodeCommand } from './encode-command.js'
-import { closeAfterTest } from './redis-server.js'
+import { encodeCommand } from '../clients/encode-command.js'
+import { closeAfterTest } from '../servers/redis-server.js'
 import { RequestReader } from './request-reader.js'
 
 /** The bytes that are lost: without an error, as where a firewall drops packets or a peer has vanished. */

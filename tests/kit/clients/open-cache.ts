@@ -1,6 +1,6 @@
 /** A `DistributedCache` over servers on loopback, closed when its test has ended. */
-import { DistributedCache, type DistributedCacheOptions } from '../src/index.js'
-import { closeAfterTest } from './redis-server.js'
+import { DistributedCache, type DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
+import { closeAfterTest } from '../servers/redis-server.js'
 
 /** @param nodes - servers, proxies or nodes that listen on 127.0.0.1 */
 export function openCache(

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 
-const packages = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url))
+const packages = (path: string) => fileURLToPath(new URL(`../../../packages/${path}`, import.meta.url))
 
 /** Builds it into a folder, and tells where it is. */
 export async function buildCommand(folder: string): Promise<string> {

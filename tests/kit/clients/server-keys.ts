@@ -1,6 +1,6 @@
 /** Looks at a real server from outside the cache. */
-import { textOf } from '../src/redis/transport/reply.js'
-import { command } from './redis-topologies.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { command } from '../servers/redis-topologies.js'
 
 interface Server {
   readonly port: number

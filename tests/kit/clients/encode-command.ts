@@ -1,5 +1,5 @@
-import type { Command } from '../src/redis/transport/reply.js'
-import { RespWriter } from '../src/redis/transport/resp-writer.js'
+import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { RespWriter } from '../../../packages/distributed/src/redis/transport/resp-writer.js'
 
 /** One command as bytes. */
 export function encodeCommand(command: Command): Buffer {

@@ -1,10 +1,10 @@
 /** Two clients of one cache, for tests that every kind of cache has to pass. */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { afterAll, beforeAll } from 'vitest'
+import { type RedisServer, requireRedis, startRedisServer } from '../servers/redis-server.js'
+import { startOneShardCluster } from '../servers/redis-topologies.js'
 import { openFile, tempPath } from './cache-files.js'
 import { openCache } from './open-cache.js'
-import { type RedisServer, requireRedis, startRedisServer } from './redis-server.js'
-import { startOneShardCluster } from './redis-topologies.js'
 
 type Pair = readonly [Cache<any>, Cache<any>]
 type Kind = [name: string, open: (options?: object) => Pair | Promise<Pair>]

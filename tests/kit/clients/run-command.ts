@@ -5,8 +5,8 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll } from 'vitest'
+import { closeAfterTest } from '../servers/redis-server.js'
 import { buildCommand } from './build-command.js'
-import { closeAfterTest } from './redis-server.js'
 
 export type Environment = Readonly<Record<string, string>>
 

@@ -6,7 +6,7 @@ import { workspaceAlias } from '../../../vitest.config.js'
 /** @param entry - within `src` */
 export async function buildDistributed(outfile: string, entry = 'index.ts'): Promise<void> {
   await build({
-    entryPoints: [fileURLToPath(new URL(`../src/${entry}`, import.meta.url))],
+    entryPoints: [fileURLToPath(new URL(`../../../packages/distributed/src/${entry}`, import.meta.url))],
     outfile,
     bundle: true,
     platform: 'node',

@@ -1,8 +1,8 @@
 /** Puts a real server into trouble that leaves its data alone. Each function resolves with one that ends the trouble. */
 import { rm } from 'node:fs/promises'
-import { textOf } from '../src/redis/transport/reply.js'
-import { closeAfterTest, type RedisServer } from './redis-server.js'
-import { command, until } from './redis-topologies.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { closeAfterTest, type RedisServer } from '../servers/redis-server.js'
+import { command, until } from '../servers/redis-topologies.js'
 
 /** The server refuses what needs memory with `OOM`. Its `maxmemory-policy` has to be `noeviction`, which is the default. */
 export async function fillMemory(server: RedisServer): Promise<() => Promise<unknown>> {

@@ -1,8 +1,8 @@
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
+import { closeAfterTest } from '../servers/redis-server.js'
 import { FaultProxy } from './fault-proxy.js'
-import { closeAfterTest } from './redis-server.js'
 
 describe('FaultProxy', () => {
   it('closes, whatever has become of its connections', async () => {

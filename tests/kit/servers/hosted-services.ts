@@ -2,10 +2,10 @@
  * Stand-ins for hosted services, none of which tests can reach. Each is a proxy on loopback before a real Redis, and enforces the
  * rules on the page that it names. A stand-in ends with its test.
  */
-import { APPLY, INCREMENT } from '../src/redis/format/scripts.js'
-import { SLOT_COUNT } from '../src/redis/format/slot.js'
-import { keyRangeOf } from '../src/redis/transport/command-keys.js'
-import { FaultProxy } from './fault-proxy.js'
+import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
+import { SLOT_COUNT } from '../../../packages/distributed/src/redis/format/slot.js'
+import { keyRangeOf } from '../../../packages/distributed/src/redis/transport/command-keys.js'
+import { FaultProxy } from '../faults/fault-proxy.js'
 import { type RedisServer, startRedisServer } from './redis-server.js'
 
 /** What services answer to any command, for a while. */

@@ -1,7 +1,7 @@
 /** A client for tests that keeps replies as the bytes they were sent in. */
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
-import type { Command } from '../src/redis/transport/reply.js'
+import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { encodeCommand } from './encode-command.js'
 
 /** One reply as it is on the wire, a character for each byte. */

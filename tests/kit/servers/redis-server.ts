@@ -10,7 +10,7 @@ import { connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { onTestFinished, TestRunner } from 'vitest'
-import { encodeCommand } from './encode-command.js'
+import { encodeCommand } from '../clients/encode-command.js'
 
 const NAMES = ['valkey-server', 'redis-server']
 const START_WITHIN_MS = 10_000

@@ -5,11 +5,11 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { SLOT_COUNT } from '../src/redis/format/slot.js'
-import { fieldsOf, type Reply, ReplyError, textOf } from '../src/redis/transport/reply.js'
+import { SLOT_COUNT } from '../../../packages/distributed/src/redis/format/slot.js'
+import { fieldsOf, type Reply, ReplyError, textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import type { Certificate } from '../../../packages/distributed/test-support/secure-server.js'
+import { RespClient } from '../clients/resp-client.js'
 import { freePort, IN_MEMORY, type RedisServer, startRedisServer, temporaryFolder } from './redis-server.js'
-import { RespClient } from './resp-client.js'
-import type { Certificate } from './secure-server.js'
 
 const PATIENCE_MS = 30_000
 const HOST = '127.0.0.1'

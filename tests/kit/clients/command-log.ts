@@ -1,5 +1,5 @@
 /** Counts what clients send to a server. */
-import { FaultProxy } from './fault-proxy.js'
+import { FaultProxy } from '../faults/fault-proxy.js'
 
 export interface CommandLog {
   /** Where clients connect. */

@@ -1,8 +1,8 @@
 /** A `StoreCache` over a file whose store calls pass a gate first, so that a test can count, delay, reorder or fail them. */
 import { setImmediate } from 'node:timers/promises'
 import { onTestFinished } from 'vitest'
-import { type CacheStore, StoreCache, type StoreCacheOptions } from '../src/index.js'
-import { openFile, storeOf, tempPath } from './cache-files.js'
+import { type CacheStore, StoreCache, type StoreCacheOptions } from '../../../packages/distributed/src/index.js'
+import { openFile, storeOf, tempPath } from '../clients/cache-files.js'
 
 export interface GatedCall {
   readonly method: string

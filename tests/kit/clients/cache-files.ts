@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { ManualClock } from '@mtaio/core/testing'
 import { onTestFinished } from 'vitest'
-import { stateOf } from '../src/front/internals.js'
-import { type Connection, loadDriver } from '../src/sqlite/driver.js'
-import { SqliteCache, type SqliteCacheOptions } from '../src/sqlite/index.js'
-import type { CacheStore } from '../src/store/cache-store.js'
+import { stateOf } from '../../../packages/distributed/src/front/internals.js'
+import { type Connection, loadDriver } from '../../../packages/distributed/src/sqlite/driver.js'
+import { SqliteCache, type SqliteCacheOptions } from '../../../packages/distributed/src/sqlite/index.js'
+import type { CacheStore } from '../../../packages/distributed/src/store/cache-store.js'
 
 export function tempFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'mtaio-file-'))

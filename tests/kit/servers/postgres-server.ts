@@ -66,6 +66,7 @@ export function requirePostgres(): boolean {
 /** Returns the folder with the programs of PostgreSQL 18: `MTAIO_POSTGRES_18_BIN`, else Debian's, else that of `.ci/install`. */
 export function findPostgres18(): string | undefined {
   const folders = [join(DEBIAN_FOLDER, '18', 'bin'), CONDA_FOLDER_18]
+  // biome-ignore lint/suspicious/noUndeclaredEnvVars: no build reads this variable
   return process.env.MTAIO_POSTGRES_18_BIN || folders.find((folder) => existsSync(join(folder, 'initdb')))
 }
 

@@ -2,10 +2,10 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer } from 'node:net'
-import { encodeCommand } from './encode-command.js'
+import { encodeCommand } from '../clients/encode-command.js'
+import { RequestReader } from '../faults/request-reader.js'
 import { answers, closeAfterTest, findProgram, freePort, startRedisServer, temporaryFolder } from './redis-server.js'
 import { until } from './redis-topologies.js'
-import { RequestReader } from './request-reader.js'
 
 /** Kvrocks 2.14 answers GETRANGE of an absent key with nil, where Redis has an empty string. */
 const GETRANGE_OR_NIL = `if redis.call('EXISTS', KEYS[1]) == 0 then return false end

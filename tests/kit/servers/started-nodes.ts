@@ -1,5 +1,5 @@
 /** Embedded nodes that end with their test. */
-import { CacheNode, type CacheNodeOptions } from '../src/embedded/index.js'
+import { CacheNode, type CacheNodeOptions } from '../../../packages/distributed/src/embedded/index.js'
 import { closeAfterTest } from './redis-server.js'
 
 export async function startNodes(count: number, options: CacheNodeOptions = {}): Promise<CacheNode[]> {
