@@ -27,7 +27,7 @@ const ADAPTERS = [
 ]
 
 await prepare('./packages/*')
-await install('--dir', 'tests/frameworks', '--ignore-workspace')
+await install('--dir', 'tests/integrations/frameworks', '--ignore-workspace')
 const tests = runTests()
 const rows = []
 for (const [library, module, names, published, own] of ADAPTERS) {
@@ -53,7 +53,7 @@ function runTests() {
   const files = [...new Set(ADAPTERS.flatMap(([, , , ...suites]) => suites.flatMap((suite) => suite?.[0] ?? [])))]
   const args = [
     'run',
-    ...files.map((file) => `tests/${file}.deep.test.ts`),
+    ...files.map((file) => `tests/integrations/${file}.deep.test.ts`),
     '--reporter=json',
     `--outputFile=${output}`,
   ]

@@ -25,7 +25,7 @@ const compilers: Record<string, Compile> = {
 
 try {
   // Only the deep run installs it.
-  const swc = createRequire(new URL('../../../tests/frameworks/', import.meta.url))('@swc/core')
+  const swc = createRequire(new URL('../../../tests/integrations/frameworks/', import.meta.url))('@swc/core')
   compilers.swc = (source, isLegacy) =>
     swc.transformSync(source, {
       swcrc: false,

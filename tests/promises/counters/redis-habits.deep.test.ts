@@ -1,8 +1,8 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** Calls in plain JavaScript that are written as for a Redis client do not silently do something else. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { warningsOf } from '../../fresh-data/fixture.js'
 import { tempPath } from '../../kit/clients/cache-files.js'
+import { warningsOf } from '../freshness/scopes/fixture.js'
 
 type Call = 'set' | 'get' | 'getMany' | 'expire' | 'delete' | 'deleteMany' | 'deleteByPrefix'
 type Untyped = Record<Call, (...args: unknown[]) => unknown>

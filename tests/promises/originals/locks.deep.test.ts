@@ -9,7 +9,6 @@ import { ManualClock } from '@mtaio/core/testing'
 import { CacheConnectionError, CacheQuorumError, createCache, type SharedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { holdLock } from '../../../packages/core/test-support/hold-lock.js'
-import { errorsOf, turn, until } from '../../fresh-data/fixture.js'
 import { buildDistributed } from '../../kit/clients/build-distributed.js'
 import { openFile, tempFolder, tempPath } from '../../kit/clients/cache-files.js'
 import { openCache } from '../../kit/clients/open-cache.js'
@@ -17,6 +16,7 @@ import { FaultProxy } from '../../kit/faults/fault-proxy.js'
 import { fillMemory, stall } from '../../kit/faults/server-trouble.js'
 import { type RedisServer, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 import { command, startOneShardCluster, startSentinels } from '../../kit/servers/redis-topologies.js'
+import { errorsOf, turn, until } from '../freshness/scopes/fixture.js'
 
 type Options = Pick<SharedCacheOptions, 'clock' | 'defaultTtl' | 'loading' | 'inheritTags'>
 type OpenPair = (options?: Options) => Promise<[Cache, Cache]>

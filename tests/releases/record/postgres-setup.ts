@@ -1,7 +1,7 @@
 /** Has a release write its SQL for PostgreSQL, as users have it in their migrations. */
 import type { OldBuild } from '../old-build.js'
 
-/** The tables of the blog in `tests/postgres/database.ts`, so that its tests can run the recording. */
+/** The tables of the blog in `tests/integrations/postgres/database.ts`, so that its tests can run the recording. */
 const TABLES = { users: ['id'], posts: ['id', 'author_id'] }
 
 export async function recordPostgresSetup({ load }: OldBuild): Promise<string> {

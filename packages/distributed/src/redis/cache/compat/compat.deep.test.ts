@@ -1,4 +1,4 @@
-/** Programs for release 0.1 on a `DistributedCache`. Its documented examples run in tests/docs/upgrading.deep.test.ts. */
+/** Programs for release 0.1 on a `DistributedCache`. Its documented examples run in tests/repository/docs/upgrading.deep.test.ts. */
 import { randomBytes } from 'node:crypto'
 import { deserialize, serialize } from 'node:v8'
 import { type Cache, TTLCache } from '@mtaio/core'

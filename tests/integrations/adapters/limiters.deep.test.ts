@@ -1,0 +1,53 @@
+/** Rate limits while their Redis fails. */
+import { NestThrottlerStorage, RateLimitStore } from '@mtaio/core/rate-limit'
+import { describe, expect, it } from 'vitest'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+
+const HOUR = 3_600_000
+
+describe.runIf(requireRedis())('while Redis fails', () => {
+  it('a decrement, which express-rate-limit does not await, resolves and is reported', async () => {
+    const server = await startRedisServer()
+    const proxy = await FaultProxy.open(server.port)
+    let isFailing = false
+    proxy.refuse = (command) => (isFailing && command.includes('mtaio/rate-limit:rl:a') ? 'NOPERM no' : undefined)
+    const cache = openCache([proxy], { operationTimeout: 30 })
+    const errors: unknown[] = []
+    cache.on('error', (error) => errors.push(error))
+    const store = new RateLimitStore(cache)
+    await store.increment('a')
+    isFailing = true
+    await store.decrement('a')
+    expect(errors).toMatchObject([{ code: 'NOPERM' }])
+  })
+
+  it('the throttler lets a request go on if the answer to the write of an encrypted count is lost', async () => {
+    const server = await startRedisServer()
+    const proxy = await FaultProxy.open(server.port)
+    const options = { operationTimeout: 30, encryption: Buffer.alloc(32, 1) }
+    const request = (storage: NestThrottlerStorage) => storage.increment('a', HOUR, 1, HOUR, 'default')
+    const other = new NestThrottlerStorage(openCache([server], options))
+    // The count of a blocked client is set, and so encrypted.
+    for (let i = 0; i < 2; i++) await request(other)
+    let onWrite: (() => void) | undefined
+    proxy.refuse = (command) => {
+      const isWrite = command[0] === 'EVALSHA' && command.includes('mtaio/throttler:default:a') && command.at(-1) !== ''
+      if (!isWrite || onWrite === undefined) return undefined
+      proxy.forget()
+      onWrite()
+      onWrite = undefined
+      return 'ERR lost'
+    }
+    const errors: unknown[] = []
+    const answer = request(
+      new NestThrottlerStorage(openCache([proxy], options), { onError: (error) => errors.push(error) }),
+    )
+    await new Promise<void>((resolve) => (onWrite = resolve))
+    await request(other)
+    proxy.reset()
+    expect(await answer).toMatchObject({ isBlocked: false })
+    expect(errors).toMatchObject([{ name: 'CacheTransactionError', code: 'UNKNOWN_OUTCOME' }])
+  })
+})

@@ -1,0 +1,191 @@
+/** The handlers of Next.js in caches that lose keys, and in races. tests/integrations/frameworks runs them in real servers. */
+import { adaptive, type Cache, EvictionPolicy, s3Fifo, sieve, TTLCache, wTinyLfu } from '@mtaio/core'
+import { createUseCacheHandler } from '@mtaio/core/next'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { build, DATA, many, PAGE, page, serverOver, stateOf } from './next-server.js'
+import { KINDS, sharedCaches, twoReplicas } from './shared-cache.js'
+
+const { open } = sharedCaches()
+const { LRU, FIFO, LFU } = EvictionPolicy
+
+const clock = () => performance.timeOrigin + performance.now()
+
+/** Removes all that a cache holds beside the entries themselves. */
+async function loseBookkeeping(cache: Cache, names = ['next-tags', 'next-log', 'next-summaries']) {
+  for (const name of names) await cache.namespace(name).clear()
+}
+
+it.each(Object.entries({ LRU, FIFO, LFU, sieve, s3Fifo, wTinyLfu, adaptive }))(
+  'no revalidated entry comes back in a full cache with the policy %s',
+  async (_name, evictionPolicy: any) => {
+    // Enough new entries to evict the records of the revalidations, which are not read until the end; then the pages, too.
+    for (const fillers of [10, 25, 50, 150]) {
+      const request = serverOver(new TTLCache({ maxSize: 50, evictionPolicy }))
+      const names = many(24, 'p')
+      const read = async (name: string) => stateOf(await request().get(name, { softTags: [`reader-${name}`] }))
+      for (const name of names) await request().set(name, page('old', name))
+      for (const name of [...names, ...names]) expect(await read(name)).toBe('hit')
+      for (const [at, name] of names.entries()) {
+        await request().revalidateTag(at % 3 === 2 ? `reader-${name}` : name, at % 3 === 1 ? { expire: 60 } : undefined)
+      }
+      for (const filler of many(fillers, 'filler')) await request().set(filler, DATA)
+      expect(await Promise.all(names.map(read))).not.toContain('hit')
+    }
+  },
+)
+
+describe.each(KINDS)('Next.js handlers over %s', (kind) => {
+  const twoServers = async (context?: object) => {
+    const caches = await open(kind)
+    return [serverOver(caches[0], context), serverOver(caches[1], context), caches[0]] as const
+  }
+
+  it('a revalidated entry is never a hit, whichever bookkeeping is lost, and whenever', async () => {
+    const tag = fc.constantFrom('a', 'b', '_N_T_/x')
+    const step = fc.oneof(
+      fc.record({ revalidate: tag, expire: fc.constantFrom(undefined, 0, 600) }),
+      fc.record({ lose: fc.subarray(['next-tags', 'next-log', 'next-summaries'], { minLength: 1 }) }),
+      fc.record({ begin: fc.constantFrom('a', 'b') }),
+      fc.constantFrom({ finish: true }, { restart: true }),
+    )
+    const [root] = await open(kind)
+    let runs = 0
+    const law = fc.asyncProperty(fc.array(step, { minLength: 6, maxLength: 12 }), async (steps: any[]) => {
+      const cache = root.namespace(`run-${runs++}`)
+      let request = serverOver(cache)
+      const versions: Record<string, number> = { a: 0, b: 0, '_N_T_/x': 0 }
+      const contentOf = (key: string) => `${versions[key]} ${versions['_N_T_/x']}`
+      const renders: (() => Promise<void>)[] = []
+      for (const { revalidate, expire, lose, begin, finish, restart } of [{ begin: 'a' }, { finish: true }, ...steps]) {
+        if (revalidate) {
+          versions[revalidate]!++
+          await request().revalidateTag(revalidate, expire === undefined ? undefined : { expire })
+        }
+        if (lose) await loseBookkeeping(cache, lose)
+        // Renders under way end with their process.
+        if (restart) [request, renders.length] = [serverOver(cache), 0]
+        if (begin) {
+          const handler = request()
+          await handler.get(begin)
+          const value = { ...DATA, data: contentOf(begin) }
+          renders.push(() => handler.set(begin, value, { tags: [begin] }))
+        }
+        if (finish) await renders.pop()?.()
+        const check = async (key: string) => {
+          const found = await request().get(key, { softTags: ['_N_T_/x'] })
+          if (stateOf(found) === 'hit') expect(found!.value.data).toBe(contentOf(key))
+        }
+        await Promise.all(['a', 'b'].map(check))
+      }
+    })
+    await fc.assert(law, { numRuns: kind === 'Redis' ? 12 : 100 })
+  })
+
+  it('entries stay hits through more revalidations of other tags than the log holds', async () => {
+    const [first, second] = await twoServers()
+    await first().set('/a', page('a', 'a'))
+    await first().set('/b', page('b', 'b'))
+    await second().revalidateTag('b', { expire: 600 })
+    await second().revalidateTag(many(6000, 'other'), { expire: 600 })
+    expect([stateOf(await first().get('/a')), stateOf(await first().get('/b'))]).toEqual(['hit', 'stale'])
+  })
+
+  it('revalidations that many requests make at once all hold, and no others', async () => {
+    const [first, second, cache] = await twoServers()
+    await first().set('data', DATA)
+    const paths = many(30, '_N_T_/')
+    await Promise.all(paths.map((path, at) => (at % 2 ? first : second)().revalidateTag(path)))
+    await loseBookkeeping(cache, ['next-tags'])
+    const read = async (path: string) => stateOf(await first().get('data', { softTags: [path] }))
+    expect(await Promise.all([...paths, '_N_T_/other'].map(read))).toEqual([...paths.map(() => 'miss'), 'hit'])
+  })
+
+  it('a page is not kept that read its data while a revalidation was on its way', async () => {
+    const [first, second] = await twoServers()
+    for (const tag of many(8, 'tag')) {
+      await first().set(tag, DATA, { tags: [tag] })
+      const render = first()
+      await render.get(`/${tag}`)
+      const [data] = await Promise.all([render.get(tag, { tags: [tag] }), second().revalidateTag(tag)])
+      await render.set(`/${tag}`, page(data ? 'old' : 'new', tag))
+      expect((await second().get(`/${tag}`))?.value.html).not.toBe('old')
+    }
+  })
+
+  it('a page with 600 tags is kept, and revalidated by the last one', async () => {
+    const [first, second, cache] = await twoServers()
+    await first().set('/a', page('a', ...many(600, 'tag')))
+    expect(stateOf(await second().get('/a'))).toBe('hit')
+    await second().revalidateTag('tag599')
+    await loseBookkeeping(cache, ['next-tags'])
+    expect(stateOf(await first().get('/a'))).toBe('miss')
+  })
+
+  it('a slow render does not replace the page that res.revalidate() has made', async () => {
+    const [first, second] = await twoServers()
+    const slow = first()
+    await slow.get('/a')
+    const onDemand = second({ _requestHeaders: { 'x-prerender-revalidate': 'id' } })
+    await onDemand.get('/a')
+    await onDemand.set('/a', { kind: 'PAGES', html: 'new' })
+    await slow.set('/a', { kind: 'PAGES', html: 'old' })
+    expect((await first().get('/a'))?.value.html).toBe('new')
+  })
+
+  it("a result of 'use cache' stays revalidated for its path when the record of that is evicted", async () => {
+    const caches = await open(kind)
+    const [first, second] = caches.map((cache) => createUseCacheHandler(cache))
+    const times = { stale: 30, timestamp: clock(), expire: 3600, revalidate: 900 }
+    await first!.set('key', Promise.resolve({ value: new Response('a').body!, tags: [], ...times }))
+    await second!.updateTags(['_N_T_/a'])
+    await loseBookkeeping(caches[0], ['next-tags'])
+    expect([await first!.get('key', ['_N_T_/a']), !!(await first!.get('key', ['_N_T_/b']))]).toEqual([undefined, true])
+  })
+
+  it('entries and revalidations of an earlier release hold', async () => {
+    const [first, , cache] = await twoServers()
+    const [entries, records] = [cache.namespace('next'), cache.namespace('next-tags')]
+    for (const tag of ['kept', 'theirs', 'ours']) {
+      await entries.set(`/${tag}`, { value: page('old', tag), tags: [tag], timestamp: clock() - 1000 })
+    }
+    await first().set('/new', page('new', 'theirs'))
+    await records.set('expired:theirs', { since: clock(), until: clock() })
+    await first().revalidateTag('ours', { expire: 0 })
+    await first().revalidateTag('ours', { expire: 600 })
+    const read = async (key: string) => stateOf(await first().get(key))
+    expect(await Promise.all(['/kept', '/theirs', '/ours', '/new'].map(read))).toEqual(['hit', 'miss', 'miss', 'miss'])
+  })
+
+  it.each([
+    ['revalidated', (handler: any) => handler.revalidateTag('built')],
+    ['rendered again', (handler: any) => handler.set('/built', page('new', 'built'), PAGE)],
+  ])('a page of the build that was %s stays away after evictions and a restart', async (_name, outdate) => {
+    const context = await build()
+    const [first, second, cache] = await twoServers(context)
+    await first().revalidateTag('other')
+    expect((await second().get('/built', PAGE))?.value.html).toBe('of the build')
+    await outdate(first())
+    await loseBookkeeping(cache, ['next', 'next-tags', 'next-summaries'])
+    const restarted = serverOver(kind === 'TTLCache' ? new TTLCache() : cache, context)
+    expect([await second().get('/built', PAGE), await restarted().get('/built', PAGE)]).toEqual([null, null])
+    await cache.clear()
+    expect(await second().get('/built', PAGE)).toBeNull()
+  })
+})
+
+it('a key does not lead out of the pages of the build', async () => {
+  const request = serverOver(new TTLCache(), await build())
+  expect(await request().get('/../app/built', PAGE)).toBeNull()
+})
+
+it('revalidations hold while one of two servers is down', async () => {
+  const { cache, stopOne } = await twoReplicas()
+  const request = serverOver(cache)
+  for (const tag of ['a', 'b']) await request().set(`/${tag}`, page(tag, tag))
+  await stopOne()
+  await request().revalidateTag('a')
+  expect([stateOf(await request().get('/a')), stateOf(await request().get('/b'))]).toEqual(['miss', 'hit'])
+  await request().set('/a', page('new', 'a'))
+  expect(stateOf(await request().get('/a'))).toBe('hit')
+})

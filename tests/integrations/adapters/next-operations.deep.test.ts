@@ -1,0 +1,327 @@
+/** The handlers of Next.js through outages, deployments and upgrades. tests/integrations/frameworks has the main cases in real servers. */
+import { readdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type Cache, TTLCache } from '@mtaio/core'
+import { createCacheHandler, createUseCacheHandler } from '@mtaio/core/next'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { fillMemory } from '../../kit/faults/server-trouble.js'
+import { command } from '../../kit/servers/redis-topologies.js'
+import { oldBuild } from '../../releases/old-build.js'
+import { build, DATA, many, PAGE, page, serverOver, stateOf } from './next-server.js'
+import { KINDS, sharedCaches } from './shared-cache.js'
+
+const { open, redis } = sharedCaches()
+const PATIENCE = { timeout: 15_000 }
+const MAX = { expire: 31_536_000 }
+const CUT = { what: 'cut' } as const
+
+describe('builds in one namespace', () => {
+  async function twoBuilds() {
+    const cache = new TTLCache()
+    const contexts = [await build('old'), await build('new')].map((context) => ({ ...context, flushToDisk: false }))
+    return contexts.map((context) => serverOver(cache, context)) as [
+      ReturnType<typeof serverOver>,
+      ReturnType<typeof serverOver>,
+    ]
+  }
+
+  it('have pages of their own, and share data', async () => {
+    const [older, newer] = await twoBuilds()
+    for (const key of ['/a', '/built']) await older().set(key, page('old', 'a'), PAGE)
+    await older().set('data', DATA)
+    expect(await newer().get('/a', PAGE)).toBeNull()
+    expect((await newer().get('/built', PAGE))?.value.html).toBe('of the build')
+    expect(stateOf(await newer().get('data', { kind: 'FETCH' }))).toBe('hit')
+    await newer().set('/a', page('new', 'a'), PAGE)
+    expect((await older().get('/a', PAGE))?.value.html).toBe('old')
+  })
+
+  it('are all reached by revalidateTag and res.revalidate()', async () => {
+    const [older, newer] = await twoBuilds()
+    for (const name of ['a', 'b', 'c']) await newer().set(`/${name}`, page('new', name), PAGE)
+    await older().revalidateTag(['a', 'built'])
+    await older().revalidateTag('b', MAX)
+    await older({ _requestHeaders: { 'x-prerender-revalidate': 'id' } }).set('/c', page('old', 'c'), PAGE)
+    const read = async (key: string) => stateOf(await newer().get(key, PAGE))
+    expect(await Promise.all(['/a', '/b', '/c', '/built'].map(read))).toEqual(['miss', 'stale', 'miss', 'miss'])
+  })
+
+  it('are told apart by their deploymentId, with which Next.js gives all the same BUILD_ID', async () => {
+    onTestFinished(() => void vi.unstubAllEnvs())
+    const [cache, context] = [new TTLCache(), await build()]
+    vi.stubEnv('NEXT_DEPLOYMENT_ID', 'monday')
+    await serverOver(cache, context)().set('/a', page('old'), PAGE)
+    expect(stateOf(await serverOver(cache, context)().get('/a', PAGE))).toBe('hit')
+    vi.stubEnv('NEXT_DEPLOYMENT_ID', 'tuesday')
+    expect(await serverOver(cache, context)().get('/a', PAGE)).toBeNull()
+  })
+
+  async function deployment(deploymentId: string) {
+    const context = await build('same')
+    await writeFile(join(context.serverDistDir, '../routes-manifest.json'), JSON.stringify({ deploymentId }))
+    return context
+  }
+
+  /** A request comes first, as in Next.js. */
+  function resultsOf(cache: Cache, context: object, create = createUseCacheHandler) {
+    const [request, results] = [serverOver(cache, context), create(cache)]
+    const times = { stale: 30, timestamp: Date.now() - 1000, expire: 3600, revalidate: 900 }
+    const keyOf = (id: string) => request() && JSON.stringify(['function', [], [id]])
+    return {
+      set: (id: string) =>
+        results.set(keyOf(id), Promise.resolve({ value: new Response('a').body!, tags: [], ...times })),
+      has: async (id: string) => (await results.get(keyOf(id))) !== undefined,
+    }
+  }
+
+  it('are told apart by a deploymentId that only the build was given', async () => {
+    const [cache, monday, tuesday] = [new TTLCache(), await deployment('monday'), await deployment('tuesday')]
+    await serverOver(cache, monday)().set('/a', page('old'), PAGE)
+    expect(await serverOver(cache, tuesday)().get('/a', PAGE)).toBeNull()
+    // Next.js then has only the BUILD_ID for its keys of 'use cache'.
+    await resultsOf(cache, monday).set('same')
+    expect([await resultsOf(cache, monday).has('same'), await resultsOf(cache, tuesday).has('same')]).toEqual([
+      true,
+      false,
+    ])
+    onTestFinished(() => void vi.unstubAllEnvs())
+    vi.stubEnv('NEXT_DEPLOYMENT_ID', 'monday')
+    expect(stateOf(await serverOver(cache, monday)().get('/a', PAGE))).toBe('hit')
+  })
+
+  it("share the results of 'use cache' whose keys name no build", async () => {
+    const cache = new TTLCache()
+    await resultsOf(cache, await deployment('monday')).set('hash of the code')
+    expect(await resultsOf(cache, await deployment('tuesday')).has('hash of the code')).toBe(true)
+  })
+
+  it("find the results of 'use cache' of release 1.2.0, unless they may be those of another build", async () => {
+    const release = await (await oldBuild('1.2.0')).load('@mtaio/core/next')
+    const [cache, context] = [new TTLCache(), await deployment('monday')]
+    const ids = ['monday', 'same']
+    for (const id of ids) await resultsOf(cache, context, release.createUseCacheHandler).set(id)
+    expect(await Promise.all(ids.map(resultsOf(cache, context).has))).toEqual([true, false])
+    expect(await resultsOf(cache, await build('same')).has('same')).toBe(true)
+  })
+})
+
+describe.each(KINDS)('a new build over %s', (kind) => {
+  const htmlOf = async (server: ReturnType<typeof serverOver>) => (await server().get('/built', PAGE))?.value.html
+  const clock = () => performance.timeOrigin + performance.now()
+  async function buildAt(time: number | string) {
+    const context = await build('new')
+    await writeFile(join(context.serverDistDir, 'app/mtaio-build-time'), `${time}`)
+    return context
+  }
+
+  const PASTS: Record<string, (cache: Cache, server: ReturnType<typeof serverOver>) => Promise<unknown>> = {
+    'a revalidation of their tag': (_, server) => server().revalidateTag('built'),
+    'more revalidations than the log holds': (_, server) => server().revalidateTag(many(6000, 'other')),
+    'a loss of all data': async (cache, server) => {
+      await server().get('/built', PAGE)
+      await cache.clear()
+      await server().get('/built', PAGE)
+    },
+  }
+
+  it.each(Object.keys(PASTS))('keeps its pages after %s, until it replaces them', async (past) => {
+    const [first, second] = await open(kind)
+    await PASTS[past]!(first, serverOver(first, await build('old')))
+    const context = { ...(await buildAt(clock())), flushToDisk: false }
+    const server = serverOver(second, context)
+    expect(await htmlOf(server)).toBe('of the build')
+    await server().set('/built', page('new', 'built'), PAGE)
+    await second.namespace('next').clear()
+    expect(await htmlOf(server)).toBeUndefined()
+  })
+
+  it.each([
+    ['began before it', () => clock() - 1000],
+    ['has a time that is yet to come', () => clock() + 3_600_000],
+    ['has no time', () => 'damaged'],
+  ])('loses its pages to a revalidation if it %s', async (_name, timeOf) => {
+    const [first, second] = await open(kind)
+    const context = await buildAt(timeOf())
+    await serverOver(first)().revalidateTag('built')
+    expect(await htmlOf(serverOver(second, context))).toBeUndefined()
+  })
+})
+
+it('only next build writes down the time of a build', async () => {
+  const context = await build()
+  const files = () => readdir(join(context.serverDistDir, 'app'))
+  await serverOver(new TTLCache(), context)().get('/built', PAGE)
+  expect(await files()).not.toContain('mtaio-build-time')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  vi.stubEnv('NEXT_PHASE', 'phase-production-build')
+  serverOver(new TTLCache(), context)()
+  await expect.poll(files, PATIENCE).toContain('mtaio-build-time')
+})
+
+describe.runIf(KINDS.includes('Redis'))('on Redis', () => {
+  async function twoServers() {
+    const caches = await open('Redis', { operationTimeout: '2s' })
+    for (const cache of caches) cache.on('error', () => {})
+    const context = await build()
+    const onError = vi.fn()
+    const first = serverOver(caches[0], context, createCacheHandler, { onError })
+    return [first, serverOver(caches[1], context), caches, onError] as const
+  }
+
+  function cut(): () => void {
+    const mend = () => redis().proxy.end(CUT)
+    redis().proxy.begin(CUT)
+    onTestFinished(mend)
+    return mend
+  }
+
+  it.each([
+    ['miss', undefined],
+    ['stale', MAX],
+  ])('a revalidation in an outage makes a %s of its entries afterwards, and of no others', async (state, durations) => {
+    const [first, second, , onError] = await twoServers()
+    for (const name of ['a', 'b']) await first().set(`/${name}`, page(name, name), PAGE)
+    await first().set('data', DATA)
+    const mend = cut()
+    await first().revalidateTag(['a', 'built', '_N_T_/path'], durations)
+    expect(onError).toHaveBeenCalledOnce()
+    mend()
+    const states = async (server: typeof first) => {
+      const reads: [string, object?][] = [
+        ['/b'],
+        ['/a'],
+        ['/built'],
+        ['data', { kind: 'FETCH', softTags: ['_N_T_/path'] }],
+      ]
+      return Promise.all(reads.map(async ([key, context = PAGE]) => stateOf(await server().get(key, context))))
+    }
+    // The server that has revalidated serves no old page, not even in the first moment.
+    const seen: string[] = []
+    await expect
+      .poll(async () => {
+        const [own, others] = await Promise.all([states(first), states(second)])
+        seen.push(...own.slice(1))
+        return [own, others]
+      }, PATIENCE)
+      .toEqual(Array(2).fill(['hit', state, state, state]))
+    expect(seen).not.toContain('hit')
+  })
+
+  it("a revalidation in an outage reaches 'use cache'", async () => {
+    const [, , caches, onError] = await twoServers()
+    const [first, second] = caches.map((cache) => createUseCacheHandler(cache, { onError }))
+    const times = { stale: 30, timestamp: Date.now() - 1000, expire: 3600, revalidate: 900 }
+    await first!.set('key', Promise.resolve({ value: new Response('a').body!, tags: ['a'], ...times }))
+    const mend = cut()
+    await first!.updateTags(['a'], MAX)
+    expect(onError).toHaveBeenCalledOnce()
+    mend()
+    await expect.poll(() => second!.get('key'), PATIENCE).toMatchObject({ revalidate: -1 })
+  })
+
+  it('a waiting revalidation that is lost with its cache is reported', async () => {
+    const [first, , [cache], onError] = await twoServers()
+    cut()
+    await first().revalidateTag('a')
+    await cache.close()
+    await expect.poll(() => onError.mock.lastCall?.[0].name, PATIENCE).toBe('CacheClosedError')
+  })
+
+  it('more than 10,000 tags in an outage revalidate everything', async () => {
+    const [first, second] = await twoServers()
+    for (const name of ['a', 'b']) await first().set(`/${name}`, page(name, name), PAGE)
+    const mend = cut()
+    await first().revalidateTag([...many(10_000, 'tag'), 'a'], MAX)
+    mend()
+    const render = async () => {
+      const request = first()
+      if (!(await request.get('/a', PAGE))) await request.set('/a', page('new', 'a'), PAGE)
+      return (await second().get('/a', PAGE))?.value.html
+    }
+    await expect.poll(render, PATIENCE).toBe('new')
+    expect(await second().get('/b', PAGE)).toBeNull()
+  })
+
+  it.each([[undefined], [MAX]])(
+    'a revalidation with %j holds at once on a full server, and after it',
+    async (durations) => {
+      const [first, second] = await twoServers()
+      for (const name of ['a', 'b']) await first().set(`/${name}`, page(name, name), PAGE)
+      const free = await fillMemory(redis().server)
+      onTestFinished(async () => void (await free()))
+      await first().revalidateTag(['a', 'built'], durations)
+      const states = () =>
+        Promise.all(['/a', '/built', '/b'].map(async (key) => stateOf(await second().get(key, PAGE))))
+      expect(await states()).toEqual(['miss', 'miss', 'hit'])
+      await free()
+      expect(await states()).toEqual(['miss', 'miss', 'hit'])
+    },
+  )
+
+  it('a revalidation waits for a server that refuses the client for a while', async () => {
+    const [first, second, , onError] = await twoServers()
+    await first().set('/a', page('a', 'a'), PAGE)
+    const scripts = (rule: string) => command(redis().server, 'ACL', 'SETUSER', 'default', rule)
+    onTestFinished(async () => void (await scripts('+@all')))
+    await scripts('-@scripting')
+    await first().revalidateTag('a', MAX)
+    expect(onError).toHaveBeenCalledOnce()
+    await scripts('+@all')
+    await expect.poll(async () => stateOf(await second().get('/a', PAGE)), PATIENCE).toBe('stale')
+  })
+
+  it('a log whose shards were evicted costs one render, and not one for each shard', async () => {
+    const [first, second, [cache]] = await twoServers()
+    await first().revalidateTag('built')
+    await cache.namespace('next-log').deleteMany(many(256, 'shard:'))
+    const states: string[] = []
+    for (const key of many(10, '/')) {
+      const request = first()
+      await request.get(key, PAGE)
+      await request.set(key, page('new', key), PAGE)
+      states.push(stateOf(await second().get(key, PAGE)))
+    }
+    expect(states).toEqual(['miss', ...Array(9).fill('hit')])
+    expect(await second().get('/built', PAGE)).toBeNull()
+  })
+
+  it('eight servers that revalidate one tag at once leave its neighbours in the log alone', async () => {
+    const [first, , [cache]] = await twoServers()
+    await first().set('data', DATA)
+    const servers = Array.from({ length: 8 }, () => serverOver(cache))
+    for (const durations of [MAX, undefined, MAX]) {
+      await Promise.all([...servers, ...servers, ...servers].map((server) => server().revalidateTag('hot', durations)))
+    }
+    // So many tags are in every shard.
+    expect(stateOf(await first().get('data', { kind: 'FETCH', softTags: many(2000, '_N_T_/') }))).toBe('hit')
+    expect(await first().get('data', { kind: 'FETCH', softTags: ['hot'] })).toBeNull()
+  })
+
+  it('what release 1.1.0 has stored opens, and what it has revalidated stays so', async () => {
+    const [, newer, [cache]] = await twoServers()
+    const release = await (await oldBuild('1.1.0')).load('@mtaio/core/next')
+    const older = serverOver(cache, await build(), release.createCacheHandler)
+    const html = (id: string) => `<script src="/_next/static/chunks/1.js"></script>"b":"${id}"`
+    for (const name of ['kept', 'expired', 'stale', 'later'])
+      await older().set(`/${name}`, page(html('first'), name), PAGE)
+    await older().set('/other-build', page(html('other')), PAGE)
+    await older().set('data', DATA, { tags: ['data'] })
+    await older().revalidateTag(['expired', 'built', '_N_T_/path'])
+    await older().revalidateTag('stale', MAX)
+    // Only the log of that release is left to tell.
+    await cache.namespace('next-tags').clear()
+    await newer().revalidateTag('later', MAX)
+    const read = async (key: string, context: object = PAGE) => [key, stateOf(await newer().get(key, context))]
+    const keys = ['/kept', '/expired', '/stale', '/later', '/other-build', '/built']
+    expect(Object.fromEntries(await Promise.all(keys.map((key) => read(key))))).toEqual({
+      '/kept': 'hit',
+      '/expired': 'miss',
+      '/stale': 'stale',
+      '/later': 'stale',
+      '/other-build': 'miss',
+      '/built': 'miss',
+    })
+    expect(await read('data', { kind: 'FETCH', softTags: ['_N_T_/other'] })).toEqual(['data', 'hit'])
+    expect(await read('data', { kind: 'FETCH', softTags: ['_N_T_/path'] })).toEqual(['data', 'miss'])
+  })
+})

@@ -1,0 +1,351 @@
+/**
+ * Each adapter answers as the store that its library brings, call by call, over a local cache and over a cluster. What
+ * libraries publish as test suites for stores runs in tests/integrations/frameworks.
+ */
+import { Buffer } from 'node:buffer'
+import { once } from 'node:events'
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { type Cache, TTLCache } from '@mtaio/core'
+import { SessionStore } from '@mtaio/core/express-session'
+import { HttpCacheStore, WebCacheStorage } from '@mtaio/core/http'
+import { KeyvStore } from '@mtaio/core/keyv'
+import { RateLimitStore } from '@mtaio/core/rate-limit'
+import { cacheDriver } from '@mtaio/core/unstorage'
+import { DistributedCache } from '@mtaio/distributed'
+import { CacheNode } from '@mtaio/distributed/node'
+import { MemoryStore as LimitStore } from 'express-rate-limit'
+import session from 'express-session'
+import { Keyv } from 'keyv'
+import { Agent, cacheStores, interceptors, Request, Response, request, caches as undiciCaches } from 'undici'
+import { createStorage, prefixStorage } from 'unstorage'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+
+type Calls = Record<string, (store: any) => unknown>
+
+const node = new CacheNode({ port: 0 })
+const caches: Record<string, Cache> = { TTLCache: new TTLCache() }
+beforeAll(async () => {
+  await node.start()
+  caches.DistributedCache = new DistributedCache({ nodes: [node.address] })
+})
+afterAll(async () => {
+  await caches.DistributedCache!.close()
+  await node.stop()
+})
+
+/** One test a call: both stores have seen the calls above it. */
+function answersAlike(library: string, open: (cache?: Cache) => unknown, calls: Calls, read = (found: any) => found) {
+  describe.each(['TTLCache', 'DistributedCache'])(`${library} over %s`, (kind) => {
+    let stores: unknown[]
+    beforeAll(() => {
+      stores = [open(), open(caches[kind])]
+    })
+    it.each(Object.entries(calls))('%s', async (_name, call) => {
+      const [theirs, ours] = await Promise.all(
+        stores.map(async (store) => {
+          try {
+            return { found: await read(await call(store)) }
+          } catch (error) {
+            return { thrown: (error as Error).name }
+          }
+        }),
+      )
+      expect(ours).toEqual(theirs)
+    })
+  })
+}
+
+const far = 400 * 86_400_000
+const KEYS = ['', '__proto__', 'a*b?[c]\n\0', 'ü/🎉', 'a:b', ' ']
+const VALUES = {
+  nothing: null,
+  absent: undefined,
+  zero: 0,
+  no: false,
+  empty: '',
+  bytes: Buffer.from([0, 255]),
+  list: [1],
+}
+const TTLS = [0, undefined, null, Number.NaN, Number.POSITIVE_INFINITY, -1, 1e6, 10 * far]
+
+for (const namespace of ['', 'a:b/ü']) {
+  const open = (cache?: Cache) => {
+    const keyv = new Keyv({ ...(cache && { store: new KeyvStore(cache) }), ...(namespace && { namespace }) })
+    return keyv.on('error', () => {})
+  }
+  const sorted = async (keyv: any) => {
+    const entries: [string, unknown][] = []
+    for await (const entry of keyv.iterator(keyv.namespace)) entries.push(entry)
+    return entries.sort(([a], [b]) => (a < b ? -1 : 1))
+  }
+  answersAlike(`Keyv${namespace && ' with a namespace'}`, open, {
+    ...Object.fromEntries(
+      KEYS.map((key) => [`key ${JSON.stringify(key)}`, async (keyv) => [await keyv.set(key, 1), await keyv.get(key)]]),
+    ),
+    ...Object.fromEntries(
+      Object.entries(VALUES).map(([name, value]) => [
+        `value ${name}`,
+        async (keyv) => [await keyv.set(name, value), await keyv.get(name), await keyv.has(name)],
+      ]),
+    ),
+    ...Object.fromEntries(
+      TTLS.map((ttl) => [`ttl ${ttl}`, async (keyv) => [await keyv.set(`${ttl}`, 1, ttl), await keyv.get(`${ttl}`)]]),
+    ),
+    'reads many': (keyv) => keyv.get(['zero', 'none', 'list']),
+    'reads none': (keyv) => keyv.getMany([]),
+    'stores many, one twice': (keyv) =>
+      keyv.setMany([
+        { key: 'q', value: 1, ttl: 0 },
+        { key: 'q', value: 2 },
+        { key: 'r', value: null, ttl: 1e5 },
+      ]),
+    'finds many': (keyv) => keyv.hasMany(['q', 'r', 'none']),
+    iterates: sorted,
+    'deletes many': async (keyv) => [await keyv.delete(['q', 'r']), await keyv.deleteMany(['zero', 'none'])],
+    'deletes one': async (keyv) => [await keyv.delete('list'), await keyv.delete('list')],
+    clears: async (keyv) => [await keyv.clear(), await sorted(keyv)],
+    'goes on after disconnect': async (keyv) => [await keyv.disconnect(), await keyv.set('a', 1), await keyv.get('a')],
+  })
+}
+
+answersAlike('unstorage', (cache) => createStorage(cache && { driver: cacheDriver(cache) }), {
+  ...Object.fromEntries(
+    KEYS.map((key) => [
+      `key ${JSON.stringify(key)}`,
+      async (storage) => [await storage.setItem(key, 1), await storage.getItem(key), await storage.hasItem(key)],
+    ]),
+  ),
+  ...Object.fromEntries(
+    Object.entries(VALUES).map(([name, value]) => [
+      `value ${name}`,
+      async (storage) => [await storage.setItem(name, value), await storage.getItem(name), await storage.hasItem(name)],
+    ]),
+  ),
+  ...Object.fromEntries(
+    [0, undefined, null, 60, far].map((ttl) => [
+      `ttl ${ttl}`,
+      async (storage) => [await storage.setItem('ttl', ttl, { ttl }), await storage.getItem('ttl')],
+    ]),
+  ),
+  'raw bytes': async (storage) => {
+    await storage.setItemRaw('raw', new Uint8Array([0, 255]))
+    return Buffer.from(await storage.getItemRaw('raw')).toString('hex')
+  },
+  'raw objects': async (storage) => [await storage.setItemRaw('o', { a: new Date(0) }), await storage.getItemRaw('o')],
+  'nothing raw': async (storage) => [await storage.setItemRaw('n', null), await storage.getItemRaw('n')],
+  many: async (storage) => {
+    await storage.setItems([
+      { key: 'users:1', value: 1 },
+      { key: 'users:2:name', value: null },
+    ])
+    return storage.getItems(['users:1', 'none', { key: 'users:2:name' }])
+  },
+  'keys by depth': async (storage) => (await storage.getKeys('', { maxDepth: 1 })).sort(),
+  meta: async (storage) => [await storage.setMeta('zero', { a: 1 }), await storage.getMeta('zero')],
+  'a prefix': async (storage) => (await prefixStorage(storage, 'users').getKeys()).sort(),
+  clears: async (storage) => [await storage.clear(), await storage.getKeys()],
+})
+
+const limitStore = (cache?: Cache) => {
+  const store = cache ? new RateLimitStore(cache) : new LimitStore()
+  store.init({ windowMs: 60_000 } as never)
+  return store
+}
+answersAlike(
+  'express-rate-limit',
+  limitStore,
+  {
+    'no requests yet': (store) => store.get('a'),
+    'gives back what was not counted': async (store) => [await store.decrement('a'), await store.increment('a')],
+    counts: async (store) => [await store.increment('a'), await store.get('a')],
+    'gives back': async (store) => [await store.decrement('a'), await store.get('a')],
+    'counts clients without a name': (store) => store.increment(''),
+    'resets one': async (store) => [await store.resetKey('a'), await store.get('a')],
+    'resets all': async (store) => [await store.resetAll(), await store.get('')],
+    'has windows of no length': async (store) => [
+      await store.init({ windowMs: 0 }),
+      (await store.increment('b')).totalHits,
+    ],
+  },
+  (found) => JSON.parse(JSON.stringify(found ?? null, (name, value) => (name === 'resetTime' ? 'later' : value))),
+)
+
+/** A call of a session store, with its callback as a promise. */
+const call =
+  (name: string, ...args: unknown[]) =>
+  (store: any) =>
+    new Promise((resolve, reject) => {
+      store[name](...args, (error: unknown, found: unknown) => (error ? reject(error) : resolve(found ?? null)))
+    })
+const cookie = (change = {}) => Object.assign(new session.Cookie(), change)
+const lasting = (maxAge: number) => ({ cookie: cookie({ maxAge, originalMaxAge: maxAge }), user: 'ada' })
+answersAlike(
+  'express-session',
+  (cache) => (cache ? new SessionStore(cache) : new session.MemoryStore()),
+  {
+    'has no session': call('get', 'a'),
+    'stores one': call('set', 'a', lasting(60_000)),
+    'returns it': call('get', 'a'),
+    'touches it': call('touch', 'a', lasting(far)),
+    'returns it with another cookie': call('get', 'a'),
+    'touches none': call('touch', 'none', lasting(60_000)),
+    'keeps one without an end': call('set', 'b', { cookie: cookie() }),
+    'returns that': call('get', 'b'),
+    'keeps one that ends far away': call('set', '__proto__c', lasting(10 * far)),
+    'drops one that has ended': call('set', 'd', lasting(-1)),
+    'lists them': call('all'),
+    'counts them': call('length'),
+    'destroys one': call('destroy', 'b'),
+    'destroys none': call('destroy', 'b'),
+    clears: call('clear'),
+    'counts none': call('length'),
+  },
+  // The end of a session moves between two calls.
+  (found) =>
+    JSON.parse(JSON.stringify(found ?? null, (name, value) => (name === 'expires' && value ? 'later' : value))),
+)
+
+const url = 'https://example.com/a'
+const inCache = (work: (cache: any) => unknown) => async (storage: any) => work(await storage.open('v1'))
+const by = (accept: string, method = 'GET') => new Request(url, { method, headers: { accept } })
+answersAlike(
+  "the web's caches",
+  (cache) => (cache ? new WebCacheStorage(cache) : undiciCaches),
+  {
+    'has no cache': (storage) => storage.has('v1'),
+    'has no response': inCache((cache) => cache.match(url)),
+    stores: inCache((cache) =>
+      cache.put(url, new Response('ä', { status: 404, statusText: 'Gone', headers: { a: 'b' } })),
+    ),
+    finds: inCache((cache) => cache.match(`${url}#part`)),
+    'finds nothing for another query': inCache((cache) => cache.match(`${url}?b`)),
+    'ignores the query': inCache((cache) => cache.match(`${url}?b`, { ignoreSearch: true })),
+    'finds nothing for POST': inCache((cache) => cache.match(by('x', 'POST'))),
+    'ignores the method': inCache((cache) => cache.match(by('x', 'POST'), { ignoreMethod: true })),
+    'refuses POST': inCache((cache) => cache.put(by('x', 'POST'), new Response())),
+    'refuses parts': inCache((cache) => cache.put(url, new Response('', { status: 206 }))),
+    'refuses vary: *': inCache((cache) => cache.put(url, new Response('', { headers: { vary: 'accept, *' } }))),
+    'refuses other protocols': inCache((cache) => cache.put('ftp://example.com', new Response())),
+    'refuses a body that was read': inCache(async (cache) => {
+      const response = new Response('a')
+      await response.text()
+      return cache.put(url, response)
+    }),
+    'stores no body that breaks off': inCache((cache) => {
+      const body = new ReadableStream({
+        start(controller) {
+          controller.enqueue(new Uint8Array(1))
+          controller.error(new Error('half way'))
+        },
+      })
+      return cache.put(`${url}/broken`, new Response(body))
+    }),
+    'finds nothing of it': inCache((cache) => cache.match(`${url}/broken`)),
+    'stores no content': inCache((cache) => cache.put(`${url}/none`, new Response(null, { status: 204 }))),
+    'finds no content': inCache((cache) => cache.match(`${url}/none`)),
+    'keeps cookies apart': inCache(async (cache) => {
+      const headers: [string, string][] = [
+        ['set-cookie', 'a=1'],
+        ['set-cookie', 'b=2'],
+      ]
+      await cache.put(`${url}/cookies`, new Response('', { headers }))
+      return cache.match(`${url}/cookies`)
+    }),
+    'stores variants': inCache(async (cache) => {
+      for (const accept of ['x', 'y'])
+        await cache.put(by(accept), new Response(accept, { headers: { vary: 'Accept' } }))
+    }),
+    'finds each': inCache(async (cache) => [await cache.match(by('x')), await cache.match(by('y'))]),
+    'finds none for other headers': inCache((cache) => cache.match(url)),
+    'ignores vary': inCache(async (cache) => (await cache.matchAll(url, { ignoreVary: true })).length),
+    'lists requests': inCache(async (cache) => (await cache.keys()).map((found: any) => found.url).sort()),
+    'deletes a variant': inCache((cache) => cache.delete(by('x'))),
+    'deletes all variants': inCache((cache) => cache.delete(url, { ignoreVary: true })),
+    'deletes nothing': inCache((cache) => cache.delete(url, { ignoreVary: true })),
+    'finds in any cache': (storage) => storage.match(`${url}/none`),
+    'lists caches': async (storage) => [await storage.open(''), (await storage.keys()).sort()][1],
+    'deletes caches': async (storage) => [
+      await storage.delete('v1'),
+      await storage.delete('v1'),
+      await storage.delete(''),
+    ],
+  },
+  async function read(found: any): Promise<unknown> {
+    if (Array.isArray(found)) return Promise.all(found.map(read))
+    if (typeof found?.text !== 'function') return found
+    return [found.status, found.statusText, [...found.headers], found.body && (await found.text())]
+  },
+)
+
+/** What the server below answers, by path. */
+const RESPONSES: Record<string, (response: ServerResponse, run: number, request: IncomingMessage) => unknown> = {
+  '/plain': (response, run) => response.writeHead(200, { 'cache-control': 'max-age=60' }).end(`run ${run}`),
+  '/binary': (response) => response.writeHead(200, { 'cache-control': 'max-age=60' }).end(Buffer.from([0, 255, 10])),
+  '/none': (response) => response.writeHead(204, { 'cache-control': 'max-age=60' }).end(),
+  '/moved': (response) => response.writeHead(301, { 'cache-control': 'max-age=60', location: '/plain' }).end(),
+  '/missing': (response, run) => response.writeHead(404, { 'cache-control': 'max-age=60' }).end(`run ${run}`),
+  '/private': (response, run) => response.writeHead(200, { 'cache-control': 'private, max-age=60' }).end(`run ${run}`),
+  '/long': (response, run) => response.writeHead(200, { 'cache-control': 'max-age=99999999999' }).end(`run ${run}`),
+  '/any': (response, run) => response.writeHead(200, { 'cache-control': 'max-age=60', vary: '*' }).end(`run ${run}`),
+  '/cookies': (response, run) =>
+    response.writeHead(200, { 'cache-control': 'max-age=60', 'set-cookie': ['a=1', 'b=2'] }).end(`run ${run}`),
+  '/varies': (response, run) =>
+    response.writeHead(200, { 'cache-control': 'max-age=60', vary: 'Accept, Accept-Language' }).end(`run ${run}`),
+  '/tagged': (response, run, { headers }) =>
+    headers['if-none-match'] === '"a"'
+      ? response.writeHead(304, { 'cache-control': 'no-cache', etag: '"a"' }).end()
+      : response.writeHead(200, { 'cache-control': 'no-cache', etag: '"a"' }).end(`run ${run}`),
+  '/breaks': (response, run) => {
+    response.writeHead(200, { 'cache-control': 'max-age=60', 'content-length': 8 }).write('half')
+    if (run === 1) setImmediate(() => response.destroy())
+    else response.end('rest')
+  },
+}
+
+/** Returns a client with a server of its own. */
+function client(cache?: Cache) {
+  const runs: Record<string, number> = {}
+  const server = createServer((request, response) => {
+    const path = request.url!
+    runs[path] = (runs[path] ?? 0) + 1
+    RESPONSES[path.split('?')[0]!]!(response, runs[path], request)
+  }).listen(0, '127.0.0.1')
+  const store = cache ? new HttpCacheStore(cache) : new cacheStores.MemoryCacheStore()
+  const dispatcher = new Agent().compose(interceptors.cache({ store: store as never, methods: ['GET', 'HEAD'] }))
+  afterAll(async () => {
+    await dispatcher.close()
+    server.close()
+  })
+  return async (path: string, init: object = {}) => {
+    if (!server.listening) await once(server, 'listening')
+    const { port } = server.address() as AddressInfo
+    const { statusCode, headers, body } = await request(`http://127.0.0.1:${port}${path}`, { dispatcher, ...init })
+    const bytes = Buffer.from(await body.arrayBuffer()).toString('latin1')
+    // A response is stored after its last byte was passed on.
+    await new Promise((resolve) => setTimeout(resolve, 20))
+    return [statusCode, bytes, headers.vary, headers.etag, headers.location, headers['set-cookie']]
+  }
+}
+const twice =
+  (path: string, init = {}) =>
+  async (get: any) => [await get(path, init).catch((error: any) => error.code), await get(path, init), await get(path)]
+answersAlike('undici', client, {
+  ...Object.fromEntries(Object.keys(RESPONSES).map((path) => [path, twice(path)])),
+  'a query': twice('/plain?a=ü&b'),
+  variants: async (get) => {
+    const answers: unknown[] = []
+    for (const accept of ['a', 'b', 'a']) {
+      for (const language of ['x', 'y']) {
+        answers.push(await get('/varies', { headers: { accept, 'accept-language': language } }))
+      }
+    }
+    return answers
+  },
+  HEAD: twice('/plain?head', { method: 'HEAD' }),
+  'no-cache': twice('/plain', { headers: { 'cache-control': 'no-cache' } }),
+  'no-store': twice('/plain?stored', { headers: { 'cache-control': 'no-store' } }),
+  'only-if-cached': twice('/plain?cached', { headers: { 'cache-control': 'only-if-cached' } }),
+  authorization: twice('/plain?secret', { headers: { authorization: 'a' } }),
+  ...Object.fromEntries(['POST', 'PUT', 'PATCH', 'DELETE'].map((method) => [method, twice('/plain', { method })])),
+})

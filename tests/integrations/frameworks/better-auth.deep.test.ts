@@ -1,0 +1,109 @@
+/** The recipe of docs/sessions.md as the secondary storage of Better Auth. */
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { pathToFileURL } from 'node:url'
+import { type Cache, TTLCache } from '@mtaio/core'
+import { transformSync } from 'esbuild'
+import { describe, expect, it } from 'vitest'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { fillMemory } from '../../kit/faults/server-trouble.js'
+import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { snippetsOf } from '../../repository/docs/snippets.js'
+
+const load = (name: string) => import(pathToFileURL(createRequire(import.meta.url).resolve(name)).href)
+const { betterAuth } = await load('better-auth')
+const { memoryAdapter } = await load('better-auth/adapters/memory')
+
+const page = readFileSync(new URL('../../../docs/sessions.md', import.meta.url), 'utf8')
+const [snippet] = snippetsOf('sessions.md', page.slice(page.indexOf('## Better Auth')))
+const { code } = transformSync(snippet!.code, { loader: 'ts', format: 'iife', globalName: 'recipe' })
+const storageOver = new Function('cache', `${code}\nreturn recipe.secondaryStorage`)
+
+const ORIGIN = 'http://localhost:3000'
+const DAY = 86_400
+
+/** Returns an application whose requests go straight to the handler of Better Auth. */
+function openApp(cache: Cache, options: object = {}) {
+  const resetTokens: string[] = []
+  const auth = betterAuth({
+    baseURL: ORIGIN,
+    secret: 'a secret for this test alone, 0123456789',
+    database: memoryAdapter({ user: [], account: [], session: [], verification: [] }),
+    secondaryStorage: storageOver(cache),
+    session: { expiresIn: 400 * DAY },
+    emailAndPassword: {
+      enabled: true,
+      // Real hashing would take most of the test's time.
+      password: { hash: async (text: string) => text, verify: async () => true },
+      sendResetPassword: async ({ token }: { token: string }) => void resetTokens.push(token),
+    },
+    logger: { disabled: true },
+    telemetry: { enabled: false },
+    ...options,
+  })
+  const post = (path: string, body: object, cookie = ''): Promise<Response> => {
+    const headers = { cookie, origin: ORIGIN, 'content-type': 'application/json' }
+    return auth.handler(
+      new Request(`${ORIGIN}/api/auth/${path}`, { method: 'POST', headers, body: JSON.stringify(body) }),
+    )
+  }
+  /** Returns the cookie of the new session, or `undefined` if the request has failed. */
+  const sign = async (way: 'up' | 'in', name: string): Promise<string | undefined> => {
+    const response = await post(`sign-${way}/email`, { name, email: `${name}@example.com`, password: 'long enough' })
+    return response.headers.getSetCookie()[0]?.split(';')[0]
+  }
+  const countValid = async (cookies: (string | undefined)[]): Promise<number> => {
+    const sessions = await Promise.all(
+      cookies.map((cookie = '') => auth.api.getSession({ headers: new Headers({ cookie }) })),
+    )
+    return sessions.filter(Boolean).length
+  }
+  return { post, sign, countValid, resetTokens }
+}
+
+describe.each(requireRedis() ? ['memory', 'Redis'] : ['memory'])('Better Auth over %s', (kind) => {
+  const open = async (): Promise<Cache> =>
+    kind === 'memory' ? new TTLCache() : openCache([await startRedisServer()], { operationTimeout: 20 })
+
+  it('keeps a session for 400 days, or until the logout', async () => {
+    const cache = await open()
+    const { post, sign, countValid } = openApp(cache)
+    const cookie = await sign('up', 'ada')
+    const token = /=(\w+)/.exec(cookie!)![1]!
+    expect((await cache.namespace('better-auth').ttl(token))! / DAY).toBeCloseTo(400)
+    expect(await countValid([cookie])).toBe(1)
+    await post('sign-out', {}, cookie)
+    expect(await countValid([cookie])).toBe(0)
+  })
+
+  it('accepts a reset token once', async () => {
+    const { post, sign, resetTokens } = openApp(await open())
+    await sign('up', 'ada')
+    await post('request-password-reset', { email: 'ada@example.com' })
+    const reset = () => post('reset-password', { token: resetTokens[0], newPassword: 'another password' })
+    expect((await Promise.all([reset(), reset()])).map(({ status }) => status).sort()).toEqual([200, 400])
+  })
+
+  it('limits requests', async () => {
+    const rateLimit = { enabled: true, storage: 'secondary-storage', window: 600, max: 3 }
+    const { post } = openApp(await open(), { rateLimit })
+    const responses = await Promise.all(Array.from({ length: 10 }, () => post('sign-out', {})))
+    expect(responses.filter(({ status }) => status === 429)).toHaveLength(7)
+  })
+})
+
+it.runIf(requireRedis())('Better Auth revokes the other sessions after a login has met a full server', async () => {
+  const server = await startRedisServer()
+  const { post, sign, countValid } = openApp(openCache([server], { operationTimeout: 20 }))
+  const users = Array.from({ length: 20 }, (_, index) => `user${index}`)
+  const signAll = (way: 'up' | 'in') => Promise.all(users.map((name) => sign(way, name)))
+  const bystander = await sign('up', 'bystander')
+  const earlier = await signAll('up')
+  const end = await fillMemory(server)
+  expect(await signAll('in')).toEqual(users.map(() => undefined))
+  await end()
+  expect(await countValid(earlier)).toBe(20)
+  const current = await signAll('in')
+  for (const cookie of current) expect((await post('revoke-other-sessions', {}, cookie)).status).toBe(200)
+  expect([await countValid(earlier), await countValid(current), await countValid([bystander])]).toEqual([0, 20, 1])
+})

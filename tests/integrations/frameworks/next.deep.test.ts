@@ -1,0 +1,401 @@
+/** Real Next.js servers over the handlers of `@mtaio/core/next`, with a local cache and with Redis. Needs `npm run build`. */
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { createServer, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { fileURLToPath } from 'node:url'
+import { createCacheHandler } from '@mtaio/core/next'
+import { DistributedCache } from '@mtaio/distributed'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { fillMemory } from '../../kit/faults/server-trouble.js'
+import { cases } from '../../kit/random-cases.js'
+import { command } from '../../kit/servers/redis-topologies.js'
+import { many } from '../adapters/next-server.js'
+import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
+import { startServer } from './server.js'
+
+const folder = fileURLToPath(new URL('next', import.meta.url))
+const edgeFolder = fileURLToPath(new URL('next-edge', import.meta.url))
+const next = fileURLToPath(new URL('node_modules/next/dist/bin/next', import.meta.url))
+
+let runs = 0
+/** What the answers of the source wait for. */
+let gate = Promise.resolve()
+const answer = async (response: ServerResponse, text: string) => {
+  await gate
+  response.end(text)
+}
+/** What the source answers under `/version`. */
+let version = 'old'
+const source = createServer(({ url }, response) => {
+  void answer(response, url!.startsWith('/version') ? version : `run ${++runs}`)
+}).listen(0, '127.0.0.1')
+let redis: DistantRedis | undefined
+const stops: (() => void)[] = []
+/** What each server has printed, by its address. */
+const outputs = new Map<string, () => string>()
+
+beforeAll(async () => {
+  if (KINDS.includes('Redis')) redis = await startDistantRedis()
+  if (redis) {
+    // The builds come to a cache with a past: its log has dropped rows, and names a tag of a prerendered page.
+    const cache = new DistributedCache({ nodes: redis.address, operationTimeout: '20s' })
+    await new (createCacheHandler(cache))().revalidateTag([...many(6000, 'past'), 'built-kept'])
+    await cache.close()
+  }
+  for (const cwd of [folder, edgeFolder]) {
+    // Without Redis, as where images of an application are built. Only the build is told its deployment's ID.
+    const env = { ...environment(), PHASE: 'build', NEXT_DEPLOYMENT_ID: cwd === folder ? 'monday' : 'tuesday' }
+    execFileSync(process.execPath, [next, 'build'], { cwd, stdio: 'pipe', env })
+  }
+})
+const buildIdOf = (cwd: string) => readFileSync(`${cwd}/.next/BUILD_ID`, 'utf8')
+afterAll(async () => {
+  for (const stop of stops) stop()
+  source.close()
+  await redis?.stop()
+})
+
+const environment = (nodes = '') => ({
+  ...process.env,
+  NODE_ENV: 'production' as const,
+  NEXT_TELEMETRY_DISABLED: '1',
+  NODES: nodes,
+  PHASE: 'server',
+  SOURCE: `http://127.0.0.1:${(source.address() as AddressInfo).port}`,
+})
+
+/** Returns the address of a new server. */
+async function start(kind: string, cwd = folder, address = redis?.address): Promise<string> {
+  const args = [next, 'start', '-H', '127.0.0.1', '-p', '0']
+  const { url, stop, output } = startServer(process.execPath, args, {
+    cwd,
+    env: environment(kind === 'Redis' ? address : ''),
+  })
+  stops.push(stop)
+  outputs.set(await url, output)
+  return url
+}
+
+async function read(server: string, path: string): Promise<string> {
+  const response = await fetch(server + path)
+  const text = await response.text()
+  expect(response.status, text).toBe(200)
+  return /<p[^>]*>(.*?)<\/p>/.exec(text)?.[1] ?? text
+}
+
+/** Next.js answers before it has passed a revalidation on, so this also revalidates a page, and waits for that. */
+async function revalidate(server: string, query: string): Promise<void> {
+  const before = await settled(server, '/witness')
+  await read(server, `/revalidate?${query}&witness`)
+  await expect.poll(() => read(server, '/witness'), PATIENCE).not.toBe(before)
+}
+
+/** Returns a page once it is kept: Next.js also answers before it has stored the data of a page. */
+async function settled(server: string, path: string): Promise<string> {
+  let page = await read(server, path)
+  const isKept = async () => {
+    const before = page
+    page = await read(server, path)
+    return page === before
+  }
+  await expect.poll(isKept, PATIENCE).toBe(true)
+  return page
+}
+
+const PATIENCE = { timeout: 20_000 }
+
+const PAGES = [
+  ['a page that is rendered once an hour', '/isr', 'revalidate?tag=isr'],
+  ['a page that is revalidated by its path', '/isr', 'revalidate?path=/isr'],
+  ['a page of the pages router', '/old', 'api/renew'],
+  ['a response of fetch', '/fetched', 'revalidate?tag=fetched'],
+  ["a function with 'use cache'", '/used', 'revalidate?tag=used'],
+  ["a function with 'use cache: remote'", '/remote', 'revalidate?tag=remote'],
+] as const
+
+describe.each(KINDS)('over %s', (kind) => {
+  let first: string
+  let last: string
+  beforeAll(async () => {
+    const servers = await Promise.all(Array.from({ length: kind === 'Redis' ? 2 : 1 }, () => start(kind)))
+    first = servers[0]!
+    last = servers.at(-1)!
+  })
+
+  it.each(['/built/kept', '/built-old/kept', '/feed'])('%s is served as it was prerendered', async (path) => {
+    const built = await read(first, path)
+    expect(built).toMatch(/^build /)
+    await revalidate(last, 'tag=unrelated')
+    expect(await read(last, path)).toBe(built)
+    expect((await fetch(last + path)).headers.get('x-nextjs-cache')).toBe('HIT')
+  })
+
+  it('a prerendered page has its data for navigation and prefetching, and a fallback is served', async () => {
+    const built = await read(first, '/built/kept')
+    const payload = async (headers: Record<string, string>) => (await fetch(`${first}/built/kept`, { headers })).text()
+    expect(await payload({ rsc: '1' })).toContain(built)
+    const segment = '/built/$d$name/__PAGE__'
+    const prefetch = { rsc: '1', 'next-router-prefetch': '1', 'next-router-segment-prefetch': segment }
+    expect(await payload(prefetch)).toContain(built)
+    expect((await fetch(`${first}/feed`)).headers.get('x-feed')).toBe('yes')
+    expect((await fetch(`${first}/built/unknown`)).status).toBe(404)
+    expect(await read(first, '/built-old/unknown')).toBe('fallback')
+  })
+
+  it.each([
+    ['/built/tag', '/revalidate?tag=built-tag'],
+    ['/built/stale', '/revalidate?tag=built-stale&profile=max'],
+    ['/built/path', '/revalidate?path=/built/path'],
+    ['/built-old/renewed', '/api/renew?path=/built-old/renewed'],
+  ])('%s of the build is revalidated, and stays so when its successor is evicted', async (path, revalidation) => {
+    expect(await read(first, path)).toMatch(/^build /)
+    await read(last, revalidation)
+    await expect.poll(() => read(first, path), PATIENCE).toMatch(/^server /)
+    await read(last, '/api/evict')
+    expect(await read(first, path)).not.toMatch(/^build /)
+  })
+
+  it('a page of the build that was revalidated does not return with a new server', async () => {
+    await revalidate(first, 'tag=built-restart')
+    const restarted = await start(kind)
+    expect(await read(restarted, '/built/restart')).toMatch(/^server /)
+    expect(await read(restarted, '/built/kept')).toMatch(/^build /)
+  })
+
+  it('routes of the edge runtime share and revalidate their data', async () => {
+    const one = await start(kind, edgeFolder)
+    const two = kind === 'Redis' ? await start(kind, edgeFolder) : one
+    const before = await settled(one, '/edge')
+    expect(await read(two, '/edge')).toBe(before)
+    await read(two, '/revalidate')
+    await expect.poll(() => read(one, '/edge'), PATIENCE).not.toBe(before)
+  })
+
+  it.each(PAGES)('%s is kept, shared and revalidated', async (_name, path, revalidation) => {
+    const before = await settled(first, path)
+    expect([await read(last, path), await read(first, path)]).toEqual([before, before])
+    await read(last, `/${revalidation}`)
+    await expect.poll(() => read(first, path), PATIENCE).not.toBe(before)
+    const after = await settled(first, path)
+    expect([await read(last, path), await read(first, path)]).toEqual([after, after])
+  })
+
+  it('a response of fetch that is revalidated before it has arrived is fetched again', async () => {
+    await revalidate(first, 'tag=fetched')
+    let open = () => {}
+    gate = new Promise((resolve) => (open = resolve))
+    const runsBefore = runs
+    const pending = read(first, '/fetched')
+    await expect.poll(() => runs).toBe(runsBefore + 1)
+    await revalidate(last, 'tag=fetched')
+    open()
+    expect(await read(last, '/fetched')).not.toBe(await pending)
+    expect(await read(first, '/fetched')).not.toBe(await pending)
+  })
+
+  it.each(['isr', 'fetched', 'used'])(
+    '%s is renewed in the background after revalidateTag(tag, "max")',
+    async (name) => {
+      const before = await settled(first, `/${name}`)
+      await revalidate(first, `tag=${name}&profile=max`)
+      expect(await read(last, `/${name}`)).toBe(before)
+      await expect.poll(() => read(last, `/${name}`)).not.toBe(before)
+    },
+  )
+
+  it('optimized images are kept and shared', async () => {
+    const image = async (server: string) => {
+      const response = await fetch(`${server}/_next/image?url=%2Fpicture.png&w=64&q=75`, {
+        headers: { accept: 'image/webp' },
+      })
+      const { length } = new Uint8Array(await response.arrayBuffer())
+      return [response.headers.get('content-type'), length, response.headers.get('x-nextjs-cache')]
+    }
+    const [type, length, state] = await image(first)
+    expect([type, state]).toEqual(['image/webp', 'MISS'])
+    await expect.poll(() => image(last)).toEqual([type, length, 'HIT'])
+  })
+})
+
+describe.runIf(KINDS.includes('Redis'))('in operation', () => {
+  let first: string
+  let last: string
+  beforeAll(async () => {
+    ;[first, last] = await Promise.all([start('Redis'), start('Redis')])
+  })
+
+  const stateOf = async (server: string, path: string) => {
+    const response = await fetch(server + path)
+    await response.arrayBuffer()
+    return response.headers.get('x-nextjs-cache')
+  }
+
+  it('two builds have pages of their own, and a revalidation reaches both', async () => {
+    expect(buildIdOf(edgeFolder)).toBe(buildIdOf(folder))
+    const other = await start('Redis', edgeFolder)
+    expect(await settled(first, '/lazy/deployed')).toMatch(/^next /)
+    const before = await settled(other, '/lazy/deployed')
+    expect(before).toMatch(/^next-edge /)
+    expect(await read(last, '/lazy/deployed')).toMatch(/^next /)
+    await read(first, '/revalidate?path=/lazy/deployed')
+    await expect.poll(() => read(other, '/lazy/deployed'), PATIENCE).not.toBe(before)
+  })
+
+  it("the manual's clean-up frees the pages and the results of 'use cache' of a build", async () => {
+    const cache = new DistributedCache({ nodes: redis!.address, operationTimeout: '20s' })
+    onTestFinished(() => cache.close())
+    const paths = ['/lazy/freed', '/used']
+    const before = await Promise.all(paths.map((path) => settled(first, path)))
+    const data = await settled(first, '/fetched')
+    // What is deleted leaves a tombstone for some minutes.
+    const countLasting = async (pattern: string) => {
+      const script =
+        "local n = 0 for _, k in ipairs(redis.call('KEYS', ARGV[1])) do n = n + (redis.call('TTL', k) > 3600 and 1 or 0) end return n"
+      return Number(await command(redis!, 'EVAL', script, '0', pattern))
+    }
+    const counts = () => Promise.all(['mtaio/next:build:*:monday:*', 'mtaio/next-use-cache:*'].map(countLasting))
+    expect(await counts()).not.toContain(0)
+    await cache.namespace('next').deleteByPrefix(`build:${buildIdOf(folder)}:monday:`)
+    const results = cache.namespace('next-use-cache')
+    for await (const key of results.keys()) await results.delete(key)
+    expect(await counts()).toEqual([0, 0])
+    for (const [index, path] of paths.entries()) expect(await read(first, path)).not.toBe(before[index])
+    expect(await read(first, '/fetched')).toBe(data)
+  })
+
+  describe('no page stays old that one server renders while another one revalidates', () => {
+    let distant: string
+    beforeAll(async () => {
+      // Each step of this server's revalidations leaves the other server time for a render.
+      const proxy = await FaultProxy.open(redis!.port)
+      proxy.delay = 10
+      distant = await start('Redis', folder, `127.0.0.1:${proxy.port}`)
+      return () => proxy.close()
+    })
+
+    it.each([
+      ['fetch', 'tag'],
+      ['fetch', 'path'],
+      ['use-cache', 'tag'],
+      ['use-cache', 'path'],
+    ])('with %s, by its %s', async (kind, by) => {
+      for (const round of many(cases(3), `${kind}-${by}-`)) {
+        const pathOf = (name: number) => `/raced/${kind}/${round}/${name}`
+        const paths = [pathOf(0)]
+        version = 'old'
+        await expect.poll(() => read(last, pathOf(0)).then(() => stateOf(distant, pathOf(0))), PATIENCE).toBe('HIT')
+        version = 'new'
+        await read(distant, by === 'tag' ? `/revalidate?tag=${round}&profile=max` : `/revalidate?path=${pathOf(0)}`)
+        const visit = async () => {
+          // With 'max' a page that exists is not rendered before the revalidation has arrived, but a new one is.
+          if (by === 'tag') paths.push(pathOf(paths.length))
+          return (await Promise.all([read(last, pathOf(0)), read(last, paths.at(-1)!)]))[0]
+        }
+        await expect.poll(visit, { ...PATIENCE, interval: 1 }).toBe('new')
+        const all = () => Promise.all([last, distant].flatMap((server) => paths.map((path) => read(server, path))))
+        await expect.poll(all, PATIENCE).not.toContain('old')
+      }
+    })
+  })
+
+  it('a server action that calls updateTag succeeds while Redis is away, and holds afterwards', async () => {
+    const server = await start('Redis')
+    const before = await settled(last, '/isr')
+    const body = new FormData()
+    body.set(/name="(\$ACTION_ID_\w+)"/.exec(await read(server, '/action'))![1]!, '')
+    const cut = { what: 'cut' } as const
+    redis!.proxy.begin(cut)
+    onTestFinished(() => redis!.proxy.end(cut))
+    const response = await fetch(`${server}/action`, { method: 'POST', body, headers: { origin: server } })
+    expect(response.status, await response.text()).toBe(200)
+    await expect.poll(outputs.get(server)!, PATIENCE).toContain('a revalidation has failed')
+    redis!.proxy.end(cut)
+    // While a server cannot reach Redis, each render differs, too.
+    const isRenewed = async () => (await settled(last, '/isr')) !== before
+    await expect.poll(isRenewed, PATIENCE).toBe(true)
+  })
+
+  it('a miss and a revalidation move no more bytes after 1,000 revalidated tags', async () => {
+    const moved = async () => {
+      const stats = textOf(await command(redis!, 'INFO', 'stats'))
+      return [...stats.matchAll(/^total_net_(?:in|out)put_bytes:(\d+)/gm)].reduce((sum, [, bytes]) => sum + +bytes!, 0)
+    }
+    const bytesOf = async (name: string) => {
+      const before = await moved()
+      await read(first, `/lazy/${name}`)
+      await expect.poll(() => stateOf(last, `/lazy/${name}`), { ...PATIENCE, interval: 500 }).toBe('HIT')
+      await read(first, `/revalidate?path=/lazy/${name}`)
+      await expect.poll(() => stateOf(first, `/lazy/${name}`), { ...PATIENCE, interval: 500 }).not.toBe('HIT')
+      return (await moved()) - before
+    }
+    const before = await bytesOf('early')
+    await revalidate(first, `tag=${many(1000, 't')}`)
+    // One copy of all rows would be 25 kB.
+    expect(await bytesOf('later')).toBeLessThan(before + 20_000)
+  })
+
+  it('eight servers that revalidate at once leave other pages alone', async () => {
+    const caches = Array.from(
+      { length: 6 },
+      () => new DistributedCache({ nodes: redis!.address, operationTimeout: '20s' }),
+    )
+    onTestFinished(async () => void (await Promise.all(caches.map((cache) => cache.close()))))
+    const revalidators = [
+      ...[first, last].map((server) => (tag: string) => read(server, `/revalidate?tag=${tag}&profile=max`)),
+      ...caches
+        .map((cache) => new (createCacheHandler(cache))())
+        .map((handler) => (tag: string) => handler.revalidateTag(tag)),
+    ]
+    const kept = await settled(first, '/lazy/kept')
+    await Promise.all(
+      revalidators.map(async (revalidateTag, server) => {
+        for (const tag of many(15, `server-${server}-`)) await revalidateTag(tag)
+      }),
+    )
+    expect(await read(last, '/lazy/kept')).toBe(kept)
+    expect(await read(last, '/built/unread')).toMatch(/^build /)
+  })
+
+  it.each(['away', 'full'])(
+    'revalidations while Redis is %s hold afterwards, also for pages of the build',
+    async (trouble) => {
+      const paths = ['/isr', `/lazy/${trouble}`, `/built/${trouble}-tag`]
+      const before = await Promise.all(paths.map((path) => settled(last, path)))
+      const kept = await settled(last, '/lazy/kept')
+      const cut = { what: 'cut' } as const
+      const mend = trouble === 'full' ? await fillMemory(redis!.server) : () => redis!.proxy.end(cut)
+      onTestFinished(async () => void (await mend()))
+      if (trouble === 'away') redis!.proxy.begin(cut)
+      await read(first, `/revalidate?tag=isr,built-${trouble}-tag&profile=max`)
+      for (const path of [`/lazy/${trouble}`, `/built/${trouble}-path`]) await read(first, `/revalidate?path=${path}`)
+      // Next.js answers first. The trouble lasts until the revalidations have met it.
+      if (trouble === 'away') await expect.poll(outputs.get(first)!, PATIENCE).toContain('a revalidation has failed')
+      else await expect.poll(() => read(last, `/built/${trouble}-path`), PATIENCE).toMatch(/^server /)
+      await mend()
+      await expect.poll(() => read(last, '/lazy/kept'), PATIENCE).toBe(kept)
+      for (const [index, path] of paths.entries()) {
+        await expect.poll(() => read(last, path), PATIENCE).not.toBe(before[index])
+      }
+      await expect.poll(() => read(last, `/built/${trouble}-path`), PATIENCE).toMatch(/^server /)
+    },
+  )
+
+  it('pages are rendered as on a miss while Redis is down, with one warning', async () => {
+    const server = await start('Redis')
+    await read(server, '/isr')
+    await redis!.stop()
+    for (const [, path] of PAGES) {
+      // Next.js shares a render with later requests until its write has failed.
+      const before = await read(server, path)
+      await expect.poll(() => read(server, path), PATIENCE).not.toBe(before)
+    }
+    const image = await fetch(`${server}/_next/image?url=%2Fpicture.png&w=64&q=75`)
+    expect([image.status, image.headers.get('x-nextjs-cache')]).toEqual([200, 'MISS'])
+    const output = outputs.get(server)!()
+    expect(output.match(/MTAIOWarning/g), output).toHaveLength(1)
+    expect(output).not.toMatch(/^\s+at /m)
+  })
+})

@@ -1,0 +1,403 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** The recipes of docs/pools.md under concurrent requests, with the libraries that they are for. */
+import { AsyncResource } from 'node:async_hooks'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { aroundTransaction, type Cache, TTLCache, verifyHits } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
+import { transformSync } from 'esbuild'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { tempPath } from '../../kit/clients/cache-files.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { gate, turn, until, warningsOf } from '../../promises/freshness/scopes/fixture.js'
+import { type Snippet, snippetsOf } from '../../repository/docs/snippets.js'
+import { typeCheck } from '../../repository/docs/type-check.js'
+import { HAS_POSTGRES, openPool, requireFramework, usePostgres as startForThisFile } from '../postgres/database.js'
+
+const page = readFileSync(new URL('../../../docs/pools.md', import.meta.url), 'utf8')
+const [drizzle, flag, nest, dataLoader, queue] = snippetsOf(
+  'docs/pools.md',
+  page.replaceAll('```typescript', '```ts'),
+) as [Snippet, Snippet, Snippet, Snippet, Snippet]
+const withFlag = { ...flag, setup: drizzle.code }
+
+const SHOP = `
+  create table products (id integer primary key, stock integer not null);
+  create table flags (name text primary key, enabled boolean not null);
+  insert into products select id, 25 from generate_series(1, 10) id;
+  insert into flags values ('sale', true);`
+
+const postgres = startForThisFile()
+const range = (length: number) => Array.from({ length }, (_, n) => n)
+let modules = 0
+
+/** Returns what the code exports. Each call makes a module of its own, because the module holds the cache. */
+async function load(code: string, env: Record<string, string> = {}): Promise<any> {
+  for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const folder = fileURLToPath(new URL('dist/recipes', import.meta.url))
+  const path = join(folder, `scopes-${++modules}.ts`)
+  const tsconfigRaw = { compilerOptions: { experimentalDecorators: true } }
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(path, transformSync(code, { loader: 'ts', tsconfigRaw }).code)
+  const exported = await import(path)
+  onTestFinished(() => exported.cache?.close())
+  return exported
+}
+
+/** Ends a pool of a recipe with the test. */
+function endLater(pool: any): void {
+  pool.on('error', () => {})
+  onTestFinished(() => pool.end())
+}
+
+/** Sends 60 orders for 50 items at once, among readers. The pool has ten connections. */
+async function sellOut(shop: { order(id: number): Promise<unknown>; stockOf(id: number): Promise<number> }) {
+  expect([await shop.stockOf(1), await shop.stockOf(2)]).toEqual([25, 25])
+  const sold = [0, 0, 0]
+  const order = async (id: number): Promise<string> => {
+    const outcome = await shop.order(id).then(
+      () => 'sold',
+      ({ message }) => message,
+    )
+    if (outcome === 'sold') sold[id]!++
+    const atMost = 25 - sold[id]!
+    const stock = await shop.stockOf(id)
+    // Neither an old stock, nor one that was rolled back.
+    expect(stock).toBeLessThanOrEqual(atMost)
+    expect(stock).toBeGreaterThanOrEqual(0)
+    return outcome
+  }
+  const outcomes = await Promise.all(range(60).map((n) => order(1 + (n % 2))))
+  expect(outcomes.sort()).toEqual([...Array(50).fill('sold'), ...Array(10).fill('sold out')])
+  expect([await shop.stockOf(1), await shop.stockOf(2)]).toEqual([0, 0])
+}
+
+interface Transacting {
+  /** The pool of `pg`, with ten connections. */
+  readonly pool: any
+  transaction(body: () => Promise<unknown>): Promise<unknown>
+  /** Returns Drizzle on the caller's connection. */
+  db(): any
+  /** Returns the stock of a product through the cache. */
+  read(id: number): Promise<number>
+}
+
+/**
+ * Lets 30 requests leave cached calls behind in nested transactions. The calls go on while each connection of the pool has an
+ * uncommitted row of another request, which is then rolled back.
+ */
+async function outliveTransactions({ pool, transaction, db, read }: Transacting): Promise<void> {
+  const ids = range(10).map((n) => n + 1)
+  const readAll = () => Promise.all(ids.map(read))
+  const rollBack = () => Promise.reject(new Error('rolled back'))
+  const transactionId = async () => (await db().execute('select pg_current_xact_id() as id')).rows[0].id
+  const [resume, finish] = [gate(), gate()]
+  const late: Promise<number[]>[] = []
+  const request = (n: number) =>
+    transaction(async () => {
+      const outer = await transactionId()
+      await transaction(async () => {
+        expect(await transactionId()).toBe(outer)
+        late.push(resume.wait().then(readAll))
+      })
+      late.push(resume.wait().then(readAll))
+      return n % 3 === 0 ? rollBack() : 'committed'
+    }).catch(({ message }) => message)
+  expect(new Set(await Promise.all(range(30).map(request)))).toEqual(new Set(['committed', 'rolled back']))
+
+  let written = 0
+  const others = ids.map((id) =>
+    transaction(async () => {
+      await db().execute(`update products set stock = -1 where id = ${id}`)
+      written++
+      await finish.wait().then(rollBack)
+    }),
+  )
+  await until(() => expect(written).toBe(10))
+  let isAnswered = false
+  const answers = Promise.all(late).finally(() => {
+    isAnswered = true
+  })
+  resume.open()
+  await until(() => expect(isAnswered || pool.waitingCount > 0).toBe(true))
+  finish.open()
+  await Promise.allSettled(others)
+  expect(new Set([...(await answers).flat(), ...(await readAll())])).toEqual(new Set([25]))
+}
+
+it('the recipes compile', () => {
+  const root = fileURLToPath(new URL('../../..', import.meta.url))
+  const complaints = typeCheck(root, [withFlag, nest, dataLoader, queue], {
+    experimentalDecorators: true,
+    exactOptionalPropertyTypes: false,
+  })
+  expect([...complaints.values()].flat()).toEqual([])
+}, 180_000)
+
+describe.each(['memory', 'a file', ...(requireRedis() ? ['Redis'] : [])])('in %s', (kind) => {
+  let redis: RedisServer | undefined
+  beforeAll(async () => {
+    if (kind === 'Redis') redis = await startRedisServer()
+  })
+  afterAll(() => redis?.stop())
+
+  /** Loads a recipe with an empty cache. */
+  async function open(code: string, env: Record<string, string> = {}): Promise<any> {
+    const url = redis ? `redis://127.0.0.1:${redis.port}` : kind === 'memory' ? 'memory:' : `sqlite:${tempPath()}`
+    const recipe = await load(code, { ...env, CACHE_URL: url })
+    await until(() => recipe.cache.clear())
+    return recipe
+  }
+
+  describe.runIf(HAS_POSTGRES)('loaders inside a transaction', () => {
+    it('do not exhaust the pool, and a flag that stays outside is loaded once', async () => {
+      const { url } = await postgres.open(SHOP, {})
+      const recipe = await open(drizzle.code + flag.code, { DATABASE_URL: url })
+      for (const { $client } of [recipe.pool, recipe.flagPool]) endLater($client)
+      await sellOut(recipe)
+
+      const flagQueries = vi.spyOn(recipe.flagPool.$client, 'query')
+      const answers = await Promise.all(range(30).map(() => recipe.transaction(() => recipe.isEnabled('sale'))))
+      expect([new Set(answers), flagQueries.mock.calls.length]).toEqual([new Set([true]), 1])
+    })
+
+    async function openNest() {
+      const { url } = await postgres.open(SHOP, {})
+      const start = `
+        import { ClsPluginTransactional } from '@nestjs-cls/transactional'
+        import { TransactionalAdapterDrizzleOrm as Adapter } from '@nestjs-cls/transactional-adapter-drizzle-orm'
+        import { Module, SetMetadata } from '@nestjs/common'
+        import { NestFactory } from '@nestjs/core'
+        import { drizzle } from 'drizzle-orm/node-postgres'
+        import { ClsModule } from 'nestjs-cls'
+        export const db = drizzle(process.env.DATABASE_URL)
+        @Module({ providers: [{ provide: 'DB', useValue: db }], exports: ['DB'] })
+        class Database {}
+        const plugin = new ClsPluginTransactional({ imports: [Database], adapter: new Adapter({ drizzleInstanceToken: 'DB' }) })
+        @Injectable()
+        export class Runner {
+          @Transaction()
+          @SetMetadata('role', 'clerk')
+          async run(body) { return body() }
+        }
+        @Module({ imports: [ClsModule.forRoot({ global: true, plugins: [plugin] })], providers: [Shop, Runner] })
+        class App {}
+        export const app = await NestFactory.createApplicationContext(App, { logger: ['error'], abortOnError: false })
+        export const txHost = app.get(TransactionHost)`
+      const { app, db, txHost, Shop, Runner } = await open(nest.code + start, { DATABASE_URL: url })
+      endLater(db.$client)
+      onTestFinished(() => app.close())
+      return { pool: db.$client, txHost, shop: app.get(Shop), runner: app.get(Runner) }
+    }
+
+    it('do not exhaust the pool with NestJS, whose metadata stays', async () => {
+      const { shop, runner } = await openNest()
+      await sellOut(shop)
+      expect((Reflect as any).getMetadata('role', runner.run)).toBe('clerk')
+    })
+
+    it('cache no uncommitted row with NestJS if other code has begun the transaction', async () => {
+      const { txHost, shop, runner } = await openNest()
+      const order = txHost.withTransaction(async () => {
+        await txHost.tx.execute('update products set stock = -1 where id = 1')
+        expect(await runner.run(() => shop.stockOf(1))).toBe(-1)
+        throw new Error('rolled back')
+      })
+      await expect(order).rejects.toThrow('rolled back')
+      expect(await shop.stockOf(1)).toBe(25)
+    })
+
+    it('use the pool after the end of the transaction with NestJS', async () => {
+      const { pool, txHost, shop, runner } = await openNest()
+      const transaction = (body: () => Promise<unknown>) => runner.run(body)
+      await outliveTransactions({ pool, transaction, db: () => txHost.tx, read: (id) => shop.stockOf(id) })
+    })
+
+    it.each<[string, string, (recipe: any) => (id: number) => Promise<number>]>([
+      ['when called directly', '', ({ stockOf }) => stockOf],
+      ['in a transaction of their own', '', (recipe) => (id) => recipe.transaction(() => recipe.stockOf(id))],
+      ['after a flag', flag.code, (recipe) => (id) => recipe.isEnabled('sale').then(() => recipe.stockOf(id))],
+      ['in a shared queue', queue.code, (recipe) => (id) => recipe.enqueue(() => recipe.stockOf(id))],
+      [
+        'behind a DataLoader',
+        `import DataLoader from 'dataloader'
+        ${dataLoader.code.slice(dataLoader.code.indexOf('/** Call')).replace('db.findUsers(ids)', 'db().select().from(products)')}`,
+        (recipe) => async (id) => (await recipe.createContext().user(id)).stock,
+      ],
+    ])('use the pool after the end of the transaction, %s', async (_how, code, readerOf) => {
+      const { url } = await postgres.open(SHOP, {})
+      const recipe = await open(`${drizzle.code}${code}export { db }`, { DATABASE_URL: url })
+      for (const orm of [recipe.pool, recipe.flagPool]) if (orm) endLater(orm.$client)
+      await outliveTransactions({ ...recipe, pool: recipe.pool.$client, read: readerOf(recipe) })
+    })
+  })
+
+  describe('GraphQL with DataLoader', () => {
+    const { buildSchema, graphql } = requireFramework('graphql')
+    const schema = buildSchema('type User { name: String } type Query { user(id: Int): User, card(id: Int): String }')
+    const DATABASE = `
+      export const names = new Map(Array.from({ length: 5 }, (_, id) => [id, '0']))
+      export const batches = []
+      const db = {
+        async findUsers(ids) {
+          batches.push(ids)
+          const rows = ids.map((id) => ({ id, name: names.get(id) }))
+          await new Promise(setImmediate)
+          return rows
+        },
+      }
+    `
+
+    async function openServer(code = dataLoader.code) {
+      const { cache, createContext, names, batches } = await open(DATABASE + code)
+      const rootValue = {
+        user: ({ id }: any, context: any) => context.user(id),
+        // A page without tags of its own.
+        card: ({ id }: any, context: any) => cache.getOrSet(`card:${id}`, async () => (await context.user(id)).name),
+      }
+      const query = async (source: string, contextValue = createContext()) => {
+        const { data, errors } = await graphql({ schema, source, rootValue, contextValue })
+        expect(errors).toBeUndefined()
+        return data
+      }
+      const rename = (id: number, name: string) => {
+        names.set(id, name)
+        return cache.deleteByTag(`user:${id}`)
+      }
+      return { query, rename, batches, createContext }
+    }
+
+    const CARDS = `{ ${range(5).map((id) => `card${id}: card(id: ${id})`)} }`
+
+    it('serves no old page while writers race with readers, and still batches', async () => {
+      const { query, rename, batches } = await openServer()
+      const versions = [0, 0, 0, 0, 0]
+      const write = async (id: number) => {
+        for (let version = 1; version <= 10; version++) {
+          await rename(id, `${version}`)
+          versions[id] = version
+          await query(CARDS)
+        }
+      }
+      const read = async () => {
+        for (let request = 0; request < 20; request++) {
+          const atLeast = [...versions]
+          const cards = Object.values(await query(CARDS)).map(Number)
+          expect(cards.filter((version, id) => version < atLeast[id]!)).toEqual([])
+        }
+      }
+      await Promise.all([...range(5).map(write), ...range(8).map(read)])
+      expect(Object.values(await query(CARDS))).toEqual(Array(5).fill('10'))
+      expect(Math.max(...batches.map((ids: number[]) => ids.length))).toBeGreaterThan(1)
+    })
+
+    it.each([
+      ['cache: false', 'new'],
+      ['cache: true', '0'],
+    ])("with %s, a request that outlasts a write leaves '%s' in the cache", async (option, expected) => {
+      const { query, rename, createContext } = await openServer(dataLoader.code.replace('cache: false', option))
+      const slowRequest = createContext()
+      await query('{ user(id: 1) { name } }', slowRequest)
+      await rename(1, 'new')
+      await query('{ user(id: 1) { name } }', slowRequest)
+      expect(await query('{ card(id: 1) }')).toEqual({ card: expected })
+    })
+  })
+
+  it('tasks of a shared queue stay in their own requests', async () => {
+    const { cache, enqueue } = await open(`${queue.code}
+      import { createCache } from '@mtaio/distributed'
+      export const cache = createCache(process.env.CACHE_URL)`)
+    const request = (n: number) => {
+      const task = () => turn().then(() => cache.set(`${n}`, n))
+      return n % 3 === 0 ? aroundTransaction(cache, () => enqueue(task)) : enqueue(task)
+    }
+    await Promise.all(range(60).map(request))
+    const values = await cache.getMany(range(60).map(String))
+    expect([...values.values()]).toEqual(range(60).map((n) => (n % 3 === 0 ? undefined : n)))
+  })
+})
+
+describe('what the page says of libraries', () => {
+  type Run = ((task: () => Promise<unknown>) => Promise<unknown>) & { queued?(): Promise<unknown> }
+  const QUEUES: Record<string, () => Promise<Run>> = {
+    async 'p-queue 9'() {
+      const queue = new (await load("export { default } from 'p-queue'")).default({ concurrency: 1 })
+      return (task) => queue.add(task)
+    },
+    async 'Bottleneck 2'() {
+      const limiter = new (requireFramework('bottleneck'))({ maxConcurrent: 1 })
+      const queued = () => until(() => expect(limiter.queued()).toBe(1))
+      return Object.assign((task: unknown) => limiter.schedule(task), { queued })
+    },
+    'p-limit 3': async () => requireFramework('p-limit-3')(1),
+    'p-limit 7': async () => (await load("export { default } from 'p-limit'")).default(1),
+  }
+
+  /** Queues a `set` behind the task of another request's transaction. Returns whether the value was stored. */
+  async function isSetStored(cache: Cache, run: Run, bind: (task: () => Promise<void>) => () => Promise<void>) {
+    const [first, commit] = [gate(), gate()]
+    const transaction = aroundTransaction(cache, () => run(first.wait).then(commit.wait))
+    await first.reached
+    const set = run(bind(() => cache.set('k', 1)))
+    await run.queued?.()
+    first.open()
+    await set
+    commit.open()
+    await transaction
+    return cache.has('k')
+  }
+
+  async function expectScopes(open: () => Promise<Run>, keepsScope: boolean): Promise<void> {
+    expect(await isSetStored(new TTLCache(), await open(), (task) => task)).toBe(keepsScope)
+    expect(await isSetStored(new TTLCache(), await open(), (task) => AsyncResource.bind(task))).toBe(true)
+  }
+
+  it.each(Object.keys(QUEUES))('%s runs a bound task in the scope of its caller', (name) =>
+    expectScopes(QUEUES[name]!, name === 'p-limit 7'),
+  )
+
+  it.runIf(HAS_POSTGRES)('pg runs a bound callback in the scope of its caller', async () => {
+    const { url } = await postgres.open(SHOP, {})
+    await expectScopes(async () => {
+      const pool = openPool(url, 1)
+      return (task) => new Promise((resolve) => pool.query('select 1', () => resolve(task())))
+    }, false)
+  })
+
+  it.runIf(HAS_POSTGRES)('ten transactions whose loaders ask the pool deadlock it, and a warning says so', async () => {
+    const clock = new ManualClock()
+    const cache = new TTLCache({ clock })
+    const warnings = warningsOf(/deadlock/)
+    const pool = openPool((await postgres.open(SHOP, {})).url)
+    const clients = await Promise.all(range(10).map(() => pool.connect()))
+    const find = () => cache.getOrSet('k', () => pool.query('select 1'))
+    const transactions = clients.map(() => aroundTransaction(cache, find))
+    await until(() => expect(pool.waitingCount).toBe(10))
+    clock.advance(5000)
+    expect(warnings).toHaveLength(1)
+    for (const client of clients) client.release()
+    await Promise.all(transactions)
+  })
+
+  it("verifyHits loses no invalidation that is next in its loader's p-queue", async () => {
+    const cache = new TTLCache()
+    const run = await QUEUES['p-queue 9']!()
+    const stop = verifyHits(cache, { share: 1 })
+    onTestFinished(stop)
+    const held = gate()
+    await cache.setMany({ checked: 1, other: 'old' })
+    await cache.getOrSet('checked', () =>
+      run(held.wait)
+        .then(turn)
+        .then(() => 1),
+    )
+    await held.reached
+    const write = run(() => cache.delete('other'))
+    held.open()
+    await Promise.all([write, stop.flush()])
+    expect(await cache.has('other')).toBe(false)
+  })
+})

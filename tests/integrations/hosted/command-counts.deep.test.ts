@@ -1,0 +1,144 @@
+/** What a cache costs its server besides the calls themselves, in commands. Some services bill each one. */
+import { ManualClock } from '@mtaio/core/testing'
+import { describe, expect, it, vi } from 'vitest'
+import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { logCommands } from '../../kit/clients/command-log.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { addForeignKeys, infoOf } from '../../kit/clients/server-keys.js'
+import { IN_MEMORY, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { command, startOneShardCluster, startRedisCluster } from '../../kit/servers/redis-topologies.js'
+
+type Server = { readonly port: number }
+
+const PATIENT = { operationTimeout: 30 }
+const SOON = { timeout: 30_000, interval: 50 }
+const NO_TRACKING = [...IN_MEMORY, '--rename-command', 'CLIENT', '']
+
+const stateOn = async (server: Server) => textOf(await command(server, 'GET', 'mtaio#//format'))
+
+/** Uses the cache once, as an earlier process would have. */
+async function useBefore(server: Server): Promise<void> {
+  const cache = openCache([server], PATIENT)
+  await cache.set('key', 1)
+  await vi.waitFor(async () => expect(await stateOn(server)).toMatch(/^current/), SOON)
+  await cache.close()
+}
+
+describe.runIf(requireRedis())('the first call of a process', () => {
+  it.for([
+    ['one server', startRedisServer, 'getOrSet'],
+    ['one server', startRedisServer, 'set'],
+    ['a Redis Cluster', async () => (await startOneShardCluster()).masters[0]!, 'get'],
+  ] as const)('takes at most 12 commands: $0, $2', async ([, start, call]) => {
+    const log = await logCommands(await start())
+    await useBefore(log)
+    log.commands.length = 0
+    // With a clock that stands still, a slow answer to TIME is not measured again.
+    const cache = openCache([log], { ...PATIENT, clock: new ManualClock() })
+    if (call === 'getOrSet') expect(await cache.getOrSet('absent', async () => 2)).toBe(2)
+    else if (call === 'set') await cache.set('absent', 2)
+    else expect(await cache.get('key')).toBe(1)
+    await cache.close()
+    expect(log.commands.length, log.commands.map(([name]) => name).join(' ')).toBeLessThanOrEqual(12)
+  })
+
+  it('goes on with the survey of a million foreign keys where the last process has stopped', async () => {
+    const server = await startRedisServer()
+    await addForeignKeys(server, 1_000_000)
+    const log = await logCommands(server)
+    const runProcess = async () => {
+      // The clock stands still, so the process scans its 100,000 keys and nothing in the background.
+      const cache = openCache([log], { ...PATIENT, clock: new ManualClock() })
+      await cache.get('key')
+      await cache.close()
+    }
+    let processes = 0
+    for (; processes < 20 && !(await stateOn(server)).startsWith('current'); processes++) await runProcess()
+    expect(processes).toBeLessThanOrEqual(11)
+    expect(log.count('SCAN')).toBeLessThan(420)
+    log.commands.length = 0
+    await runProcess()
+    expect([log.count('SCAN'), log.commands.length <= 12]).toEqual([0, true])
+  }, 120_000)
+})
+
+describe.runIf(requireRedis())('beside the keys of other applications', () => {
+  it('clear() of 50 entries in a Redis Cluster sends few commands', async () => {
+    const cluster = await startRedisCluster({ replicas: false })
+    const cache = openCache([cluster.masters[0]!], PATIENT)
+    const names = Array.from({ length: 50 }, (_, i) => `key${i}`)
+    for (const name of names) await cache.set(name, 1, { ttl: '1h' })
+    // One hash tag for each master.
+    await Promise.all(['{b}', '{c}', '{a}'].map((tag, i) => addForeignKeys(cluster.masters[i]!, 50_000, tag)))
+    const total = async (field: string) =>
+      (await Promise.all(cluster.masters.map((master) => infoOf(master, field)))).reduce((a, b) => a + b)
+    const before = await total('total_commands_processed')
+    await cache.clear()
+    expect((await total('total_commands_processed')) - before).toBeLessThan(300)
+    expect(await total('cmdstat_del')).toBeLessThan(150)
+    expect(await Promise.all(names.map((name) => cache.has(name)))).not.toContain(true)
+  }, 60_000)
+
+  it('clear() sweeps a few entries only if they would never expire', async () => {
+    const server = await startRedisServer()
+    const log = await logCommands(server)
+    await useBefore(log)
+    await addForeignKeys(server, 300_000)
+    const cache = openCache([log], PATIENT)
+    const [expiring, immortal] = [cache.namespace('expiring'), cache.namespace('immortal')]
+    await Promise.all([
+      expiring.set('key', 1, { ttl: '1h' }),
+      immortal.set('key', 1, { ttl: Number.POSITIVE_INFINITY }),
+    ])
+    log.commands.length = 0
+    await expiring.clear()
+    await immortal.clear()
+    // Sweeps run one after another, so the first one is over by then.
+    await vi.waitFor(async () => expect(await command(server, 'EXISTS', 'mtaio/immortal:key')).toBe(0), SOON)
+    const scans = log.commands.filter(([name]) => name === 'SCAN')
+    expect(scans.filter((scan) => scan[3]!.includes('expiring'))).toHaveLength(1)
+    expect(scans.length).toBeLessThan(120)
+    expect(await expiring.get('key')).toBeUndefined()
+  }, 60_000)
+
+  it('deleteByPrefix takes one SCAN for about 10,000 of them', async () => {
+    const server = await startRedisServer()
+    const log = await logCommands(server)
+    await useBefore(log)
+    await addForeignKeys(server, 300_000)
+    const cache = openCache([log], PATIENT)
+    await cache.set('user:1', 1)
+    log.commands.length = 0
+    await cache.deleteByPrefix('user:')
+    expect(log.count('SCAN')).toBeLessThan(40)
+    expect([await cache.get('user:1'), await cache.get('key')]).toEqual([undefined, 1])
+  }, 60_000)
+})
+
+describe.runIf(requireRedis())('an idle near cache without client tracking', () => {
+  it('sends at most two commands per second, and still hears of changes', async () => {
+    const server = await startRedisServer({ args: NO_TRACKING })
+    await useBefore(server)
+    const log = await logCommands(server)
+    const clock = new ManualClock()
+    const cache = openCache([log], { ...PATIENT, nearCache: true, clock })
+    const advance = async (seconds: number) => {
+      for (let step = 0; step < seconds * 4; step++) {
+        clock.advance(250)
+        // Two round trips through the proxy let the commands of this step end.
+        for (let trip = 0; trip < 2; trip++) await command(log, 'ECHO', '')
+      }
+    }
+    await cache.get('key')
+    await advance(3)
+    await cache.get('key')
+    log.commands.length = 0
+    await advance(30)
+    const sent = log.commands.length - log.count('ECHO')
+    expect(sent).toBeLessThanOrEqual(60)
+    expect(await cache.get('key')).toBe(1)
+    expect(log.commands.filter((each) => each.includes('mtaio:key'))).toEqual([])
+    await openCache([server], PATIENT).delete('key')
+    await vi.waitFor(async () => expect(await cache.get('key')).toBeUndefined(), SOON)
+  }, 60_000)
+})

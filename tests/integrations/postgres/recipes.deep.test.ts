@@ -1,0 +1,199 @@
+/** The recipes of docs/postgres-reference.md, with the drivers and ORMs that they are for. */
+import { execFile } from 'node:child_process'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { TTLCache } from '@mtaio/core'
+import { followPostgres, postgresSetup } from '@mtaio/core/postgres'
+import { createCache } from '@mtaio/distributed'
+import { transform } from 'esbuild'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { startPostgres } from '../../kit/servers/postgres-server.js'
+import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
+import { HAS_POSTGRES, openDatabase, openPool, requireFramework, usePostgres } from './database.js'
+
+const postgres = usePostgres()
+const caches = sharedCaches()
+const page = readFileSync(new URL('../../../docs/postgres-reference.md', import.meta.url), 'utf8')
+
+/** An ORM, connected. */
+interface Opened {
+  /** The names that its recipe takes for granted. */
+  readonly names: Record<string, unknown>
+  /** Runs SQL, as a migration does. */
+  migrate(sql: string): Promise<unknown>
+  /** Renames user 1 in a transaction, and calls `beforeCommit`. */
+  rename(name: string, beforeCommit: () => Promise<unknown>): Promise<unknown>
+}
+
+const ORMS: Record<string, (url: string) => Promise<Opened>> = {
+  async 'Postgres.js'(url) {
+    const sql = requireFramework('postgres').default(url)
+    onTestFinished(() => sql.end())
+    return {
+      names: { sql },
+      migrate: (text) => sql.unsafe(text),
+      rename: (name, beforeCommit) => sql.begin((tx: any) => tx`update users set name = ${name}`.then(beforeCommit)),
+    }
+  },
+  async Drizzle(url) {
+    const { integer, pgTable, text } = requireFramework('drizzle-orm/pg-core')
+    const orm = requireFramework('drizzle-orm/node-postgres').drizzle({ client: openPool(url) })
+    const users = pgTable('users', { id: integer(), name: text() })
+    return {
+      names: { orm, users, eq: requireFramework('drizzle-orm').eq },
+      migrate: (sql) => orm.execute(sql),
+      rename: (name, beforeCommit) => orm.transaction((tx: any) => tx.update(users).set({ name }).then(beforeCommit)),
+    }
+  },
+  async Prisma(url) {
+    const { PrismaPg } = requireFramework('@prisma/adapter-pg')
+    const { PrismaClient } = await generatePrismaClient()
+    const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString: url }) })
+    onTestFinished(() => prisma.$disconnect())
+    return {
+      names: { prisma },
+      migrate: (sql) => prisma.$executeRawUnsafe(sql),
+      rename: (name, beforeCommit) =>
+        prisma.$transaction((tx: any) => tx.user.update({ where: { id: 1 }, data: { name } }).then(beforeCommit), {
+          maxWait: 60_000,
+          timeout: 60_000,
+        }),
+    }
+  },
+  async Kysely(url) {
+    const { CompiledQuery, Kysely, PostgresDialect } = await import(requireFramework.resolve('kysely'))
+    const kysely = new Kysely({ dialect: new PostgresDialect({ pool: openPool(url) }) })
+    return {
+      names: { kysely, CompiledQuery },
+      migrate: (sql) => kysely.executeQuery(CompiledQuery.raw(sql)),
+      rename: (name, beforeCommit) =>
+        kysely.transaction().execute((tx: any) => tx.updateTable('users').set({ name }).execute().then(beforeCommit)),
+    }
+  },
+  async TypeORM(url) {
+    const { DataSource, EntitySchema } = requireFramework('typeorm')
+    const columns = { id: { type: Number, primary: true }, name: { type: String } }
+    const User = new EntitySchema({ name: 'User', tableName: 'users', columns })
+    const dataSource = await new DataSource({ type: 'postgres', url, entities: [User] }).initialize()
+    onTestFinished(() => dataSource.destroy())
+    return {
+      names: { dataSource, User },
+      migrate: (sql) => dataSource.query(sql),
+      rename: (name, beforeCommit) =>
+        dataSource.transaction((tx: any) => tx.update(User, 1, { name }).then(beforeCommit)),
+    }
+  },
+}
+
+let prismaClient: Promise<any> | undefined
+
+function generatePrismaClient(): Promise<any> {
+  prismaClient ??= (async () => {
+    const folder = fileURLToPath(new URL('../frameworks/dist/prisma', import.meta.url))
+    mkdirSync(folder, { recursive: true })
+    const schema = `generator client {\n provider = "prisma-client"\n output = "client"\n}
+      datasource db {\n provider = "postgresql"\n}
+      model User {\n id Int @id\n name String\n}
+      model Product {\n id Int @id\n price Decimal\n}`
+    writeFileSync(join(folder, 'schema.prisma'), schema)
+    // Generating needs no schema engine, which would be downloaded.
+    const env = { ...process.env, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath }
+    const command = requireFramework.resolve('prisma/build/index.js')
+    await promisify(execFile)(process.execPath, [command, 'generate'], { cwd: folder, env })
+    return import(join(folder, 'client/client.ts'))
+  })()
+  return prismaClient
+}
+
+/** Runs the code below a heading, and returns what it has defined. */
+async function runRecipe(heading: string, names: Record<string, unknown>) {
+  const section = page.slice(page.indexOf(`\n### ${heading}\n`))
+  const [, source] = /```t[^\n]*\n(.*?)\n```/s.exec(section)!
+  const { code } = await transform(source!, { loader: 'ts' })
+  const recipe = new Function(...Object.keys(names), `return (async () => { ${code}; return { db, findUser } })()`)
+  return recipe(...Object.values(names))
+}
+
+describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
+  it.each(Object.keys(ORMS))('%s caches a row until a transaction or psql has changed it', async (heading) => {
+    const table = heading === 'Prisma' ? 'User' : 'users'
+    const tables = { [table]: ['id'] }
+    const database = await postgres.open(`create table "${table}" as select 1 as id, 'Ada' as name`, {})
+    const orm = await ORMS[heading]!(database.url)
+    await orm.migrate(postgresSetup(tables))
+    const [cache] = await caches.open(kind)
+    const { db, findUser } = await runRecipe(heading, { ...orm.names, followPostgres, cache, tables })
+    onTestFinished(() => db.close())
+    const name = async () => [await findUser(1)].flat()[0].name
+
+    expect([await name(), await name(), cache.getStats().loads]).toEqual(['Ada', 'Ada', 1])
+    // This read between the write and its commit is what hooks of an ORM get wrong.
+    await orm.rename('Augusta', () => db.sync().then(name))
+    await db.sync()
+    expect(await name()).toBe('Augusta')
+    await database.asSuperuser(`update "${table}" set name = 'Alan'`)
+    await db.sync()
+    expect(await name()).toBe('Alan')
+  })
+})
+
+describe.runIf(HAS_POSTGRES && KINDS.includes('Redis'))('a Prisma row with a Decimal', () => {
+  it('is cached on Redis with the classes of the recipe, and not without them', async () => {
+    const price = '12345678901234567890.123456789'
+    const database = await postgres.open(`create table "Product" as select 1 as id, ${price} as price`, {})
+    const { prisma } = (await ORMS.Prisma!(database.url)).names as any
+    const { Prisma } = await generatePrismaClient()
+    const [source] = /^const \{ Decimal \}.*?^\}\)/ms.exec(page)!
+    const env = { CACHE_URL: `redis://${caches.redis().address}` }
+    const patient = (url: string, options = {}) => createCache(url, { ...options, operationTimeout: '20s' })
+    const recipe = new Function('Prisma', 'createCache', 'process', `${source}; return cache`)
+    const readTwice = async (cache: any, key: string) => {
+      onTestFinished(() => cache.close())
+      const errors: string[] = []
+      cache.on('error', ({ message }: Error) => errors.push(message))
+      const read = () => cache.getOrSet(key, () => prisma.product.findUnique({ where: { id: 1 } }))
+      const row = await read().then(read)
+      return [row.price instanceof Prisma.Decimal, row.price.toFixed(), cache.getStats().loads, errors[0]]
+    }
+    expect(await readTwice(recipe(Prisma, patient, { env }), 'with')).toEqual([true, price, 1, undefined])
+    const refusal = expect.stringContaining('Decimal2')
+    expect(await readTwice(patient(env.CACHE_URL), 'without')).toEqual([true, price, 2, refusal])
+  })
+})
+
+describe.runIf(HAS_POSTGRES)('with a replica that is behind', () => {
+  it('Drizzle and TypeORM show a change after sync()', async () => {
+    const tables = { users: ['id'] }
+    const primary = await startPostgres()
+    const database = await openDatabase(primary, "create table users as select 1 as id, 'Ada' as name", tables)
+    const standby = await startPostgres({ standbyOf: primary })
+    await standby.psql('select pg_wal_replay_pause()')
+    const [url, replicaUrl] = [database.url, standby.url(database.name, 'app')]
+
+    const [drizzle, replica] = [await ORMS.Drizzle!(url), await ORMS.Drizzle!(replicaUrl)]
+    const orm = requireFramework('drizzle-orm/pg-core').withReplicas(drizzle.names.orm, [replica.names.orm])
+    const { User } = (await ORMS.TypeORM!(url)).names
+    const replication = { master: { url }, slaves: [{ url: replicaUrl }] }
+    const { DataSource } = requireFramework('typeorm')
+    const dataSource = await new DataSource({ type: 'postgres', replication, entities: [User] }).initialize()
+    onTestFinished(() => dataSource.destroy())
+
+    const nameAfterChange = async (heading: string) => {
+      const names = { ...drizzle.names, orm, dataSource, User, followPostgres, cache: new TTLCache(), tables }
+      const { db, findUser } = await runRecipe(heading, names)
+      await findUser(1)
+      await database.query('update users set name = $1', [heading])
+      await db.sync()
+      const [{ name }] = [await findUser(1)].flat()
+      await db.close()
+      return name
+    }
+    for (const heading of ['Drizzle with replicas', 'TypeORM with replicas']) {
+      expect(await nameAfterChange(heading)).toBe(heading)
+    }
+    // This is why the page has recipes for replicas.
+    expect(await nameAfterChange('TypeORM')).toBe('Ada')
+  })
+})

@@ -1,0 +1,400 @@
+/** Followers of one shared cache: who polls, what becomes of the cursor, and what readers see under concurrent writes. */
+// @vitest-environment-options { "needsSqlite": true }
+import { randomBytes, randomUUID } from 'node:crypto'
+import { join } from 'node:path'
+import { aroundTransaction, type Cache, CacheConfigError, TTLCache } from '@mtaio/core'
+import { withCache } from '@mtaio/decorators'
+import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
+import { SqliteCache } from '@mtaio/distributed/sqlite'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { logCommands } from '../../kit/clients/command-log.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { IN_MEMORY, requireRedis, startRedisServer, temporaryFolder } from '../../kit/servers/redis-server.js'
+import { command, startRedisCluster } from '../../kit/servers/redis-topologies.js'
+import { Gate } from '../adapters/listen.js'
+import { sharedCaches, twoReplicas } from '../adapters/shared-cache.js'
+import {
+  ALL_FOLLOWED,
+  ALL_POSTS,
+  BY_SYNC,
+  eventually,
+  type Following,
+  HAS_POSTGRES,
+  probe,
+  probeBlog,
+  readName,
+  usePostgres,
+} from './database.js'
+
+const postgres = usePostgres()
+const caches = sharedCaches()
+const CAN_RUN = HAS_POSTGRES && requireRedis()
+
+function closedAfterTest<C extends Cache>(cache: C): C {
+  onTestFinished(() => cache.close())
+  return cache
+}
+
+function connect(port: number, options: Partial<DistributedCacheOptions> = {}): DistributedCache {
+  return closedAfterTest(new DistributedCache({ nodes: [`127.0.0.1:${port}`], operationTimeout: '20s', ...options }))
+}
+
+/** Returns one cache as two processes see it. */
+async function openPair(kind: string): Promise<Cache[]> {
+  const options = { inheritTags: true }
+  if (kind === 'memory') return [new TTLCache(options), new TTLCache(options)]
+  if (kind !== 'a file') return caches.open('Redis', { ...options, nearCache: kind === 'a near cache' })
+  const path = join(temporaryFolder(), 'cache.db')
+  return [1, 2].map(() => closedAfterTest(new SqliteCache({ path, ...options })))
+}
+
+describe.runIf(CAN_RUN).each(['memory', 'a file', 'Redis', 'a near cache'])('in %s', (kind) => {
+  it('no page is older than a commit before sync(), under concurrent writers', async () => {
+    const database = await postgres.open(
+      'create table counters (id integer primary key, count integer); insert into counters values (0, 0), (1, 0), (2, 0)',
+      { counters: ['id'] },
+    )
+    const processes = await Promise.all((await openPair(kind)).map((cache) => database.follow({}, cache)))
+    const committed = [0, 0, 0]
+    let isWriting = true
+    const write = async (id: number) => {
+      for (let round = 1; round <= 20; round++) {
+        const isKept = round % 4 !== 0
+        await database.query(`begin; update counters set count = count + 1 where id = ${id};
+          select pg_sleep(0.0${id + 2}); ${isKept ? 'commit' : 'rollback'}`)
+        if (isKept) committed[id]!++
+      }
+    }
+    const read = async ({ cache, db }: Following) => {
+      const count = withCache(cache, { namespace: randomUUID(), tags: (id: number) => db.rows('counters', { id }) })(
+        (id: number): Promise<number> => database.value('select count from counters where id = $1', [id]),
+      )
+      const page = () => cache.getOrSet('page', () => Promise.all([0, 1, 2].map((id) => count(id))))
+      do {
+        const before = [...committed]
+        await db.sync()
+        for (const [id, seen] of (await page()).entries()) expect(seen).toBeGreaterThanOrEqual(before[id]!)
+      } while (isWriting)
+      await db.sync()
+      expect(await page()).toEqual([15, 15, 15])
+      await eventually(() => page().then(() => cache.get('page'))).toEqual([15, 15, 15])
+    }
+    const writers = Promise.all([0, 1, 2].map(write)).finally(() => {
+      isWriting = false
+    })
+    await Promise.all([writers, ...[...processes, ...processes].map(read)])
+    expect(processes.flatMap(({ errors }) => errors)).toEqual([])
+  })
+
+  it('tags are refused in a namespace that nobody follows, and work in one that is followed', async () => {
+    const database = await postgres.open()
+    const [cache] = await openPair(kind)
+    const { db } = await database.follow(BY_SYNC, cache)
+    const tenant = cache!.namespace('tenant')
+    const tags = db.rows('users', { id: 1 })
+    await expect(readName({ cache: tenant, db, errors: [] }, database)).rejects.toThrow('nobody invalidates')
+    await expect(tenant.set('name', 'Ada', { tags })).rejects.toThrow(CacheConfigError)
+    await expect(tenant.transaction((staged) => staged.set('name', 'Ada', { tags }))).rejects.toThrow(CacheConfigError)
+    await expect(new TTLCache().getOrSet('name', () => 'Ada', { tags })).rejects.toThrow(CacheConfigError)
+    await tenant.set('own', 'tags of the application stay free', { tags: ['pg:13'] })
+    const gone = await probeBlog(await database.follow(BY_SYNC, tenant))
+    await database.query("update users set name = 'Augusta' where id = 1")
+    expect(await gone()).toEqual(['user 1'])
+  })
+
+  it('sync() inside aroundTransaction invalidates at once, and keeps the cursor', async () => {
+    const database = await postgres.open()
+    const following = await database.follow(BY_SYNC, (await openPair(kind))[0])
+    const { cache, db } = following
+    const gone = await probeBlog(following)
+    await database.query("update users set name = 'Augusta' where id = 1")
+    const gate = new Gate()
+    const transaction = aroundTransaction(cache, () => db.sync().then(() => gate.pass()))
+    await gate.reached
+    expect(await cache.get('user 1')).toBeUndefined()
+    gate.open()
+    await transaction
+    expect(await gone()).toEqual(['user 1'])
+  })
+})
+
+describe.runIf(CAN_RUN)('of the processes that share a cache', () => {
+  it('one polls, and another takes over when it ends', async () => {
+    const database = await postgres.open()
+    const all = await Promise.all(
+      (await caches.open('Redis')).map((cache) => database.follow({ interval: '250ms' }, cache)),
+    )
+    const [leader, other] = all as [Following, Following]
+    const polls = () => all.map(({ db }) => db.getStats().polls)
+    await eventually(async () => {
+      await leader.db.sync()
+      const before = polls()
+      await eventually(() => polls()[0]! + polls()[1]!).toBeGreaterThan(before[0]! + before[1]! + 3)
+      return polls()[1]! - before[1]!
+    }).toBe(0)
+    expect(await readName(other, database)).toBe('Ada')
+    await leader.db.close()
+    await database.query("update users set name = 'Augusta' where id = 1")
+    await eventually(() => readName(other, database)).toBe('Augusta')
+    expect(other.errors).toEqual([])
+  })
+
+  it('an idle one sends two commands for a poll, and still invalidates the next change', async () => {
+    const database = await postgres.open()
+    const log = await logCommands(await startRedisServer())
+    const sentBeforePoll: number[] = []
+    const query = (text: string, values: string[]) => {
+      const polls = following?.db.getStats().polls
+      if (polls !== undefined)
+        sentBeforePoll[polls] ??= log.commands.filter((each) => /cursor:|steps:/.test(each.join())).length
+      return database.query(text, values)
+    }
+    let following: Following | undefined
+    following = await database.follow({ interval: '30ms', query }, connect(log.port))
+    expect(await readName(following, database)).toBe('Ada')
+    // A poll that is slow, or comes after a commit, stores a whole cursor.
+    const perPoll = () => sentBeforePoll.slice(1).map((sent, index) => sent - sentBeforePoll[index]!)
+    await eventually(() => perPoll().join(' ')).toContain(' 2 2 2 2 2')
+    await database.query("update users set name = 'Augusta' where id = 1")
+    await eventually(() => readName(following, database)).toBe('Augusta')
+    expect([following.errors, following.db.getStats().resets]).toEqual([[], 1])
+  })
+
+  it('an idle one catches up with a Redis that is restored between its read of the cursor and its renewal', async () => {
+    const database = await postgres.open()
+    const args = [...IN_MEMORY, '--dir', temporaryFolder()]
+    const redis = await startRedisServer({ args })
+    const cache = connect(redis.port)
+    let duringPoll: (() => Promise<void>) | undefined
+    const query = async (text: string, values: string[]) => {
+      await duringPoll?.()
+      return database.query(text, values)
+    }
+    const following = await database.follow({ interval: '30ms', maxLag: '1m', query }, cache)
+    await readName(following, database)
+    await command(redis, 'SAVE')
+    await database.query("update users set name = 'Augusta' where id = 1")
+    await following.db.sync()
+    await new Promise<void>((restored) => {
+      duringPoll = async () => {
+        duringPoll = undefined
+        await redis.kill()
+        await startRedisServer({ port: redis.port, args })
+        await eventually(() => cache.get('name').catch(String)).toBe('Ada')
+        restored()
+      }
+    })
+    await eventually(() => readName(following, database)).toBe('Augusta')
+  })
+
+  it('one that starts goes on from the cursor', async () => {
+    const database = await postgres.open()
+    const [one, two] = await caches.open('Redis')
+    const first = await database.follow(BY_SYNC, one)
+    await probeBlog(first)
+    await first.db.close()
+    await database.query("update users set name = 'while none ran' where id = 1")
+    await database.query('alter table posts add views integer')
+    await database.follow(BY_SYNC, two)
+    expect([...(await two.getMany(['user 1', 'user 2', 'post 10'])).values()]).toEqual([undefined, 'user 2', undefined])
+  })
+
+  it('services that follow different tables or databases keep their own places', async () => {
+    const [blog, other] = [await postgres.open(), await postgres.open()]
+    const [one, two] = await caches.open('Redis')
+    const users = await blog.follow({ ...BY_SYNC, tables: { users: ['id'] } }, one)
+    const posts = await blog.follow({ ...BY_SYNC, tables: { posts: [] } }, two)
+    const elsewhere = await other.follow({ ...BY_SYNC, tables: { posts: [] } }, two)
+    const goneUsers = await probe(users, { user: users.db.rows('users', { id: 1 }) })
+    const gonePosts = await probe(posts, { posts: posts.db.table('posts') })
+    await blog.query('delete from users where id = 1')
+    expect([await goneUsers(), await gonePosts()]).toEqual([['user'], ['posts']])
+    await elsewhere.db.sync()
+    expect([await goneUsers(), await gonePosts()]).toEqual([[], []])
+  })
+
+  it('sync() covers the near cache when another process has invalidated, and its message is late', async () => {
+    const database = await postgres.open()
+    const redis = await startRedisServer()
+    // Of the near process's two connections, the one that subscribes is opened second.
+    const lots = [0.9, 0.1]
+    const proxy = await FaultProxy.open(redis.port, { random: () => lots.shift() ?? 0.5 })
+    const near = await database.follow(BY_SYNC, connect(proxy.port, { nearCache: true }))
+    const other = await database.follow(BY_SYNC, connect(redis.port))
+    const nearHits = () => (near.cache as DistributedCache).getStats().near!.hits
+    await eventually(() => readName(near, database).then(nearHits)).toBeGreaterThan(0)
+    proxy.begin({ what: 'latency', direction: 'replies', ms: 400 }, 0.5)
+    await database.query("update users set name = 'Augusta' where id = 1")
+    await other.db.sync()
+    await near.db.sync()
+    expect(await readName(near, database)).toBe('Augusta')
+  })
+})
+
+describe.runIf(CAN_RUN)('the cursor', () => {
+  const refusesCursors = {
+    '~standard': {
+      version: 1,
+      validate: (value: unknown) => (String(value).startsWith('{') ? { issues: [] } : { value }),
+    },
+  } as const
+
+  it.each([
+    ['encryption and compression', { encryption: randomBytes(32), compression: true }],
+    ['JSON', { codec: 'json' as const }],
+    ['a near cache', { nearCache: true }],
+  ])('survives %s and a schema, and shows in no keys or statistics', async (_name, options) => {
+    const database = await postgres.open()
+    const [root] = await caches.open('Redis', options)
+    const following = await database.follow(BY_SYNC, root.namespace('app', { schema: refusesCursors }))
+    const { cache, db } = following
+    await db.sync()
+    expect(cache.getStats()).toMatchObject({ hits: 0, misses: 0, sets: 0 })
+    expect(await cache.keys().next()).toMatchObject({ done: true })
+    const gone = await probeBlog(following)
+    await database.query("update users set name = 'Augusta' where id = 1")
+    expect([await gone(), db.getStats().resets]).toEqual([['user 1'], 1])
+  })
+
+  it('that is evicted, damaged or unreadable costs a new process the followed entries, and no others', async () => {
+    const database = await postgres.open()
+    const { port } = await startRedisServer()
+    const following = await database.follow(BY_SYNC, connect(port))
+    const gone = await probeBlog(following)
+    const cursors = following.cache.namespace('mtaio-postgres')
+    const key = (await cursors.keys({ prefix: 'cursor:' }).next()).value
+    const stored = `mtaio/mtaio-postgres:${key}`
+    for (const damage of [
+      () => command({ port }, 'DEL', stored),
+      () => command({ port }, 'SET', stored, 'no record'),
+      () => cursors.set(key, '{"snapshot":"nonsense"}'),
+      () =>
+        connect(port, { encryption: randomBytes(32) })
+          .namespace('mtaio-postgres')
+          .set(key, 'secret'),
+    ]) {
+      await damage()
+      expect(await gone(), String(damage)).toEqual([])
+      await damage()
+      await database.follow(BY_SYNC, connect(port))
+      expect([await gone(), await gone()], String(damage)).toEqual([ALL_FOLLOWED, []])
+    }
+    await following.cache.clear()
+    await gone()
+    await database.query("update users set name = 'Augusta' where id = 1")
+    expect(await gone()).toEqual(['user 1'])
+  })
+
+  it.each(['between two polls', 'in the middle of a poll'])(
+    'goes back with a Redis that is restored %s',
+    async (when) => {
+      const database = await postgres.open()
+      const args = [...IN_MEMORY, '--dir', temporaryFolder()]
+      const redis = await startRedisServer({ args })
+      const cache = connect(redis.port)
+      let duringPoll: (() => Promise<void>) | undefined
+      const query = async (text: string, values: string[]) => {
+        await duringPoll?.()
+        return database.query(text, values)
+      }
+      const following = await database.follow({ ...BY_SYNC, query }, cache)
+      const restore = async () => {
+        duringPoll = undefined
+        await redis.kill()
+        await startRedisServer({ port: redis.port, args })
+        await eventually(() => cache.get('name').catch(String)).toBe('Ada')
+      }
+      await readName(following, database)
+      await command(redis, 'SAVE')
+      await database.query("update users set name = 'Augusta' where id = 1")
+      await following.db.sync()
+      if (when === 'between two polls') await restore()
+      else duringPoll = restore
+      await following.db.sync()
+      expect(await readName(following, database)).toBe('Augusta')
+    },
+  )
+
+  it('waits through an outage of the cache, during which a process can start', async () => {
+    const database = await postgres.open()
+    const proxy = await FaultProxy.open((await startRedisServer()).port)
+    const following = await database.follow(BY_SYNC, connect(proxy.port, { operationTimeout: '2s' }))
+    const gone = await probeBlog(following)
+    const cut = { what: 'cut' } as const
+    proxy.begin(cut)
+    await database.query("update users set name = 'Augusta' where id = 1")
+    await expect(following.db.sync()).rejects.toThrow()
+    const started = await database.follow(BY_SYNC, connect(proxy.port, { operationTimeout: '200ms', namespace: 'new' }))
+    expect([await readName(started, database), started.db.getStats().lag]).toEqual([
+      'Augusta',
+      Number.POSITIVE_INFINITY,
+    ])
+    proxy.end(cut)
+    await eventually(() => gone().catch(String)).toEqual(['user 1'])
+  })
+
+  it('is kept in the memory of each process while Redis is full', async () => {
+    const database = await postgres.open()
+    const { port } = await startRedisServer()
+    const processes = [await database.follow(BY_SYNC, connect(port)), await database.follow(BY_SYNC, connect(port))]
+    const [one, two] = processes as [Following, Following]
+    await probeBlog(one)
+    const usersAfterSync = async ({ cache, db }: Following) => {
+      await db.sync()
+      return [...(await cache.getMany(['user 1', 'user 2'])).values()]
+    }
+    await command({ port }, 'CONFIG', 'SET', 'maxmemory-policy', 'noeviction')
+    await command({ port }, 'CONFIG', 'SET', 'maxmemory', '1')
+    // Open transactions make the cursor longer, and a full server takes no longer value.
+    for (let count = 0; count < 10; count++) await database.begin('select pg_current_xact_id()')
+    await database.query("update users set name = 'Augusta' where id = 1")
+    for (const each of [one, two, one]) expect(await usersAfterSync(each)).toEqual([undefined, 'user 2'])
+    expect(await one.cache.namespace('mtaio-postgres').keys({ prefix: 'cursor:' }).next()).toMatchObject({ done: true })
+    await command({ port }, 'CONFIG', 'SET', 'maxmemory', '0')
+    for (const each of [one, two]) expect(await usersAfterSync(each)).toEqual([undefined, 'user 2'])
+  })
+
+  it.each([
+    ['still full', '1'],
+    ['with more room', '0'],
+  ])('is not trusted after Redis has gone back to a time when it was full, %s', async (_name, maxmemory) => {
+    const database = await postgres.open()
+    const args = [...IN_MEMORY, '--dir', temporaryFolder(), '--maxmemory-policy', 'noeviction']
+    const redis = await startRedisServer({ args })
+    const following = await database.follow(BY_SYNC, connect(redis.port))
+    const { cache, db } = following
+    await readName(following, database)
+    await command(redis, 'CONFIG', 'SET', 'maxmemory', '1')
+    for (let count = 0; count < 10; count++) await database.begin('select pg_current_xact_id()')
+    await database.query("update users set name = 'Hopper' where id = 2")
+    await db.sync()
+    await command(redis, 'SAVE')
+    await database.query("update users set name = 'Augusta' where id = 1")
+    await db.sync()
+    await redis.kill()
+    await startRedisServer({ port: redis.port, args })
+    await eventually(() => cache.get('name').catch(String)).toBe('Ada')
+    await command(redis, 'CONFIG', 'SET', 'maxmemory', maxmemory)
+    await db.sync()
+    expect(await readName(following, database)).toBe('Augusta')
+  })
+
+  it('moves in a Redis Cluster, where it is on another shard than most tags', async () => {
+    const database = await postgres.open()
+    const { url } = await startRedisCluster({ replicas: false })
+    const gone = await probeBlog(
+      await database.follow(BY_SYNC, closedAfterTest(new DistributedCache({ nodes: [url] }))),
+    )
+    await database.query('update posts set author_id = 2')
+    expect([await gone(), await gone()]).toEqual([ALL_POSTS, []])
+  })
+
+  it('moves while one of two replicas is down', async () => {
+    const database = await postgres.open()
+    const { cache, stopOne } = await twoReplicas()
+    const gone = await probeBlog(await database.follow(BY_SYNC, cache))
+    await stopOne()
+    await database.query("update users set name = 'Augusta' where id = 1")
+    expect([await gone(), await gone()]).toEqual([['user 1'], []])
+  })
+})

@@ -1,0 +1,169 @@
+/** The built packages in Cloudflare's runtime. Needs `npm run build`. */
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { createServer, type ServerResponse } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { type RedisServer, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { installWorkerd, startWorker, type Worker } from './workerd.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'mtaio-worker-'))
+const until = (check: () => unknown) => vi.waitFor(check, { timeout: 15_000, interval: 20 })
+
+/** The requests that the source has got, by name. The test answers them. */
+const requests = new Map<string, ServerResponse[]>()
+const source = createServer(({ url }, response) => {
+  requests.set(url!.slice(1), [...(requests.get(url!.slice(1)) ?? []), response])
+})
+
+/** Waits for the source's request with this number, from 1. */
+async function sourceRequest(name: string, number = 1): Promise<ServerResponse> {
+  await until(() => expect(requests.get(name)?.[number - 1]).toBeDefined())
+  return requests.get(name)![number - 1]!
+}
+
+let program: string
+let SOURCE: string
+beforeAll(async () => {
+  program = installWorkerd(folder)
+  await once(source.listen(0, '127.0.0.1'), 'listening')
+  SOURCE = `text = "http://127.0.0.1:${(source.address() as AddressInfo).port}"`
+}, 600_000)
+
+afterAll(() => {
+  source.close().closeAllConnections()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+// Before `navigator`, before `WeakRef`, and with both.
+describe.each(['2021-11-03', '2024-01-01', '2026-04-01'])(
+  'a cache at module scope, with compatibility date %s',
+  (date) => {
+    let worker: Worker
+    beforeAll(async () => {
+      requests.clear()
+      const fields = date < '2024-10-14' ? 'compatibilityFlags = ["handle_cross_request_promise_resolution"],' : ''
+      worker = await startWorker(program, folder, { file: 'local-worker.js', date, bindings: { SOURCE }, fields })
+    })
+    afterAll(() => worker.stop())
+
+    /** Sends requests, and waits until the Worker has them all. */
+    async function overlapping(count: number, path: string): Promise<{ answers: Promise<unknown[]> }> {
+      const before = (await worker.ask('/arrivals')) as number
+      const answers = Promise.all(Array.from({ length: count }, () => worker.ask(path)))
+      await until(async () => expect(await worker.ask('/arrivals')).toBe(before + count))
+      return { answers }
+    }
+
+    it('loads, times out, expires and refreshes', async () => {
+      expect(await worker.ask('/basics')).toEqual({
+        config: 'from module scope',
+        loaded: 'old',
+        timeout: 'TIMEOUT',
+        stale: 'old',
+        fresh: 'new',
+        short: null,
+      })
+    })
+
+    it.each(['getOrSet', 'withCache', 'getOrSetMany'])(
+      '%s answers five overlapping requests with one load',
+      async (call) => {
+        const { answers } = await overlapping(5, `/${call}/${call}`)
+        ;(await sourceRequest(call)).end('page')
+        expect(await answers).toEqual(Array(5).fill('page'))
+        expect(requests.get(call)).toHaveLength(1)
+      },
+    )
+
+    it('loads more keys at once than a request may have timers', async () => {
+      const answer = worker.ask('/getOrSetMany/large')
+      ;(await sourceRequest('large')).end('page')
+      expect(await answer).toBe('page')
+    })
+
+    it.each(['getOrSet', 'getOrSetMany'])('one waiting %s takes over the load of a request that ends', async (call) => {
+      const name = `ended-${call}`
+      const first = worker.ask(`/${call}/${name}?leaves`)
+      await sourceRequest(name)
+      const { answers } = await overlapping(3, `/${call}/${name}`)
+      ;(await sourceRequest(`${name}-leaves`)).end('left')
+      expect(await first).toBe('left')
+      ;(await sourceRequest(name, 2)).end('taken over')
+      expect(await answers).toEqual(Array(3).fill('taken over'))
+      expect(requests.get(name)).toHaveLength(2)
+    })
+
+    // These take seconds, and do not depend on the date.
+    if (date < '2026') return
+
+    describe('loads that outlast a second', () => {
+      it('are not taken over while their request lives', async () => {
+        const { answers } = await overlapping(3, '/getOrSet/slow')
+        const request = await sourceRequest('slow')
+        // The Worker's clock cannot be injected.
+        setTimeout(() => request.end('page'), 1600)
+        expect(await answers).toEqual(Array(3).fill('page'))
+        expect(requests.get('slow')).toHaveLength(1)
+      })
+
+      it('begin again if they were refreshes that ended with their request', async () => {
+        await worker.ask('/expired/lost')
+        expect(await worker.ask('/forgetsWaitUntil/lost')).toBe('old')
+        await until(async () => expect(await worker.ask('/refreshes/lost')).toBe('new'))
+      })
+
+      it('go to waitUntil after a softTimeout', async () => {
+        await worker.ask('/expired/soft')
+        expect(await worker.ask('/softTimeout/soft')).toBe('old')
+        ;(await sourceRequest('soft')).end('new')
+        await until(async () => expect(await worker.ask('/get/soft')).toBe('new'))
+      })
+    })
+  },
+)
+
+describe.runIf(requireRedis())('Redis', () => {
+  let redis: RedisServer
+  let worker: Worker
+  beforeAll(async () => {
+    redis = await startRedisServer()
+    worker = await startWorker(program, folder, {
+      file: 'redis-worker.js',
+      date: '2026-04-01',
+      bindings: { SOURCE, REDIS: `text = "redis://127.0.0.1:${redis.port}"`, ROOM: 'durableObjectNamespace = "Room"' },
+      fields: `compatibilityFlags = ["nodejs_compat"], durableObjectStorage = (inMemory = void),
+        durableObjectNamespaces = [(className = "Room", uniqueKey = "rooms")],`,
+    })
+  })
+  afterAll(() => Promise.all([worker.stop(), redis.stop()]))
+
+  it('works per request and in a Durable Object, also when requests overlap', async () => {
+    for (const path of ['/own', '/room']) {
+      expect(await worker.ask(path)).toEqual([{ name: 'Ada' }, 'loaded', expect.any(Number)])
+      const answers = await Promise.all(Array.from({ length: 5 }, () => worker.ask(path)))
+      expect(answers).toEqual(Array(5).fill([{ name: 'Ada' }, 'loaded', expect.any(Number)]))
+    }
+  })
+
+  it('fails with EDGE_RUNTIME if a second request uses the cache', async () => {
+    expect(await worker.ask('/shared')).toEqual([{ name: 'Ada' }, 'loaded', expect.any(Number)])
+    for (const call of ['', 'get', 'getOrSet', 'delete']) {
+      expect(await worker.ask(`/shared/${call}`), call).toBe('EDGE_RUNTIME')
+    }
+  })
+
+  it('closes after the refresh that went to waitUntil, which may use the cache', async () => {
+    const first = worker.ask('/refresh/renewed')
+    ;(await sourceRequest('renewed')).end('old')
+    expect(await first).toBe('old')
+    await until(async () => {
+      expect(await worker.ask('/refresh/renewed')).toBe('old')
+      expect(requests.get('renewed')!.length).toBeGreaterThan(1)
+    })
+    ;(await sourceRequest('renewed', 2)).end('new')
+    await until(async () => expect(await worker.ask('/refresh/renewed')).toBe('new'))
+  })
+})

@@ -1,0 +1,399 @@
+/** On independent servers, a change holds whoever exits and however long it takes. */
+import { describe, expect, it } from 'vitest'
+import type { DistributedCache, DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
+import { isReceipt, noteKeysOf, notesIn } from '../../../packages/distributed/src/redis/format/note.js'
+import { contentOf } from '../../../packages/distributed/src/redis/server/documents.js'
+import { MAX_MISSED_WRITES } from '../../../packages/distributed/src/redis/server/missed-writes.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { logCommands } from '../../kit/clients/command-log.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { breakSnapshots, fillMemory } from '../../kit/faults/server-trouble.js'
+import {
+  closeAfterTest,
+  IN_MEMORY,
+  type RedisServer,
+  requireRedis,
+  startRedisServer,
+  temporaryFolder,
+} from '../../kit/servers/redis-server.js'
+import { command, until } from '../../kit/servers/redis-topologies.js'
+import { oldBuild } from '../../releases/old-build.js'
+
+type Cache = DistributedCache<unknown>
+type Options = Omit<DistributedCacheOptions, 'nodes'>
+type Server = Pick<RedisServer, 'port'>
+
+const namesOf = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`)
+const KEYS = namesOf('key ', 300)
+const OTHERS = namesOf('other ', 100)
+const MAJORITY: Options = { replicationFactor: 3, readQuorum: 2, quorum: 'strict' }
+const all = (keys: readonly string[], value: unknown) => Object.fromEntries(keys.map((key) => [key, value]))
+
+/** How often each value is read. */
+async function countsOf(cache: Pick<Cache, 'getMany'>, keys = KEYS): Promise<Record<string, number>> {
+  const counts: Record<string, number> = {}
+  for (const value of (await cache.getMany(keys)).values()) counts[String(value)] = (counts[String(value)] ?? 0) + 1
+  return counts
+}
+
+/** Servers behind lines that can be cut. A server that is cut off goes on running. */
+async function deploy(servers: number | readonly Server[], options: Options = {}) {
+  const started =
+    typeof servers === 'number' ? await Promise.all(Array.from({ length: servers }, () => startRedisServer())) : servers
+  const lines = await Promise.all(started.map(({ port }) => FaultProxy.open(port)))
+  const errors: { code?: string }[] = []
+  const open = (more: Options = {}): Cache => {
+    const cache = openCache(lines, { operationTimeout: 20, ...options, ...more })
+    cache.on('error', (error) => errors.push(error as { code?: string }))
+    return cache
+  }
+  const isSettled = async (): Promise<boolean> => {
+    const notes = await Promise.all(started.map((server) => command(server, 'MGET', ...noteKeysOf('mtaio'))))
+    return !(notes as Uint8Array[][]).flat().some((note) => note !== null && textOf(note).includes('"servers":["'))
+  }
+  return {
+    isSettled,
+    servers: started as RedisServer[],
+    lines,
+    errors,
+    open,
+    /** A short-lived process. */
+    async visit<R>(work: (cache: Cache) => Promise<R>): Promise<R> {
+      const cache = open()
+      return work(cache).finally(() => cache.close())
+    },
+    /** Returns what ends the fault. With `'silence'` packets are lost, and otherwise connections are reset. */
+    cutOff(index: number, how: 'cut' | 'silence' = 'cut'): () => void {
+      const line = lines[index]!
+      const fault = { what: 'cut' } as const
+      if (how === 'cut') line.begin(fault)
+      else line.forget()
+      if (how === 'silence') line.lost = 'all'
+      return () => {
+        line.end(fault)
+        line.lost = 'nothing'
+        line.reset()
+      }
+    },
+    /** Removes what would expire in the next six minutes: tombstones, markers without entries, and short-lived values. */
+    async passMinutes(): Promise<void> {
+      const script = `for _, key in ipairs(redis.call('KEYS', '*')) do
+        local ttl = redis.call('PTTL', key) if ttl > 0 and ttl < 360000 then redis.call('DEL', key) end end`
+      for (const server of started) await command(server, 'EVAL', script, '0')
+    },
+    /** Keeps a client in use until no server has a note that names another. */
+    async settle(cache: Cache): Promise<void> {
+      await until(async () => {
+        await cache.get('anything')
+        return isSettled()
+      })
+    },
+  }
+}
+
+const CHANGES: Record<string, (cache: Cache) => Promise<unknown>> = {
+  delete: (cache) => cache.deleteMany(KEYS),
+  'set with a TTL of a minute': (cache) => cache.setMany(all(KEYS, 'new'), '1m'),
+  deleteByTag: (cache) => cache.deleteByTag('t'),
+  deleteByPrefix: (cache) => cache.deleteByPrefix('key '),
+  clear: (cache) => cache.clear(),
+}
+
+async function fill(cache: Cache): Promise<void> {
+  await cache.setMany(all(KEYS, 'old'), { ttl: '1d', tags: ['t'] })
+  await cache.setMany(all(OTHERS, 'kept'), '1d')
+}
+
+describe.runIf(requireRedis())('after a short-lived writer has missed a server', () => {
+  describe.each([
+    ['two servers', 2, {}, 'cut'],
+    ['a strict majority', 3, MAJORITY, 'silence'],
+  ] as const)('%s', (_, count, options, how) => {
+    it.each(Object.keys(CHANGES))('%s holds, also when its tombstones have gone', async (name) => {
+      const { visit, open, cutOff, passMinutes, settle } = await deploy(count, options)
+      await visit(fill)
+      const heal = cutOff(0, how)
+      await visit(CHANGES[name]!)
+      await passMinutes()
+      heal()
+
+      const reader = open()
+      const others = { [name === 'clear' ? 'undefined' : 'kept']: OTHERS.length }
+      expect([await countsOf(reader), await countsOf(reader, OTHERS)]).toEqual([{ undefined: 300 }, others])
+      // Afterwards the server that was away can do without the last one.
+      await settle(reader)
+      cutOff(count - 1)
+      const later = open()
+      expect([await countsOf(later), await countsOf(later, OTHERS)]).toEqual([{ undefined: 300 }, others])
+    })
+  })
+
+  it('new values are read at once, and the server gets them without a read', async () => {
+    const { servers, errors, visit, open, cutOff, settle } = await deploy(2)
+    await visit(fill)
+    const heal = cutOff(0)
+    await visit((cache) => cache.setMany(all([...KEYS, 'added'], 'new'), '1d'))
+    heal()
+    expect(await visit((cache) => countsOf(cache, KEYS.slice(0, 100)))).toEqual({ new: 100 })
+
+    await settle(open())
+    await until(async () => (await command(servers[0]!, 'EXISTS', 'mtaio:added')) === 1)
+    expect(errors.map(({ code }) => code)).toContain('MISSED_CHANGES')
+    cutOff(1)
+    expect(await countsOf(open())).toEqual({ new: 300 })
+  })
+
+  it('a process that is killed has left the note, too, even on a full server', async () => {
+    const { servers, lines, visit, open, cutOff, settle } = await deploy(2)
+    await visit(fill)
+    await fillMemory(servers[1]!)
+    const heal = cutOff(0)
+    const writer = open()
+    await writer.deleteMany(KEYS)
+    // Its connections end, and it never gets another one.
+    for (const line of lines) line.target = 1
+    for (const line of lines) line.reset()
+    await writer.close()
+    for (const [index, line] of lines.entries()) line.target = servers[index]!.port
+    heal()
+
+    const reader = open()
+    expect(await countsOf(reader)).toEqual({ undefined: 300 })
+    await settle(reader)
+    cutOff(1)
+    expect([await countsOf(open()), await countsOf(open(), OTHERS)]).toEqual([{ undefined: 300 }, { kept: 100 }])
+  })
+
+  it('two blips in a row, each with a writer that exits, lose no other entry', async () => {
+    const { visit, open, cutOff, passMinutes, settle } = await deploy(2)
+    await visit(fill)
+    let heal = cutOff(0)
+    await visit((cache) => cache.deleteMany(KEYS.slice(0, 150)))
+    const healSecond = cutOff(1)
+    heal()
+    heal = healSecond
+    await visit((cache) => cache.setMany(all(KEYS.slice(150), 'new'), '1d'))
+    heal()
+
+    const reader = open()
+    await settle(reader)
+    await passMinutes()
+    expect([await countsOf(reader), await countsOf(reader, OTHERS)]).toEqual([
+      { undefined: 150, new: 150 },
+      { kept: 100 },
+    ])
+  })
+
+  it('processes that each make one call and close bring the server up to date', async () => {
+    const { visit, cutOff, passMinutes, isSettled } = await deploy(2)
+    const more = namesOf('more ', 600)
+    await visit(fill)
+    await visit((cache) => cache.setMany(all(more, 'kept'), '1d'))
+    const heal = cutOff(0)
+    await visit(CHANGES.delete!)
+    await passMinutes()
+    heal()
+
+    await until(() => visit((cache) => cache.get('anything')).then(isSettled))
+    cutOff(1)
+    expect([await visit(countsOf), await visit((cache) => countsOf(cache, more))]).toEqual([
+      { undefined: 300 },
+      { kept: 600 },
+    ])
+  })
+
+  it('a counter that was deleted starts anew', async () => {
+    const { visit, cutOff, passMinutes } = await deploy(2)
+    const counters = KEYS.slice(0, 20)
+    const increment = (cache: Cache) => Promise.all(counters.map((key) => cache.increment(key)))
+    await visit(increment)
+    const heal = cutOff(0)
+    await visit((cache) => cache.deleteMany(counters))
+    await passMinutes()
+    heal()
+    expect(await visit(increment)).toEqual(counters.map(() => 1))
+  })
+
+  it('with one copy, the old values are gone, the new ones move home, and loads are cached', async () => {
+    const { visit, open, cutOff, settle } = await deploy(2, { replicationFactor: 1 })
+    await visit(fill)
+    const heal = cutOff(0)
+    await visit(async (cache) => [
+      await cache.deleteMany(KEYS.slice(0, 150)),
+      await cache.setMany(all(KEYS.slice(150), 'new')),
+    ])
+    heal()
+
+    const reader = open()
+    expect(await countsOf(reader)).not.toHaveProperty('old')
+    await settle(reader)
+    await until(async () => (await countsOf(reader)).new === 150)
+    for (const key of KEYS.slice(0, 20)) await reader.getOrSet(key, () => 'loaded')
+    expect(await countsOf(reader)).toEqual({ loaded: 20, undefined: 130, new: 150 })
+  })
+
+  it('clients and embedded servers of 1.2.0 work beside it, and profit from the catch-up', async () => {
+    const release = await oldBuild('1.2.0')
+    const { CacheNode } = await release.load('@mtaio/distributed/node')
+    const nodes = [new CacheNode({ port: 0 }), new CacheNode({ port: 0 })]
+    for (const node of nodes) await node.start()
+    closeAfterTest(() => Promise.all(nodes.map((node) => node.stop())))
+    const { lines, visit, open, cutOff, settle } = await deploy(nodes)
+    const old = new release.distributed.DistributedCache({ nodes: lines.map(({ port }) => `127.0.0.1:${port}`) })
+    closeAfterTest(() => old.close())
+    await fill(old)
+    const heal = cutOff(0)
+    await visit(CHANGES.delete!)
+    heal()
+
+    await settle(open())
+    await old.repair()
+    expect([await countsOf(old), await countsOf(old, OTHERS)]).toEqual([{ undefined: 300 }, { kept: 100 }])
+  })
+})
+
+describe.runIf(requireRedis())('a change of the list of servers while a note stands', () => {
+  const addressOf = ({ port }: Server) => `127.0.0.1:${port}`
+
+  it.each([
+    ['removeNode', 'repair'],
+    ['removeNode', 'catch-up'],
+    ['addNode', 'repair'],
+    ['addNode', 'catch-up'],
+  ] as const)('brings no deleted value back: %s, and the %s comes first', async (change, first) => {
+    const { lines, visit, open, cutOff, passMinutes, settle } = await deploy(3)
+    await visit(fill)
+    const heal = cutOff(0)
+    await visit(CHANGES.delete!)
+    await passMinutes()
+    heal()
+
+    const cache = open()
+    cache[change](addressOf(change === 'addNode' ? await startRedisServer() : lines[0]!))
+    if (first === 'catch-up') await settle(cache)
+    expect(await countsOf(cache, KEYS.slice(0, 100))).toEqual({ undefined: 100 })
+    await cache.repair()
+    await settle(cache)
+    expect([await countsOf(cache), await countsOf(cache, OTHERS)]).toEqual([{ undefined: 300 }, { kept: 100 }])
+  })
+})
+
+describe.runIf(requireRedis())('stand-ins', () => {
+  it.each([
+    ['three servers and a writer that exits', 3, {}, 0],
+    ['three servers and a queue that overflows', 3, {}, MAX_MISSED_WRITES],
+    ['three copies on five servers', 5, { replicationFactor: 3 }, 0],
+  ] as const)('bring no deleted value back: %s', async (_, count, options, more) => {
+    const { visit, cutOff, passMinutes, settle } = await deploy(count, options)
+    const heal = cutOff(0)
+    await visit(async (cache) => {
+      await fill(cache)
+      for (let from = 0; from < more * 1.6; from += 4000) await cache.setMany(all(namesOf(`${from} `, 4000), 1), '5s')
+    })
+    await passMinutes()
+    heal()
+    // A client that goes on refilling the server could have a copy under way for all of the minutes that are skipped.
+    await visit(settle)
+    await visit(CHANGES.delete!)
+    await passMinutes()
+
+    expect(await visit(countsOf)).toEqual({ undefined: 300 })
+    cutOff(1)
+    expect(await visit(countsOf)).toEqual({ undefined: 300 })
+  })
+
+  it.each(['set', 'load'])('do not serve what they got by a %s in an earlier outage', async (how) => {
+    const { servers, visit, cutOff } = await deploy(2, { replicationFactor: 1 })
+    const heal = cutOff(0)
+    await visit((cache) =>
+      Promise.all(
+        KEYS.map((key) =>
+          how === 'set' ? cache.set(key, 'old', '1d') : cache.getOrSet(key, () => 'old', { ttl: '1d' }),
+        ),
+      ),
+    )
+    expect(await visit(countsOf)).toEqual({ old: 300 })
+    const ttls = await Promise.all(KEYS.map((key) => command(servers[1]!, 'TTL', `mtaio:${key}`)))
+    expect(ttls.filter((ttl) => Number(ttl) < 300).length).toBeGreaterThan(100)
+    heal()
+    await visit((cache) => cache.setMany(all(KEYS, 'new'), '1d'))
+
+    cutOff(0)
+    expect(await visit(countsOf)).not.toHaveProperty('old')
+  })
+})
+
+describe.runIf(requireRedis())('under clients that keep running', () => {
+  it('a deletion that one server cannot save holds for other clients and near caches, and is reported', async () => {
+    const folder = temporaryFolder()
+    const servers = [await startRedisServer({ args: [...IN_MEMORY, '--dir', folder] }), await startRedisServer()]
+    const { open, errors } = await deploy(servers)
+    const [writer, reader, near] = [open(), open(), open({ nearCache: true })]
+    await fill(writer)
+    for (const cache of [reader, near]) expect(await countsOf(cache)).toEqual({ old: 300 })
+    await breakSnapshots(servers[0]!, folder)
+
+    await writer.deleteMany(KEYS)
+    expect(errors.filter(({ code }) => code === 'MISCONF')).toHaveLength(1)
+    expect(await countsOf(open())).toEqual({ undefined: 300 })
+    for (const cache of [reader, near]) await until(async () => (await countsOf(cache)).undefined === 300)
+    expect(await countsOf(reader, OTHERS)).toEqual({ kept: 100 })
+  })
+
+  it('a blip ends with the delivery of the queue, and costs no walk', async () => {
+    const { open, cutOff, settle, errors } = await deploy(2, { replicationFactor: 1 })
+    const [writer, reader] = [open(), open()]
+    await fill(writer)
+    const heal = cutOff(0)
+    await writer.deleteMany(KEYS)
+    heal()
+    await settle(reader)
+    expect([await countsOf(reader), await countsOf(reader, OTHERS)]).toEqual([{ undefined: 300 }, { kept: 100 }])
+    expect(errors).toEqual([])
+  })
+
+  it('a far server that always lacks the latest changes does not look like one long fault', async () => {
+    const { servers, lines, open } = await deploy(3, MAJORITY)
+    lines[0]!.delay = 150
+    const writer = open()
+    const beginnings = new Set<number>()
+    await until(async () => {
+      await writer.set('a', 1)
+      const documents = (await command(servers[1]!, 'MGET', ...noteKeysOf('mtaio'))) as Uint8Array[]
+      const notes = documents.flatMap((document) => notesIn(contentOf(document)))
+      for (const note of notes) if (!isReceipt(note)) beginnings.add(note.since)
+      return beginnings.size >= 3
+    })
+  })
+
+  it('every client reads an increment that has completed', async () => {
+    const { open, lines } = await deploy(2)
+    for (const line of lines) line.delay = 1
+    const clients = [open(), open()]
+    const behind = await Promise.all(
+      KEYS.slice(0, 20).map(async (key) => {
+        let count = 0
+        for (let round = 0; round < 50; round++) {
+          const sum = await clients[0]!.increment(key)
+          if ((await clients[round % 2]!.get(key)) !== sum) count++
+        }
+        return count
+      }),
+    )
+    expect(behind).toEqual(behind.map(() => 0))
+  })
+
+  it.each([1, 2])('%i healthy servers get no note, and at most a poll per second', async (count) => {
+    const logs = await Promise.all(Array.from({ length: count }, async () => logCommands(await startRedisServer())))
+    const cache = openCache(logs, { operationTimeout: 20 })
+    const began = performance.now()
+    for (let round = 0; round < 200; round++) await Promise.all([cache.set('a', round), cache.get('b')])
+    const seconds = Math.ceil((performance.now() - began) / 1000)
+    for (const { commands } of logs) {
+      const aboutNotes = commands.filter((words) => words.some((word) => word.includes('{notes}')))
+      expect(new Set(aboutNotes.map(([name]) => name))).toEqual(new Set(count === 1 ? [] : ['MGET']))
+      expect(aboutNotes.length).toBeLessThanOrEqual(seconds)
+    }
+  })
+})

@@ -1,0 +1,103 @@
+/** What depends on the process and the build: new processes, both module formats, and bundles. Needs `npm run build`. */
+import { execFile } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { build } from 'esbuild'
+import { describe, expect, it } from 'vitest'
+
+const root = fileURLToPath(new URL('../../../..', import.meta.url))
+const TURN = 'const turn = () => new Promise((resolve) => setImmediate(resolve));'
+
+/** Runs a module in a new process, and returns the JSON that it prints. */
+async function run(code: string): Promise<unknown> {
+  const args = ['--input-type=module', '-e', TURN + code]
+  return JSON.parse((await promisify(execFile)(process.execPath, args, { cwd: root })).stdout)
+}
+
+it.each(['[esm, cjs]', '[cjs, esm]'])('functions of one build work on caches of the other: %s', async (builds) => {
+  const result = await run(`
+    import { createRequire } from 'node:module'
+    import * as esm from '@mtaio/core'
+    const cjs = createRequire(process.cwd() + '/')('@mtaio/core')
+    const [one, other] = ${builds}
+    const cache = new one.TTLCache({ inheritTags: true })
+    await cache.getOrSet('page', () => turn().then(() => cache.getOrSet('user', () => 'old', { tags: ['u'] })))
+
+    const found = []
+    const stop = other.verifyHits(cache, { share: 1, onMismatch: ({ key, tags }) => found.push([key, tags]) })
+    await cache.getOrSetMany(['page'], () => ({ page: 'new' }))
+    await stop.flush()
+
+    const inside = await other.aroundTransaction(cache.namespace('n'), () =>
+      one.aroundTransaction(cache, () => turn().then(() => cache.expireByTag('u'))).then(() => cache.has('page')))
+
+    const pages = new other.TTLCache()
+    const stale = () => cache.getOrSet('user', () => Promise.reject(new Error('down')), { staleIfError: '1h' })
+    await pages.getOrSet('page', () => turn().then(stale))
+    console.log(JSON.stringify([found, inside, await cache.has('page'), await pages.has('page')]))`)
+  expect(result).toEqual([[['page', ['u']]], true, false, false])
+})
+
+it('a load that began before the first stale window of the process is not stored with a stale part', async () => {
+  const page = await run(`
+    import { TTLCache } from '@mtaio/core'
+    const cache = new TTLCache()
+    await cache.set('user', 'old')
+    await cache.expire('user')
+    await cache.getOrSet('page', () => turn().then(() => cache.getOrSet('user', () => 'new', { staleWhileRevalidate: '1h' })))
+    console.log(JSON.stringify(await cache.get('page', null)))`)
+  expect([null, 'new']).toContain(page)
+})
+
+it('promises are tracked only while a load runs that needs it', async () => {
+  const tracked = await run(`
+    import { executionAsyncId } from 'node:async_hooks'
+    import { TTLCache } from '@mtaio/core'
+    // While an AsyncLocalStorage slows promises down, each of them has an id of its own.
+    const areTracked = async () => {
+      await turn()
+      const id = executionAsyncId()
+      await null
+      return executionAsyncId() !== id
+    }
+    const plain = await new TTLCache().getOrSet('k', areTracked)
+    const inheriting = await new TTLCache({ inheritTags: true }).getOrSet('k', areTracked)
+    console.log(JSON.stringify([plain, inheriting, await areTracked()]))`)
+  expect(tracked).toEqual([false, Number.parseInt(process.versions.node, 10) < 24, false])
+})
+
+describe('in a bundle', () => {
+  const outcomes = async (conditions: string[]) => {
+    const contents = `
+      import { aroundTransaction, TTLCache } from '@mtaio/core'
+      const inherit = async () => {
+        const cache = new TTLCache({ inheritTags: true })
+        await cache.getOrSet('page', () => turn().then(() => cache.getOrSet('user', () => 1, { tags: ['u'] })))
+        return (await cache.getEntry('page')).tags
+      }
+      const calls = [inherit(), aroundTransaction(new TTLCache(), () => 'committed')]
+      console.log(JSON.stringify(await Promise.all(calls.map((call) => call.catch(String)))))`
+    const { outputFiles } = await build({
+      stdin: { contents, resolveDir: root },
+      bundle: true,
+      minifyWhitespace: true,
+      platform: 'browser',
+      format: 'esm',
+      conditions,
+      write: false,
+      // The workspace's own maps the packages to their sources.
+      tsconfigRaw: {},
+      logLevel: 'silent',
+    })
+    return run(outputFiles[0]!.text)
+  }
+
+  it('for browsers, inheritTags and aroundTransaction are refused', async () => {
+    const refusal = expect.stringMatching(/^CacheConfigError: .*AsyncLocalStorage/)
+    expect(await outcomes([])).toEqual([refusal, refusal])
+  })
+
+  it.runIf('getBuiltinModule' in process)('for Workers, both use the AsyncLocalStorage of nodejs_compat', async () => {
+    expect(await outcomes(['workerd'])).toEqual([['u'], 'committed'])
+  })
+})

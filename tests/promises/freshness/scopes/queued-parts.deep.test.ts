@@ -1,0 +1,198 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** With `inheritTags`, one client has to queue its changes of parts, while the other one goes on building pages. */
+import type { Cache } from '@mtaio/core'
+import { cacheEvict, withCache } from '@mtaio/decorators'
+import { DistributedCache } from '@mtaio/distributed'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { Backlog } from '../../../../packages/distributed/src/sqlite/backlog.js'
+import { openFile, openRaw, tempPath } from '../../../kit/clients/cache-files.js'
+import { openCache } from '../../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../../kit/faults/fault-proxy.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../../kit/servers/redis-server.js'
+import { startRedisCluster } from '../../../kit/servers/redis-topologies.js'
+import { errorsOf, until } from './fixture.js'
+
+const range = (length: number): number[] => Array.from({ length }, (_, n) => n)
+const nothing = async (..._: unknown[]) => undefined
+const evictOne = (cache: Cache) =>
+  cacheEvict(cache, { namespace: 'user', key: (id: number) => id })(async (_id: number) => {})
+
+function siteOn(cache: Cache, count: number) {
+  const source = { name: 'old' }
+  const user = withCache(cache, { namespace: 'user', tags: () => ['users'] })(async (_: number) => source.name)
+  const page = (id: number) => cache.getOrSet(`page:${id}`, () => user(id))
+  const visit = async () => new Set(await Promise.all(range(count).map(page)))
+  return { source, visit }
+}
+
+describe.runIf(requireRedis())('on Redis', () => {
+  const CUT = { what: 'cut' } as const
+  const COUNT = 300
+  let servers: RedisServer[]
+  beforeAll(async () => {
+    servers = await Promise.all([startRedisServer(), startRedisServer()])
+  })
+  afterAll(() => Promise.all(servers.map((server) => server.stop())))
+
+  const WRITERS: Record<string, (cache: Cache) => Promise<unknown>[]> = {
+    'each result': (cache) => range(COUNT).map((id) => evictOne(cache)(id)),
+    'a namespace': (cache) => [cacheEvict(cache, { namespace: 'user', all: true })(nothing)()],
+    'a tag': (cache) => [cache.deleteByTag('users')],
+    'the cache': (cache) => [cacheEvict(cache, { all: true })(nothing)()],
+  }
+
+  /** The writer reaches the first server through a proxy. */
+  async function open(namespace: string, nodes: RedisServer[], more = {}) {
+    const proxy = await FaultProxy.open(nodes[0]!.port)
+    onTestFinished(() => proxy.close())
+    proxy.begin({ what: 'latency', direction: 'both', ms: 5 })
+    const options = { namespace, inheritTags: true, ...more }
+    // The IDs make both clients place keys alike.
+    const routes = nodes.map(({ port }, at) => ({
+      host: '127.0.0.1',
+      port: at === 0 ? proxy.port : port,
+      id: `127.0.0.1:${port}`,
+    }))
+    const writer = new DistributedCache({ ...options, nodes: routes, operationTimeout: 0.5 })
+    onTestFinished(() => writer.close())
+    errorsOf(writer)
+    await writer.with({ timeout: 20 }).start()
+    const reader = openCache(nodes, { ...options, operationTimeout: 20 })
+    errorsOf(reader)
+    return { proxy, writer, reader, ...siteOn(reader, COUNT) }
+  }
+
+  const isQueueEmpty = (cache: DistributedCache) => cache.getStats().nodes.every(({ hints }) => hints === 0)
+
+  it.each(Object.keys(WRITERS))('no page stays old if visitors come while the removal of %s arrives', async (name) => {
+    const { proxy, writer, source, visit } = await open(`during ${name}`, servers.slice(0, 1))
+    await visit()
+    proxy.begin(CUT)
+    source.name = 'new'
+    await Promise.allSettled(WRITERS[name]!(writer))
+    expect(isQueueEmpty(writer)).toBe(false)
+    proxy.end(CUT)
+    while (!isQueueEmpty(writer)) await visit()
+    expect(await visit()).toEqual(new Set(['new']))
+  })
+
+  /** A queued change covers about a second after its failure in any case, by the server's time. */
+  const outlastTheMargin = () => new Promise((resolve) => setTimeout(resolve, 1500))
+
+  it.each(['each result', 'a namespace', 'a tag'])(
+    'no page stays old that was built while the removal of %s was queued',
+    async (name) => {
+      const { proxy, writer, reader, source, visit } = await open(`before ${name}`, servers.slice(0, 1))
+      await visit()
+      proxy.begin(CUT)
+      source.name = 'new'
+      await Promise.allSettled(WRITERS[name]!(writer))
+      await outlastTheMargin()
+      await reader.deleteMany(range(COUNT).map((id) => `page:${id}`))
+      expect(await visit()).toEqual(new Set(['old']))
+      proxy.end(CUT)
+      await until(() => expect(isQueueEmpty(writer)).toBe(true))
+      expect(await visit()).toEqual(new Set(['new']))
+    },
+  )
+
+  it.each(['each result', 'a namespace'])(
+    'no page stays old on a server that the writer could reach: %s',
+    async (name) => {
+      const { proxy, writer, source, visit } = await open(`two servers ${name}`, servers, { replicationFactor: 1 })
+      await visit()
+      proxy.begin(CUT)
+      source.name = 'new'
+      await Promise.allSettled(WRITERS[name]!(writer))
+      expect(await visit()).toContain('old')
+      proxy.end(CUT)
+      await until(() => expect(isQueueEmpty(writer)).toBe(true))
+      expect(await visit()).toEqual(new Set(['new']))
+    },
+  )
+
+  it('a queued clear leaves the sessions that others have stored since', async () => {
+    const { proxy, writer, reader } = await open('sessions', servers.slice(0, 1))
+    const sessions = reader.namespace('session')
+    await sessions.set('before', 1)
+    proxy.begin(CUT)
+    await expect(writer.clear()).rejects.toThrow()
+    await outlastTheMargin()
+    await sessions.set('since', 2)
+    proxy.end(CUT)
+    await until(() => expect(isQueueEmpty(writer)).toBe(true))
+    expect([await sessions.get('before'), await sessions.get('since')]).toEqual([undefined, 2])
+  })
+
+  it('a tag that reaches a server late leaves what was stored since it reached the first one', async () => {
+    const second = await FaultProxy.open(servers[1]!.port)
+    onTestFinished(() => second.close())
+    const options = { namespace: 'late', replicationFactor: 1, inheritTags: true }
+    const first = await FaultProxy.open(servers[0]!.port)
+    onTestFinished(() => first.close())
+    const writer = openCache([first, second], options)
+    errorsOf(writer)
+    await writer.with({ timeout: 20 }).start()
+    const reader = openCache(servers, { ...options, operationTimeout: 20 })
+    const store = (name: string) => Promise.all(range(20).map((id) => reader.set(name + id, name, { tags: ['user'] })))
+    const valuesOf = async (name: string) => new Set(await Promise.all(range(20).map((id) => reader.get(name + id))))
+    await store('before')
+    for (const proxy of [first, second]) proxy.begin(CUT)
+    await expect(writer.deleteByTag('user')).rejects.toThrow()
+    first.end(CUT)
+    await until(() => expect(writer.getStats().nodes.map(({ hints }) => hints)).toContain(0))
+    await outlastTheMargin()
+    await store('since')
+    second.end(CUT)
+    await until(() => expect(isQueueEmpty(writer)).toBe(true))
+    expect([await valuesOf('before'), await valuesOf('since')]).toEqual([new Set([undefined]), new Set(['since'])])
+  })
+
+  it('a shard that is down does not hold back the tags of the parts on other shards', async () => {
+    const cluster = await startRedisCluster({ replicas: false })
+    onTestFinished(() => cluster.stop())
+    const cache = openCache([cluster.masters[0]!], { inheritTags: true })
+    errorsOf(cache)
+    const patient = cache.with({ timeout: 20 })
+    await siteOn(patient, 30).visit()
+    await cluster.masters[2]!.stop()
+    const queued = () => cache.getStats().nodes[0]!.hints
+    const evict = (ids: number[]) => Promise.allSettled(ids.map((id) => evictOne(cache)(id)))
+    const outcomes = await evict(range(30))
+    const failed = outcomes.filter(({ status }) => status === 'rejected').length
+    expect(failed).toBeGreaterThan(0)
+    // Each one that fails may leave its key and its tag. All share one more tag.
+    expect(queued()).toBeLessThanOrEqual(2 * failed + 1)
+  })
+})
+
+it('on a file, no page stays old if visitors come between the transactions of the backlog', async () => {
+  const path = tempPath()
+  const writer = openFile(path, { inheritTags: true, operationTimeout: 0.05 })
+  errorsOf(writer)
+  const { source, visit } = siteOn(openFile(path, { inheritTags: true, operationTimeout: 20 }), 1)
+  await Promise.all([visit(), writer.with({ timeout: 20 }).start()])
+
+  // Each attempt commits one transaction, and the next one finds the file locked.
+  let allowed = 0
+  const { write } = Backlog.prototype
+  const spy = vi.spyOn(Backlog.prototype, 'write').mockImplementation(function (this: Backlog, database, now, commit) {
+    write.call(this, database, now, () => {
+      if (allowed === 0) throw Object.assign(new Error('database is locked'), { errcode: 5, code: 'SQLITE_BUSY' })
+      allowed--
+      commit()
+    })
+  })
+  onTestFinished(() => spy.mockRestore())
+  const raw = openRaw(path)
+  raw.exec('BEGIN IMMEDIATE')
+  source.name = 'new'
+  await expect(evictOne(writer)(0)).rejects.toThrow()
+  raw.exec('COMMIT')
+  allowed = 1
+  await until(() => expect(allowed).toBe(0))
+  await visit()
+  spy.mockRestore()
+  await writer.with({ timeout: 20 }).set('any', 1)
+  expect(await visit()).toEqual(new Set(['new']))
+})

@@ -1,0 +1,108 @@
+import { aroundTransaction } from '@mtaio/core'
+import { cacheEvict, cachePut } from '@mtaio/decorators'
+import { DistributedCache } from '@mtaio/distributed'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { Entries } from '../../../../packages/distributed/src/front/entries.js'
+import { openCache } from '../../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../../kit/faults/fault-proxy.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../../kit/servers/redis-server.js'
+import { errorsOf, tagsOf, turn, until } from './fixture.js'
+import { testSharedCache } from './shared.js'
+
+describe.runIf(requireRedis())('on Redis', () => {
+  let server: RedisServer
+  beforeAll(async () => {
+    server = await startRedisServer()
+  })
+  afterAll(() => server.stop())
+
+  describe.each([false, true])('nearCache: %s', (nearCache) => {
+    testSharedCache((options) => new DistributedCache({ ...options, nearCache, nodes: `127.0.0.1:${server.port}` }))
+  })
+
+  it('a forced load with more tags than Redis takes removes the old value', async () => {
+    const cache = openCache([server], { namespace: 'tags', operationTimeout: 20 })
+    const errors = errorsOf(cache)
+    const tags = Array.from({ length: 1001 }, (_, n) => `tag ${n}`)
+    await cache.getOrSet('k', () => 'old', { tags: tags.slice(1) })
+    expect(await tagsOf(cache, 'k')).toHaveLength(1000)
+    expect(await cache.getOrSet('k', ({ setTags }) => setTags(tags) ?? 'new', { force: true })).toBe('new')
+    expect([await cache.has('k'), errors.length]).toEqual([false, 1])
+  })
+
+  describe('in an outage', () => {
+    const CUT = { what: 'cut' } as const
+    const open = async (namespace: string, options = {}) => {
+      const proxy = await FaultProxy.open(server.port)
+      onTestFinished(() => proxy.close())
+      const cache = openCache([proxy], { namespace, ...options })
+      const other = openCache([server], { namespace, operationTimeout: 20 })
+      await cache.with({ timeout: 20 }).start()
+      return { proxy, cache, other, errors: errorsOf(cache) }
+    }
+
+    it('a transaction has its own outcome, and its invalidations are reported and queued', async () => {
+      const { proxy, cache, other, errors } = await open('transaction')
+      await other.setMany([
+        ['a', 1],
+        ['b', 1, { tags: ['t'] }],
+      ])
+      proxy.begin(CUT)
+      const transaction = async () => [await cache.delete('a'), await cache.deleteByTag('t'), 'committed'][2]
+      expect(await aroundTransaction(cache, transaction)).toBe('committed')
+      expect(errors).toHaveLength(2)
+      proxy.end(CUT)
+      await until(async () => expect([await other.has('a'), await other.has('b')]).toEqual([false, false]))
+    })
+
+    it.each([false, true])(
+      'cachePut and cacheEvict in a transaction do not ask Redis, inheritTags: %s',
+      async (inheritTags) => {
+        const { proxy, cache, other } = await open(`writers ${inheritTags}`, { inheritTags })
+        const options = { namespace: 'user', key: (id: string) => id }
+        const write = async (id: string) => id
+        await other.setMany({ 'user:a': 'old', 'user:b': 'old' })
+        const read = vi.spyOn(Entries.prototype, 'read')
+        onTestFinished(() => read.mockRestore())
+        proxy.begin(CUT)
+        const transaction = async () => [
+          await cachePut(cache, options)(write)('a'),
+          await cacheEvict(cache, options)(write)('b'),
+          read.mock.calls.length,
+        ]
+        expect(await aroundTransaction(cache, transaction)).toEqual(['a', 'b', 0])
+        proxy.end(CUT)
+        await until(async () => expect([await other.has('user:a'), await other.has('user:b')]).toEqual([false, false]))
+        expect(read).toHaveBeenCalled()
+      },
+    )
+
+    it.each(['before', 'during'])('that begins %s a forced load, the old value is removed afterwards', async (when) => {
+      const { proxy, cache, other } = await open(when)
+      await other.set('k', 'old')
+      if (when === 'before') proxy.begin(CUT)
+      const load = () => {
+        if (when === 'during') proxy.begin(CUT)
+        return 'new'
+      }
+      expect(await cache.getOrSet('k', load, { force: true })).toBe('new')
+      proxy.end(CUT)
+      await until(async () => expect(await other.get('k')).not.toBe('old'))
+    })
+
+    it('a page that is built from a near copy is not stored', async () => {
+      const { proxy, cache, other } = await open('near', { nearCache: { serveStaleOnOutage: '1h' } })
+      await other.set('user', 'old')
+      await until(async () => expect([await cache.get('user'), cache.getStats().near?.items]).toEqual(['old', 1]))
+      const render = async () => {
+        await turn()
+        proxy.begin(CUT)
+        const user = await cache.get('user')
+        proxy.end(CUT)
+        await until(() => cache.has('any'))
+        return user
+      }
+      expect([await cache.getOrSet('page', render), await other.has('page')]).toEqual(['old', false])
+    })
+  })
+})

@@ -1,0 +1,67 @@
+/** Entries and markers that a client must not believe: damaged ones, and those of a client with other encryption. */
+import { describe, expect, it } from 'vitest'
+import { CacheNode } from '../../../packages/distributed/src/embedded/index.js'
+import { flipped } from '../../../packages/distributed/test-support/records.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { RespClient } from '../../kit/clients/resp-client.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+
+const UNREADABLE = { name: 'CacheSerializationError' }
+
+async function startNode(): Promise<{ port: number }> {
+  const node = new CacheNode({ port: 0 })
+  await node.start()
+  closeAfterTest(() => node.stop())
+  return node
+}
+
+/** @param byte - from the end if it is negative */
+async function damage({ port }: { port: number }, key: string, byte: number): Promise<void> {
+  const client = await RespClient.open(port)
+  const bytes = (await client.send('GET', key)) as Uint8Array
+  await client.send('SET', key, flipped(bytes, 8 * (byte < 0 ? bytes.length + byte : byte)))
+  await client.close()
+}
+
+const SERVERS = Object.entries({ 'a node': startNode, ...(requireRedis() && { Redis: () => startRedisServer() }) })
+
+describe.each(SERVERS)('on %s', (_, start) => {
+  it('increment does not count on from a damaged counter', async () => {
+    const server = await start()
+    const cache = openCache([server])
+    await cache.increment('n', 41)
+    await damage(server, 'mtaio:n', -7)
+    await expect(cache.increment('n')).rejects.toMatchObject({
+      ...UNREADABLE,
+      message: expect.stringMatching(/damaged/),
+    })
+    await expect(cache.get('n')).rejects.toMatchObject(UNREADABLE)
+    await cache.delete('n')
+    expect(await cache.increment('n')).toBe(1)
+  })
+
+  it('a damaged marker costs the entries of its tag, and no later ones', async () => {
+    const server = await start()
+    const cache = openCache([server])
+    await cache.set('old', 1, { tags: ['t'] })
+    await cache.deleteByTag('t')
+    // The time of the invalidation moves into the past.
+    await damage(server, 'mtaio#//tag:t', 36)
+    await cache.set('new', 2, { tags: ['t'] })
+    expect([await cache.get('old'), await cache.get('new')]).toEqual([undefined, 2])
+  })
+})
+
+it.each([1, 1000])('a value of %d bytes with other encryption is not listed, renewed or added to', async (length) => {
+  const node = await startNode()
+  const [plain, encrypting] = [openCache([node]), openCache([node], { encryption: Buffer.alloc(32) })]
+  for (const [writer, reader] of [
+    [plain, encrypting],
+    [encrypting, plain],
+  ] as const) {
+    await writer.set('k', 'v'.repeat(length))
+    expect([(await writer.keys().next()).value, (await reader.keys().next()).value]).toEqual(['k', undefined])
+    await expect(reader.touch('k', '1h')).rejects.toMatchObject(UNREADABLE)
+    await expect(reader.add('k', 'other')).rejects.toMatchObject(UNREADABLE)
+  }
+})

@@ -1,0 +1,186 @@
+/** The decorators with several clients of one real server: outages, services that use the same names, and upgrades. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
+import * as decorators from '@mtaio/decorators'
+import { cacheEvict, cachePut, withCache } from '@mtaio/decorators'
+import { CacheConnectionError } from '@mtaio/exceptions'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { type RedisServer, requireRedis, startRedisServer, temporaryFolder } from '../../kit/servers/redis-server.js'
+import { oldBuild } from '../../releases/old-build.js'
+import { rawClient } from '../../releases/stored/case.js'
+
+const WAIT = { timeout: 30_000 }
+const key = (id: string) => id
+
+describe.runIf(requireRedis())('on a real server', () => {
+  let server: RedisServer
+  beforeEach(async () => {
+    server = await startRedisServer()
+    return () => server.stop()
+  })
+  const client = () => openCache([server], { operationTimeout: 30 })
+
+  describe('a write during an outage leaves no old result once the server is back', () => {
+    it.each<[string, (cache: any) => any, string[]]>([
+      ['cacheEvict by key and tags', (c) => cacheEvict(c, { namespace: 'user', key, tags: () => ['t'] }), ['other']],
+      [
+        'cacheEvict of all and tags',
+        (c) => cacheEvict(c, { namespace: 'user', all: true, tags: () => ['t'] }),
+        ['other'],
+      ],
+      ['cacheEvict by whole keys', (c) => cacheEvict(c, { keys: () => 'user:7', tags: () => ['t'] }), ['other']],
+      ['cachePut without a reader', (c) => cachePut(c, { namespace: 'user', key }), ['list', 'other']],
+    ])('%s', async (_name, decoratorOf, kept) => {
+      const proxy = await FaultProxy.open(server.port)
+      const [writing, reading] = [openCache([proxy]), client()]
+      writing.on('error', () => undefined)
+      await writing.start()
+      await reading.setMany([
+        ['user:7', 'old'],
+        ['list', 'old', { tags: ['t'] }],
+        ['other', 'kept'],
+      ])
+      const outage = { what: 'cut' } as const
+      proxy.begin(outage)
+      await expect(decoratorOf(writing)(async (_id: string) => 'new')('7')).rejects.toThrow(CacheConnectionError)
+      proxy.end(outage)
+      await vi.waitFor(async () => {
+        const entries = [...(await reading.getMany(['user:7', 'list', 'other']))]
+        expect(entries.flatMap(([name, value]) => (value === undefined ? [] : [name]))).toEqual(kept)
+      }, WAIT)
+    })
+  })
+
+  it('cachePut removes the old result if the new one cannot be encoded', async () => {
+    const [writing, reading] = [client(), client()]
+    await reading.set('user:7', 'old')
+    const save = cachePut(writing, { namespace: 'user', key })(async (_id: string) => ({ greet() {} }))
+    await expect(save('7')).rejects.toThrow()
+    expect(await reading.has('user:7')).toBe(false)
+  })
+
+  it('a call that follows the invalidation of its tags does not join a load that found nothing', async () => {
+    const [reading, writing] = [client(), client()]
+    let row: string | undefined
+    let finish = () => {}
+    const load = vi.fn(async (_id: string) => {
+      const found = row
+      if (found === undefined) await new Promise<void>((resolve) => (finish = resolve))
+      return found
+    })
+    const find = withCache(reading, { namespace: 'user', tags: () => ['users'] })(load)
+    const before = find('7')
+    await vi.waitFor(() => expect(load).toHaveBeenCalled(), WAIT)
+    row = 'created'
+    await writing.deleteByTag('users')
+    const after = find('7')
+    await vi.waitFor(() => expect(reading.getStats().misses).toBe(2), WAIT)
+    finish()
+    expect([(await before) ?? 'created', await after]).toEqual(['created', 'created'])
+  })
+
+  it.each(['this process', 'another process'])('cachePut keeps the stale windows of a reader in %s', async (where) => {
+    const reading = client()
+    const load = vi.fn(async (_id: string) => 'loaded')
+    const find = withCache(reading, { namespace: 'user', ttl: '1h', staleIfError: '1d' })(load)
+    await find('7')
+    const writing = where === 'this process' ? reading : client()
+    await cachePut(writing, { namespace: 'user', key })(async (_id: string) => 'saved')('7')
+    const raw = rawClient(server.port)
+    onTestFinished(() => raw.disconnect())
+    const [record] = await raw.keys('*user:7')
+    expect(await raw.ttl(record)).toBeGreaterThan(86_400)
+    await writing.expire('user:7')
+    load.mockRejectedValue(new Error('down'))
+    expect(await find('7')).toBe('saved')
+  })
+
+  it.each<[string, (cache: any) => any]>([
+    ['all of a namespace of the cache', (cache) => cacheEvict(cache, { all: true })],
+    ['a tag', (cache) => cacheEvict(cache, { tags: () => ['users'] })],
+  ])('cacheEvict of %s does not walk over 300,000 other keys', async (_name, decoratorOf) => {
+    const raw = rawClient(server.port)
+    onTestFinished(() => raw.disconnect())
+    const [reading, writing] = [client(), client()].map((cache) => cache.namespace('users'))
+    const find = withCache(reading, { namespace: 'user', ttl: '1h', tags: () => ['users'] })(async (id: string) => id)
+    const write = decoratorOf(writing)(async () => undefined)
+    // Both clients get to know the server first.
+    await Promise.all([find('7'), writing.has('any')])
+    await raw.eval("for i = 1, 300000 do redis.call('SET', 'other:' .. i, 1) end", 0)
+    await raw.config('RESETSTAT')
+    const writes = 5
+    for (let time = 0; time < writes; time++) {
+      await find('7')
+      await write()
+      expect(await reading.has(find.keyOf('7'))).toBe(false)
+    }
+    // After a `clear()`, a sample of one page decides whether a sweep pays.
+    const scans = /cmdstat_scan:calls=(\d+)/.exec(await raw.info('commandstats'))?.[1] ?? 0
+    expect(Number(scans)).toBeLessThanOrEqual(writes)
+  })
+
+  describe('services', () => {
+    /** Writes the script of a service, and returns what starts a process of it. Each result names its process. */
+    function service(packageName: string, table: string, body: string) {
+      const folder = temporaryFolder()
+      mkdirSync(join(folder, 'dist'))
+      writeFileSync(join(folder, 'package.json'), JSON.stringify({ name: packageName }))
+      const file = join(folder, 'dist/main.cjs')
+      writeFileSync(
+        file,
+        `const table = '${table}'
+         module.exports = ({ withCache }, cache, by) => {
+           async function findById(id) { return ${body} + ' by ' + by }
+           class Repository { async find(id) { return ${body} + ' by ' + by } }
+           const method = Object.getOwnPropertyDescriptor(Repository.prototype, 'find')
+           withCache(cache)(Repository.prototype, 'find', method)
+           Object.defineProperty(Repository.prototype, 'find', method)
+           return { byFunction: withCache(cache)(findById), byMethod: (id) => new Repository().find(id) }
+         }`,
+      )
+      return (by: string, release: object = decorators, cache: object = client()) =>
+        createRequire(file)(file)(release, cache, by)
+    }
+
+    describe.each(['byFunction', 'byMethod'])('with one name for different code: %s', (find) => {
+      it.each([
+        ['another source', () => [service('app', '', "'user'"), service('app', '', "'order'")]],
+        ['another package', () => [service('users', 'user', 'table'), service('orders', 'order', 'table')]],
+      ])('get their own results: %s', async (_name, servicesOf) => {
+        const [users, orders] = servicesOf().map((start) => start('A')[find])
+        for (let time = 0; time < 2; time++) {
+          expect([await users('7'), await orders('7')]).toEqual(['user by A', 'order by A'])
+        }
+      })
+
+      it('while processes with the same code share, wherever it is installed and whatever else has changed', async () => {
+        expect(await service('users', 'first', "'user'")('A')[find]('7')).toBe('user by A')
+        expect(await service('users', 'second', "'user'")('B')[find]('7')).toBe('user by A')
+      })
+    })
+
+    it('of release 1.0 and of today read and remove the results of each other', async () => {
+      const old = await oldBuild('1.0.0')
+      const oldCache = new old.distributed.DistributedCache({
+        nodes: [`127.0.0.1:${server.port}`],
+        operationTimeout: 30,
+      })
+      onTestFinished(() => oldCache.close())
+      const start = service('users', '', "'user'")
+      const [earlier, today] = [start('1.0', old.decorators, oldCache).byFunction, start('today').byFunction]
+      expect([await earlier('7'), await today('7')]).toEqual(['user by 1.0', 'user by 1.0'])
+      await today.invalidate('7')
+      expect([await today('7'), await earlier('7')]).toEqual(['user by today', 'user by today'])
+      await old.decorators.cacheEvict(oldCache, { namespace: 'findById' })(async (_id: string) => undefined)('7')
+      expect([await earlier('7'), await today('7')]).toEqual(['user by 1.0', 'user by 1.0'])
+    })
+
+    it('read what cachePut has stored under the name of their function', async () => {
+      await cachePut(client(), { namespace: 'findById', key })(async (_id: string) => 'saved')('7')
+      expect(await service('users', '', "'user'")('A').byFunction('7')).toBe('saved')
+    })
+  })
+})

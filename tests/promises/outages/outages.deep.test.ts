@@ -1,0 +1,238 @@
+/** One of several servers, or all of them, hang, split or go: what the application notices. */
+import { once } from 'node:events'
+import { type AddressInfo, createServer } from 'node:net'
+import { describe, expect, it, vi } from 'vitest'
+import { DistributedCache } from '../../../packages/distributed/src/redis/cache/distributed-cache.js'
+import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { RespClient } from '../../kit/clients/resp-client.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { closeAfterTest, freePort, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+
+const startServers = (count: number) => Promise.all(Array.from({ length: count }, () => startRedisServer()))
+
+describe.runIf(requireRedis())('a cache', () => {
+  it('serves every call in time while one of two servers hangs, and delivers to it what it missed', async () => {
+    const servers = await startServers(2)
+    const cache = openCache(servers, { operationTimeout: 10 })
+    const down = new Promise((resolve) => cache.on('node-down', resolve))
+    await cache.setMany({ a: 'old', b: 'old', c: 'old' })
+    servers[0]!.process.kill('SIGSTOP')
+    await cache.set('a', 'new')
+    await down
+    // Each of these would otherwise take the whole of its ten seconds.
+    const quick = cache.with({ timeout: 5 })
+    expect(await quick.get('a')).toBe('new')
+    expect(await quick.delete('b')).toBe(true)
+    expect(await quick.get('b')).toBeUndefined()
+    expect(await quick.getOrSet('d', () => 'loaded')).toBe('loaded')
+    expect(await quick.add('e', 1)).toBe(true)
+    expect(await quick.touch('c', 60)).toBe(true)
+    const keys: string[] = []
+    for await (const key of quick.keys()) keys.push(key)
+    expect(keys.sort()).toEqual(['a', 'c', 'd', 'e'])
+    await expect(quick.transaction((txn) => txn.set('a', 1))).rejects.toMatchObject({ name: 'CacheQuorumError' })
+    servers[0]!.process.kill('SIGCONT')
+    await vi.waitFor(() => expect(cache.getStats().nodes).toMatchObject([{ hints: 0, up: true }, { up: true }]), 20_000)
+    // A hint holds no value: that is copied from the other server once the hint has arrived.
+    const returned = await RespClient.open(servers[0]!.port)
+    closeAfterTest(() => returned.close())
+    const holds = async (key: string, text: string) => textOf(await returned.send('GET', key)).endsWith(text)
+    await vi.waitUntil(async () => (await holds('mtaio:a', 'new')) && holds('mtaio:d', 'loaded'), 20_000)
+    servers[1]!.process.kill('SIGKILL')
+    expect(await cache.getMany(['a', 'b', 'd'])).toEqual(
+      new Map(Object.entries({ a: 'new', b: undefined, d: 'loaded' })),
+    )
+  })
+
+  it.each(['SIGSTOP', 'SIGKILL'] as const)(
+    'goes on with the other server in the call that finds %s out',
+    async (signal) => {
+      const servers = await startServers(2)
+      const calls: ((cache: DistributedCache) => Promise<unknown>)[] = [
+        (cache) => cache.expireByTag('t'),
+        (cache) => cache.deleteByPrefix('k'),
+        (cache) => cache.keys({ prefix: 'none' }).next(),
+        (cache) => cache.start(),
+      ]
+      // What waits for the server that is gone does not end in the time of a test.
+      const caches = calls.map(() => openCache(servers, { operationTimeout: '10m' }))
+      for (const cache of caches) await cache.set('key', 1)
+      servers[0]!.process.kill(signal)
+      await Promise.all(calls.map((call, i) => call(caches[i]!)))
+    },
+  )
+
+  it('sends only small questions to a server that is down, however much is written meanwhile', async () => {
+    const [server] = await startServers(1)
+    let received = 0
+    const silent = createServer((socket) => socket.on('data', ({ length }) => (received += length)))
+    silent.listen(0, '127.0.0.1')
+    await once(silent, 'listening')
+    closeAfterTest(() => silent.close())
+    const cache = openCache([server!, silent.address() as AddressInfo])
+    const down = new Promise((resolve) => cache.on('node-down', resolve))
+    await cache.set('key', 1)
+    await down
+    received = 0
+    for (let i = 0; i < 20; i++) {
+      await cache.set(`set ${i}`, 'x'.repeat(10_000))
+      await cache.add(`added ${i}`, 'x'.repeat(10_000))
+      await cache.getOrSet(`loaded ${i}`, () => 'x'.repeat(10_000))
+    }
+    // A few of the 60 records, if the other server was slow for a moment.
+    expect(received).toBeLessThan(60_000)
+  })
+
+  it('waits for a server that is still starting, also in start()', async () => {
+    const port = await freePort()
+    const started = openCache([{ port }], { operationTimeout: 20 }).start()
+    await startRedisServer({ port })
+    await started
+  })
+
+  it('waits once for a server that hangs, and then loads at once until it answers', async () => {
+    const [server] = await startServers(1)
+    const cache = openCache([server!], { operationTimeout: 20 })
+    cache.on('error', () => undefined)
+    await cache.set('k', 'cached')
+    server!.process.kill('SIGSTOP')
+    expect(await cache.getOrSet('k', () => 'source')).toBe('source')
+    await vi.waitFor(() => expect(cache.getStats().nodes).toMatchObject([{ up: false }]), 20_000)
+    // Each would otherwise wait for 5 s.
+    const values = cache.with({ timeout: 4 })
+    expect(await values.getOrSet('k', () => 'source')).toBe('source')
+    expect(await values.getOrSet('k', () => 'source', { singleFlight: 'cluster' })).toBe('source')
+    server!.process.kill('SIGCONT')
+    await vi.waitFor(async () => expect(await cache.getOrSet('k', () => 'source')).toBe('cached'), 20_000)
+  })
+
+  it('applies each transaction once, also where two clients reach different majorities', async () => {
+    const servers = await startServers(3)
+    const openBehind = async () => {
+      const proxies = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
+      const nodes = proxies.map(({ port }, i) => ({ host: '127.0.0.1', port, id: `node${i}` }))
+      const cache = new DistributedCache<number>({ nodes, replicationFactor: 3, readQuorum: 2, quorum: 'strict' })
+      closeAfterTest(() => cache.close())
+      return { cache, proxies }
+    }
+    const [one, two] = [await openBehind(), await openBehind()]
+    // Tags whose replicas are in different orders.
+    const keys = ['a', 'b', 'c', 'd', 'e', 'f'].map((tag) => `{${tag}}count`)
+    await one.cache.setMany(keys.map((key) => [key, 0] as const))
+    await two.cache.getMany(keys)
+    await Promise.all([one.proxies[0]!.close(), two.proxies[2]!.close()])
+    const add = (cache: DistributedCache<number>, key: string) =>
+      cache.transaction(async (txn) => txn.set(key, (await txn.get(key))! + 1), { retries: 100 })
+    const callers = [one.cache, two.cache, one.cache, two.cache]
+    await Promise.all(
+      callers.map(async (cache) => {
+        for (let i = 0; i < 10; i++) await Promise.all(keys.map((key) => add(cache, key)))
+      }),
+    )
+    expect([...(await one.cache.getMany(keys)).values()]).toEqual(keys.map(() => 40))
+  })
+
+  it('keeps entries reachable while nodes are added and removed, and moves them with repair()', async () => {
+    const password = 'secret'
+    const args = ['--save', '', '--requirepass', password]
+    const servers = await Promise.all([0, 1, 2].map(() => startRedisServer({ args })))
+    const [first, , third] = servers.map(({ port }) => `127.0.0.1:${port}`)
+    const cache = openCache(servers.slice(0, 2), { replicationFactor: 1, password, namespace: 'a[b]' })
+    const entries = new Map(Array.from({ length: 200 }, (_, i) => [`k${i}`, i]))
+    await cache.setMany(entries)
+    cache.addNode(third!)
+    expect(await cache.getMany(entries.keys())).toEqual(entries)
+    cache.removeNode(first!)
+    expect(await cache.getMany(entries.keys())).toEqual(entries)
+    const { compared, removed } = await cache.repair()
+    expect(compared).toBe(200)
+    expect(removed).toBeGreaterThan(0)
+    await servers[0]!.kill()
+    expect(await cache.getMany(entries.keys())).toEqual(entries)
+    expect(() => cache.removeNode(first!)).toThrow('is no node of this cache')
+  })
+})
+
+describe.runIf(requireRedis())("singleFlight: 'cluster'", () => {
+  it('loads once for all clients, and elsewhere at once when a load fails or its client is closed', async () => {
+    const [server] = await startServers(1)
+    const caches = [openCache([server!]), openCache([server!]), openCache([server!])]
+    const loadAll = (key: string, load: () => unknown) =>
+      Promise.allSettled(caches.map((cache) => cache.getOrSet(key, load, { singleFlight: 'cluster' })))
+    let loads = 0
+    const slow = async () => {
+      await new Promise((resolve) => setTimeout(resolve, 50))
+      return ++loads
+    }
+    expect(await loadAll('k', slow)).toEqual(caches.map(() => ({ status: 'fulfilled', value: 1 })))
+    const failsOnce = async () => {
+      if ((await slow()) === 2) throw new Error('the database is away')
+      return 'loaded'
+    }
+    const outcomes = await loadAll('other', failsOnce)
+    expect(outcomes.filter(({ status }) => status === 'rejected')).toHaveLength(1)
+    expect(loads).toBe(3)
+
+    const started = new Promise<void>((resolve) => {
+      const hang = () => {
+        resolve()
+        return new Promise(() => undefined)
+      }
+      caches[0]!.getOrSet('hung', hang, { singleFlight: 'cluster' }).catch(() => undefined)
+    })
+    await started
+    await caches[0]!.close()
+    // A lease lasts for ten seconds.
+    expect(await caches[1]!.getOrSet('hung', () => 'second', { singleFlight: 'cluster', timeout: 8 })).toBe('second')
+  })
+
+  it('loads each of many keys once for all clients', async () => {
+    const [server] = await startServers(1)
+    const caches = [openCache([server!]), openCache([server!])]
+    const requested: string[] = []
+    const load = async (keys: readonly string[]) => {
+      requested.push(...keys)
+      await new Promise((resolve) => setTimeout(resolve, 50))
+      return keys.filter((key) => key !== 'absent').map((key) => [key, `row ${key}`] as const)
+    }
+    const calls = [
+      ['a', 'b', 'c'],
+      ['c', 'b', 'd'],
+      ['e', 'absent'],
+    ] as const
+    const answers = calls.map((keys, index) => caches[index % 2]!.getOrSetMany(keys, load, { singleFlight: 'cluster' }))
+    expect((await Promise.all(answers)).map((values) => [...values.keys()])).toEqual([...calls.slice(0, 2), ['e']])
+    expect(requested.sort()).toEqual(['a', 'absent', 'b', 'c', 'd', 'e'])
+  })
+
+  it('begins another load when the callers of one that hangs have timed out', async () => {
+    const cache = openCache(await startServers(1))
+    let loads = 0
+    const load = () => (++loads === 1 ? new Promise(() => undefined) : loads)
+    const call = () => cache.getOrSet('k', load, { singleFlight: 'cluster', timeout: '500ms' })
+    await expect(call()).rejects.toMatchObject({ code: 'TIMEOUT' })
+    expect(await call()).toBe(2)
+  })
+
+  it('keeps the lease of a load until that load ends, whatever other calls of the same client do', async () => {
+    const [server] = await startServers(1)
+    const [one, other] = [openCache([server!]), openCache([server!])]
+    const options = { singleFlight: 'cluster' } as const
+    const steps: string[] = []
+    let end!: (value: string) => void
+    const first = one.getOrSet('k', () => new Promise<string>((resolve) => (end = resolve)), options)
+    await vi.waitFor(() => expect(end).toBeDefined(), 20_000)
+    await one.delete('k')
+    const second = one.getOrSet('k', () => 'second', options)
+    await one.set('k', 'written')
+    expect(await second).toBe('written')
+    await one.delete('k')
+    const third = other.getOrSet('k', () => steps.push('other loads') && 'third', options)
+    await new Promise((resolve) => setTimeout(resolve, 300))
+    steps.push('first ends')
+    end('first')
+    await Promise.all([first, third])
+    expect(steps).toEqual(['first ends', 'other loads'])
+  })
+})

@@ -1,0 +1,369 @@
+/** Checks the import graph of the packages against the rules of docs/architecture.md. */
+import { fileURLToPath } from 'node:url'
+import { describe, expect, it } from 'vitest'
+import { circlesOf } from './circles.js'
+import { type Graph, parseSource, readGraph } from './import-graph.js'
+import * as rules from './rules.js'
+
+const root = fileURLToPath(new URL('../../..', import.meta.url))
+
+/** A made-up graph: path → what its file says. */
+function graphOf(files: Record<string, string>): Graph {
+  const graph = new Map()
+  for (const [path, text] of Object.entries(files)) {
+    graph.set(
+      path,
+      parseSource(path, text, (specifier) => specifier),
+    )
+  }
+  return graph
+}
+
+describe('the packages', () => {
+  const graph = readGraph(root)
+
+  it('are read: the graph has every package, and arrows between and within them', () => {
+    const packages = new Set([...graph.keys()].map(rules.packageOf))
+    expect([...packages].sort()).toEqual(['core', 'decorators', 'distributed', 'exceptions', 'policies'])
+    const arrows = [...graph.values()].flatMap((file) => file.imports.filter((path) => graph.has(path)))
+    expect(arrows.length).toBeGreaterThan(graph.size)
+    expect(graph.get('packages/core/src/index.ts')!.imports).toContain('packages/exceptions/src/index.ts')
+  })
+
+  it('import only packages below them', () => expect(rules.packageArrows(graph)).toEqual([]))
+  it('keep the forbidden imports between modules', () => expect(rules.nevers(graph)).toEqual([]))
+  it('keep the layers of distributed in their order', () => expect(rules.layers(graph)).toEqual([]))
+  it('keep sockets out of the front', () => expect(rules.seam(graph)).toEqual([]))
+  it('ask the transport about its topology in one place', () => expect(rules.topology(graph)).toEqual([]))
+  it('keep old formats behind RecordFormat', () => expect(rules.oldFormats(graph)).toEqual([]))
+  it('keep pure modules free of clocks, randomness and timers', () => expect(rules.purity(graph)).toEqual([]))
+  it('run everywhere: core, policies and exceptions use nothing of one runtime', () =>
+    expect(rules.portability(graph)).toEqual([]))
+  it('use nothing that fake timers or jsdom take away', () => expect(rules.testRunners(graph)).toEqual([]))
+  it('import no file that is not there', () => expect(rules.resolved(graph)).toEqual([]))
+  it('have no circle of files', () => expect(rules.fileCircles(graph)).toEqual([]))
+  it('have no circle of folders', () => expect(rules.folderCircles(graph)).toEqual([]))
+})
+
+it('the simulator has no import cycle', () => {
+  const graph = readGraph(root, ['simulation/src'])
+  expect(graph.get('simulation/src/index.ts')!.imports).toContain('simulation/src/simulate.ts')
+  expect(rules.fileCircles(graph)).toEqual([])
+})
+
+describe('the reader', () => {
+  it('sees imports of every form, types included, and none in comments and strings', () => {
+    const file = parseSource(
+      'a.ts',
+      `import one from 'one'
+       import type { two } from 'two'
+       export { three } from 'three'
+       export * from 'four'
+       const five = await import('five')
+       type Six = import('six').Six
+       const seven = require('seven')
+       import 'eight'
+       // import nine from 'nine'
+       const ten = "import ten from 'ten'"`,
+      (specifier) => specifier,
+    )
+    expect(file.imports).toEqual(['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'])
+  })
+
+  it('tells a global from a property, a parameter and a method of the same name', () => {
+    const globalsOf = (text: string) => parseSource('a.ts', text, (specifier) => specifier).globals
+    expect(globalsOf('setTimeout(f, 1)')).toContain('setTimeout')
+    expect(globalsOf('const now = Date.now()')).toContain('Date.now')
+    expect(globalsOf('clock.setTimeout(f, 1)')).not.toContain('setTimeout')
+    expect(globalsOf('function wait(setTimeout: Timer) { setTimeout(f, 1) }')).not.toContain('setTimeout')
+    expect(globalsOf('class Clock { setTimeout() {} }')).not.toContain('setTimeout')
+    expect(globalsOf('const Date = clock; Date.now()')).not.toContain('Date.now')
+  })
+})
+
+describe('each rule can fail', () => {
+  const cases: [what: string, rule: rules.Rule, broken: Record<string, string>, says: RegExp][] = [
+    [
+      'an import in the wrong direction between packages',
+      rules.packageArrows,
+      { 'packages/policies/src/lru.ts': `import 'packages/core/src/index.ts'`, 'packages/core/src/index.ts': '' },
+      /policies must not import core/,
+    ],
+    [
+      'decorators that know distributed',
+      rules.packageArrows,
+      { 'packages/decorators/src/a.ts': `import type { X } from 'packages/distributed/src/index.ts'` },
+      /decorators must not import distributed/,
+    ],
+    ['a package without rules', rules.packageArrows, { 'packages/extra/src/a.ts': '' }, /extra has no rules/],
+    [
+      'a store that reads the clock',
+      rules.nevers,
+      { 'packages/core/src/local/store.ts': `import 'packages/core/src/clock.ts'` },
+      /gets the time as an argument/,
+    ],
+    ...['redis/replicas/placement', 'redis/format/a', 'store/a'].flatMap((file): typeof cases => [
+      [
+        `${file} that knows the transport`,
+        rules.nevers,
+        {
+          [`packages/distributed/src/${file}.ts`]: `import 'packages/distributed/src/redis/transport/replica-transport.ts'`,
+        },
+        /pure and must not import distributed\/redis\/transport/,
+      ],
+      [
+        `${file} that knows the embedded server`,
+        rules.nevers,
+        { [`packages/distributed/src/${file}.ts`]: `import 'packages/distributed/src/embedded/server.ts'` },
+        /pure and must not import distributed\/embedded/,
+      ],
+      [
+        `${file} that imports node:*`,
+        rules.nevers,
+        { [`packages/distributed/src/${file}.ts`]: `import { createHash } from 'node:crypto'` },
+        /pure and must not import node:crypto/,
+      ],
+      [
+        `${file} that queues a microtask`,
+        rules.testRunners,
+        { [`packages/distributed/src/${file}.ts`]: 'queueMicrotask(f)' },
+        /take queueMicrotask away/,
+      ],
+      [
+        `${file} that sets a timer`,
+        rules.purity,
+        { [`packages/distributed/src/${file}.ts`]: 'setTimeout(f, 1)' },
+        /uses setTimeout/,
+      ],
+      [
+        `${file} that draws random numbers`,
+        rules.purity,
+        { [`packages/distributed/src/${file}.ts`]: 'const x = Math.random()' },
+        /uses Math.random/,
+      ],
+    ]),
+    ...[
+      ['front', 'redis/format'],
+      ['codec', 'front'],
+      ['store', 'codec'],
+      ['redis/server', 'redis/replicas'],
+      ['redis/replicas', 'redis/legacy'],
+      ['redis/store', 'embedded'],
+      ['cli', 'deprecated'],
+    ].map(([lower, upper]): (typeof cases)[number] => [
+      `${lower} that knows ${upper}`,
+      rules.layers,
+      { [`packages/distributed/src/${lower}/a.ts`]: `import 'packages/distributed/src/${upper}/b.ts'` },
+      new RegExp(`${lower} must not import ${upper}`),
+    ]),
+    ['a folder that is no layer', rules.layers, { 'packages/distributed/src/extra/a.ts': '' }, /extra has no place/],
+    [
+      'SQLite that knows Redis',
+      rules.nevers,
+      { 'packages/distributed/src/sqlite/a.ts': `import 'packages/distributed/src/redis/format/keys.ts'` },
+      /knows nothing of Redis/,
+    ],
+    [
+      'a front that opens sockets',
+      rules.seam,
+      { 'packages/distributed/src/front/a.ts': `import { connect } from 'node:tls'` },
+      /opens no sockets/,
+    ],
+    [
+      'a server that imports a topology',
+      rules.topology,
+      {
+        'packages/distributed/src/redis/server/a.ts': `import 'packages/distributed/src/redis/transport/topology/cluster.ts'`,
+      },
+      /only the transport knows topologies/,
+    ],
+    ...[
+      'set.parts.transport.isSlotted',
+      'this.#transport.slotOf?.(key)',
+      'const { isSlotted: is } = parts.transport',
+    ].map((code): (typeof cases)[number] => [
+      `a store with ${code}`,
+      rules.topology,
+      { 'packages/distributed/src/redis/store/a.ts': code },
+      /only the layout asks transport\./,
+    ]),
+    [
+      'a store that asks which layout it has',
+      rules.topology,
+      { 'packages/distributed/src/redis/store/a.ts': "replicas.layout.kind === 'slotted'" },
+      /only the layout asks layout\.kind/,
+    ],
+    [
+      'a store that imports one of the layouts',
+      rules.topology,
+      {
+        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/layouts/slotted-layout.ts'`,
+      },
+      /stay behind Layout/,
+    ],
+    [
+      'a front that knows of slots',
+      rules.topology,
+      { 'packages/distributed/src/front/a.ts': 'store.set.layout.isSlotted' },
+      /only the layout asks layout\.isSlotted/,
+    ],
+    ...['set.formats.state', 'const { generation } = set.formats', 'format.hasFormat1'].map(
+      (code): (typeof cases)[number] => [
+        `a store with ${code}`,
+        rules.oldFormats,
+        { 'packages/distributed/src/redis/store/a.ts': code },
+        /only redis\/legacy asks/,
+      ],
+    ),
+    [
+      'a store that imports an old format',
+      rules.oldFormats,
+      {
+        'packages/distributed/src/redis/store/a.ts': `import 'packages/distributed/src/redis/legacy/format-1-timestamps.ts'`,
+      },
+      /stay behind RecordFormat/,
+    ],
+    [
+      'a server that chooses the real network',
+      rules.nevers,
+      {
+        'packages/distributed/src/redis/server/a.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
+      },
+      /chosen in transport\/connect only/,
+    ],
+    [
+      'shipped code that imports testing',
+      rules.nevers,
+      { 'packages/core/src/local-cache.ts': `import 'packages/core/src/testing/manual-clock.ts'` },
+      /must not import testing/,
+    ],
+    [
+      'shipped code that imports the testing of another package',
+      rules.nevers,
+      { 'packages/decorators/src/a.ts': `import 'packages/core/src/testing/index.ts'` },
+      /must not import testing/,
+    ],
+    [
+      'a core that imports node:*',
+      rules.portability,
+      { 'packages/core/src/a.ts': `import { hrtime } from 'node:process'` },
+      /runs everywhere/,
+    ],
+    [
+      'a core that imports modules of the runtime elsewhere than in the file that is chosen by conditions',
+      rules.portability,
+      { 'packages/core/src/telemetry.ts': `import 'node:async_hooks'` },
+      /runs everywhere/,
+    ],
+    [
+      'that file, if it imports more',
+      rules.portability,
+      { 'packages/core/src/runtime/node.ts': `import 'node:fs'` },
+      /runs everywhere/,
+    ],
+    [
+      'a core that imports that file',
+      rules.nevers,
+      {
+        'packages/core/src/telemetry.ts': `import 'packages/core/src/runtime/node.ts'`,
+        'packages/core/src/runtime/node.ts': '',
+      },
+      /chosen by the conditions/,
+    ],
+    [
+      'a core that imports a package',
+      rules.portability,
+      { 'packages/policies/src/a.ts': `import x from 'left-pad'` },
+      /runs everywhere/,
+    ],
+    [
+      'a core that uses Buffer',
+      rules.portability,
+      { 'packages/core/src/a.ts': `Buffer.from('x')` },
+      /Buffer is not everywhere/,
+    ],
+    [
+      'an import that leads nowhere',
+      rules.resolved,
+      { 'packages/core/src/a.ts': `import 'packages/core/src/gone'` },
+      /leads nowhere/,
+    ],
+    [
+      'two files in a circle, through a type only',
+      rules.fileCircles,
+      {
+        'packages/core/src/a.ts': `import 'packages/core/src/b.ts'`,
+        'packages/core/src/b.ts': `import type { A } from 'packages/core/src/a.ts'`,
+      },
+      /a\.ts, packages\/core\/src\/b\.ts/,
+    ],
+    [
+      'two folders in a circle whose files are in none',
+      rules.folderCircles,
+      {
+        'packages/core/src/one/a.ts': `import 'packages/core/src/two/b.ts'`,
+        'packages/core/src/two/b.ts': '',
+        'packages/core/src/two/c.ts': `import 'packages/core/src/one/d.ts'`,
+        'packages/core/src/one/d.ts': '',
+      },
+      /core\/src\/one, packages\/core\/src\/two/,
+    ],
+    [
+      'a module and a file above it in a circle',
+      rules.folderCircles,
+      {
+        'packages/core/src/cache.ts': `import 'packages/core/src/one/b.ts'`,
+        'packages/core/src/one/b.ts': '',
+        'packages/core/src/one/a.ts': `import 'packages/core/src/cache.ts'`,
+      },
+      /cache\.ts, packages\/core\/src\/one/,
+    ],
+  ]
+  it.each(cases)('on %s', (_what, rule, broken, says) => {
+    expect(rule(graphOf(broken)).join('\n')).toMatch(says)
+  })
+
+  it('and none fails for a valid graph', () => {
+    const graph = graphOf({
+      'packages/exceptions/src/index.ts': 'export class E extends Error {}',
+      'packages/policies/src/lru.ts': `import 'packages/exceptions/src/index.ts'`,
+      'packages/core/src/time/clock.ts': 'export const now = () => performance.now()',
+      'packages/core/src/store/slots.ts': `import 'packages/policies/src/lru.ts'`,
+      'packages/core/src/ttl-cache.ts': `import 'packages/core/src/store/slots.ts'\nimport 'packages/core/src/time/clock.ts'`,
+      'packages/core/src/testing/index.ts': `import 'packages/core/src/ttl-cache.ts'`,
+      'packages/distributed/src/redis/format/version.ts': 'export const x = Math.floor(1.5)',
+      'packages/distributed/src/front/front.ts': `import 'packages/distributed/src/store/cache-store.ts'`,
+      'packages/distributed/src/store/cache-store.ts': `import type { Clock } from 'packages/core/src/time/clock.ts'`,
+      'packages/distributed/src/redis/layouts/choose-layout.ts': 'export const is = () => this.transport.isSlotted',
+      'packages/distributed/src/redis/store/reads.ts': 'export const is = (replicas) => replicas.layout.groupsOf([])',
+      'packages/distributed/src/redis/transport/resp-transport.ts': `import 'node:net'`,
+      'packages/distributed/src/redis/transport/connect.ts': `import 'packages/distributed/src/redis/transport/resp-transport.ts'`,
+    })
+    for (const rule of Object.values(rules).filter((rule) => rule.length === 1 && !/Of$/.test(rule.name))) {
+      expect((rule as rules.Rule)(graph)).toEqual([])
+    }
+  })
+
+  it('circles are found whatever their length, and a tree has none', () => {
+    expect(
+      circlesOf(
+        new Map([
+          ['a', ['b']],
+          ['b', ['c']],
+          ['c', ['a', 'd']],
+          ['d', ['e']],
+        ]),
+      ),
+    ).toEqual([['a', 'b', 'c']])
+    expect(circlesOf(new Map([['a', ['a']]]))).toEqual([['a']])
+    expect(
+      circlesOf(
+        new Map([
+          ['a', ['b', 'c']],
+          ['b', ['d']],
+          ['c', ['d']],
+        ]),
+      ),
+    ).toEqual([])
+  })
+})

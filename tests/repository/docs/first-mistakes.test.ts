@@ -1,0 +1,128 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** What a new user tries first works on every kind of cache, or gets a message that says what to write instead. */
+import { readFileSync } from 'node:fs'
+import { type Cache, CacheConfigError, CacheError, TTLCache } from '@mtaio/core'
+import * as decorators from '@mtaio/decorators'
+import { createCache, DistributedCache } from '@mtaio/distributed'
+import { transformSync } from 'esbuild'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { tempPath } from '../../kit/clients/cache-files.js'
+import { startNodes } from '../../kit/servers/started-nodes.js'
+
+const URLS: Record<string, () => Promise<string>> = {
+  memory: async () => 'memory:',
+  'a file': async () => `file:${tempPath()}`,
+  'a server': async () => (await startNodes(1))[0]!.address,
+}
+
+/** The `@example` blocks of a source file, which editors show. */
+function examplesIn(path: string): string[] {
+  const source = readFileSync(new URL(`../../../packages/${path}`, import.meta.url), 'utf8')
+  return [...source.matchAll(/@example\n((?: +\* .+\n)+)/g)].map(([, lines]) => lines!.replace(/^ +\* /gm, ''))
+}
+
+function run(example: string, names: object): Promise<unknown> {
+  const { code } = transformSync(`async function example() {\n${example}}`, { loader: 'ts' })
+  return new Function(...Object.keys(names), `${code}return example()`)(...Object.values(names))
+}
+
+function usersIn(cache: Cache) {
+  class Users {
+    async find(id: string) {
+      return { id }
+    }
+  }
+  const descriptor = Object.getOwnPropertyDescriptor(Users.prototype, 'find')!
+  decorators.withCache(cache)(Users.prototype, 'find', descriptor)
+  Object.defineProperty(Users.prototype, 'find', descriptor)
+  return new Users()
+}
+
+describe.each(Object.entries(URLS))('in %s', (_, urlOf) => {
+  async function open(options = {}) {
+    const cache = createCache(await urlOf(), { operationTimeout: '30s', ...options })
+    onTestFinished(() => cache.close())
+    return cache
+  }
+
+  it('the examples of the decorators work together', async () => {
+    const cache = await open()
+    const db = { findUser: vi.fn(async (id) => ({ id })), save: async (user: object) => user, delete: async () => {} }
+    const examples = ['with-cache.ts', 'companions.ts'].flatMap((file) => examplesIn(`decorators/src/${file}`))
+    expect(examples).toHaveLength(4)
+    const use = `await saveUser({ id: '7', name: 'Ada' })
+      const saved = await findUser('7')
+      await deleteUser('7')
+      return [saved, await findUser('7')]\n`
+    const found = await run(examples.join('') + use, { ...decorators, cache, db, users: usersIn(cache) })
+    expect(found).toEqual([{ id: '7', name: 'Ada' }, { id: '7' }])
+    expect(db.findUser).toHaveBeenCalledTimes(2)
+  })
+
+  it.each<[string, () => any]>([
+    ['a promise', () => Promise.resolve({ id: 7 })],
+    ['a promise', () => Promise.reject(new Error('never awaited'))],
+    ['{"id":7}', () => ({ id: 7 })],
+    ['[7]', () => [7]],
+    ["'Ada'", () => 'Ada'],
+    ['0', () => 0],
+    ['undefined', () => undefined],
+  ])('a call that gets %s in place of its loader asks for a function', async (shown, find) => {
+    const cache = await open()
+    const message = `load must be a function such as () => find(id), not ${shown}`
+    await expect(cache.getOrSet('k', find())).rejects.toThrow(message)
+    await expect(cache.getOrSet('k', find(), { ttl: 60 })).rejects.toThrow(message)
+    await expect(cache.getOrSetMany(['k'], find())).rejects.toThrow(message)
+    if (cache instanceof TTLCache) expect(() => cache.sync.getOrSet('k', find())).toThrow(message)
+  })
+
+  it("the constructor's loader stands in for options, but not for a promise", async () => {
+    const cache = await open({ load: () => 'loaded' })
+    await expect(cache.getOrSet('k', Promise.resolve(1) as never)).rejects.toThrow('load must be a function')
+    await expect(cache.getOrSet('k', { tll: 60 } as never)).rejects.toThrow("did you mean 'ttl'?")
+    expect(await cache.getOrSet('a', { ttl: 60 })).toBe('loaded')
+    expect(await cache.getOrSet('b', undefined as never, { ttl: 60 })).toBe('loaded')
+  })
+
+  it("the example of the event 'error' reads the code", async () => {
+    const cache = await open()
+    const [example] = examplesIn('core/src/cache.ts')
+    const warn = vi.fn()
+    await run(example!, { cache, CacheError, console: { warn } })
+    const codes: string[] = []
+    cache.on('error', (error) => error instanceof CacheError && codes.push(error.code))
+    cache.on('set', () => cache.get(''))
+    await cache.set('k', 1)
+    await expect.poll(() => codes).toEqual(['INVALID_KEY'])
+    expect(warn).toHaveBeenCalledWith('INVALID_KEY', expect.any(CacheError))
+  })
+})
+
+it.each([
+  ['ttl', 'defaultTtl'],
+  ['timeout', 'operationTimeout'],
+  ['nearcache', 'nearCache'],
+])('%s on a cache is answered with %s', (name, meant) => {
+  const error = (what: string) => new CacheConfigError(`${what} has no option '${name}': did you mean '${meant}'?`)
+  expect(() => createCache('memory:', { [name]: 1 })).toThrow(error('createCache'))
+  expect(() => new DistributedCache({ nodes: '127.0.0.1:1', [name]: 1 })).toThrow(error('DistributedCache'))
+})
+
+it('maxSize on Redis is not taken for maxBatchSize', () => {
+  expect(() => new DistributedCache({ nodes: '127.0.0.1:1', maxSize: 1 } as never)).toThrow('the options are')
+})
+
+it('a timeout that looks like milliseconds causes one warning for each option', async () => {
+  const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => emitWarning.mockRestore())
+  for (const operationTimeout of [2, 30, 60, 120, '500ms', '500s', 3600]) createCache('memory:', { operationTimeout })
+  const cache = createCache('memory:', { defaultTtl: 500 })
+  expect(emitWarning).not.toHaveBeenCalled()
+  for (const operationTimeout of [500, 250]) createCache('memory:', { operationTimeout })
+  await cache.getOrSet('k', () => 1, { timeout: '300', softTimeout: 100 })
+  expect(emitWarning.mock.calls.map(([text]) => text)).toEqual([
+    "operationTimeout: 500 seconds are 8.3 minutes. For milliseconds write '500ms'.",
+    expect.stringMatching(/^timeout: 300 seconds/),
+    expect.stringMatching(/^softTimeout: 100 seconds/),
+  ])
+})

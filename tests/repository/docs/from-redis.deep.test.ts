@@ -1,0 +1,89 @@
+/** The table of Redis commands in docs/migration.md. ioredis sends each row's command, and a cache makes its call. */
+import type { Cache } from '@mtaio/core'
+import { Redis } from 'ioredis'
+import { beforeEach, describe, expect, it } from 'vitest'
+import { listOf } from '../../../packages/core/src/adapters/namespace.js'
+import { KINDS, sharedCaches } from '../../integrations/adapters/shared-cache.js'
+import { evaluate, tableBelow } from './printed.js'
+
+const ROWS = tableBelow('migration.md', 'From ioredis and node-redis').map(
+  ([commands, calls]) => [commands!, calls![0]!] as const,
+)
+const KEYS = ['key', 'a', 'b', 'user:1']
+/** The TTLs of the table, in seconds. */
+const TTLS = [5, 60]
+
+/** What each call returns if no key exists, and if each key holds 1 forever. */
+const RESULTS: Record<string, [absent: unknown, present: unknown]> = {
+  get: [undefined, 1],
+  set: [undefined, undefined],
+  add: [true, false],
+  touch: [false, true],
+  ttl: [undefined, Infinity],
+  increment: [1, 2],
+  has: [false, true],
+  take: [undefined, 1],
+  getMany: [new Map(Object.entries({ a: undefined, b: undefined })), new Map(Object.entries({ a: 1, b: 1 }))],
+  deleteMany: [0, 2],
+  keys: [[], ['user:1']],
+}
+
+const caches = sharedCaches()
+
+describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
+  let redis: Redis
+  beforeEach(async () => {
+    redis = new Redis(caches.redis().port, '127.0.0.1')
+    await redis.flushall()
+    return () => redis.disconnect()
+  })
+
+  /** Returns the TTL that an entry began with, so that the time that has passed since does not count. */
+  const initial = (left: number) => TTLS.find((ttl) => left <= ttl + 1) ?? left
+
+  async function entryOfClient(key: string) {
+    const [value, ttl] = await Promise.all([redis.get(key), redis.ttl(key)])
+    return value === null ? undefined : [value, ttl === -1 ? Infinity : initial(ttl)]
+  }
+
+  async function entryOfCache(cache: Cache, key: string) {
+    const entry = await cache.getEntry(key)
+    return entry && [String(entry.value), initial(entry.ttl)]
+  }
+
+  describe.each([false, true])('the keys exist: %s', (exist) => {
+    it.each(ROWS)('%j leaves what %s leaves', async (commands, call) => {
+      const [cache, other] = await caches.open('Redis')
+      if (exist) await Promise.all(KEYS.flatMap((key) => [redis.set(key, 1), other.set(key, 1, Infinity)]))
+      // The second command of a row is for a new key.
+      for (const command of exist ? commands.slice(0, 1) : commands) {
+        const [name, ...args] = command.split(' ')
+        await redis.call(name!, ...args)
+      }
+      const method = call.split('(')[0]!
+      const names = { cache, listOf, key: 'key', value: 'value', a: 'a', b: 'b' }
+      const result = await evaluate(method === 'keys' ? `return listOf(cache.${call})` : `return cache.${call}`, names)
+      expect(result).toEqual(RESULTS[method]![Number(exist)])
+      for (const key of KEYS) expect(await entryOfCache(other, key), key).toEqual(await entryOfClient(key))
+    })
+  })
+
+  it('the traps are as the table describes them', async () => {
+    const [cache, other] = await caches.open('Redis')
+    await cache.setMany(KEYS.map((key) => [key, 1] as const))
+    await evaluate("await cache.delete('a', 'b')", { cache })
+    await cache.expire('key')
+    await cache.deleteByPrefix('user:*')
+    expect(await listOf(other.keys({ prefix: 'user:*' }))).toEqual([])
+    expect((await listOf(other.keys())).sort()).toEqual(['b', 'user:1'])
+  })
+
+  it('the cache and the old client neither read nor delete the values of each other', async () => {
+    const [cache] = await caches.open('Redis')
+    await redis.set('a', 'old')
+    await cache.set('b', 'new')
+    expect([await cache.get('a'), await redis.get('b')]).toEqual([undefined, null])
+    await Promise.all([cache.delete('a'), redis.del('b')])
+    expect([await redis.get('a'), await cache.get('b')]).toEqual(['old', 'new'])
+  })
+})

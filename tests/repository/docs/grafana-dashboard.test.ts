@@ -1,0 +1,55 @@
+/** The Grafana dashboard asks for metrics and labels as `collectCaches` names them, and leaves none out. */
+import { readFileSync } from 'node:fs'
+import { TTLCache } from '@mtaio/core'
+import { collectCaches } from '@mtaio/core/prometheus'
+import { Registry } from 'prom-client'
+import { expect, it } from 'vitest'
+
+interface Panel {
+  readonly title: string
+  readonly targets: readonly { readonly expr: string }[]
+}
+
+const file = new URL('../../../docs/public/grafana-dashboard.json', import.meta.url)
+const { panels } = JSON.parse(readFileSync(file, 'utf8')) as { panels: readonly Panel[] }
+
+/** Every metric of a cluster, with its labels, as Prometheus stores it. */
+async function metricsOf(): Promise<Map<string, readonly string[]>> {
+  const registry = new Registry()
+  const cache = new TTLCache()
+  const node = { node: 'a:1', up: true, inFlight: 0, errors: 0, timeouts: 0, hints: 0 }
+  collectCaches(
+    {
+      cluster: {
+        getStats: () => ({ ...cache.getStats(), degraded: 0, mismatches: 0, nodes: [node] }),
+        on: (event, listener) => cache.on(event, listener),
+      },
+    },
+    { registry },
+  )
+  await cache.getOrSet('key', async () => 1)
+  const lines = (await registry.metrics()).split('\n').filter((line) => line !== '' && !line.startsWith('#'))
+  return new Map(
+    lines.map((line) => [/^\w+/.exec(line)![0], [...line.matchAll(/(\w+)="/g)].map(([, label]) => label!)] as const),
+  )
+}
+
+it.each(panels.map(({ title, targets }) => [title, targets] as const))('%s', async (_title, targets) => {
+  const metrics = await metricsOf()
+  for (const { expr } of targets) {
+    const selectors = [...expr.matchAll(/\b(cache_\w+)\{([^}]*)\}/g)]
+    expect(selectors).not.toEqual([])
+    for (const [, name, matchers] of selectors) {
+      const grouped = [...expr.matchAll(/ by \(([^)]*)\)/g)].flatMap(([, labels]) => labels!.split(', '))
+      const matched = [...matchers!.matchAll(/(\w+)=/g)].map(([, label]) => label!)
+      expect([...metrics.keys()]).toContain(name)
+      expect(metrics.get(name!)).toEqual(expect.arrayContaining([...matched, ...grouped]))
+    }
+  }
+})
+
+it('every metric has a panel', async () => {
+  const shown = JSON.stringify(panels)
+  const missing = [...(await metricsOf()).keys()].filter((name) => !shown.includes(name.replace(/_sum$/, '_count')))
+  expect(missing).toEqual([])
+})

@@ -1,0 +1,30 @@
+/** Reads recipes and tables out of the manual, so that tests run them as they are printed. */
+import { readFileSync } from 'node:fs'
+import { transformSync } from 'esbuild'
+
+const read = (page: string): string => readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8')
+
+/** Returns the first block of code on a page that contains `text`, whatever its language. */
+export function blockWith(page: string, text: string): string {
+  const blocks = [...read(page).matchAll(/^```\w[^\n]*\n(.*?)^```$/gms)].map(([, code]) => code!)
+  const block = blocks.find((code) => code.includes(text))
+  if (block === undefined) throw new Error(`docs/${page} has no code with ${text}`)
+  return block
+}
+
+/** Returns the rows of the table below a heading. Each cell is the list of its code spans. */
+export function tableBelow(page: string, heading: string): string[][][] {
+  const section = read(page)
+    .split(/^#+ /m)
+    .find((text) => text.startsWith(`${heading}\n`))
+  const rows = section?.match(/^\|.*/gm)?.slice(2)
+  if (rows === undefined) throw new Error(`docs/${page} has no table below ${heading}`)
+  const spansOf = (cell: string): string[] => [...cell.matchAll(/`(.*?)`/g)].map(([, code]) => code!)
+  return rows.map((row) => row.split('|').slice(1, -1).map(spansOf))
+}
+
+/** Runs TypeScript as the body of an async function that sees `names`, and returns its result. */
+export function evaluate<R = unknown>(body: string, names: object): Promise<R> {
+  const { code } = transformSync(`async function run() { ${body} }`, { loader: 'ts', target: 'node20' })
+  return new Function(...Object.keys(names), `${code}\nreturn run()`)(...Object.values(names))
+}

@@ -1,0 +1,70 @@
+/** The README's examples do what their comments say, on real servers. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { describe, expect, it } from 'vitest'
+import { workspaceAlias } from '../../../vitest.config.js'
+import { HAS_POSTGRES, usePostgres } from '../../integrations/postgres/database.js'
+import { requireRedis, startRedisServer, temporaryFolder } from '../../kit/servers/redis-server.js'
+import { runSnippet } from './run-snippet.js'
+import { snippetsOf } from './snippets.js'
+
+const root = fileURLToPath(new URL('../../..', import.meta.url))
+const examples = snippetsOf('README.md', readFileSync(join(root, 'README.md'), 'utf8'))
+const [tagged, wrapped, shared, following] = examples
+const postgres = usePostgres()
+
+const LOGGING_QUERY = `const findUser = async (id) => (console.log('query'), { id })\n`
+
+/** Runs code in a process of its own, and returns the lines that it prints, without Node's warnings. */
+async function run(code: string, env: Record<string, string> = {}): Promise<string[]> {
+  const setup = `Object.assign(process.env, ${JSON.stringify(env)})\nprocess.removeAllListeners('warning')\n`
+  const { ok, output } = await runSnippet(root, { ...tagged!, setup, code }, workspaceAlias)
+  expect(ok, output).toBe(true)
+  return output.split('\n').filter(Boolean)
+}
+
+it('has the four examples that are tested here', () => {
+  expect(examples).toHaveLength(4)
+})
+
+it('runs the query once before deleteByTag and once after it', async () => {
+  expect(await run(LOGGING_QUERY + tagged!.code)).toEqual(['query', 'query'])
+})
+
+it('shares one query between the calls of a wrapped function', async () => {
+  const lines = await run(`${LOGGING_QUERY}${tagged!.code}console.log('wrapped')\n${wrapped!.code}`)
+  expect(lines.slice(lines.indexOf('wrapped') + 1)).toEqual(['query'])
+})
+
+describe.runIf(requireRedis())('CACHE_URL', () => {
+  const server = async () => `127.0.0.1:${(await startRedisServer()).port}`
+  it.each([
+    ['Redis', async () => `redis://${await server()}`],
+    ['independent servers', async () => `${await server()},${await server()}`],
+    ['a file', async () => `file:${join(temporaryFolder(), 'cache.db')}`],
+  ])('lets a second process find the entry: %s', async (_name, urlOf) => {
+    const env = { CACHE_URL: await urlOf() }
+    // On a busy machine, `getOrSet` would go on without a cache that is slow to connect.
+    const patient = shared!.code.replace('defaultTtl:', 'operationTimeout: 60, defaultTtl:')
+    expect(await run(LOGGING_QUERY + patient, env)).toEqual(['query'])
+    expect(await run(LOGGING_QUERY + patient, env)).toEqual([])
+  })
+})
+
+it.runIf(HAS_POSTGRES)('invalidates the entry of a row that has changed in PostgreSQL, and no other', async () => {
+  const { url } = await postgres.open(undefined, { users: ['id'] })
+  const application = `
+    const pool = new Pool({ connectionString: process.env.DATABASE_URL })
+    async function findUser(id) {
+      const { rows } = await pool.query('select name from users where id = $1', [id])
+      console.log(rows[0].name)
+      return rows[0]
+    }
+    await db.sync()
+    for (const id of [1, 2, 1]) await getUser(id)
+    await pool.query("update users set name = 'Augusta' where id = 1")
+    await db.sync()
+    for (const id of [1, 2]) await getUser(id)`
+  expect(await run(following!.code + application, { DATABASE_URL: url })).toEqual(['Ada', 'Grace', 'Augusta'])
+})

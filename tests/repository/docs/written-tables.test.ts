@@ -1,0 +1,47 @@
+/** The tables that scripts write: docs/options.md lists every option as the types have them, docs/comparison.md the latest results. */
+import { readFileSync } from 'node:fs'
+import ts from 'typescript'
+import { expect, it } from 'vitest'
+import { comparisonPage } from '../../../scripts/comparison-page.mjs'
+import { shortType } from '../../../scripts/lib/short-type.mjs'
+import { optionsPage } from '../../../scripts/options-page.mjs'
+
+const page = readFileSync(new URL('../../../docs/options.md', import.meta.url), 'utf8')
+
+it('the tables are those of the types: `node scripts/options-page.mjs` writes them', () => {
+  expect(page).toBe(optionsPage(page))
+})
+
+it('a table has the name, type, default and description of each option', () => {
+  expect(page).toMatch(/\| `defaultTtl` +\| \[`Duration`\]\(#types\) +\| Time to live .*\*\*Default:\*\* 300 seconds /)
+  expect(page).toMatch(/\| `path` +\| `string` or `URL` +\| .*\*\*Required\.\*\*/)
+  expect(optionsPage('<!-- options: packages/core/src/cache.ts SetOptions -->\nold<!-- end -->')).toContain(
+    '`expiresAt`',
+  )
+})
+
+it.each([
+  ['Duration | false | undefined', ['Duration', 'false']],
+  ['number | string | undefined', ['number']],
+  ['string | URL', ['string', 'URL']],
+  ['PolicyName | (string & {})', ['PolicyName']],
+  ['Key | readonly Key[]', ['Key', 'Key[]']],
+  ['Load<T> | undefined', ['Load']],
+  ['((...args: AndMore<A>) => readonly string[]) | undefined', ['(...args) => string[]']],
+  ['(value: T, key: string) => number | undefined', ['(value, key) => number | undefined']],
+])('the type %s is shown as %j', (type, shown) => {
+  const source = ts.createSourceFile('type.ts', `type Option = ${type}`, ts.ScriptTarget.Latest, true)
+  expect(shortType((source.statements[0] as ts.TypeAliasDeclaration).type)).toEqual(shown)
+})
+
+it('the table of types explains exactly the types that the options link to', () => {
+  const namesIn = (text: string, pattern: RegExp) => new Set([...text.matchAll(pattern)].map(([, name]) => name))
+  const table = page.split('\n## ').find((section) => section.startsWith('Types\n'))!
+  expect(namesIn(table, /^\| `(\w+)`/gm)).toEqual(namesIn(page, /\[`(\w+)[^`]*`\]\(#types\)/g))
+})
+
+it('the comparison shows the latest results: `node scripts/comparison-page.mjs` writes them', () => {
+  const comparison = readFileSync(new URL('../../../docs/comparison.md', import.meta.url), 'utf8')
+  expect(comparison).toBe(comparisonPage(comparison))
+  expect(comparison).toMatch(/\| a TTL of 2 means +\| seconds +\| seconds +\| ms /)
+})

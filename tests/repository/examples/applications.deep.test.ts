@@ -1,0 +1,51 @@
+/** The applications of frameworks start by one command and answer. */
+import { fileURLToPath } from 'node:url'
+import { expect, it, onTestFinished } from 'vitest'
+import { startServer } from '../../integrations/frameworks/server.js'
+import { requirePostgres, startPostgres } from '../../kit/servers/postgres-server.js'
+
+const root = fileURLToPath(new URL('../../..', import.meta.url))
+
+/** Starts an example as its README says, and returns its address. */
+function start(name: string, more: Record<string, string> = {}): Promise<string> {
+  const env = { ...process.env, PORT: '0', NODE_ENV: undefined, DATABASE_URL: undefined, ...more }
+  const { url, stop } = startServer('npm', ['run', 'example', '--', name], { cwd: root, env })
+  onTestFinished(stop)
+  return url
+}
+
+it('Express: a session counts its visits, and requests are limited', async () => {
+  const url = await start('express')
+  const first = await fetch(url)
+  const cookie = first.headers.get('set-cookie')!.split(';')[0]!
+  const second = await fetch(url, { headers: { cookie } })
+  expect([await first.text(), await second.text()]).toEqual(['Visits: 1\n', 'Visits: 2\n'])
+  expect(second.headers.get('x-ratelimit-remaining')).toBe('98')
+})
+
+it('Next.js: a page is kept until it is revalidated', async () => {
+  const url = await start('next')
+  const time = async () => /<p>(.*?)<\/p>/.exec(await (await fetch(url)).text())![1]
+  await expect.poll(time).toMatch(/^\d{4}-/)
+  expect(await time()).toBe(await time())
+})
+
+it('NestJS: the results of a service are kept until their row is deleted', async () => {
+  const user = `${await start('nest')}/users/7`
+  const read = async () => ((await (await fetch(user)).json()) as { readAt: string }).readAt
+  const first = await read()
+  expect(await read()).toBe(first)
+  await fetch(user, { method: 'DELETE' })
+  expect((await fetch(user)).status).toBe(404)
+})
+
+it.runIf(requirePostgres())('NestJS: a service shows the row that psql has changed', async () => {
+  const postgres = await startPostgres()
+  const user = `${await start('nest', { DATABASE_URL: postgres.url() })}/users/7`
+  const read = async () => (await (await fetch(user)).json()) as { name: string }
+  const first = await read()
+  expect([first.name, await read()]).toEqual(['Ada', first])
+  await postgres.psql("update nest.users set name = 'Augusta' where id = 7")
+  // The example allows 100 requests per minute.
+  await expect.poll(read, { timeout: 30_000, interval: 400 }).toMatchObject({ name: 'Augusta' })
+})

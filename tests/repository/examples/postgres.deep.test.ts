@@ -1,0 +1,40 @@
+/** The blog shows in all its cached pages what `psql` has changed. */
+import { fileURLToPath } from 'node:url'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { startServer } from '../../integrations/frameworks/server.js'
+import { requirePostgres, startPostgres } from '../../kit/servers/postgres-server.js'
+import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+
+const root = fileURLToPath(new URL('../../..', import.meta.url))
+const PAGES = ['/users/1', '/users/1/posts', '/users/1/profile', '/users/2/profile']
+
+describe.runIf(requirePostgres() && requireRedis())('the blog', () => {
+  it.each(['in memory', 'on Redis'])('%s shows the rows that psql has changed', async (where) => {
+    const postgres = await startPostgres()
+    const CACHE_URL = where === 'on Redis' ? `redis://127.0.0.1:${(await startRedisServer()).port}` : undefined
+    const env = { ...process.env, PORT: '0', DATABASE_URL: postgres.url(), CACHE_URL }
+    const server = startServer('npm', ['run', 'example', '--', 'postgres'], { cwd: root, env })
+    onTestFinished(server.stop)
+    const url = await server.url
+    const get = async (path: string) => (await fetch(url + path)).text()
+    const pages = () => Promise.all(PAGES.map(get))
+    const loadsOfPages = async () => {
+      const before = JSON.parse(await get('/stats')).loads
+      await pages()
+      return JSON.parse(await get('/stats')).loads - before
+    }
+
+    expect((await pages())[2]).toBe('Ada wrote:\n- Notes on the engine\n')
+    await expect.poll(loadsOfPages, { timeout: 30_000 }).toBe(0)
+    await postgres.psql("update blog.users set name = 'Augusta' where id = 1; update blog.posts set author_id = 1")
+    await expect
+      .poll(pages, { timeout: 30_000 })
+      .toEqual([
+        '{"id":1,"name":"Augusta"}',
+        '[{"id":1,"authorId":1,"title":"Notes on the engine"},{"id":2,"authorId":1,"title":"Compilers"}]',
+        'Augusta wrote:\n- Notes on the engine\n- Compilers\n',
+        'Grace wrote:\n',
+      ])
+    await expect.poll(loadsOfPages, { timeout: 30_000 }).toBe(0)
+  })
+})

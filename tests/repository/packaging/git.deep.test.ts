@@ -1,0 +1,73 @@
+/** The repository installs from a git URL. Needs `npm run build`, to compare with. */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { expect, it } from 'vitest'
+import { readPackages } from '../../../scripts/lib/packages.mjs'
+import {
+  emptyProject,
+  expectCommandToRun,
+  expectEveryEntryPoint,
+  expectProgramToRun,
+  root,
+  run,
+  temporaryFolder,
+} from './application.js'
+
+/** Users have another version than the one that package.json pins. */
+const OTHER_PNPM = 'pnpm@10.34.7'
+
+/** Commits the files as they are now to a new repository, so that neither history nor a clean checkout is needed. */
+async function repositoryOfWorkingTree() {
+  const folder = temporaryFolder()
+  await run(folder, 'git', 'init', '--quiet')
+  await run(folder, 'git', '--work-tree', root, 'add', '--all')
+  const author = ['-c', 'user.name=test', '-c', 'user.email=test@example.org', '-c', 'commit.gpgsign=false']
+  await run(folder, 'git', ...author, 'commit', '--quiet', '--no-verify', '--message', 'The working tree')
+  return { url: `git+${pathToFileURL(folder)}`, commit: await run(folder, 'git', 'rev-parse', 'HEAD') }
+}
+
+/** The hash in the name of a chunk also depends on declarations that the bundler has left out. */
+const withoutHashes = (text: string) => text.replace(/-[\w-]{8}(?=\.(d\.)?c?[jt]s\b)/g, '')
+
+/** Path → content, of the declarations in a folder. */
+function declarationsIn(folder: string) {
+  const paths = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => /\.d\.c?ts$/.test(path))
+  return Object.fromEntries(paths.map((path) => [path, readFileSync(join(folder, path), 'utf8')].map(withoutHashes)))
+}
+
+it('with npm, under the names @mtaio/*', async () => {
+  const project = emptyProject()
+  const { url } = await repositoryOfWorkingTree()
+  await run(project, 'npm', 'install', '--allow-git=all', url)
+  // A later install must neither prune the links nor ask a registry for the packages.
+  await run(project, 'npm', 'install', '--allow-git=all')
+  await run(project, 'npm', 'ls', '--all')
+
+  await expectProgramToRun(project, '@mtaio')
+  await expectEveryEntryPoint(project, '@mtaio')
+  await expectEveryEntryPoint(project, 'mtaio')
+  await expectCommandToRun(project)
+
+  // Types that are inferred from a library that the build lacks would have become `any`.
+  for (const { folder, manifest } of readPackages(root)) {
+    const installed = declarationsIn(join(project, 'node_modules', manifest.name, 'dist'))
+    const wayOut = 'state the type, or add the library to the devDependencies of the root package.json'
+    expect(installed, wayOut).toEqual(declarationsIn(join(folder, 'dist')))
+  }
+}, 900_000)
+
+it('pnpm does not switch to the pinned version, which a mirror without signatures cannot supply', async () => {
+  expect(`pnpm@${await run(root, 'npx', '-y', OTHER_PNPM, '--version')}`).toBe(OTHER_PNPM)
+})
+
+it('with pnpm, under the names mtaio/*', async () => {
+  const project = emptyProject()
+  const { url, commit } = await repositoryOfWorkingTree()
+  writeFileSync(join(project, 'pnpm-workspace.yaml'), `onlyBuiltDependencies:\n  - "mtaio@${url}#${commit}"\n`)
+  await run(project, 'npx', '-y', OTHER_PNPM, 'add', url)
+
+  await expectProgramToRun(project, 'mtaio')
+  await expectEveryEntryPoint(project, 'mtaio')
+  await expectCommandToRun(project)
+}, 900_000)

@@ -1,0 +1,66 @@
+/** The packages as npm would publish them: packed, and checked by publint and arethetypeswrong. */
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { pnpm, root } from '../../../scripts/lib/run.mjs'
+
+const folder = mkdtempSync(join(tmpdir(), 'mtaio-pack-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+/** What a program of the workspace prints; it fails by its exit code. */
+function run(program: string, args: readonly string[], cwd = root) {
+  try {
+    execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe' })
+    return 'fine'
+  } catch (error) {
+    const { stdout, stderr } = error as { stdout: string; stderr: string }
+    return `${stdout}\n${stderr}`
+  }
+}
+const tool = (name: string) => join(root, 'node_modules/.bin', name)
+
+describe.each(readdirSync(join(root, 'packages')))('%s', (name) => {
+  const packed = join(folder, name)
+  const tarball = () => join(packed, readdirSync(packed)[0]!)
+
+  it('packs', () => {
+    const cwd = join(root, 'packages', name)
+    expect(run('npx', ['-y', pnpm, 'pack', '--pack-destination', packed], cwd)).toBe('fine')
+  })
+  it('has a manifest that every tool reads alike', () =>
+    expect(run(tool('publint'), ['run', tarball(), '--strict'])).toBe('fine'))
+  it('has types for every way to import it', () =>
+    expect(run(tool('attw'), [tarball(), '--no-emoji', '--no-color'])).toBe('fine'))
+})
+
+it('has types that a project for browsers can check, too', () => {
+  const compilerOptions = { strict: true, noEmit: true, target: 'es2022', lib: ['es2022', 'dom'], types: [] }
+  const modules = { module: 'esnext', moduleResolution: 'bundler' }
+  const project = {
+    compilerOptions: { ...compilerOptions, ...modules },
+    files: [join(root, 'tests/integrations/runtimes/browser.ts')],
+  }
+  const path = join(folder, 'tsconfig.json')
+  writeFileSync(path, JSON.stringify(project))
+  expect(run(tool('tsc'), ['-p', path])).toBe('fine')
+})
+
+it('installs beside older versions of what it can work with', () => {
+  const application = join(folder, 'application')
+  const dependencies: Record<string, string> = {
+    next: '15',
+    keyv: '4',
+    redis: '4',
+    ioredis: '4',
+    'prom-client': '14',
+    'better-sqlite3': '11',
+  }
+  for (const name of readdirSync(join(root, 'packages'))) {
+    dependencies[`@mtaio/${name}`] = `file:${join(folder, name, readdirSync(join(folder, name))[0]!)}`
+  }
+  mkdirSync(application)
+  writeFileSync(join(application, 'package.json'), JSON.stringify({ name: 'application', private: true, dependencies }))
+  expect(run('npm', ['install', '--package-lock-only', '--no-audit', '--no-fund'], application)).toBe('fine')
+})
