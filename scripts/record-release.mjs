@@ -1,4 +1,4 @@
-/** `npm run record-release -- COMMIT` records the API and the stored data of a release in tests/releases/COMMIT. */
+/** `npm run record-release -- COMMIT` records the API and the stored data of a release in tests/releases/VERSION. */
 import { delimiter, dirname } from 'node:path'
 import { become, prepare } from './lib/run.mjs'
 import { sqliteNode } from './lib/sqlite-node.mjs'

@@ -1,5 +1,5 @@
 /**
- * What `npm run record-release` keeps of each release, in a folder that is named after its commit:
+ * What `npm run record-release` keeps of each release, in a folder that is named after its version:
  *
  *   api/*.api.md   the declarations of each package, as API Extractor reports them
  *   api.json       what declarations do not show
@@ -8,10 +8,10 @@
  *   scripts.json   its Lua scripts
  *   postgres.sql   what its `postgresSetup` returns for the tables `users` and `posts`
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { type ReleaseVersion, versionOf } from './versions.js'
+import { COMMITS, type ReleaseVersion } from './versions.js'
 
 export interface RecordedApi {
   /** Entry point → the namespace that stands for it in the report of its package. */
@@ -75,16 +75,16 @@ export interface Release {
 export const releasesFolder = fileURLToPath(new URL('.', import.meta.url))
 
 export function readReleases(): Release[] {
-  const commits = readdirSync(releasesFolder).filter((name) => /^[0-9a-f]{7,}$/.test(name))
-  if (commits.length === 0) throw new Error(`no release is recorded in ${releasesFolder}`)
-  return commits.map((commit) => {
-    const folder = join(releasesFolder, commit)
+  // Release 0.1 has no recording. Its tests run its own code.
+  const versions = (Object.keys(COMMITS) as ReleaseVersion[]).filter((version) => version !== '0.1')
+  return versions.map((version) => {
+    const folder = join(releasesFolder, version)
     const read = (name: string): any => JSON.parse(readFileSync(join(folder, name), 'utf8'))
     const scripts = existsSync(join(folder, 'scripts.json')) ? read('scripts.json') : undefined
     const sqlFile = join(folder, 'postgres.sql')
     const postgresSetup = existsSync(sqlFile) ? readFileSync(sqlFile, 'utf8') : undefined
     return {
-      version: versionOf(commit),
+      version,
       folder,
       api: read('api.json'),
       stored: read('stored.json'),

@@ -20,10 +20,10 @@ export const BLOG = `
 export const BLOG_TABLES: PostgresTables = { users: ['id'], posts: ['id', 'author_id'] }
 
 /** The SQL of release 1.1.0 for `BLOG_TABLES`. */
-export const SCHEMA_1 = readFileSync(new URL('../../releases/852f5be/postgres.sql', import.meta.url), 'utf8')
+export const SCHEMA_1 = readFileSync(new URL('../../releases/1.1.0/postgres.sql', import.meta.url), 'utf8')
 
 /** The SQL of release 1.2.0 for `BLOG_TABLES`. */
-export const SQL_1_2 = readFileSync(new URL('../../releases/5f652f8/postgres.sql', import.meta.url), 'utf8')
+export const SQL_1_2 = readFileSync(new URL('../../releases/1.2.0/postgres.sql', import.meta.url), 'utf8')
 
 /** For tests in which only `sync()` polls. */
 export const BY_SYNC = { interval: '1h' }

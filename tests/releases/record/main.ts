@@ -18,7 +18,7 @@ async function record(revision: string | undefined): Promise<void> {
   await requireCommit(revision)
   const commit = execFileSync('git', ['rev-parse', '--short=7', `${revision}^{commit}`], { encoding: 'utf8' }).trim()
   const version = versionOf(commit)
-  const folder = join(releasesFolder, commit)
+  const folder = join(releasesFolder, version)
   if (existsSync(folder)) throw new Error(`${version} is recorded already. To record it again, delete ${folder}`)
 
   const release = await oldBuild(version)
