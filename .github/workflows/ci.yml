@@ -53,7 +53,7 @@ jobs:
       - run: env -u CI npm test
         shell: bash
       - run: npm run pack
-      - run: npm run unit -- tests/install/tarballs tests/install/git -t 'with npm'
+      - run: npm run unit -- tests/repository/packaging/tarballs tests/repository/packaging/git -t 'with npm'
         shell: bash
 
   deep:
