@@ -585,7 +585,7 @@ export interface Inspection {
   readonly removal?: LastRemoval | undefined
 }
 
-// Earlier names. `compat/` and `local/compat/` implement them; docs/upgrading.md lists them.
+// Earlier names. `compat/` and `local/compat/` implement them; CHANGELOG.md lists them.
 
 export interface DeprecatedLoadingOptions {
   /** @deprecated Use `errorTtl`. */

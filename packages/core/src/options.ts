@@ -37,7 +37,7 @@ import { FOREVER, parseDuration, untilInstant } from './duration.js'
 import { checkSchema } from './schema.js'
 import { checkInheritTags } from './scope.js'
 
-/** Earlier options of `TTLCache`: see docs/upgrading.md. */
+/** Earlier options of `TTLCache`: see CHANGELOG.md. */
 export interface DeprecatedCacheOptions {
   /** @deprecated Use `...memoryLimit('64mb')`. */
   maxMemory?: number | string | undefined

@@ -5,7 +5,7 @@ import { isRecord } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { removedError, withoutIgnored } from '../front/removed.js'
 
-/** Earlier options of `CacheNode`: see docs/upgrading.md. */
+/** Earlier options of `CacheNode`: see CHANGELOG.md. */
 export interface DeprecatedNodeOptions {
   /** @deprecated Has no effect. */
   readonly maxClients?: number | undefined

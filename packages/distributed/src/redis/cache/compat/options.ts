@@ -18,7 +18,7 @@ import { MAX_STALENESS } from '../../../store/cache-store.js'
 import type { CompressionOptions, EncryptionOptions } from './types.js'
 import { acceptsUnencrypted, CodecList, EncryptionWithFallback, isEncryptionOptions, secretsOf } from './values.js'
 
-/** Earlier options of `nearCache`: see docs/upgrading.md. */
+/** Earlier options of `nearCache`: see CHANGELOG.md. */
 export interface DeprecatedNearOptions {
   /** @deprecated Has no effect. Store `null` for what does not exist. */
   negativeTtl?: Duration | undefined
@@ -38,7 +38,7 @@ interface OptionsWithEarlierForms {
   nearCache?: (NearCacheOptions & DeprecatedNearOptions) | boolean | string | undefined
 }
 
-/** The options of every shared cache, and the earlier ones of `DistributedCache`: see docs/upgrading.md. */
+/** The options of every shared cache, and the earlier ones of `DistributedCache`: see CHANGELOG.md. */
 export interface SharedAndDeprecatedOptions<T>
   extends Omit<SharedCacheOptions<T>, keyof OptionsWithEarlierForms>,
     OptionsWithEarlierForms {
