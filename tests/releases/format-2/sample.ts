@@ -4,7 +4,6 @@ import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import { hashTagForTag, KeySpace } from '../../../packages/distributed/src/redis/format/keys.js'
 import type { StoredKey } from '../recorded.js'
 import { CENTURY, rawClient } from '../stored/case.js'
-import { COMMITS } from '../versions.js'
 
 export interface Recording {
   keys: StoredKey[]
@@ -12,7 +11,7 @@ export interface Recording {
   slotted: string[]
 }
 
-export const RECORDING = new URL(`../${COMMITS['1.0.0']}/format-2.json`, import.meta.url)
+export const RECORDING = new URL('../1.0.0/format-2.json', import.meta.url)
 
 class Money {
   constructor(readonly cents: number) {}
