@@ -29,6 +29,11 @@ it.each([
     'all calls: one server, stalls',
   ],
   ['a call pauses while the time is in doubt and the server stalls', 4862, 'originals: one server, stalls'],
+  [
+    'an invalidation from before the first answer fails no read on a full server',
+    5908,
+    'all calls: one server, refusals',
+  ],
 ])('%s', async (_, seed, scenario) => {
   expect((await replay(seed, { scenario })).violations).toEqual([])
 })

@@ -26,7 +26,7 @@ export interface WriteHandler {
 
 export interface ReplicaDependencies extends ServerDependencies {
   /** The format of the key space as it is known now. */
-  readonly formats: { readonly current: RecordFormat }
+  readonly formats: { readonly current: RecordFormat; whenChecked?(replica: Replica): Promise<unknown> }
   readonly layouts: LayoutChoice
   readonly quorums: Quorums
 }
@@ -151,10 +151,13 @@ export class Replica extends RemoteServer {
   /** Writes that were queued before any server had told its time get their versions on delivery, and this machine's date may be wrong. */
   prepareDelivery(): Promise<CacheError | undefined> | undefined {
     if (this.deps.time.isKnown) return undefined
-    // If TIME is forbidden, this machine's date has to do.
-    return this.timeCheck
-      .join()
-      .measured.then((error) => (error !== undefined && isTransient(error) ? error : undefined))
+    return this.timeCheck.join().measured.then(async (error) => {
+      // If TIME is forbidden, this machine's date has to do.
+      if (error !== undefined && isTransient(error)) return error
+      // While the format is unknown, an invalidation also writes a key of format 1, which a full server refuses.
+      await this.deps.formats.whenChecked?.(this)
+      return undefined
+    })
   }
 
   /** A connection was opened: the server may have been away, and may have restarted. */
