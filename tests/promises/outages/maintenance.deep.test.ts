@@ -144,6 +144,20 @@ describe.runIf(requireRedis())('a rolling restart', () => {
     expect(await job(servers, count)).toEqual(INTACT)
   })
 
+  it('is noted by a job while a third server hangs', async () => {
+    const [a, b, c] = await startServers(3)
+    const line = await FaultProxy.open(c!.port)
+    const servers = [a!, b!, line]
+    await job(servers, fill)
+    await a!.stop()
+    await a!.start()
+    line.lost = 'all'
+    // This clock stands still, so the request to the third server does not time out, as in a short job.
+    const cache = open(servers, { clock: new ManualClock() })
+    void cache.get('any').catch(() => undefined)
+    await vi.waitFor(async () => expect(await command(a!, 'EXISTS', ...noteKeysOf('mtaio'))).toBe(1), SOON)
+  })
+
   it('is not suspected in a new cache, even if a server has no entry', async () => {
     const logs = await Promise.all((await startServers(3)).map((server) => logCommands(server)))
     await job(logs, repair)

@@ -23,9 +23,12 @@ const OTHERS_GRACE = 100
 export function noteRestart(replicas: Servers, server: Replica, sign: RestartSign): Promise<CacheError | undefined> {
   if (sign === 'another run') return leaveNote(replicas, server)
   const others = replicas.all.filter((other) => other !== server && other.isUp)
-  const noting = Promise.all(others.map((other) => hasSharedEntries(other, server))).then((answers) =>
-    answers.includes(true) ? leaveNote(replicas, server) : undefined,
-  )
+  // One server's word is enough. A job that waited for one that hangs would exit without a note, having covered the signs.
+  let note: Promise<CacheError | undefined> | undefined
+  const consult = async (other: Replica): Promise<void> => {
+    if (await hasSharedEntries(other, server)) note ??= leaveNote(replicas, server)
+  }
+  const noting = Promise.all(others.map(consult)).then(() => note)
   return replicas.timers.until(server.deps.clock.now() + OTHERS_GRACE, noting, undefined)
 }
 
