@@ -29,6 +29,7 @@ it.each([
     'all calls: one server, stalls',
   ],
   ['a call pauses while the time is in doubt and the server stalls', 4862, 'originals: one server, stalls'],
+  ['the save of a session succeeds by an answer that comes after a stall', 3861, 'originals: one server, stalls'],
   [
     'an invalidation from before the first answer fails no read on a full server',
     5908,

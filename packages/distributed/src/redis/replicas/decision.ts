@@ -34,12 +34,17 @@ export async function decide(replicas: ReplicaSet, request: DecisionRequest, cal
   const deciders = request.deciders ?? replicas.routing.decidersOf(route, writes[0]!.key, call.quorums)
   let isUncertain = false
   let cause: unknown
+  let appliedOn: Replica | undefined
   try {
     const conflicts = await firstAnswer(replicas, deciders, call, async (replica) => {
       const own = route.owners.includes(replica)
         ? writes
         : writes.map((each) => replicas.standIns.prepare(replica, each))
-      const outcome = await ask(replica, own, call)
+      const outcome = await ask(replica, own, call, () => {
+        appliedOn = replica
+      })
+      // After a stall, the answer to an earlier attempt shows that the change came before whatever this attempt has met.
+      if (appliedOn === replica) return undefined
       isUncertain ||= outcome.mayHaveRun === true
       return outcome.error ?? outcome.conflicts
     })
@@ -153,8 +158,17 @@ interface Decided {
   readonly mayHaveRun?: boolean
 }
 
-/** Runs the script on one replica. */
-async function ask(replica: Replica, writes: readonly Write[], { deadline }: Call): Promise<Decided> {
+/**
+ * Runs the script on one replica.
+ *
+ * @param onApplied - called if the replica has written everything, even if it answers only after it has counted as down
+ */
+async function ask(
+  replica: Replica,
+  writes: readonly Write[],
+  { deadline }: Call,
+  onApplied?: () => void,
+): Promise<Decided> {
   const { clock, formats } = replica.deps
   // Not sent again by the transport: the outcome would be that of the last attempt only.
   const now = clock.now()
@@ -163,9 +177,18 @@ async function ask(replica: Replica, writes: readonly Write[], { deadline }: Cal
   const time = Math.max(MIN_ATTEMPT_TIME, (deadline - now) / 4)
   const options = { deadline: isOnce ? deadline : Math.min(deadline, now + time), once: true }
   replica.flushWrites()
-  const applied: Applied = await replica.untilDown((onSlow) =>
-    formats.current.apply(replica, writes, { ...options, isAtomic: true, onSlow }),
-  )
+  const applied: Applied = await replica.untilDown((onSlow) => {
+    const applying = formats.current.apply(replica, writes, { ...options, isAtomic: true, onSlow })
+    void applying.then(
+      (answer) => isAllDone(answer) && onApplied?.(),
+      () => undefined,
+    )
+    return applying
+  })
   if (applied.error !== undefined) return applied
-  return { conflicts: applied.outcomes.every(({ kind }) => kind === 'done') ? undefined : applied.outcomes }
+  return { conflicts: isAllDone(applied) ? undefined : applied.outcomes }
+}
+
+function isAllDone(applied: Applied): boolean {
+  return applied.error === undefined && applied.outcomes.every(({ kind }) => kind === 'done')
 }
