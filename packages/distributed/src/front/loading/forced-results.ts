@@ -38,7 +38,11 @@ export class ForcedResults<T> {
   async end(found: Found<T>, hasGivenWay: boolean): Promise<void> {
     const { key, removal, fillResult } = found
     if (removal !== undefined) await removal
-    else if (hasGivenWay && fillResult !== 'stored') await this.#awaitLaterCalls(found)
+    else if (hasGivenWay && fillResult !== 'stored') {
+      // The store has answered this delivery. If it lasted until the next one ended, steady traffic would chain them without end.
+      if (fillResult !== undefined) found.endDelivery?.()
+      await this.#awaitLaterCalls(found)
+    }
     if (this.#latest.get(key)?.found === found) this.#latest.delete(key)
     found.endDelivery?.()
   }
