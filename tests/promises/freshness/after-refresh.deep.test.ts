@@ -27,7 +27,7 @@ async function populate(cache: Cache<any>, keys = ['k']): Promise<void> {
 }
 
 async function expectBystanders(cache: Cache<any>): Promise<void> {
-  expect((await cache.getMany(BYSTANDERS)).size).toBe(BYSTANDERS.length)
+  expect([...(await cache.getMany(BYSTANDERS)).values()]).toEqual(BYSTANDERS.map(() => 'old'))
 }
 
 /** Resolves when the loader has been called, with a function that ends the load and resolves when the refresh has returned. */
@@ -150,10 +150,13 @@ describe.runIf(requireRedis())('on Redis', () => {
   /** Of three refreshes, the second one has told the first to give way, and its value is held up on the line. */
   async function holdSecondOfThree() {
     const { near, far, proxy, options } = await openClients()
-    const silence = { what: 'silence', direction: 'replies' } as const
+    const silence = { what: 'silence', direction: 'requests' } as const
+    let isNoted = false
     let isHeld = false
     proxy.refuse = (sent) => {
-      if (isHeld || !sent.some((word) => word.includes('//refreshed:'))) return undefined
+      // The note may take several commands, so only the value that follows it is held.
+      isNoted ||= sent[0].startsWith('EVAL') && sent.some((word) => word.includes('//refreshed:'))
+      if (isHeld || !isNoted || !sent.includes(`${options.namespace}:k`)) return undefined
       isHeld = true
       proxy.begin(silence)
       return undefined

@@ -32,7 +32,7 @@ it.runIf(requireRedis())(
     }
     await Promise.all(Array.from({ length: 6 }, refreshAgainAndAgain))
     expect([behind, await reader.get('k')]).toEqual([[], source])
-    expect((await reader.getMany(bystanders)).size).toBe(20)
+    expect([...(await reader.getMany(bystanders)).values()].filter((value) => value !== undefined)).toHaveLength(20)
   },
   120_000,
 )

@@ -71,7 +71,7 @@ it('keeps nothing of a namespace that was changed while it was closed', async ()
 
 describe('limits', () => {
   async function filled(nearCache: NearCacheOptions, count: number, value: unknown) {
-    const cache = openCache([await startNode()], { nearCache })
+    const cache = openCache([await startNode()], { nearCache, operationTimeout: 20 })
     const keys = Array.from({ length: count }, (_, i) => `k${i}`)
     await cache.setMany(keys.map((key) => [key, value] as const))
     await cache.start()
