@@ -194,7 +194,7 @@ export function isText(value: unknown): value is string {
   return typeof value === 'string' && value !== ''
 }
 
-function isObjectLiteral(value: unknown): value is Record<string, unknown> {
+export function isObjectLiteral(value: unknown): value is Record<string, unknown> {
   return value?.constructor === Object && Object.getPrototypeOf(value) === Object.prototype
 }
 
