@@ -10,7 +10,7 @@ import { type RedisServer, requireRedis, startRedisServer } from '../../kit/serv
 
 const JEST = ['../node_modules/jest/bin/jest.js', '--runInBand', '--no-watchman', '--json']
 const VITEST = [
-  '../../../node_modules/vitest/vitest.mjs',
+  '../../../../node_modules/vitest/vitest.mjs',
   'run',
   '--maxWorkers=1',
   '--reporter=default',
