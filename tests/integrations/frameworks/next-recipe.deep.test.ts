@@ -21,7 +21,7 @@ const FILES = {
   'app/page.js': blockWith('frameworks.md', 'connection()'),
   'app/layout.js': 'export default ({ children }) => <html><body>{children}</body></html>',
   'app/loading.js': 'export default () => null',
-  'app/change/route.js': `import { cache } from '../../cache'
+  'app/change/route.js': `import { cache } from '../cache'
     export const POST = () => cache.set('greeting', 'Welcome').then(() => new Response())`,
 }
 
