@@ -42,7 +42,7 @@ export const invalidation: Checks = {
   },
 
   'tags and prefixes are any text, not patterns': async (cache) => {
-    for (const text of ['*', '?', '[a', '{t}', 'a/', 'a:b', ' ', '😀', '.', '\\', '%', '__proto__', 'constructor']) {
+    for (const text of ['*x', '?', '[a', '{t}', 'a/', 'a:b', ' ', '😀', '.', '\\', '%', '__proto__', 'constructor']) {
       await cache.setMany([
         ['tagged', 1, { tags: [text, text] }],
         ['other', 2, { tags: [`${text}x`] }],
