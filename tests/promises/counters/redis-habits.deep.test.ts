@@ -1,5 +1,6 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** Calls in plain JavaScript that are written as for a Redis client do not silently do something else. */
+import { Readable } from 'node:stream'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { tempPath } from '../../kit/clients/cache-files.js'
 import { warningsOf } from '../freshness/scopes/fixture.js'
@@ -23,7 +24,7 @@ describe.each(['TTLCache', 'cache.sync', 'a shared cache'])('%s', (kind) => {
   it('refuses the arguments of Redis commands, and keeps the entry', async () => {
     const cache = await open(kind)
     await cache.set('k', 1)
-    for (const extra of [[60], [0], ['1m'], [{ ttl: 60 }], [60, 'NX'], [60, () => undefined]]) {
+    for (const extra of [[60], [1], ['1m'], [{ ttl: 60 }], [60, 'NX'], [60, () => undefined]]) {
       await expect(async () => cache.expire('k', ...extra)).rejects.toThrow('use touch(key, ttl)')
     }
     for (const extra of [['EX', 60], ['NX'], [{ EX: 60 }]]) {
@@ -42,6 +43,25 @@ describe.each(['TTLCache', 'cache.sync', 'a shared cache'])('%s', (kind) => {
       new Set(['c']).forEach(method, cache)
       expect([await cache.get('c'), warnings]).toEqual([undefined, []])
     }
+  })
+
+  it('takes expire as a callback that gets no collection, and still refuses a TTL afterwards', async () => {
+    const cache = await open(kind)
+    const [keys, expire] = [['a', 'b', 'c'], cache.expire.bind(cache)]
+    const inTurn = async (): Promise<void> => {
+      for (const [index, key] of keys.entries()) await expire(key, index)
+    }
+    for (const expireAll of [
+      () => Promise.all(Array.from(keys, expire)),
+      () => Promise.all([inTurn(), inTurn()]),
+      () => Readable.from(keys).map(expire).toArray(),
+      () => Promise.all(keys.map((key) => expire(key, 'channel'))),
+    ]) {
+      for (const key of keys) await cache.set(key, 1)
+      await expireAll()
+      for (const key of keys) expect(await cache.get(key)).toBeUndefined()
+    }
+    for (const ttl of [1, 2, 60]) await expect(async () => expire('a', ttl)).rejects.toThrow('use touch(key, ttl)')
   })
 })
 
