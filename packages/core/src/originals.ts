@@ -7,9 +7,15 @@ import type { Sighting, SightingCache } from './sighting.js'
 /** The method by which a shared cache returns a view for originals, or nothing if it is one. */
 const FOR_ORIGINALS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/originals')
 
-/** Opens a namespace of originals, also through a subclass or wrapper whose `namespace` passes on only the name. */
+/** Opens a namespace of originals, also through a subclass or wrapper whose `namespace` drops or refuses the option. */
 export function openOriginals<T>(cache: Cache, name: string): Cache<T> {
-  const handle: Cache<T> & { [FOR_ORIGINALS]?(): Cache<T> | undefined } = cache.namespace<T>(name, { originals: true })
+  let handle: Cache<T> & { [FOR_ORIGINALS]?(): Cache<T> | undefined }
+  try {
+    handle = cache.namespace<T>(name, { originals: true })
+  } catch {
+    // A user's own cache may know only the option `schema`. An error with another cause is thrown again here.
+    handle = cache.namespace<T>(name)
+  }
   const namespace = findNamespace(handle)
   if (namespace) scopes.originals?.add(namespace.view ?? namespace)
   return handle[FOR_ORIGINALS]?.() ?? handle

@@ -1,4 +1,4 @@
-/** Sessions and locks stay originals under a subclass or wrapper whose `namespace` passes on only the name. */
+/** Sessions and locks stay originals under a subclass or wrapper whose `namespace` does not know that option. */
 import { promisify } from 'node:util'
 import { aroundTransaction, type Cache, withLock } from '@mtaio/core'
 import { SessionStore } from '@mtaio/core/express-session'
@@ -8,9 +8,16 @@ import { fillMemory } from '../../kit/faults/server-trouble.js'
 import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 
 const PATIENT = { operationTimeout: 20 }
-const wrap = (cache: Cache): Cache => ({ namespace: (name: string) => cache.namespace(`tenant-${name}`) }) as Cache
 
-describe.runIf(requireRedis())('under a wrapper that drops the options of namespace', () => {
+describe.runIf(requireRedis()).each(['drops', 'refuses'])('under a wrapper that %s the options of namespace', (way) => {
+  function wrap(cache: Cache): Cache {
+    const namespace = (name: string, options?: object): Cache => {
+      if (options && way === 'refuses') throw new TypeError('unknown options')
+      return cache.namespace(`tenant-${name}`)
+    }
+    return { namespace } as Cache
+  }
+
   it('a session outlasts a write that a full server refuses', async () => {
     const server = await startRedisServer()
     const store = new SessionStore(wrap(openCache([server], PATIENT)))
