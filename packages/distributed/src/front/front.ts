@@ -5,6 +5,7 @@
  * No call goes through another public one, so a subclass may override any of them.
  */
 import type {
+  Cache,
   CacheEntry,
   Duration,
   Expiry,
@@ -449,7 +450,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   deleteMany(keys: Iterable<string>, options: { each?: boolean | undefined } = {}): Promise<any> {
     return this.#change(async (call) => {
-      checkKnownOptions(options, ['each'], 'deleteMany')
+      checkKnownOptions(options as Parameters<Cache['deleteMany']>[1], ['each'], 'deleteMany')
       const deferred = IGNORES_RESULT in options && this.#deferred()
       if (deferred) return deferred.defer('deleteMany', this.#distinct(keys))
       const deleted = await this.#writes().deleteMany(this.#distinct(keys), call)

@@ -117,7 +117,8 @@ export function checkSharedAndDeprecated<T>(given: SharedAndDeprecatedOptions<T>
 function currentCompression(given: OptionsWithEarlierForms['compression'] = false): boolean {
   if (!isRecord(given)) return checkBoolean(given, 'compression')
   const why = 'values from 1 KiB on are compressed by deflate; write compression: true'
-  const [unknown] = Object.keys(withoutIgnored(given, { algorithm: why, threshold: why, level: why }, 'compression.'))
+  const ignored: Record<keyof CompressionOptions, string> = { algorithm: why, threshold: why, level: why }
+  const [unknown] = Object.keys(withoutIgnored(given, ignored, 'compression.'))
   if (unknown === undefined) return true
   throw new CacheConfigError(`compression has no option '${unknown}': write compression: true`)
 }
