@@ -6,6 +6,7 @@ import { copyFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { become, prepare, root } from './lib/run.mjs'
+import { workspaceAlias } from './lib/sources.mjs'
 
 await prepare()
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-demo-'))
@@ -33,12 +34,8 @@ async function bundleDistributed(target) {
     platform: 'node',
     target: 'node20',
     format: 'esm',
-    // The root's settings map the packages to their sources, but choose the variants for browsers.
     tsconfig: 'tsconfig.json',
-    alias: {
-      '#compat': './packages/core/src/local/compat/node.ts',
-      '#runtime': './packages/core/src/runtime/node.ts',
-    },
+    alias: workspaceAlias,
     logLevel: 'error',
   })
   copyFileSync(join(source, 'package.json'), join(target, 'package.json'))

@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import { build } from 'esbuild'
+import { workspaceAlias } from '../scripts/lib/sources.mjs'
 import { hasSqlite, sqliteNode } from '../scripts/lib/sqlite-node.mjs'
 
 const SELF = fileURLToPath(import.meta.url)
@@ -119,17 +120,6 @@ async function work() {
 
 /** The simulation runs the sources of the packages, without a build. */
 function bundle() {
-  const source = (path) => fileURLToPath(new URL(`../packages/${path}`, import.meta.url))
-  const sources = {
-    '@mtaio/exceptions': source('exceptions/src/index.ts'),
-    '@mtaio/policies': source('policies/src/index.ts'),
-    '@mtaio/policies/advice': source('policies/src/advice/index.ts'),
-    '@mtaio/core': source('core/src/index.ts'),
-    '@mtaio/core/engine': source('core/src/engine.ts'),
-    '#runtime': source('core/src/runtime/node.ts'),
-    '@mtaio/decorators': source('decorators/src/index.ts'),
-    '#compat': source('core/src/local/compat/node.ts'),
-  }
   return build({
     entryPoints: [fileURLToPath(new URL('src/index.ts', import.meta.url))],
     outfile: BUNDLE,
@@ -141,14 +131,7 @@ function bundle() {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
     logLevel: 'error',
-    plugins: [
-      {
-        name: 'sources',
-        setup: ({ onResolve }) => {
-          onResolve({ filter: /^(@mtaio\/|#)/ }, ({ path }) => ({ path: sources[path] }))
-        },
-      },
-    ],
+    alias: workspaceAlias,
   })
 }
 

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { afterAll } from 'vitest'
-import { workspaceAlias } from '../../../vitest.config.js'
+import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-core-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

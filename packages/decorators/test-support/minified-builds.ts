@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import type { Cache } from '@mtaio/core'
 import { build } from 'esbuild'
 import { onTestFinished } from 'vitest'
-import { workspaceAlias } from '../../../vitest.config.js'
+import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 
 type Find = ((id: string) => Promise<string>) & { invalidate(id: string): Promise<boolean>; keyOf(id: string): string }
 

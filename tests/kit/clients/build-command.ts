@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
+import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 
 const packages = (path: string) => fileURLToPath(new URL(`../../../packages/${path}`, import.meta.url))
 
@@ -17,16 +18,7 @@ export async function buildCommand(folder: string): Promise<string> {
     format: 'cjs',
     // Only the dashboard's page is found by it.
     logOverride: { 'empty-import-meta': 'silent' },
-    alias: {
-      '@mtaio/exceptions': packages('exceptions/src/index.ts'),
-      '@mtaio/policies/simulator': packages('policies/src/simulator/index.ts'),
-      '#runtime': packages('core/src/runtime/node.ts'),
-      '@mtaio/policies/advice': packages('policies/src/advice/index.ts'),
-      '@mtaio/policies': packages('policies/src/index.ts'),
-      '@mtaio/core/engine': packages('core/src/engine.ts'),
-      '@mtaio/core/postgres': packages('core/src/postgres/index.ts'),
-      '@mtaio/core': packages('core/src/index.ts'),
-    },
+    alias: workspaceAlias,
   })
   return outfile
 }

@@ -1,7 +1,7 @@
 /** The package's sources as one file, for tests that run them in a process of its own. */
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
-import { workspaceAlias } from '../../../vitest.config.js'
+import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 
 /** @param entry - within `src` */
 export async function buildDistributed(outfile: string, entry = 'index.ts'): Promise<void> {

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
-import { workspaceAlias } from '../../../vitest.config.js'
+import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 import { findProgram, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 import { snippetsOf } from './snippets.js'
 

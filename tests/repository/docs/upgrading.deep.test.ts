@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { workspaceAlias } from '../../../vitest.config.js'
+import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 import { COMMITS } from '../../releases/versions.js'
 import { runSnippet } from './run-snippet.js'
 import { withNodes } from './snippet-nodes.js'
