@@ -147,25 +147,33 @@ describe.runIf(requireRedis())('on Redis', () => {
     }
   })
 
-  /** Of three refreshes, the second one has told the first to give way, and its value is held up on the line. */
-  async function holdSecondOfThree() {
-    const { near, far, proxy, options } = await openClients()
+  /** Holds up the value that a refresh sends after it has told the earlier ones to give way. */
+  function holdValue(proxy: FaultProxy, namespace: string) {
     const silence = { what: 'silence', direction: 'requests' } as const
+    const hold = { isHeld: false, looks: 0, end: () => proxy.end(silence) }
     let isNoted = false
-    let isHeld = false
     proxy.refuse = (sent) => {
+      const isWrite = sent[0].startsWith('EVAL')
+      if (!isWrite && sent.some((word) => word.includes('//replaced:'))) hold.looks++
       // The note may take several commands, so only the value that follows it is held.
-      isNoted ||= sent[0].startsWith('EVAL') && sent.some((word) => word.includes('//refreshed:'))
-      if (isHeld || !isNoted || !sent.includes(`${options.namespace}:k`)) return undefined
-      isHeld = true
+      isNoted ||= isWrite && sent.some((word) => word.includes('//refreshed:'))
+      if (hold.isHeld || !isNoted || !sent.includes(`${namespace}:k`)) return undefined
+      hold.isHeld = true
       proxy.begin(silence)
       return undefined
     }
+    return hold
+  }
+
+  /** Of three refreshes, the second one has told the first to give way, and its value is held up on the line. */
+  async function holdSecondOfThree() {
+    const { near, far, proxy, options } = await openClients()
+    const hold = holdValue(proxy, options.namespace)
     const [first, second, third] = [await beginRefresh(near), await beginRefresh(far), await beginRefresh(near)]
     const storing = second('second')
     await expect.poll(() => command(server, 'EXISTS', `${options.namespace}//refreshed:k`), { timeout: 20_000 }).toBe(1)
     const release = (): Promise<void> => {
-      proxy.end(silence)
+      hold.end()
       return storing
     }
     return { near, first, third, release }
@@ -190,6 +198,32 @@ describe.runIf(requireRedis())('on Redis', () => {
     expect(await near.get('k')).toBe('second')
     await third('third')
     expect(await near.get('k')).toBe('third')
+    await expectBystanders(near)
+  })
+
+  it('a refresh does not wait for the value of a later one that a tag has kept out', async () => {
+    const { near, far, proxy, options } = await openClients()
+    const hold = holdValue(proxy, options.namespace)
+    const [first, second] = [await beginRefresh(far), await beginRefresh(far, 'k', { tags: ['t'] })]
+    const third = await beginRefresh(near)
+    proxy.delay = 5
+    // Behind the `add`, both values share one round of the key's queue.
+    const ending = Promise.all([
+      far.add('k', 'refused'),
+      first('first'),
+      turnsOfTheLoop(1).then(() => second('second')),
+    ])
+    await expect.poll(() => hold.isHeld, { timeout: 20_000 }).toBe(true)
+    // A further start has the first value refused, too.
+    const fourth = await beginRefresh(near)
+    await near.deleteByTag('t')
+    hold.end()
+    await ending
+    const afterwards = await near.get('k')
+    await Promise.all([third('third'), fourth('fourth')])
+    // A refresh that waits in vain looks 15 times for the later result.
+    expect(hold.looks).toBeLessThan(10)
+    expect([afterwards, await far.get('k')]).toEqual([undefined, 'fourth'])
     await expectBystanders(near)
   })
 

@@ -20,7 +20,7 @@ import type { Found } from '../server/found.js'
 import type { RedisContext } from './context.js'
 import { MAX_RENEWALS_PASSED, newestSeen, rewrite } from './derived-writes.js'
 import { writeOf } from './new-record.js'
-import { storeAmongForcedLoads } from './overlapping-loads.js'
+import { removeAmongForcedLoads, storeAmongForcedLoads } from './overlapping-loads.js'
 import { readEntry } from './reads.js'
 import { mayHaveMissedWrite } from './slow-loads.js'
 
@@ -77,7 +77,11 @@ export async function fill(
     const later = await compareCopies(replicas, space, name, call)
     if (!later.isRenewalOf(found) || passed === MAX_RENEWALS_PASSED) {
       if (!found.isForced) return kind
-      return storeAmongForcedLoads(replicas, { space, name, found }, { after: seen, make: writeFor }, later, call)
+      const load = { space, name, found }
+      const result = await storeAmongForcedLoads(replicas, load, { after: seen, make: writeFor }, later, call)
+      // Earlier loads now wait for this one's result. A removal by the caller could be queued behind one of them.
+      if (result === 'invalidated') await removeAmongForcedLoads(replicas, load, call)
+      return result
     }
     expected = later.version
   }
