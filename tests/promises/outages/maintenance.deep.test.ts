@@ -293,6 +293,20 @@ describe.runIf(requireRedis())('after a job has missed a server', () => {
     )
   })
 
+  it('the other server may stop as soon as the doctor finds no problem', async () => {
+    const lines = await afterBlip()
+    const application = open(lines)
+    const onError = vi.fn()
+    application.on('error', onError)
+    await vi.waitFor(async () => {
+      await application.get('busy')
+      expect(onError).toHaveBeenCalledWith(expect.objectContaining({ code: 'MISSED_CHANGES' }))
+    }, SOON)
+    expect(await doctor(lines)).toMatch(/^ok/)
+    lines[1].begin(CUT)
+    expect(await count(application)).toEqual(INTACT)
+  })
+
   it('the doctor names that server, and one that is nearly empty, until a repair', async () => {
     const lines = await afterBlip()
     expect(await doctor(lines)).toContain(`problem: ${addressOf(lines[0])} has missed changes`)

@@ -2,6 +2,7 @@
 import { KeySpace } from '../../redis/format/keys.js'
 import { decodeMarker } from '../../redis/format/marker.js'
 import { isRestartNote, type Note } from '../../redis/format/note.js'
+import { awaitOtherClients } from '../../redis/replicas/settling.js'
 import type { Replica } from '../../redis/server/replica.js'
 import type { OpenRedis } from '../store/redis.js'
 import { sampleKeys } from '../survey/sample.js'
@@ -21,7 +22,9 @@ export async function checkCopies(store: OpenRedis, used: readonly string[] | un
   if (all.length === 1) return []
   const verdicts = (await Promise.all([checkNotes(store, used), checkSizes(store)])).flat()
   const isComplete = all.every(({ isUp }) => isUp)
-  return verdicts.length === 0 && isComplete ? [ok('no server is known to lack changes or entries')] : verdicts
+  if (verdicts.length > 0 || !isComplete) return verdicts
+  await awaitOtherClients(store.replicas)
+  return [ok('no server is known to lack changes or entries')]
 }
 
 async function checkNotes({ replicas }: OpenRedis, used: readonly string[] | undefined): Promise<Verdict[]> {

@@ -1,6 +1,6 @@
 /** What `repair()` waits for besides its walk: that every server answers, and that no client has a reason to doubt one. */
 import type { CacheError } from '@mtaio/exceptions'
-import { catchUpKeyOf, type Note } from '../format/note.js'
+import { catchUpKeyOf, NOTE_LEASE, type Note } from '../format/note.js'
 import { contentOf } from '../server/documents.js'
 import type { Replica } from '../server/replica.js'
 import { MAX_AGE } from './known-notes.js'
@@ -42,10 +42,14 @@ export async function settleNotes(
   }
 }
 
-/** Other clients doubt a server until they have read the receipts, so they would miss its entries if the next server stopped. */
+/**
+ * Other clients doubt a server until they have read the receipts, so they would miss its entries if the next server stopped. After
+ * `MAX_AGE` their calls wait for a poll, but only briefly as long as the note that they know is within its lease.
+ */
 export async function awaitOtherClients({ notes, time, timers }: ReplicaSet): Promise<void> {
-  const left = notes.settledAt + MAX_AGE - time.now()
-  if (left > 0) await timers.pause(Math.min(left, MAX_AGE))
+  const wait = Math.max(MAX_AGE, NOTE_LEASE)
+  const left = notes.settledAt + wait - time.now()
+  if (left > 0) await timers.pause(Math.min(left, wait))
 }
 
 /** A server that has just started may still count as down, and has to be checked before it gets copies. */
