@@ -28,6 +28,11 @@ const AT_END = { isOrdered: false, budgets: WALK_BUDGETS, patience: 0 }
 class DeferringClient extends RecordedClient {
   readonly deferred: CallStart[] = []
 
+  /** @param outer - records the changes that fail, under the names of its namespace */
+  constructor(private readonly outer: RecordedClient) {
+    super(outer.recorder, outer.name, outer.cache, outer.traits)
+  }
+
   override async record(
     starts: readonly CallStart[],
     run: (calls: readonly Call[]) => Promise<unknown>,
@@ -36,7 +41,7 @@ class DeferringClient extends RecordedClient {
     await run([]).catch((error: unknown) => {
       // The transaction ends here. This change may have been collected before its caller left, and the earlier ones were.
       for (const start of [...this.deferred, ...changes]) {
-        this.recorder.fail(this.begin({ ...start, ...AT_END }), error)
+        this.recorder.fail(this.outer.begin({ ...start, ...AT_END }), error)
       }
       throw error
     })
@@ -90,8 +95,8 @@ function withoutValue(start: CallStart): CallStart {
 /** Makes the inner calls, waits, and commits or rolls back. The last call may be a branch that the transaction does not wait for. */
 export async function databaseTransaction(actor: Actor, step: Step): Promise<void> {
   const { client } = actor
-  const { cache, recorder, name } = client
-  const deferring = new DeferringClient(recorder, name, cache, client.traits)
+  const { cache } = client
+  const deferring = new DeferringClient(client)
   const rollback = new CallerLeft('the transaction is rolled back')
   let endChanges = async (): Promise<void> => undefined
   const branch = formOf(step, undefined, step.inside.at(-1))
