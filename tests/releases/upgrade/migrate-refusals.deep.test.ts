@@ -40,6 +40,6 @@ describe.runIf(requireRedis()).concurrent('migrate', () => {
     }
     await raw!.config('SET', 'maxmemory', '100mb')
     await migrate(cache)
-    expect([await site.state(), (await cache.getMany(keys)).size]).toEqual(['current', keys.length])
+    expect([await site.state(), [...(await cache.getMany(keys)).values()]]).toEqual(['current', keys])
   }, 150_000)
 })
