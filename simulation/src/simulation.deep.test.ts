@@ -35,6 +35,8 @@ it.each([
     5908,
     'all calls: one server, refusals',
   ],
+  ['the failed changes of a transaction are recorded in its namespace', 13108, 'pages: one server'],
+  ['a prefix deletes the value that only an absent server has over a tombstone', 14313, 'days: independent servers'],
 ])('%s', async (_, seed, scenario) => {
   expect((await replay(seed, { scenario })).violations).toEqual([])
 })

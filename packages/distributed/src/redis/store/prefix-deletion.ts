@@ -40,7 +40,8 @@ export async function deleteByPrefix(
     away.add(replica)
   }
   const remove = async (name: string, step: Call): Promise<void> => {
-    if (await removeEntry(context, space, name, step, (found) => needsTombstone(space, name, found))) onDeleted(name)
+    const isWanted = (found: Found): boolean => needsTombstone(space, name, found, away.size > 0)
+    if (await removeEntry(context, space, name, step, isWanted)) onDeleted(name)
   }
   try {
     const first = callOf(replicas, call)
@@ -69,11 +70,16 @@ export async function deleteByPrefix(
   await replicas.ownNote.leave(debt, nextStepOf(replicas, call))
 }
 
-/** A key that is deleted already needs none, because the log of prefixes keeps loads out. The keys of other caches stay. */
-function needsTombstone(space: KeySpace, name: string, { record, error }: Found): boolean {
+/**
+ * A key that is deleted already needs none, because the log of prefixes keeps loads out. The keys of other caches stay.
+ *
+ * @param isServerAway - that server may hold a value that is newer than the tombstone which was found
+ */
+function needsTombstone(space: KeySpace, name: string, { record, error }: Found, isServerAway: boolean): boolean {
   if (error !== undefined) return !mayBeBookkeeping(name)
   // If there is no record, the server that has listed the key may just have failed.
-  return record === undefined ? !mayBeBookkeeping(name) : !record.isTombstone && record.owner === space.owner
+  if (record === undefined) return !mayBeBookkeeping(name)
+  return record.isTombstone ? isServerAway && !mayBeBookkeeping(name) : record.owner === space.owner
 }
 
 /** Logs the prefix on as many servers as any invalidation needs. The other servers get it when they are back. */
