@@ -25,7 +25,7 @@ export interface Policy {
   /** An entry was read. */
   onHit(slot: number): void
   /** A key without an entry was read. It may be inserted next, or never. A store need not report a miss that `onInsert` follows. */
-  onReadMiss?(hash: number): void
+  onMiss?(hash: number): void
   /** An entry got another value. */
   onUpdate(slot: number, weight: number): void
   /** An entry was removed. `evicted`: because it was the victim, and not because it expired or was deleted. */

@@ -107,7 +107,7 @@ export class ByteStore {
   find(bytes: Uint8Array, start: number, length: number, now: number): number {
     const hash = this.hash(bytes, start, length)
     const slot = this.lookUp(hash, bytes, start, length)
-    if (slot < 0) this.policy.onReadMiss?.(hash)
+    if (slot < 0 && typeof this.policy.onMiss === 'function') this.policy.onMiss(hash)
     if (slot < 0 || this.expiryOf(slot) > now) return slot
     this.expirations++
     this.delete(slot)
