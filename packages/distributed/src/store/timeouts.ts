@@ -20,6 +20,7 @@
  * | `redis/replicas/replicate.ts`                | taking a refused fill back                            | 1/2 of what is left           |
  * | `redis/replicas/replicate.ts`                | the wait for a slow replica before the note           | 1/2 of what is left           |
  * | `redis/replicas/acknowledgement.ts`          | the wait for stragglers                               | 1/2 of what is left, or 50 ms |
+ * | `redis/replicas/retry.ts`                    | the time that is kept for the answer to a retry       | 1/2 of what is left           |
  * | `redis/transport/pending-reply.ts`           | silence before a connection is checked                | 1/4 of what is left           |
  * | `redis/transport/topology/cluster-pushes.ts` | opening the push connections                          | 1/2 of what is left           |
  * | `redis/transport/topology/cluster-scan.ts`   | one page of a scan                                    | 1/2 of what is left           |
