@@ -17,7 +17,7 @@ const { memoryAdapter } = await load('better-auth/adapters/memory')
 const page = readFileSync(new URL('../../../docs/sessions.md', import.meta.url), 'utf8')
 const [snippet] = snippetsOf('sessions.md', page.slice(page.indexOf('## Better Auth')))
 const { code } = transformSync(snippet!.code, { loader: 'ts', format: 'iife', globalName: 'recipe' })
-const storageOver = new Function('cache', `${code}\nreturn recipe.secondaryStorage`)
+const storageOver = new Function('createCache', `${code}\nreturn recipe.secondaryStorage`)
 
 const ORIGIN = 'http://localhost:3000'
 const DAY = 86_400
@@ -29,7 +29,7 @@ function openApp(cache: Cache, options: object = {}) {
     baseURL: ORIGIN,
     secret: 'a secret for this test alone, 0123456789',
     database: memoryAdapter({ user: [], account: [], session: [], verification: [] }),
-    secondaryStorage: storageOver(cache),
+    secondaryStorage: storageOver(() => cache),
     session: { expiresIn: 400 * DAY },
     emailAndPassword: {
       enabled: true,
