@@ -37,11 +37,13 @@ async function checkNotes({ replicas }: OpenRedis, used: readonly string[] | und
     [...new Set(unsettled.filter(isOfKind).flatMap(({ servers }) => servers))].filter(
       (id) => used?.includes(id) ?? true,
     )
-  const restarted = new Set([...namedBy(isRestartNote), ...unnoticed.flat()])
+  const unfilled = new Set([...namedBy(isRestartNote), ...unnoticed.flat()])
   const abandoned = namedBy((note) => note.isAbandoned === true && !isRestartNote(note))
   const owed = namedBy(({ isAbandoned }) => !isAbandoned)
   return [
-    ...[...restarted].map((id) => problem(`${id} has restarted, and has not been refilled yet`, REPAIR)),
+    ...[...unfilled].map((id) =>
+      problem(`${id} has lost entries in a restart or an outage, and has not been refilled yet`, REPAIR),
+    ),
     ...abandoned.map((id) =>
       problem(`${id} has missed changes of a process that has exited, and has not caught up yet`, REPAIR),
     ),

@@ -13,7 +13,7 @@
  * Each client has one note. Servers may hold different revisions of it, of which the latest counts.
  *
  * A server that has restarted gets a *restart note*. That is abandoned from the start, so any client refills the server, and it
- * concerns no record.
+ * concerns no record. A server that has lost entries in another way gets the same note.
  */
 import { MIN_TTL } from './envelope.js'
 import { murmur3 } from './hash.js'

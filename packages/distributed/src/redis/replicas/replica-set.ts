@@ -18,7 +18,7 @@ import type { FormatSource } from './format-source.js'
 import { KnownNotes } from './known-notes.js'
 import { OwnNote } from './own-note.js'
 import { Readiness } from './readiness.js'
-import { noteRestart } from './restarts.js'
+import { noteRestart } from './refill.js'
 import { Routing } from './routing.js'
 import { StandIns } from './stand-ins.js'
 

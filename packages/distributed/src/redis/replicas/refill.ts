@@ -1,4 +1,4 @@
-/** Leaves the note that has a restarted server refilled (`catch-up.ts`), so that the next restart of another server loses nothing. */
+/** Leaves the note that has a server refilled (`catch-up.ts`), so that the next restart of another server loses nothing. */
 import type { CacheError } from '@mtaio/exceptions'
 import { KeySpace } from '../format/keys.js'
 import { restartNoteFor } from '../format/note.js'
@@ -21,12 +21,12 @@ const OTHERS_GRACE = 100
 
 /** Resolves with the error that has prevented the note. */
 export function noteRestart(replicas: Servers, server: Replica, sign: RestartSign): Promise<CacheError | undefined> {
-  if (sign === 'another run') return leaveNote(replicas, server)
+  if (sign === 'another run') return requestRefill(replicas, server)
   const others = replicas.all.filter((other) => other !== server && other.isUp)
   // One server's word is enough. A job that waited for one that hangs would exit without a note, having covered the signs.
   let note: Promise<CacheError | undefined> | undefined
   const consult = async (other: Replica): Promise<void> => {
-    if (await hasSharedEntries(other, server)) note ??= leaveNote(replicas, server)
+    if (await hasSharedEntries(other, server)) note ??= requestRefill(replicas, server)
   }
   const noting = Promise.all(others.map(consult)).then(() => note)
   return replicas.timers.until(server.deps.clock.now() + OTHERS_GRACE, noting, undefined)
@@ -42,8 +42,15 @@ async function hasSharedEntries(other: Replica, blank: Replica): Promise<boolean
   return reply instanceof Uint8Array && (!list || ` ${list} `.includes(` ${blank.id} `))
 }
 
-async function leaveNote({ notes }: Servers, server: Replica): Promise<CacheError | undefined> {
-  const { time } = server.deps
+/**
+ * Asks for a refill of a server that has lost entries, whatever the cause. Any client carries it out, and `mtaio doctor` reports a
+ * problem until then. A server without copies elsewhere gets none, and the `mtaio` command asks for none.
+ *
+ * @returns the error that has prevented the note
+ */
+export async function requestRefill({ notes }: Servers, server: Replica): Promise<CacheError | undefined> {
+  const { time, isVisitor } = server.deps
+  if (!server.hasCopies || isVisitor) return undefined
   if (!time.isKnown) await server.timeCheck.join().measured
   const error = await storeNote(server, restartNoteFor(server.id, time.now()))
   // A poll starts the catch-up, and the next call that would cause one may be far off.
