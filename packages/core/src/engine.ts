@@ -36,7 +36,13 @@ export {
   checkSetOptions,
 } from './options.js'
 export { isDatePrototype, isError, typeTagOf } from './realms.js'
-export { refuseTtlOfExpire, warnOfPattern, warnOfSecondKey } from './redis-habits.js'
+export {
+  warnOfPattern,
+  warnOfSecondKey,
+  warnOfTtl,
+  /** @deprecated Use `warnOfTtl`. */
+  warnOfTtl as refuseTtlOfExpire,
+} from './redis-habits.js'
 export { checkSchema, parseStored, parseValue } from './schema.js'
 export {
   checkInheritTags,

@@ -1,17 +1,13 @@
 /**
- * Catches calls in plain JavaScript that are written as for a Redis client, and would silently do something else here. Those that a
- * working program may also make get a warning instead of an error.
+ * Catches calls in plain JavaScript that are written as for a Redis client, and would silently do something else here. A working
+ * program may make them too, so each causes one warning and no error.
  */
-import { CacheConfigError } from '@mtaio/exceptions'
 import { warn } from './checks.js'
 
-/** By index: how many iterations would pass it to `expire` next. Those that have ended leave one entry for each length. */
-const nextIndexes = new Map<number, number>()
-
-/** @param extra - the arguments after the key. @throws CacheConfigError for `expire(key, seconds)` */
-export function refuseTtlOfExpire(extra: readonly unknown[]): void {
-  if (!looksLikeTtl(extra[0]) || isFromIteration(extra) || takeAsIndex(extra[0])) return
-  throw new CacheConfigError('expire(key) ends an entry now, and takes only the key: to set a TTL, use touch(key, ttl)')
+/** For `expire(key, seconds)`. `Array.from` and p-map pass an index in the same place. @param extra - the arguments after the key */
+export function warnOfTtl(extra: readonly unknown[]): void {
+  if (!looksLikeTtl(extra[0]) || isFromIteration(extra)) return
+  warn('expire', 'expire(key) ends an entry now, and ignores a second argument: to set a TTL, use touch(key, ttl)')
 }
 
 /** For `delete(a, b)`. As a listener, `delete` also gets a second string, which is the value. */
@@ -34,18 +30,4 @@ function isFromIteration([, collection]: readonly unknown[]): boolean {
 function looksLikeTtl(value: unknown): boolean {
   if (typeof value === 'string') return /^\d/.test(value)
   return typeof value === 'number' || 'ttl' in Object(value) || 'expiresAt' in Object(value)
-}
-
-/**
- * `Array.from`, iterators and p-map pass an index without the collection. Unlike a TTL, it counts up from 0.
- * A TTL of 0 passes too, which does no harm, because Redis also ends the entry then.
- */
-function takeAsIndex(value: unknown): boolean {
-  if (typeof value !== 'number') return false
-  const iterations = nextIndexes.get(value) ?? 0
-  if (iterations === 0 && value !== 0) return false
-  if (iterations > 1) nextIndexes.set(value, iterations - 1)
-  else nextIndexes.delete(value)
-  nextIndexes.set(value + 1, (nextIndexes.get(value + 1) ?? 0) + 1)
-  return true
 }

@@ -24,9 +24,6 @@ describe.each(['TTLCache', 'cache.sync', 'a shared cache'])('%s', (kind) => {
   it('refuses the arguments of Redis commands, and keeps the entry', async () => {
     const cache = await open(kind)
     await cache.set('k', 1)
-    for (const extra of [[60], [1], ['1m'], [{ ttl: 60 }], [60, 'NX'], [60, () => undefined]]) {
-      await expect(async () => cache.expire('k', ...extra)).rejects.toThrow('use touch(key, ttl)')
-    }
     for (const extra of [['EX', 60], ['NX'], [{ EX: 60 }]]) {
       await expect(async () => cache.set('k', 2, ...extra)).rejects.toMatchObject({ code: 'INVALID_CONFIG' })
     }
@@ -35,8 +32,20 @@ describe.each(['TTLCache', 'cache.sync', 'a shared cache'])('%s', (kind) => {
     expect(await cache.get('k')).toBe(1)
   })
 
+  it.for([[60], ['1m'], [{ ttl: 60 }], [60, 'NX']])(
+    'warns once of expire(key, %j), and ends the entry',
+    async (extra) => {
+      const [cache, warnings] = [await open(kind), warningsOf(/expire/)]
+      for (const key of ['a', 'b']) {
+        await cache.set(key, 1)
+        expect([await cache.expire(key, ...extra), await cache.get(key)]).toEqual([true, undefined])
+      }
+      expect(warnings).toEqual([expect.stringContaining('use touch(key, ttl)')])
+    },
+  )
+
   it('takes expire and delete as callbacks of map and forEach', async () => {
-    const [cache, warnings] = [await open(kind), warningsOf(/delete/)]
+    const [cache, warnings] = [await open(kind), warningsOf(/delete|expire/)]
     for (const method of [cache.expire, cache.delete]) {
       for (const key of ['a', 'b', 'c']) await cache.set(key, 1)
       expect(await Promise.all(['a', 'b'].map(method, cache))).toEqual([true, true])
@@ -45,7 +54,7 @@ describe.each(['TTLCache', 'cache.sync', 'a shared cache'])('%s', (kind) => {
     }
   })
 
-  it('takes expire as a callback that gets no collection, and still refuses a TTL afterwards', async () => {
+  it('takes expire as a callback that gets no collection', async () => {
     const cache = await open(kind)
     const [keys, expire] = [['a', 'b', 'c'], cache.expire.bind(cache)]
     const inTurn = async (): Promise<void> => {
@@ -54,6 +63,8 @@ describe.each(['TTLCache', 'cache.sync', 'a shared cache'])('%s', (kind) => {
     for (const expireAll of [
       () => Promise.all(Array.from(keys, expire)),
       () => Promise.all([inTurn(), inTurn()]),
+      // With a limit on concurrency, Bluebird's `map` passes the indexes out of order, and then the length.
+      () => Promise.all([0, 2, 1].map((index) => expire(keys[index], index, keys.length))),
       () => Readable.from(keys).map(expire).toArray(),
       () => Promise.all(keys.map((key) => expire(key, 'channel'))),
     ]) {
@@ -61,7 +72,6 @@ describe.each(['TTLCache', 'cache.sync', 'a shared cache'])('%s', (kind) => {
       await expireAll()
       for (const key of keys) expect(await cache.get(key)).toBeUndefined()
     }
-    for (const ttl of [1, 2, 60]) await expect(async () => expire('a', ttl)).rejects.toThrow('use touch(key, ttl)')
   })
 })
 

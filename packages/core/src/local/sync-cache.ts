@@ -46,7 +46,7 @@ import {
   checkSetOptions,
   type Prepared,
 } from '../options.js'
-import { refuseTtlOfExpire, warnOfPattern } from '../redis-habits.js'
+import { warnOfPattern, warnOfTtl } from '../redis-habits.js'
 import { parseValue } from '../schema.js'
 import { type DeferredCall, scopes } from '../scope.js'
 import { hidingPartTags } from '../scopes/part-tags.js'
@@ -199,7 +199,7 @@ export class SyncTTLCache<T> extends LocalEntries<T> {
   }
 
   expire(key: string, ...extra: unknown[]): boolean {
-    refuseTtlOfExpire(extra)
+    warnOfTtl(extra)
     const slot = this.slotOf(key)
     if (scopes.defer?.(this.view, 'expire', [key])) return slot !== 0
     this.fences.breakKey(key, false)

@@ -46,7 +46,6 @@ import {
   optionsInScope,
   parseStored,
   prefixOf,
-  refuseTtlOfExpire,
   runTransaction,
   StagedTransaction,
   scopes,
@@ -57,6 +56,7 @@ import {
   valid,
   warnOfPattern,
   warnOfSecondKey,
+  warnOfTtl,
   withStaleWindows,
 } from '@mtaio/core/engine'
 import { CacheKeyError, CacheSerializationError } from '@mtaio/exceptions'
@@ -438,7 +438,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   expire(key: string, ...extra: unknown[]): Promise<boolean> {
     return this.#change((call) => {
-      refuseTtlOfExpire(extra)
+      warnOfTtl(extra)
       return this.#deferred()?.expire(key) ?? this.#state.writes.expire(key, call)
     })
   }
