@@ -1,4 +1,5 @@
 /** Which objects hold nothing but their properties, so that these can identify and rebuild them. */
+import { privateStateOf } from '@mtaio/core/engine'
 
 /** Whether it was made by `{}` or `Object.create(null)`, in this realm or in another one, such as a vm context. */
 export function isPlainObject(value: unknown): value is object {
@@ -13,8 +14,8 @@ export function isPlainObject(value: unknown): value is object {
 const verdicts = new WeakMap<object, boolean>()
 
 /**
- * Whether the class of a prototype, or one above it, is native or may have private fields. Compilers write those as
- * `fields.set(this, …)`.
+ * Whether the class of a prototype, or one above it, is native or may have private fields. A doubt counts, because
+ * instances that differ only in such fields would share a key, and get each other's results.
  */
 export function mayHideState(prototype: object): boolean {
   let verdict = verdicts.get(prototype)
@@ -28,9 +29,7 @@ export function mayHideState(prototype: object): boolean {
 
 function ownClassMayHideState(prototype: object): boolean {
   if (!Object.hasOwn(prototype, 'constructor') || prototype.constructor.prototype !== prototype) return true
-  const source = Function.prototype.toString.call(prototype.constructor)
-  const others = source.replace(/(assign|define_?property|publicfield)\(\s*this\s*,/gi, '')
-  return /#|\[native code|[(,]\s*this\s*[,)]/.test(others)
+  return privateStateOf(prototype.constructor) !== 'none'
 }
 
 /** Returns the names and symbols of the own properties that are not enumerable. */

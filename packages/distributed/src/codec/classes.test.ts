@@ -205,6 +205,17 @@ describe('a reader throws, and returns no plain object,', () => {
   })
 })
 
+it('restores an instance whose class passes `this` to a function', () => {
+  const labelOf = ({ id }: { id: number }): string => `ticket ${id}`
+  class Ticket {
+    id = 7
+    label(): string {
+      return labelOf(this)
+    }
+  }
+  expect(travel(new Ticket(), { Ticket }, { Ticket })).toStrictEqual(new Ticket())
+})
+
 describe('the option refuses', () => {
   class Child extends Secret {}
   const fields = new WeakMap()

@@ -1,5 +1,5 @@
 /** The option `classes`: which classes are known, under which names, and how their instances become data and come back. */
-import { checkKnownOptions, quoted, valid } from '@mtaio/core/engine'
+import { checkKnownOptions, privateStateOf, quoted, valid } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { copiedClass, messageOf, Refusal, unknownClass } from './refusal.js'
 
@@ -24,10 +24,7 @@ export type Classes = Readonly<Record<string, ClassOf | ClassCodec>>
 export const BY_PROPERTIES = 'instance'
 export const BY_ENCODE = 'encoded'
 
-/** `this.#field`, and what compilers and people write in its place: a `WeakMap` or `WeakSet` that `this` is put into. */
-const PRIVATE_STATE = /\.#[\p{ID_Start}$_]|(\.set|\.add|[pP]rivate\w*)\(\s*this\s*[,)]/u
 const CONSTRUCTOR: string = 'constructor'
-const NATIVE_CODE = /\{\s*\[native code\]\s*\}\s*$/
 /** Names of one or two characters, as minifiers choose them, each with the space before it. */
 const MINIFIED_NAMES = /\s*(?<![\w$])[\w$]{1,2}(?![\w$])/g
 
@@ -187,8 +184,8 @@ function mayBeCopies(one: ClassOf & { name?: string }, other: ClassOf & { name?:
 function hasHiddenState({ prototype }: ClassOf): boolean {
   for (let at = prototype; at !== null && Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at)) {
     if (!Object.hasOwn(at, 'constructor') || typeof at.constructor !== 'function') continue
-    const source = Function.prototype.toString.call(at.constructor)
-    if (PRIVATE_STATE.test(source) || NATIVE_CODE.test(source)) return true
+    // Many classes pass `this` to a function and have no private state, so a doubt does not overrule the user who lists one.
+    if (privateStateOf(at.constructor) === 'certain') return true
   }
   return false
 }
