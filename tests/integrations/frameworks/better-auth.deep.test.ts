@@ -1,12 +1,14 @@
 /** The recipe of docs/sessions.md as the secondary storage of Better Auth. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { type Cache, TTLCache } from '@mtaio/core'
+import { createCache } from '@mtaio/distributed'
 import { transformSync } from 'esbuild'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { openCache } from '../../kit/clients/open-cache.js'
-import { fillMemory } from '../../kit/faults/server-trouble.js'
+import { fillMemory, stall } from '../../kit/faults/server-trouble.js'
 import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 import { snippetsOf } from '../../repository/docs/snippets.js'
 
@@ -22,14 +24,17 @@ const storageOver = new Function('createCache', `${code}\nreturn recipe.secondar
 const ORIGIN = 'http://localhost:3000'
 const DAY = 86_400
 
+/** Stands for `createCache`, and gets the options of the recipe. */
+type CacheFactory = (url: unknown, options: object) => Cache
+
 /** Returns an application whose requests go straight to the handler of Better Auth. */
-function openApp(cache: Cache, options: object = {}) {
+function openApp(cache: Cache | CacheFactory, options: object = {}) {
   const resetTokens: string[] = []
   const auth = betterAuth({
     baseURL: ORIGIN,
     secret: 'a secret for this test alone, 0123456789',
     database: memoryAdapter({ user: [], account: [], session: [], verification: [] }),
-    secondaryStorage: storageOver(() => cache),
+    secondaryStorage: storageOver(typeof cache === 'function' ? cache : () => cache),
     session: { expiresIn: 400 * DAY },
     emailAndPassword: {
       enabled: true,
@@ -106,4 +111,38 @@ it.runIf(requireRedis())('Better Auth revokes the other sessions after a login h
   const current = await signAll('in')
   for (const cookie of current) expect((await post('revoke-other-sessions', {}, cookie)).status).toBe(200)
   expect([await countValid(earlier), await countValid(current), await countValid([bystander])]).toEqual([0, 20, 1])
+})
+
+describe.runIf(requireRedis())('a sign-out of Better Auth', () => {
+  async function openWithTwoUsers(overrides: object = {}) {
+    const server = await startRedisServer()
+    const app = openApp((_url, options) => {
+      const cache = createCache(`redis://127.0.0.1:${server.port}`, { ...options, ...overrides })
+      onTestFinished(() => cache.close())
+      return cache
+    })
+    // Another process signs the users up, and sees what is left of their sessions.
+    const other = openApp(openCache([server], { operationTimeout: 20 }))
+    const cookies = [await other.sign('up', 'ada'), await other.sign('up', 'bystander')]
+    return {
+      server,
+      signOut: async () => (await app.post('sign-out', {}, cookies[0])).status,
+      sessions: () => Promise.all(cookies.map((cookie) => other.countValid([cookie]))),
+    }
+  }
+
+  it('waits out a stall of five seconds, and ends the session', async () => {
+    const { server, signOut, sessions } = await openWithTwoUsers()
+    const resume = stall(server)
+    const [status] = await Promise.all([signOut(), sleep(5000).then(resume)])
+    expect([status, await sessions()]).toEqual([200, [0, 1]])
+  })
+
+  it('answers 200 and leaves the session if the stall outlasts the timeout, as the page warns', async () => {
+    const { server, signOut, sessions } = await openWithTwoUsers({ operationTimeout: '100ms' })
+    const resume = stall(server)
+    const status = await signOut()
+    resume()
+    expect([status, await sessions()]).toEqual([200, [1, 1]])
+  })
 })
