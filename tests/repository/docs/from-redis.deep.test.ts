@@ -1,9 +1,13 @@
 /** The table of Redis commands in docs/migration.md. ioredis sends each row's command, and a cache makes its call. */
 import type { Cache } from '@mtaio/core'
+import { CacheConnectionError } from '@mtaio/exceptions'
 import { Redis } from 'ioredis'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { listOf } from '../../../packages/core/src/adapters/namespace.js'
 import { KINDS, sharedCaches } from '../../integrations/adapters/shared-cache.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { fillMemory, stall } from '../../kit/faults/server-trouble.js'
+import { startRedisServer } from '../../kit/servers/redis-server.js'
 import { evaluate, tableBelow } from './printed.js'
 
 const ROWS = tableBelow('migration.md', 'From ioredis and node-redis').map(
@@ -76,6 +80,48 @@ describe.runIf(KINDS.includes('Redis'))('coming from a Redis client', () => {
     await cache.deleteByPrefix('user:*')
     expect(await listOf(other.keys({ prefix: 'user:*' }))).toEqual([])
     expect((await listOf(other.keys())).sort()).toEqual(['b', 'user:1'])
+  })
+
+  it('a counter expires by default, and an entity needs the JSON codec', async () => {
+    class User {
+      id = 7
+    }
+    const cache = openCache([caches.redis()], { operationTimeout: 20 })
+    await cache.increment('visits')
+    expect(await cache.ttl('visits')).toBeLessThan(301)
+    await expect(cache.set('user', new User())).rejects.toThrow('an instance of User')
+    const json = openCache([caches.redis()], { operationTimeout: 20, codec: 'json' })
+    await json.set('user', new User())
+    expect(await json.get('user')).toStrictEqual({ id: 7 })
+  })
+
+  it("a namespace that is the old client's prefix overwrites its values", async () => {
+    await redis.set('app:key', 'old')
+    await openCache([caches.redis()], { operationTimeout: 20, namespace: 'app' }).set('key', 'new')
+    expect(await redis.get('app:key')).not.toBe('old')
+  })
+
+  it('in a stall getOrSet answers, get rejects, and a view with a longer timeout waits', async () => {
+    const server = await startRedisServer()
+    const cache = openCache([server], { operationTimeout: '200ms' })
+    const patient = cache.with({ timeout: '1m' })
+    await patient.set('key', 'stored')
+    const resume = stall(server)
+    const waiting = patient.get('key')
+    expect(await cache.getOrSet('other', () => 'loaded', { ttl: 60 })).toBe('loaded')
+    await expect(cache.get('key')).rejects.toThrow(CacheConnectionError)
+    resume()
+    expect(await waiting).toBe('stored')
+  })
+
+  it('a failed set deletes the old value, unless that is an original', async () => {
+    const server = await startRedisServer()
+    const cache = openCache([server], { operationTimeout: 20 })
+    const both = [cache, cache.namespace('tokens', { originals: true })]
+    for (const each of both) await each.set('key', 'old')
+    await fillMemory(server)
+    for (const each of both) await expect(each.set('key', 'new'.repeat(100))).rejects.toMatchObject({ code: 'OOM' })
+    expect(await Promise.all(both.map((each) => each.get('key')))).toEqual([undefined, 'old'])
   })
 
   it('the cache and the old client neither read nor delete the values of each other', async () => {
