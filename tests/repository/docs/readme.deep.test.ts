@@ -7,11 +7,12 @@ import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
 import { HAS_POSTGRES, usePostgres } from '../../integrations/postgres/database.js'
 import { requireRedis, startRedisServer, temporaryFolder } from '../../kit/servers/redis-server.js'
 import { runSnippet } from './run-snippet.js'
+import { withNodes } from './snippet-nodes.js'
 import { snippetsOf } from './snippets.js'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const examples = snippetsOf('README.md', readFileSync(join(root, 'README.md'), 'utf8'))
-const [tagged, wrapped, shared, following] = examples
+const [tagged, wrapped, shared, twoNodes, following] = examples
 const postgres = usePostgres()
 
 const LOGGING_QUERY = `const findUser = async (id) => (console.log('query'), { id })\n`
@@ -24,8 +25,8 @@ async function run(code: string, env: Record<string, string> = {}): Promise<stri
   return output.split('\n').filter(Boolean)
 }
 
-it('has the four examples that are tested here', () => {
-  expect(examples).toHaveLength(4)
+it('has the five examples that are tested here', () => {
+  expect(examples).toHaveLength(5)
 })
 
 it('runs the query once before deleteByTag and once after it', async () => {
@@ -50,6 +51,11 @@ describe.runIf(requireRedis())('CACHE_URL', () => {
     expect(await run(LOGGING_QUERY + patient, env)).toEqual(['query'])
     expect(await run(LOGGING_QUERY + patient, env)).toEqual([])
   })
+})
+
+it('reads what it has written to two embedded nodes', async () => {
+  const patient = twoNodes!.code.replace('nodes:', 'operationTimeout: 60, nodes:')
+  expect(await withNodes({ ...twoNodes!, code: patient }, ({ code }) => run(code))).toEqual(['Hello'])
 })
 
 it.runIf(HAS_POSTGRES)('invalidates the entry of a row that has changed in PostgreSQL, and no other', async () => {
