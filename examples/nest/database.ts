@@ -21,19 +21,20 @@ const MIGRATION = [
 const url = process.env.DATABASE_URL
 
 export async function openDatabase(): Promise<Database> {
-  const database: Database = url ? openPool(10) : new PGlite()
+  const database: Database = url ? openPool({ max: 10 }) : new PGlite()
   for (const statement of MIGRATION) await database.query(statement)
   return database
 }
 
 /** On a server the follower gets a connection of its own: its polls must not wait behind the queries of requests. */
 export function follow(cache: Cache, database: Database): Promise<Follower> {
-  const polls = url ? openPool(1) : database
+  // The short lifetime makes the polls follow the database's address if that moves to another server.
+  const polls = url ? openPool({ max: 1, maxLifetimeSeconds: 5 }) : database
   return followPostgres(cache, { tables, query: (text, values) => polls.query(text, values) })
 }
 
-function openPool(max: number): Database {
-  const pool = new pg.Pool({ connectionString: url, max, connectionTimeoutMillis: 5000, query_timeout: 5000 })
+function openPool(options: pg.PoolConfig): Database {
+  const pool = new pg.Pool({ connectionString: url, connectionTimeoutMillis: 5000, query_timeout: 5000, ...options })
   // Without a listener, a connection that breaks while it is idle ends the process.
   return pool.on('error', console.error)
 }

@@ -34,7 +34,14 @@ const MIGRATION = `
 
 /** Returns a `query` for the follower, on a connection of its own: its polls must not wait behind the queries of pages. */
 export function openPolls(url) {
-  const pool = new pg.Pool({ connectionString: url, max: 1, connectionTimeoutMillis: 5000, query_timeout: 5000 })
+  // The short lifetime makes the polls follow the database's address if that moves to another server.
+  const pool = new pg.Pool({
+    connectionString: url,
+    max: 1,
+    maxLifetimeSeconds: 5,
+    connectionTimeoutMillis: 5000,
+    query_timeout: 5000,
+  })
   pool.on('error', console.error)
   return (text, values) => pool.query(text, values)
 }

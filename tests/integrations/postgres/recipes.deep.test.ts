@@ -6,13 +6,25 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { TTLCache } from '@mtaio/core'
 import { followPostgres, postgresSetup } from '@mtaio/core/postgres'
+import { withCache } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
-import { transform } from 'esbuild'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
 import { startPostgres } from '../../kit/servers/postgres-server.js'
+import { blockWith, evaluate } from '../../repository/docs/printed.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
-import { HAS_POSTGRES, openDatabase, openPool, requireFramework, usePostgres } from './database.js'
+import {
+  BLOG,
+  BLOG_TABLES,
+  eventually,
+  HAS_POSTGRES,
+  openDatabase,
+  openPool,
+  requireFramework,
+  usePostgres,
+} from './database.js'
 
+const { Pool } = requireFramework('pg')
 const postgres = usePostgres()
 const caches = sharedCaches()
 const page = readFileSync(new URL('../../../docs/postgres-reference.md', import.meta.url), 'utf8')
@@ -32,7 +44,7 @@ const ORMS: Record<string, (url: string) => Promise<Opened>> = {
     const sql = requireFramework('postgres').default(url)
     onTestFinished(() => sql.end())
     return {
-      names: { sql },
+      names: { sql, postgres: requireFramework('postgres').default },
       migrate: (text) => sql.unsafe(text),
       rename: (name, beforeCommit) => sql.begin((tx: any) => tx`update users set name = ${name}`.then(beforeCommit)),
     }
@@ -53,7 +65,7 @@ const ORMS: Record<string, (url: string) => Promise<Opened>> = {
     const prisma = new PrismaClient({ adapter: new PrismaPg({ connectionString: url }) })
     onTestFinished(() => prisma.$disconnect())
     return {
-      names: { prisma },
+      names: { prisma, PrismaClient, PrismaPg },
       migrate: (sql) => prisma.$executeRawUnsafe(sql),
       rename: (name, beforeCommit) =>
         prisma.$transaction((tx: any) => tx.user.update({ where: { id: 1 }, data: { name } }).then(beforeCommit), {
@@ -66,7 +78,7 @@ const ORMS: Record<string, (url: string) => Promise<Opened>> = {
     const { CompiledQuery, Kysely, PostgresDialect } = await import(requireFramework.resolve('kysely'))
     const kysely = new Kysely({ dialect: new PostgresDialect({ pool: openPool(url) }) })
     return {
-      names: { kysely, CompiledQuery },
+      names: { kysely, CompiledQuery, Kysely, PostgresDialect },
       migrate: (sql) => kysely.executeQuery(CompiledQuery.raw(sql)),
       rename: (name, beforeCommit) =>
         kysely.transaction().execute((tx: any) => tx.updateTable('users').set({ name }).execute().then(beforeCommit)),
@@ -79,7 +91,7 @@ const ORMS: Record<string, (url: string) => Promise<Opened>> = {
     const dataSource = await new DataSource({ type: 'postgres', url, entities: [User] }).initialize()
     onTestFinished(() => dataSource.destroy())
     return {
-      names: { dataSource, User },
+      names: { dataSource, DataSource, User },
       migrate: (sql) => dataSource.query(sql),
       rename: (name, beforeCommit) =>
         dataSource.transaction((tx: any) => tx.update(User, 1, { name }).then(beforeCommit)),
@@ -107,13 +119,21 @@ function generatePrismaClient(): Promise<any> {
   return prismaClient
 }
 
-/** Runs the code below a heading, and returns what it has defined. */
-async function runRecipe(heading: string, names: Record<string, unknown>) {
+function codeBelow(heading: string): string {
   const section = page.slice(page.indexOf(`\n### ${heading}\n`))
-  const [, source] = /```t[^\n]*\n(.*?)\n```/s.exec(section)!
-  const { code } = await transform(source!, { loader: 'ts' })
-  const recipe = new Function(...Object.keys(names), `return (async () => { ${code}; return { db, findUser } })()`)
-  return recipe(...Object.values(names))
+  return /```t[^\n]*\n(.*?)\n```/s.exec(section)![1]!
+}
+
+/** Runs code that starts a follower, and returns what it has defined. The follower and its client end with the test. */
+async function runRecipe(code: string, names: Record<string, unknown>, cachedFunction = 'findUser') {
+  const body = `${code.replace(/^import .*/gm, '')}\nreturn { cache, db, polls, findUser: ${cachedFunction} }`
+  const recipe = await evaluate<any>(body, { followPostgres, Pool, ...names })
+  const { db, polls } = recipe
+  onTestFinished(async () => {
+    await db.close()
+    await (polls.end ?? polls.destroy ?? polls.$disconnect).call(polls)
+  })
+  return recipe
 }
 
 describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
@@ -124,8 +144,7 @@ describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
     const orm = await ORMS[heading]!(database.url)
     await orm.migrate(postgresSetup(tables))
     const [cache] = await caches.open(kind)
-    const { db, findUser } = await runRecipe(heading, { ...orm.names, followPostgres, cache, tables })
-    onTestFinished(() => db.close())
+    const { db, findUser } = await runRecipe(codeBelow(heading), { ...orm.names, url: database.url, cache, tables })
     const name = async () => [await findUser(1)].flat()[0].name
 
     expect([await name(), await name(), cache.getStats().loads]).toEqual(['Ada', 'Ada', 1])
@@ -181,8 +200,12 @@ describe.runIf(HAS_POSTGRES)('with a replica that is behind', () => {
     onTestFinished(() => dataSource.destroy())
 
     const nameAfterChange = async (heading: string) => {
-      const names = { ...drizzle.names, orm, dataSource, User, followPostgres, cache: new TTLCache(), tables }
-      const { db, findUser } = await runRecipe(heading, names)
+      const names = { ...drizzle.names, orm, dataSource, DataSource, User, url, cache: new TTLCache(), tables }
+      const plain = await runRecipe(codeBelow(heading.replace(' with replicas', '')), names)
+      const { db } = plain
+      const findUser = heading.endsWith('replicas')
+        ? await evaluate(`${codeBelow(heading)}\nreturn findUser`, { ...names, db })
+        : plain.findUser
       await findUser(1)
       await database.query('update users set name = $1', [heading])
       await db.sync()
@@ -197,3 +220,72 @@ describe.runIf(HAS_POSTGRES)('with a replica that is behind', () => {
     expect(await nameAfterChange('TypeORM')).toBe('Ada')
   })
 })
+
+/** The recipes run side by side, because the test mostly waits for their connections to end. */
+it.runIf(HAS_POSTGRES)(
+  'each recipe follows the address to a promoted standby, while the former primary stays up',
+  async () => {
+    const primary = await startPostgres()
+    const schema = `${BLOG} create schema billing; create table billing.plans (); create table "User" as table users`
+    const { name } = await openDatabase(primary, schema, { ...BLOG_TABLES, 'billing.plans': [], User: ['id'] })
+    const standby = await startPostgres({ standbyOf: primary })
+    // Loads read from the standby throughout, so only the polls have to move.
+    const loadUrl = standby.url(name, 'app')
+    const loads = openPool(loadUrl)
+    const findUser = async (id: number) => (await loads.query('select * from users where id = $1', [id])).rows
+
+    const starts: Record<string, (url: string) => Promise<any>> = {
+      README(url) {
+        const code = blockWith('../README.md', 'followPostgres(')
+        return runRecipe(code, { TTLCache, findUser, process: { env: { DATABASE_URL: url } } }, 'getUser')
+      },
+      guide(url) {
+        const env = { PGHOST: '127.0.0.1', PGPORT: new URL(url).port, PGUSER: 'app', PGDATABASE: name }
+        for (const [variable, value] of Object.entries(env)) vi.stubEnv(variable, value)
+        onTestFinished(() => void vi.unstubAllEnvs())
+        const names = { TTLCache, withCache, findPosts: findUser, findPlans: () => [] }
+        return runRecipe(blockWith('postgres.md', 'followPostgres('), names, 'postsOf')
+      },
+    }
+    for (const [heading, open] of Object.entries(ORMS)) {
+      const { names } = await open(loadUrl)
+      starts[heading] = (url) =>
+        runRecipe(codeBelow(heading), { ...names, url, cache: new TTLCache(), tables: BLOG_TABLES })
+    }
+
+    const recipes = []
+    for (const [title, start] of Object.entries(starts)) {
+      const address = await FaultProxy.open(primary.port)
+      recipes.push({ title, address, ...(await start(`postgres://app@127.0.0.1:${address.port}/${name}`)) })
+    }
+    const nameIn = async (recipe: any): Promise<string> => {
+      await recipe.db.sync()
+      return [await recipe.findUser(1)].flat()[0].name
+    }
+
+    await Promise.all(
+      recipes.map(async (recipe) => {
+        const { title, address, cache, db } = recipe
+        await cache.set('bystander', true, Infinity)
+        expect(await nameIn(recipe), title).toBe('Ada')
+        const counts = () => ({ resets: db.getStats().resets, loads: cache.getStats().loads })
+        const endedConnections = () => address.accepted - address.connections
+        const [before, ended] = [counts(), endedConnections()]
+        await eventually(endedConnections).toBeGreaterThan(ended)
+        expect([await nameIn(recipe), counts()], `${title} after reconnecting to the same server`).toEqual([
+          'Ada',
+          before,
+        ])
+      }),
+    )
+
+    await standby.psql('select pg_promote()')
+    for (const { address } of recipes) address.target = standby.port
+    await loads.query(`update users set name = 'Augusta'; update "User" set name = 'Augusta'`)
+    for (const recipe of recipes) {
+      await eventually(async () => [recipe.title, await nameIn(recipe)]).toEqual([recipe.title, 'Augusta'])
+      expect(await recipe.cache.get('bystander')).toBe(true)
+    }
+    expect(await primary.psql('select name from users where id = 1', name)).toBe('Ada')
+  },
+)

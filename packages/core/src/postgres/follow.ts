@@ -19,7 +19,11 @@ import { rowTags, tableTag } from './tags.js'
 export interface PostgresOptions<Tables extends PostgresTables = PostgresTables> {
   /** The tables, each with the columns by which `rows` may select: what `postgresSetup` was given, or a part of it. */
   tables: Tables
-  /** Runs a query on the server that loads read from: `(text, values) => pool.query(text, values)`. */
+  /**
+   * Runs a query on the server that loads read from: `(text, values) => polls.query(text, values)`. Let its connection end after a few
+   * seconds, with `maxLifetimeSeconds` of `pg` or `max_lifetime` of Postgres.js. Otherwise the polls stay on the former primary when
+   * the database's address moves, and old rows are served without an error.
+   */
   query: PostgresQuery
   /** Time between polls. A change is invalidated about this long after its commit at the latest. @defaultValue '100ms' */
   interval?: Duration | undefined
@@ -77,7 +81,8 @@ const MAX_VALUES = 500
  * @throws PostgresSetupError with the SQL that the database lacks; CacheConfigError for invalid options; CacheConnectionError if the
  *   database cannot be reached
  * @example
- * const db = await followPostgres(cache, { tables: { users: ['id'] }, query: (text, values) => pool.query(text, values) })
+ * const polls = new Pool({ maxLifetimeSeconds: 5 }).on('error', console.error)
+ * const db = await followPostgres(cache, { tables: { users: ['id'] }, query: (text, values) => polls.query(text, values) })
  * await cache.getOrSet('user:7', findUser, { tags: db.rows('users', { id: 7 }) })
  */
 export async function followPostgres<const Tables extends PostgresTables>(
