@@ -6,6 +6,7 @@ export const COMMITS = {
   '1.1.0': '852f5be',
   '1.2.0': '5f652f8',
   '1.3.0': 'a823e90',
+  '1.4.0': '2120577',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS

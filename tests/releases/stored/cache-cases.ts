@@ -1,5 +1,5 @@
 /** What the calls of a cache leave behind: invalidations, namespaces, counters, memoized results, copies. */
-import type { Load, StoredCase } from './case.js'
+import { CENTURY, type Load, type StoredCase } from './case.js'
 
 /** Returns the entries among `keys` that the cache has. */
 async function found(cache: any, keys: readonly string[]): Promise<Record<string, unknown>> {
@@ -186,5 +186,21 @@ export const CACHE_CASES: Record<string, StoredCase> = {
     },
     read: (cache) => found(cache, [...'abcdef']),
     expected: { d: 4, e: 5, f: 6 },
+  },
+  'a lock that is held, and one that was freed': {
+    async write(cache, load) {
+      const { withLock } = await load('@mtaio/core')
+      await withLock(cache, 'freed', () => undefined, { ttl: CENTURY })
+      await new Promise((onHeld, reject) => {
+        withLock(cache, 'held', () => new Promise(() => onHeld(undefined)), { ttl: CENTURY }).catch(reject)
+      })
+    },
+    async read(cache, load) {
+      const { withLock } = await load('@mtaio/core')
+      const attempt = (key: string) =>
+        withLock(cache, key, () => 'ran', { timeout: 0 }).catch((error: { code: string }) => error.code)
+      return [await attempt('held'), await attempt('freed')]
+    },
+    expected: ['LOCKED', 'ran'],
   },
 }

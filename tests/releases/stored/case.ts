@@ -3,6 +3,7 @@
  * on the servers. Both use the public API only. Add cases; an existing case must go on describing its old recordings.
  */
 import { Redis } from 'ioredis'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
 import type { OldModule } from '../old-build.js'
 
 /** Imports an entry point, of the release or of today. */
@@ -36,14 +37,28 @@ export async function withCacheOf<R>(
   use: (cache: any) => Promise<R>,
 ): Promise<R> {
   const { DistributedCache } = await load('@mtaio/distributed')
+  const proxies = servers > 1 ? await Promise.all(ports.slice(0, servers).map(withFixedRunId)) : []
+  const used = servers > 1 ? proxies.map(({ port }) => port) : ports.slice(0, 1)
   // Keys are placed by the ids, so the ports may differ from those of the recording.
-  const nodes = ports.slice(0, servers).map((port, index) => ({ id: `server-${index}`, host: '127.0.0.1', port }))
+  const nodes = used.map((port, index) => ({ id: `server-${index}`, host: '127.0.0.1', port }))
   const cache = new DistributedCache({ nodes, defaultTtl: CENTURY, operationTimeout: 60, ...options })
   try {
     return await use(cache)
   } finally {
     await cache.close()
+    await Promise.all(proxies.map((proxy) => proxy.close()))
   }
+}
+
+/**
+ * A replay stands for an upgrade of the clients while the servers keep running. With other run ids than in the recording,
+ * independent servers would all seem to have restarted from old snapshots, and a cache rightly trusts none of them then.
+ */
+async function withFixedRunId(port: number, index: number): Promise<FaultProxy> {
+  const proxy = await FaultProxy.open(port)
+  proxy.refuse = () => undefined
+  proxy.rewrite = (command) => (command.join(' ') === 'INFO server' ? ['ECHO', `run_id:server${index}`] : command)
+  return proxy
 }
 
 /** A plain client, which knows nothing of records. */
