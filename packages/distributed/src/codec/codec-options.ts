@@ -36,7 +36,7 @@ export type CodecChoice = 'msgpack' | 'json' | CustomCodec
 export interface CodecOptions {
   /**
    * `'json'` stores what `JSON.stringify` makes of a value, so `toJSON` counts. A codec of your own returns bytes or text.
-   * @defaultValue 'msgpack', which keeps all built-in types
+   * @defaultValue 'msgpack', which keeps `Date`, `Map`, `Set` and bytes, but not `URL` or `AggregateError`
    */
   codec?: CodecChoice | undefined
   /** Classes whose instances come back as instances, by the names that they are stored under: `{ User, Money }`. @defaultValue none */

@@ -59,7 +59,7 @@ export interface SharedCacheOptions<T = any> {
    * How values are serialized. `'json'` stores the result of `JSON.stringify`, which calls `toJSON`. A codec of your
    * own returns bytes or text.
    *
-   * @defaultValue 'msgpack', which keeps all built-in types
+   * @defaultValue 'msgpack', which keeps `Date`, `Map`, `Set` and bytes, but not `URL` or `AggregateError`
    */
   codec?: CodecChoice | undefined
   /** Classes whose instances come back as instances, by the names that they are stored under: `{ User, Money }`. @defaultValue none */
