@@ -5,6 +5,12 @@
  * nothing else. Keys are non-empty strings of up to 64 KiB; values are anything but `undefined`.
  */
 
+/** A key: a non-empty string of up to 64 KiB. */
+export type CacheKey = string
+
+/** A value that a cache can hold: anything but `undefined`. */
+export type CacheValue = NonNullable<unknown> | null
+
 /**
  * A length of time: **seconds** (`300`, `'300'`), or text with units (`'250ms'`, `'30s'`, `'5m'`, `'2h'`, `'1d'`, `'2w'`, `'1y'`,
  * `'5 minutes'`, `'1h30m'`). `Infinity` is forever.

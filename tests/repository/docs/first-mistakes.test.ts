@@ -1,7 +1,7 @@
 // @vitest-environment-options { "needsSqlite": true }
 /** What a new user tries first works on every kind of cache, or gets a message that says what to write instead. */
 import { readFileSync } from 'node:fs'
-import { type Cache, CacheConfigError, CacheError, TTLCache } from '@mtaio/core'
+import { type Cache, CacheConfigError, CacheError, type CacheKey, type CacheValue, TTLCache } from '@mtaio/core'
 import * as decorators from '@mtaio/decorators'
 import { createCache, DistributedCache } from '@mtaio/distributed'
 import { transformSync } from 'esbuild'
@@ -106,6 +106,35 @@ it.each([
   const error = (what: string) => new CacheConfigError(`${what} has no option '${name}': did you mean '${meant}'?`)
   expect(() => createCache('memory:', { [name]: 1 })).toThrow(error('createCache'))
   expect(() => new DistributedCache({ nodes: '127.0.0.1:1', [name]: 1 })).toThrow(error('DistributedCache'))
+})
+
+it.each([{ defaultTtl: 60 }, { url: 'redis://:secret@127.0.0.1:1' }, {}])(
+  'createCache(%j) asks for an address',
+  (options) => {
+    expect(() => createCache(options as never)).toThrow(
+      /^(?!.*secret)createCache takes an address first.*options second/,
+    )
+  },
+)
+
+it.each([
+  ['TTLCache', (options: object) => new TTLCache(options), "...memoryLimit('64mb')"],
+  ['createCache', (options: object) => createCache('memory:', options), "maxBytes: '64mb'"],
+  ['DistributedCache', (options: object) => new DistributedCache({ nodes: '127.0.0.1:1', ...options }), 'maxmemory'],
+])('%s says where a limit of memory and the options of loads belong', (_, open, limit) => {
+  expect(() => open({ memoryLimit: '64mb' })).toThrow(limit)
+  for (const name of ['staleWhileRevalidate', 'staleIfError', 'jitter']) {
+    expect(() => open({ [name]: 0.5 })).toThrow(`write { loading: { ${name}: … } }`)
+    expect(() => open({ loading: { [name]: 0.5 } })).not.toThrow()
+  }
+})
+
+it('the types that the specification imports describe keys and values', async () => {
+  const cache = new TTLCache<CacheValue>()
+  const key: CacheKey = 'k'
+  await cache.set(key, null)
+  // @ts-expect-error A cache cannot hold undefined.
+  await expect(cache.set(key, undefined)).rejects.toThrow('use null')
 })
 
 it('maxSize on Redis is not taken for maxBatchSize', () => {

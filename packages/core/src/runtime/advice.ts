@@ -1,9 +1,26 @@
 /** The longer forms of messages about options. Bundles for browsers have short forms, in `other.ts`, because their size counts. */
+import type { LoadingOptions } from '../cache.js'
 
 /** These options still work, but no message recommends them. */
 const DEPRECATED = ['negativeTtl', 'earlyRefresh', 'lease', 'keyTemplate', 'logLevel']
 /** More suggestions than this help less than the list of all options. */
 const MAX_SUGGESTIONS = 4
+/** A cache takes these inside its option `loading`. */
+const LOADING_OPTIONS: Record<keyof LoadingOptions, true> = {
+  ttl: true,
+  sliding: true,
+  tags: true,
+  timeout: true,
+  softTimeout: true,
+  staleWhileRevalidate: true,
+  staleIfError: true,
+  refreshAhead: true,
+  errorTtl: true,
+  jitter: true,
+  allowUndefined: true,
+  singleFlight: true,
+  waitUntil: true,
+}
 
 /** Says how long a number of seconds is, which the user may have meant as milliseconds. */
 export function explainSeconds(seconds: number): string {
@@ -11,13 +28,26 @@ export function explainSeconds(seconds: number): string {
   return `${seconds} seconds are ${time}`
 }
 
-/** Returns the end of a message: the options that `name` resembles, or else all of them. */
+/** Returns the end of a message: the options that `name` resembles, or where it belongs, or else all options. */
 export function adviseOnOption(name: string, known: readonly string[]): string {
   const current = known.filter((option) => !DEPRECATED.includes(option))
   // A misspelled deprecated option is about that option, and not about one that shares a word with it.
   const similar = similarTo(name, known).filter((option) => current.includes(option))
-  if (similar.length === 0 || similar.length > MAX_SUGGESTIONS) return `the options are ${current.join(', ')}`
+  if (similar.length === 0 || similar.length > MAX_SUGGESTIONS) {
+    return placeOf(name, known) ?? `the options are ${current.join(', ')}`
+  }
   return `did you mean ${similar.map((option) => `'${option}'`).join(' or ')}?`
+}
+
+/** Says how to write what a cache offers, but not as an option of this name. */
+function placeOf(name: string, known: readonly string[]): string | undefined {
+  if (Object.hasOwn(LOADING_OPTIONS, name) && known.includes('loading')) {
+    return `write { loading: { ${name}: … } }, or pass it to getOrSet`
+  }
+  if (name !== 'memoryLimit') return undefined
+  if (known.includes('weigher')) return "import the function of that name, and write { ...memoryLimit('64mb') }"
+  if (known.includes('maxBytes')) return "write { maxBytes: '64mb' }"
+  return known.includes('nodes') ? "set the servers' own limit, maxmemory" : undefined
 }
 
 /** Returns the options with the fewest typos, or else those that have words more or less, as `defaultTtl` has for `ttl`. */

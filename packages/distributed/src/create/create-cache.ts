@@ -1,9 +1,10 @@
 /** Chooses memory, a file or Redis by one setting. */
 import type { Cache } from '@mtaio/core'
-import { checkKnownOptions, checkLimit, parseBytes, typeTagOf } from '@mtaio/core/engine'
+import { checkKnownOptions, checkLimit, isRecord, parseBytes, typeTagOf } from '@mtaio/core/engine'
+import { CacheConfigError } from '@mtaio/exceptions'
 import { checkSharedOptions } from '../front/options.js'
 import { DistributedCache } from '../redis/cache/distributed-cache.js'
-import type { NodeInput } from '../redis/transport/node-address.js'
+import { isNodeObject, type NodeInput } from '../redis/transport/node-address.js'
 import { SqliteCache } from '../sqlite/sqlite-cache.js'
 import { kindOf } from './cache-kind.js'
 import { memoryCache } from './memory-cache.js'
@@ -33,6 +34,11 @@ export function createCache<T = any>(url?: CacheUrl, options: CreateCacheOptions
   if (options.maxBytes !== undefined) parseBytes(options.maxBytes, 'maxBytes')
   checkLimit(options.maxSize, 'maxSize')
 
+  if (isRecord(url) && !isNodeObject(url)) {
+    throw new CacheConfigError(
+      "createCache takes an address first, such as 'memory:', a redis:// URL or { host, port }, and the options second",
+    )
+  }
   const given = isUrl(url) ? url.href : (url ?? '')
   if (typeof given !== 'string') return redisCache(given, options)
   const address = given.trim()

@@ -140,6 +140,11 @@ export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress
   throw new CacheConfigError(`${what} is no node: ${FORMS}`)
 }
 
+/** Whether an object has one of the shapes that `parseNode` takes. */
+export function isNodeObject(input: object): boolean {
+  return isRedisClient(input) || ['client', 'host', 'sentinels'].some((name) => name in input)
+}
+
 /** Hides what may be a password: text before an `@`, array items after the port, and the options of a command line. */
 function withoutCredentials(input: unknown): unknown {
   if (Array.isArray(input)) return input.map((part, i) => (i < 2 ? withoutCredentials(part) : '…'))
