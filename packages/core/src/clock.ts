@@ -4,6 +4,9 @@
  * Reading the machine's clock costs as much as four hits of a cache. So all caches share one coarse time, renewed about
  * once a millisecond. A deadline less than ten seconds ahead of it is compared with the exact time: code may have run for
  * long without letting the event loop turn.
+ *
+ * A timer of the system keeps the process alive only while a caller waits for it. The timer itself says that it is the system's, so
+ * this also holds behind a clock that wraps `systemClock`. Any other timer, such as a test's, is left as its clock has made it.
  */
 import { runDetached } from '#runtime'
 import { FOREVER } from './duration.js'
@@ -17,6 +20,14 @@ export interface Clock {
   now(): number
   /** Calls `fire` once after `delay` ms. @defaultValue `setTimeout`, which keeps no process alive */
   setTimer?(fire: () => void, delay: number): CancelTimer
+}
+
+/** Registered, because the clock may be from the CommonJS build and the caller from the ES module. */
+const KEEP_ALIVE: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/keep-alive')
+
+interface Timer extends CancelTimer {
+  /** Makes a timer that has just been set keep the process alive. Only the timers of the system have this method. */
+  [KEEP_ALIVE]?(): void
 }
 
 /** How far ahead a deadline must lie for the coarse time to decide on it, ms. */
@@ -66,14 +77,20 @@ export function setBackgroundTimer(fire: () => void, delay: number): CancelTimer
   const set = () => setTimeout(fire, Math.min(delay, MAX_DELAY))
   // Angular renders after each timer of its own zone, and counts as unstable while there is one.
   const { Zone } = globalThis as { Zone?: { root?: { run<R>(call: () => R): R } } }
+  let timer: ReturnType<typeof set> | undefined
   try {
-    const timer = runDetached(() => (Zone?.root ? Zone.root.run(set) : set()))
+    timer = runDetached(() => (Zone?.root ? Zone.root.run(set) : set()))
     ;(timer as { unref?(): void }).unref?.()
-    return () => clearTimeout(timer)
   } catch {
     // Workers refuse timers outside of requests. A later write sets it.
-    return () => undefined
   }
+  const cancel: Timer = () => timer !== undefined && clearTimeout(timer)
+  cancel[KEEP_ALIVE] = () => {
+    // `ref()` would leave the timer outside of the zone and the `AsyncLocalStorage` of the caller that waits.
+    cancel()
+    timer = set()
+  }
+  return cancel
 }
 
 /** The machine's monotonic clock: changing the system's date changes nothing. */
@@ -81,9 +98,18 @@ export const systemClock: Required<Clock> = { now: readClock, setTimer: setBackg
 
 /** Calls `fire` after `delay` ms for a caller that waits: the process stays alive meanwhile. */
 export function setWaitingTimer(clock: Required<Clock>, fire: () => void, delay: number): CancelTimer {
-  if (clock.setTimer !== setBackgroundTimer) return clock.setTimer(fire, delay)
-  const timer = setTimeout(fire, Math.min(delay, MAX_DELAY))
-  return () => clearTimeout(timer)
+  const cancel: Timer = clock.setTimer(fire, delay)
+  cancel?.[KEEP_ALIVE]?.()
+  return cancel
+}
+
+/** Whether a wait on this clock keeps the process alive. Sets one timer, and cancels it at once. */
+export function hasSystemTimers(clock: Required<Clock>): boolean {
+  const cancel: Timer = clock.setTimer(() => undefined, 1)
+  // A stub in a JavaScript test may return nothing.
+  if (typeof cancel !== 'function') return false
+  cancel()
+  return KEEP_ALIVE in cancel
 }
 
 /**

@@ -3,7 +3,7 @@ import * as runtime from '#runtime'
 
 export * from './checks.js'
 export { privateStateOf } from './classes/private-state.js'
-export { onAbort, setBackgroundTimer, setWaitingTimer, systemClock, withTimeout } from './clock.js'
+export { hasSystemTimers, onAbort, setBackgroundTimer, setWaitingTimer, systemClock, withTimeout } from './clock.js'
 export { CacheAliases } from './compat/cache-aliases.js'
 export { type CacheDescription, isLocal } from './description.js'
 export { FOREVER, LONG_AGO, parseDuration, parseDurationOrZero, parseWait } from './duration.js'

@@ -2,7 +2,7 @@
 import { CacheClosedError, CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
 import type { Cache, Duration } from '../cache.js'
 import { checkKnownOptions, invalid, isRecord, neededFunction, quoted, valid } from '../checks.js'
-import { systemClock } from '../clock.js'
+import { systemClock, withTimeout } from '../clock.js'
 import { describeCache } from '../description.js'
 import { FOREVER, parseWait } from '../duration.js'
 import { namespaceOf } from '../freshness/namespaces.js'
@@ -104,7 +104,8 @@ export async function followPostgres<const Tables extends PostgresTables>(
     queries: new Queries(neededFunction(options.query, 'query'), tables, timeout, loadLimit),
     cursors: description.isLocal ? new LocalCursorStore() : new SharedCursorStore(cache),
   }
-  const invalidator = await Invalidator.open(dependencies)
+  // The caller waits, so the process stays alive even if the driver's sockets do not keep it so.
+  const invalidator = await withTimeout(systemClock, Invalidator.open(dependencies), FOREVER, () => undefined)
   const poller = new Poller(invalidator, dependencies, timing, loadLimit)
   await poller.start()
 

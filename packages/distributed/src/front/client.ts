@@ -5,6 +5,7 @@ import {
   FOREVER,
   HandleCollector,
   type HitListener,
+  hasSystemTimers,
   systemClock,
   withTimeout,
 } from '@mtaio/core/engine'
@@ -76,7 +77,7 @@ export class Client {
     this.checkName(options.namespace, 'namespace')
     this.clock = options.clock ?? systemClock
     this.admission = new Admission(store.clock, dependencies.storeName)
-    this.#keepAlive = this.clock.setTimer === systemClock.setTimer ? PROCESS : NO_KEEP_ALIVE
+    this.#keepAlive = hasSystemTimers(this.clock) ? PROCESS : NO_KEEP_ALIVE
     if (options.nearCache === undefined || !options.isEnabled) return
     if (store.watch === undefined) throw new CacheConfigError('this store reports no changes: leave nearCache out')
     this.near = new NearCache(store as Required<CacheStore>, this.clock, options.nearCache, onError)

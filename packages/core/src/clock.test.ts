@@ -1,0 +1,52 @@
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { expect, it } from 'vitest'
+import { type CancelTimer, type Clock, hasSystemTimers, setWaitingTimer, systemClock } from './clock.js'
+import { checkClock } from './options.js'
+import { ManualClock } from './testing/manual-clock.js'
+
+const nothing = (): void => undefined
+
+/** Returns how many more timers keep the process alive once a timer is set, and once it is cancelled. */
+function holdsOf(set: () => CancelTimer): number[] {
+  const count = (): number => process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length
+  const before = count()
+  const cancel = set()
+  const whileSet = count()
+  cancel()
+  return [whileSet - before, count() - before]
+}
+
+it.each<[string, Clock]>([
+  ['systemClock', systemClock],
+  ['a clock without timers', { now: () => 0 }],
+  ['a copy of systemClock', { ...systemClock, now: () => 0 }],
+  ['a wrapper of systemClock', { now: () => 0, setTimer: (fire, delay) => systemClock.setTimer(fire, delay) }],
+])('with %s, a timer keeps the process alive only if a caller waits for it', (_, given) => {
+  const clock = checkClock(given, 'clock')
+  expect(holdsOf(() => setWaitingTimer(clock, nothing, 1000))).toEqual([1, 0])
+  expect(holdsOf(() => clock.setTimer(nothing, 1000))).toEqual([0, 0])
+  expect(hasSystemTimers(clock)).toBe(true)
+})
+
+it("a wait on a test's clock follows that clock, and keeps no process alive", async () => {
+  const clock = new ManualClock()
+  let fired = 0
+  expect(hasSystemTimers(clock)).toBe(false)
+  expect(holdsOf(() => setWaitingTimer(clock, () => fired++, 1000))).toEqual([0, 0])
+  setWaitingTimer(clock, () => fired++, 1000)
+  await clock.advance(1000)
+  expect(fired).toBe(1)
+})
+
+it('a stub whose setTimer returns nothing has no system timers', () => {
+  expect(hasSystemTimers({ now: () => 0, setTimer: nothing as never })).toBe(false)
+})
+
+it("a waiting timer fires in its caller's AsyncLocalStorage", async () => {
+  const storage = new AsyncLocalStorage<string>()
+  const seen = await new Promise((resolve) => {
+    storage.run('request', () => setWaitingTimer(systemClock, () => resolve(storage.getStore()), 1))
+  })
+  storage.disable()
+  expect(seen).toBe('request')
+})
