@@ -2,11 +2,13 @@ import { copyFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { defineConfig } from 'tsup'
 import { sharedChunk } from '../../scripts/lib/shared-chunk.mjs'
+import { SHARED_MODULES } from '../../scripts/lib/shared-modules.mjs'
 
 const { resolve } = createRequire(import.meta.url)
 
 export default defineConfig([
   {
+    ...SHARED_MODULES,
     entry: {
       index: 'src/index.ts',
       node: 'src/embedded/index.ts',
@@ -17,17 +19,12 @@ export default defineConfig([
       otel: 'src/deprecated/deprecated-otel.ts',
       prometheus: 'src/deprecated/deprecated-prometheus.ts',
     },
-    // As CommonJS each entry has its own copy of what it imports, unless it imports the package by its name.
-    external: ['@mtaio/distributed'],
     // The entries that are left out load nothing of Redis.
     esbuildPlugins: [sharedChunk(['src/index.ts'], ['node', 'sqlite', 'edge', 'prometheus'])],
     format: ['esm', 'cjs'],
-    // For import.meta.url, in what is required.
-    shims: true,
     target: 'node20',
     dts: { compilerOptions: { noCheck: true } },
     clean: ['**/*', '!dashboard/**'],
-    treeshake: true,
     // The command bundles papaparse. Its main file calls `require`, and the shim for that would end up in a chunk that every
     // entry imports, where the bundlers of applications warn of it.
     esbuildOptions: (options) => {

@@ -1,6 +1,8 @@
 import { defineConfig } from 'tsup'
+import { SHARED_MODULES } from '../../scripts/lib/shared-modules.mjs'
 
 export default defineConfig({
+  ...SHARED_MODULES,
   entry: {
     index: 'src/index.ts',
     advice: 'src/advice/index.ts',
@@ -11,5 +13,4 @@ export default defineConfig({
   target: 'node20',
   dts: { compilerOptions: { noCheck: true } },
   clean: true,
-  treeshake: true,
 })

@@ -17,8 +17,9 @@ export function sharedChunk(mains, except = []) {
   return {
     name: 'shared-chunk',
     setup(build) {
-      // The CommonJS build has no chunks.
-      if (!build.initialOptions.splitting) return
+      // CommonJS keeps the small chunks. `require` finds a file quickly, bundlers cannot drop the unused part of one, and a single
+      // chunk would be in a circle with `#compat`.
+      if (build.initialOptions.outExtension?.['.js'] === '.cjs') return
       const entries = Object.entries(build.initialOptions.entryPoints).filter(([name]) => !except.includes(name))
       const paths = new Set(entries.map(([, source]) => resolve(source)))
       // The packages say that they have no side effects, for which esbuild warns of these imports.

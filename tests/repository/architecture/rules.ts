@@ -64,7 +64,8 @@ const FORMAT_SOURCE = /\.(current|check|whenChecked|refresh|refreshNow|hasChange
 /** The one file of core that knows a runtime: `#runtime` under the conditions of package.json. */
 const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 /** What may import earlier names: the hot path must not depend on them. */
-const COMPAT_USERS = /^packages\/core\/src\/((local\/)?compat\/|(local\/ttl-cache|index|engine)\.ts$)/
+const COMPAT_USERS =
+  /^packages\/core\/src\/((local\/)?compat\/|(local\/ttl-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
 
 /** Modules that are entries of their own, and bridges to packages that the user has installed. */
 const BRIDGES: Readonly<Record<string, readonly string[]>> = {

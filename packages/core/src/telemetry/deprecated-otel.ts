@@ -1,9 +1,11 @@
 /** What earlier programs import from `@mtaio/core/otel`. */
-import { keyTemplate, TTLCache } from '@mtaio/core'
+
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type Attributes, type Meter, type ObservableResult, type TracerProvider, trace } from '@opentelemetry/api'
 import { isRecord, valid } from '../checks.js'
+import { keyTemplate } from '../compat/key-template.js'
 import type { SyncTTLCache } from '../local/sync-cache.js'
+import { TTLCache } from '../local/ttl-cache.js'
 import { type Measure, type Named, readingsOf } from './deprecated-measures.js'
 import { risingTotals } from './rising.js'
 import { inSpan, noteHit, SCOPE, wrapMethod } from './spans.js'

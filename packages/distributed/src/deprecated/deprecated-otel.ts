@@ -7,10 +7,9 @@ import {
   type TraceAllCachesOptions,
   traceAllCaches,
 } from '@mtaio/core/otel'
-// By the package's name: as CommonJS this entry would have a copy of the class.
-import { DistributedCache } from '@mtaio/distributed'
 import { metrics } from '@opentelemetry/api'
 import { warnIgnored } from '../front/removed.js'
+import { DistributedCache } from '../redis/cache/distributed-cache.js'
 import { EARLIER_MEASURES, type MeasuredDistributedCache } from './deprecated-measures.js'
 
 export type { MeterCachesOptions, TracedCalls } from '@mtaio/core/otel'

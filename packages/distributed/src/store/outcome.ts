@@ -12,7 +12,7 @@ import { CacheConnectionError, CacheError, CacheQuorumError } from '@mtaio/excep
  */
 export type FailedOutcome = 'refused' | 'partial' | 'unknown'
 
-/** Registered, because each entry of the CommonJS build has its own copy of this module. */
+/** Registered, because a user's store may mark its errors with the CommonJS build while the cache is from the ES module. */
 const REFUSED = Symbol.for('@mtaio/refused')
 
 /** Says that the call which fails with this error has changed nothing. Calls with other outcomes must not share the error object. */

@@ -3,7 +3,7 @@
  * and Deno get this file as `#compat`; browsers and workers get `other.ts`.
  */
 import type { Inspection } from '../../cache.js'
-import type { Flight } from '../../loading/single-flight.js'
+import { Flight } from '../../loading/single-flight.js'
 import { inspect } from '../inspect.js'
 import type { SyncTTLCache } from '../sync-cache.js'
 
@@ -15,8 +15,10 @@ export { dump, restore } from '../dump.js'
 export function inspectKey<T>(sync: SyncTTLCache<T>, key: string): Inspection {
   const entry = inspect({ sync } as never, key)
   const now = sync.clock.now()
-  // By their shape: as CommonJS, this file has a copy of each class.
-  const flights = sync.fences.of(key).filter((fence) => 'runs' in fence && !fence.isBroken) as Flight<T, undefined>[]
+  const flights = sync.fences.of(key).filter((fence) => fence instanceof Flight && !fence.isBroken) as Flight<
+    T,
+    undefined
+  >[]
   const failed = flights.find(({ errorUntil }) => errorUntil > now)
   return {
     ...entry,
