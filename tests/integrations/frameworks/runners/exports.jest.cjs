@@ -1,0 +1,18 @@
+/** With jsdom, Jest takes the browser's files for `#compat` and `#runtime`. */
+beforeEach(() => jest.resetModules())
+
+test.each([
+  ['@mtaio/core', 'withLock'],
+  ['@mtaio/core/postgres', 'followPostgres'],
+  ['@mtaio/core/testing', 'cacheContract'],
+  ['@mtaio/decorators', 'withCache'],
+  ['@mtaio/distributed', 'createCache'],
+  ['@mtaio/distributed/node', 'CacheNode'],
+  ['@mtaio/distributed/sqlite', 'SqliteCache'],
+])('%s loads as the first entry, and jest.spyOn replaces its %s', (specifier, name) => {
+  const original = require(specifier)[name]
+  const spy = jest.spyOn(require(specifier), name).mockReturnValue('replaced')
+  expect(require(specifier)[name]()).toBe('replaced')
+  spy.mockRestore()
+  expect(require(specifier)[name]).toBe(original)
+})

@@ -1,0 +1,146 @@
+/** Plain scripts, from `programs/`, use the packed packages by `import`, by `require` and by both. Needs `npm run build`. */
+import { execFile } from 'node:child_process'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { promisify } from 'node:util'
+import { cacheContract } from '@mtaio/core/testing'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { shortForm } from '../../../packages/core/test-support/short-form.js'
+import { entryPointsOf } from '../../../scripts/lib/packages.mjs'
+import { sqliteNode } from '../../../scripts/lib/sqlite-node.mjs'
+import { type PostgresServer, requirePostgres, startPostgres } from '../../kit/servers/postgres-server.js'
+import { type RedisServer, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { packages, root, run } from './application.js'
+
+type Store = 'memory' | 'a file' | 'Redis'
+type Loaded = Record<string, { bytes: number; faults: Record<string, string[]> }>
+
+/** What the adapters and the programs import, from the checkout's node_modules. */
+const LIBRARIES = ['@opentelemetry', 'express-session', 'prom-client', 'pg']
+/** A script that does not end by itself is stopped after this time, ms. */
+const SCRIPT_TIMEOUT = 120_000
+
+const hasRedis = requireRedis()
+const hasPostgres = requirePostgres()
+const SHARED_STORES: Store[] = hasRedis ? ['a file', 'Redis'] : ['a file']
+
+const project = mkdtempSync(join(tmpdir(), 'mtaio-packed-'))
+const servers: RedisServer[] = []
+let postgres: PostgresServer | undefined
+let names = 0
+
+beforeAll(async () => {
+  await run(project, 'npm', 'pack', ...packages.map(({ folder }) => folder))
+  for (const { manifest } of packages) {
+    const target = join(project, 'node_modules', manifest.name)
+    const tarball = join(project, `mtaio-${basename(manifest.name)}-${manifest.version}.tgz`)
+    mkdirSync(target, { recursive: true })
+    await run(target, 'tar', '--extract', '--gzip', '--strip-components=1', '--file', tarball)
+  }
+  for (const name of LIBRARIES) symlinkSync(join(root, 'node_modules', name), join(project, 'node_modules', name))
+  cpSync(new URL('programs', import.meta.url), project, { recursive: true })
+  while (hasRedis && servers.length < 2) servers.push(await startRedisServer())
+  if (hasPostgres) postgres = await startPostgres()
+})
+
+afterAll(async () => {
+  await Promise.all([...servers, postgres].map((server) => server?.stop()))
+  rmSync(project, { recursive: true, force: true })
+})
+
+/** Runs a program to its end, and returns the JSON that it has printed. */
+async function printedBy<T>(program: string, ...args: string[]): Promise<T> {
+  const options = { cwd: project, timeout: SCRIPT_TIMEOUT }
+  return JSON.parse((await promisify(execFile)(sqliteNode(), [`${program}.mjs`, ...args], options)).stdout)
+}
+
+/** Returns the URL and the namespace of a cache that no other test uses. */
+function newCache(store: Store): [url: string, namespace: string] {
+  const name = `cache${names++}`
+  const urls = { memory: 'memory:', 'a file': `file:${name}.db`, Redis: `redis://127.0.0.1:${servers[0]?.port}` }
+  return [urls[store], name]
+}
+
+describe.concurrent.each(['import', 'require', 'both'])('by %s, scripts finish their work and then exit', (way) => {
+  describe.each(SHARED_STORES)('with %s', (store) => {
+    async function resultsOf(wait: string, scripts: number): Promise<unknown[]> {
+      const args = [way, wait, ...newCache(store), String(scripts)]
+      return (await Promise.all(Array.from({ length: scripts }, () => printedBy('waits', ...args)))).sort()
+    }
+
+    it('three take one lock in turn', async () => expect(await resultsOf('lock', 3)).toEqual([1, 2, 3]))
+
+    it('one retries a transaction, also with systemClock or a wrapper of it as its clock', async () =>
+      expect(await resultsOf('retry', 1)).toEqual([[5, 5, 5]]))
+
+    // The other waits take nothing from core, so there is nothing to mix.
+    if (way === 'both') return
+
+    it('two share one load', async () => expect(await resultsOf('load', 2)).toEqual([1, 1]))
+
+    it('one closes a cache with changes under way', async () => expect(await resultsOf('close', 1)).toEqual([50]))
+  })
+
+  it.runIf(hasRedis && way !== 'both')('one waits for repair()', async () => {
+    const nodes = servers.map(({ port }) => `127.0.0.1:${port}`).join()
+    expect(await printedBy('waits', way, 'repair', nodes, `repair-${way}`)).toBeGreaterThanOrEqual(20)
+  })
+
+  it.runIf(hasPostgres)('one waits for followPostgres() and sync(), but not for a timed poll', async () => {
+    await postgres!.psql(`create database by_${way}`)
+    expect(await printedBy('follow', way, postgres!.url(`by_${way}`))).toEqual(['Ada', 'invalidated'])
+  })
+})
+
+describe.concurrent.each(['import', 'require'])('by %s', (way) => {
+  it.each<Store>(['memory', ...SHARED_STORES])("the contract's short form holds with %s", async (store) => {
+    const supports = { exactItems: store === 'memory', exactTime: store === 'memory' }
+    const cases = shortForm(cacheContract({ supports, create: () => expect.unreachable() })).map(({ name }) => name)
+    expect(await printedBy('contract', way, ...newCache(store), ...cases)).toBe(cases.length)
+  })
+
+  it('the entries of a package have the same classes', async () => {
+    const expected = { SqliteCache: true, CacheNode: true, systemClock: true }
+    expect(await printedBy('classes', way, ...newCache('a file'))).toEqual(expected)
+  })
+})
+
+describe('the CommonJS build', () => {
+  it('lets each entry be required first, and its exports be replaced or imported by name', async () => {
+    const specifiers = packages.flatMap(entryPointsOf)
+    const required = await printedBy<Loaded>('required-first', ...specifiers)
+    for (const specifier of specifiers) {
+      expect(required[specifier]!.faults, specifier).toEqual({ undefined: [], irreplaceable: [], notImportable: [] })
+    }
+  })
+
+  it('loads little more than an entry needs', async () => {
+    const lists = [
+      '@mtaio/core',
+      '@mtaio/core,@mtaio/core/express-session,@mtaio/core/http,@mtaio/core/next',
+      '@mtaio/core/keyv',
+      '@mtaio/distributed',
+      '@mtaio/distributed/sqlite',
+      '@mtaio/distributed/node',
+    ]
+    const required = await printedBy<Loaded>('required-first', ...lists)
+    const [core, withAdapters, keyv, distributed, sqlite, node] = lists.map((list) => required[list]!.bytes)
+    expect(withAdapters! - core!).toBeLessThan(80_000)
+    expect(keyv).toBeLessThan(core! / 2)
+    expect(sqlite).toBeLessThan(distributed! / 2)
+    expect(node).toBeLessThan(distributed! / 3)
+  })
+
+  it.each(packages)('has each module of $manifest.name in one file, and its private fields as written', (each) => {
+    const dist = join(project, 'node_modules', each.manifest.name, 'dist')
+    // The files for `#runtime` are built apart, as ES modules too.
+    const files = readdirSync(dist).filter((name) => name.endsWith('.cjs') && !name.startsWith('runtime-'))
+    const texts = files.map((name) => readFileSync(join(dist, name), 'utf8'))
+    // esbuild heads the code of a module with its path.
+    const modules = texts.flatMap((text) => [...new Set(text.match(/^\/\/ src\/\S+$/gm))])
+    expect(modules).not.toEqual([])
+    expect(modules.filter((path, index) => modules.indexOf(path) !== index)).toEqual([])
+    expect(texts.join().match(/__private\w+|_optionalChain/)?.[0]).toBeUndefined()
+  })
+})
