@@ -1,4 +1,4 @@
-/** An overflow of the outage queue costs only the namespaces whose deletions were dropped, and those deletions still hold. */
+/** An overflow of the outage queue costs only the dropped keys, or the namespace of dropped tags, and the dropped deletions still hold. */
 import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
 import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
@@ -31,10 +31,12 @@ const USERS = numbered('{k0}user ', 20)
 /** Each name serves as a key, a tag and a prefix. */
 const FLOOD = numbered('k', MAX_MISSED_WRITES + 1)
 const STORED = FLOOD.slice(0, 100)
+/** Entries in the flood's own namespace. In a Cluster, each shares its slot with a key of the flood. */
+const BYSTANDERS = FLOOD.map((key) => `{${key}}bystander`)
 const eventually = <R>(call: () => R | Promise<R>) => vi.waitFor(call, { timeout: 100_000, interval: 20 })
 const addressOf = ({ port }: { readonly port: number }): string => `127.0.0.1:${port}`
 
-async function behindProxies(count: number, failing = count, refusesScan = false): Promise<Deployment> {
+async function behindProxies(count: number, failing = count, refusesScan = false) {
   const servers = await Promise.all(Array.from({ length: count }, () => startRedisServer()))
   const proxies = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
   for (const proxy of proxies) proxy.delay = 1
@@ -47,7 +49,13 @@ async function behindProxies(count: number, failing = count, refusesScan = false
     }
   }
   // Notes name independent servers by their addresses, so all clients need the same ones.
-  return { nodes: proxies.map(addressOf), direct: (count === 1 ? servers : proxies).map(addressOf), fail }
+  return {
+    nodes: proxies.map(addressOf),
+    direct: (count === 1 ? servers : proxies).map(addressOf),
+    fail,
+    servers,
+    proxies,
+  }
 }
 
 function stalling({ url, servers }: Topology): Deployment {
@@ -79,6 +87,7 @@ async function open({ nodes, direct, fail }: Deployment, options: Partial<Distri
   await writer.setMany(STORED.map((key) => [key, 'old', { tags: [key], ttl: '1h' }] as const))
   const { all } = (storeOf(writer) as RedisStore).replicas
   const outage = async (change: (impatient: Namespace) => Promise<unknown>, meanwhile?: () => Promise<unknown>) => {
+    codes.clear()
     const restore = fail()
     await change(writer.with({ timeout: '200ms' })).catch(() => undefined)
     await eventually(() => expect(codes).toContain('QUEUE_FULL'))
@@ -101,11 +110,9 @@ const FLOODS = {
 
 describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240_000 }, () => {
   it.each([
-    ['keys', 'one server', () => behindProxies(1)],
     ['prefixes', 'one server', () => behindProxies(1)],
     ['tags', 'two servers', () => behindProxies(2)],
     ['tags', 'Sentinel', async () => stalling(await startSentinels())],
-    ['keys', 'a Cluster', async () => stalling(await startRedisCluster({ replicas: false }))],
   ] as const)('by %s of the root on %s keeps the sessions, and an earlier logout', async (flood, _, deploy) => {
     const { outage, survivors } = await open(await deploy())
     await outage(async (cache) => {
@@ -116,6 +123,52 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
       await FLOODS[flood](cache)
     })
     expect(await survivors()).toEqual({ sessions: 19, entries: 0 })
+  })
+
+  it.each([
+    ['one server', () => behindProxies(1)],
+    ['two servers', () => behindProxies(2)],
+    ['a Cluster', async () => stalling(await startRedisCluster({ replicas: false }))],
+  ])('by keys on %s removes only those keys, and an earlier logout', async (_, deploy) => {
+    const { writer, reader, outage, survivors } = await open(await deploy())
+    await writer.setMany(BYSTANDERS.map((key) => [key, 1] as const))
+    await outage(async (cache) => {
+      await Promise.allSettled([cache.namespace('sessions').delete(USERS[0]!)])
+      await FLOODS.keys(cache)
+    })
+    expect(await survivors()).toEqual({ sessions: 19, entries: 0 })
+    expect(await countIn(reader, BYSTANDERS)).toBe(BYSTANDERS.length)
+  })
+
+  it('by keys holds back only those keys until the scan has ended', async () => {
+    const deployment = await behindProxies(1)
+    const proxy = deployment.proxies[0]!
+    const { writer, outage, survivors } = await open(deployment)
+    await writer.set('earlier', 1)
+    let scans = 0
+    proxy.refuse = ([name]) => (name === 'SCAN' && ++scans > 0 ? 'ERR max requests limit exceeded' : undefined)
+    const ended = outage(FLOODS.keys)
+    await eventually(() => expect(scans).toBeGreaterThan(0))
+    await writer.set('later', 2)
+    expect([await writer.get('earlier'), await writer.get('later')]).toEqual([1, 2])
+    await expect(writer.with({ timeout: '200ms' }).get(STORED[0]!)).rejects.toThrow()
+    proxy.refuse = () => undefined
+    await ended
+    expect(await survivors()).toEqual({ sessions: 20, entries: 0 })
+  })
+
+  it('spares the keys of an earlier overflow that has ended', async () => {
+    const { writer, outage, survivors } = await open(await behindProxies(1))
+    await outage(FLOODS.keys)
+    await writer.setMany(STORED.map((key) => [key, 'new'] as const))
+    await outage((cache) => cache.deleteMany(BYSTANDERS))
+    expect(await survivors()).toEqual({ sessions: 20, entries: 100 })
+  })
+
+  it('by tags and then by keys still removes the entries with those tags', async () => {
+    const { outage, survivors } = await open(await behindProxies(1))
+    await outage((cache) => FLOODS.tags(cache).catch(() => cache.deleteMany(BYSTANDERS)))
+    expect(await survivors()).toEqual({ sessions: 20, entries: 0 })
   })
 
   it('keeps the copies on a server that has all changes', async () => {

@@ -1,5 +1,5 @@
 /**
- * Decides what a store's outage queue drops when it is full. A dropped deletion costs the entries of its namespace, so the queue
+ * Decides what a store's outage queue drops when it is full. A dropped deletion can cost the entries of its namespace, so the queue
  * drops the flood itself, and keeps the few deletions of other namespaces, however old they are.
  */
 

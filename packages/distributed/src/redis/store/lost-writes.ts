@@ -2,6 +2,8 @@
  * Makes room in the full outage queue of one server, and makes up for the writes that it drops: the entries that they may concern
  * are removed when the server is back. Until then this client does not read those entries there.
  *
+ * A Bloom filter remembers the dropped keys, so the other entries stay. A dropped tag or prefix may concern any entry of its namespace.
+ *
  * Deleting the marker of a namespace would take one command. But that marker also vouches for the namespaces within it, which may
  * hold sessions. So a walk removes the namespace's own entries, and only a dropped `clear` costs the marker.
  */
@@ -18,6 +20,7 @@ import type { ClearProgress } from '../server/layout.js'
 import type { MissedWrite } from '../server/missed-writes.js'
 import type { Replica } from '../server/replica.js'
 import { concernsCommand, isForbidden } from '../transport/errors.js'
+import { BloomFilter } from './bloom-filter.js'
 import { FailedChange } from './failed-change.js'
 import { belongsToAnotherCache, fenceLoadsOn, headOn } from './prefix-deletion.js'
 
@@ -33,7 +36,9 @@ interface Loss {
   readonly change: FailedChange
   /** The newest version among the writes, which may be ahead of that date. */
   readonly version: Version | undefined
-  /** In a Redis Cluster, the slots of the dropped keys. */
+  /** True if a tag or a prefix was dropped, and not only keys. */
+  readonly concernsAllKeys: boolean
+  /** In a Redis Cluster, the slots of the dropped keys. A shard that stays down fills any filter, which must not cost the other shards. */
   readonly slots: ClearProgress
   /** True if other servers may lack the changes, too, so that a read would copy a removed value back. Otherwise their copies stay valid. */
   readonly needsTombstones: boolean
@@ -51,6 +56,8 @@ export class LostWrites implements MissedWrite {
   /** Both by the path of the namespace. */
   readonly #losses = new Map<string, Loss>()
   readonly #clears = new Map<string, ClearProgress>()
+  /** The keys of all losses. The filter exists only while there are losses. */
+  #droppedKeys: BloomFilter | undefined
   /** One of the dropped writes. While that write fails, as on a shard that is down, a walk would fail after much more work. */
   #probe: MissedWrite | undefined
   #walk: AsyncGenerator<void> | undefined
@@ -90,7 +97,7 @@ export class LostWrites implements MissedWrite {
   concerns(key: string): boolean {
     const entry = parseKey(this.replicas.deps.root, key)
     if (entry === undefined) return false
-    if (isLeft(this.#losses.get(entry.path)?.slots, key)) return true
+    if (this.#isLost(key, this.#losses.get(entry.path))) return true
     const names = entry.path.split('/')
     const paths = ['', ...names.map((_, depth) => names.slice(0, depth + 1).join('/'))]
     return paths.some((path) => isLeft(this.#clears.get(path), key))
@@ -101,6 +108,7 @@ export class LostWrites implements MissedWrite {
     try {
       this.#walk ??= this.#makeUp()
       if ((await this.#walk.next()).done) this.#walk = undefined
+      if (this.#losses.size === 0) this.#droppedKeys = undefined
       return undefined
     } catch (error) {
       this.#walk = undefined
@@ -127,9 +135,14 @@ export class LostWrites implements MissedWrite {
     if (reach.kind === 'clear') return void this.#clears.set(reach.path, {})
     const earlier = this.#losses.get(reach.path)
     this.#probe = write
+    if (reach.kind === 'key') {
+      this.#droppedKeys ??= new BloomFilter()
+      this.#droppedKeys.add(write.id)
+    }
     this.#losses.set(reach.path, {
       change,
       version: newest(earlier?.version, write.version),
+      concernsAllKeys: earlier?.concernsAllKeys || reach.kind !== 'key',
       slots: this.replicas.layout.withLostKey(earlier?.slots, reach.kind === 'key' ? write.id : undefined),
       // A write gets its version when a server stores it.
       needsTombstones: earlier?.needsTombstones || write.version === undefined,
@@ -183,10 +196,27 @@ export class LostWrites implements MissedWrite {
   async *#removeEntries(losses: ReadonlyMap<string, Loss>): AsyncGenerator<void> {
     const [first] = losses.keys()
     const pattern = losses.size === 1 ? this.#spaceAt(first!).patternOf() : this.#spaceAt('').patternBelow
-    let pages = 0
+    // A page has few dropped keys, so the scan does not wait for their removal until the step ends.
+    const pages: Promise<CacheError | undefined>[] = []
+    const endStep = async (): Promise<void> => {
+      for (const error of await Promise.all(pages.splice(0))) throwUnlessHopeless(error)
+    }
     for await (const keys of scanServer(this.replicas, this.replica, pattern, this.#call)) {
+      pages.push(this.#removeLostAmong(keys, losses))
+      if (pages.length < PAGES_PER_STEP) continue
+      await endStep()
+      yield
+    }
+    await endStep()
+  }
+
+  /** Resolves with the error that has kept an entry from being removed. */
+  async #removeLostAmong(keys: readonly string[], losses: ReadonlyMap<string, Loss>): Promise<CacheError | undefined> {
+    try {
       await Promise.all(keys.map((key) => this.#removeIfLost(key, losses).catch(throwUnlessHopeless)))
-      if (++pages % PAGES_PER_STEP === 0) yield
+      return undefined
+    } catch (error) {
+      return error as CacheError
     }
   }
 
@@ -195,13 +225,19 @@ export class LostWrites implements MissedWrite {
     const entry = parseKey(replicas.deps.root, key)
     if (entry?.kind !== 'entry') return
     const loss = losses.get(entry.path)
-    if (loss === undefined || !isLeft(loss.slots, key)) return
+    if (loss === undefined || !this.#isLost(key, loss)) return
     const head = await headOn(replica, key, this.#call())
     if (head === null || belongsToAnotherCache(this.#spaceAt(entry.path), key, head)) return
     if (hasVersion(head) && isTombstone(head)) return
     const make = loss.needsTombstones ? deletionOf : removalOf
     const outcome = await loss.change.sendTo(replica, (version) => make(replicas, key, newest(version, loss.version)!))
     if ('error' in outcome) throw outcome.error
+  }
+
+  /** Whether a dropped write may concern the key. @param loss - of the key's namespace */
+  #isLost(key: string, loss: Loss | undefined): boolean {
+    if (loss === undefined || !isLeft(loss.slots, key)) return false
+    return loss.concernsAllKeys || this.#droppedKeys?.mayHave(key) === true
   }
 
   #spaceAt(path: string): KeySpace {

@@ -103,7 +103,7 @@ export class RedisStore implements CacheStore<Found> {
     this.#lostWrites.set(replica, lostWrites)
     lostWrites.makeRoom()
     if (isRepeated) return
-    const text = `${server} has missed more than ${MAX_MISSED_WRITES} deletions and writes, which is all that is queued for a node, so the namespaces with the most of them lose their entries there when it is back`
+    const text = `${server} has missed more than ${MAX_MISSED_WRITES} deletions and writes, which is all that is queued for a node, so a scan removes their keys there when it is back; a flood of tags or prefixes costs all entries of its namespace`
     replicas.deps.events.onError(new CacheConnectionError(text, { node: server, code: 'QUEUE_FULL' }))
   }
 }
