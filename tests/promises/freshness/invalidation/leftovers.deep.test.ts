@@ -1,12 +1,13 @@
 /** What an invalidation must remove although it fails at first, and what it must leave alone. */
 
+import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { presenceKeyOf } from '../../../../packages/distributed/src/redis/legacy/format-1-timestamps.js'
 import { MAX_MISSED_WRITES } from '../../../../packages/distributed/src/redis/server/missed-writes.js'
 import type { RedisStore } from '../../../../packages/distributed/src/redis/store/redis-store.js'
 import { storeOf } from '../../../kit/clients/cache-files.js'
 import { openCache } from '../../../kit/clients/open-cache.js'
-import { keysOn } from '../../../kit/clients/server-keys.js'
+import { infoOf, keysOn } from '../../../kit/clients/server-keys.js'
 import { FaultProxy } from '../../../kit/faults/fault-proxy.js'
 import { closeAfterTest, requireRedis, startRedisServer } from '../../../kit/servers/redis-server.js'
 import { command, startOneShardCluster } from '../../../kit/servers/redis-topologies.js'
@@ -96,7 +97,7 @@ describe.runIf(requireRedis())('a queued change', () => {
       missedWrites.add({ id: `mtaio:{lost}${i}`, send: async () => undefined })
   }
 
-  it('that the queue has no room for costs its slot of a Redis Cluster, and no other', async () => {
+  it('that the queue has no room for is made up for in a Redis Cluster, and costs no other slot', async () => {
     const { masters } = await startOneShardCluster()
     const a = await openImpatient(masters)
     const b = openCache(masters, PATIENT)
@@ -148,42 +149,80 @@ describe.runIf(requireRedis())('a cache whose name begins with that of another',
   })
 })
 
-describe.runIf(requireRedis())('the markers of entries without a TTL', () => {
-  it('get a TTL when the last such entry of their namespace has gone, however it went', async () => {
-    const { server } = await startBehindProxy()
-    const cache = openCache([server], PATIENT)
-    const ends = {
-      deleted: (space) => space.delete('k'),
-      taken: (space) => space.take('k'),
-      touched: (space) => space.touch('k', 60),
-      prefixed: (space) => space.deleteByPrefix('k'),
-      cleared: (space) => space.clear(),
-    } satisfies Record<string, (space: ReturnType<typeof cache.namespace>) => Promise<unknown>>
-    const kept = cache.namespace('kept')
-    await kept.setMany(
-      [
-        ['k', 1],
-        ['stays', 1],
-      ],
-      Number.POSITIVE_INFINITY,
-    )
-    await kept.delete('k')
-    for (const [name, end] of Object.entries(ends)) {
-      const space = cache.namespace(name).namespace('inner')
-      await space.set('k', 1, Number.POSITIVE_INFINITY)
-      await end(space)
+describe.runIf(requireRedis()).each<[string, () => Promise<{ readonly port: number }>]>([
+  ['on a server', () => startRedisServer()],
+  ['in a Redis Cluster', async () => (await startOneShardCluster()).masters[0]!],
+])('entries without a TTL %s', { timeout: 120_000 }, (_, start) => {
+  const ttl = Number.POSITIVE_INFINITY
+  const ends = {
+    deleted: (space) => space.delete('k'),
+    taken: (space) => space.take('k'),
+    touched: (space) => space.touch('k', 60),
+  } satisfies Record<string, (space: ReturnType<ReturnType<typeof openCache>['namespace']>) => Promise<unknown>>
+
+  async function open() {
+    const server = await start()
+    const clock = new ManualClock()
+    // The clock also runs by itself, because a jump can time out a connection, whose successor waits for a backoff.
+    const running = setInterval(() => clock.advance(10), 10)
+    closeAfterTest(() => clearInterval(running))
+    const cache = openCache([server], { clock, operationTimeout: '1d' })
+    await cache.set('bystander', 1, '1d')
+    /** Lets a second pass, and waits for a round trip. */
+    const tick = async () => {
+      clock.advance(1000)
+      await cache.get('bystander')
     }
-    const immortalKeys = async () => {
-      const keys = await keysOn(server, 'mtaio#//spa*')
+    const immortalKeys = async (pattern: string) => {
+      await tick()
+      const keys = await keysOn(server, pattern)
       const ttls = await Promise.all(keys.map((key) => command(server, 'PTTL', key)))
-      return keys.filter((_, i) => ttls[i] === -1).sort()
+      return keys.filter((_, i) => ttls[i] === -1).map((key) => key.replace(/^.*tag/, 'tag'))
     }
-    const needed = ['mtaio#//space', 'mtaio#//space/kept', 'mtaio#//spare', 'mtaio#//spare/kept']
-    await eventually(async () => expect(await immortalKeys()).toEqual(needed))
-    expect(await kept.get('stays')).toBe(1)
-    await kept.delete('stays')
-    await eventually(async () => expect(await immortalKeys()).toEqual([]))
-  }, 120_000)
+    /** Stores and ends an entry in each way, and returns the number of SCANs that follow. */
+    const scansAfterEnds = async (tags: string[]) => {
+      const before = await infoOf(server, 'cmdstat_scan')
+      for (const end of Object.values(ends)) {
+        await cache.set('k', 1, { ttl, tags })
+        await end(cache)
+        for (let second = 0; second < 10; second++) await tick()
+      }
+      return (await infoOf(server, 'cmdstat_scan')) - before
+    }
+    return { cache, clock, immortalKeys, scansAfterEnds }
+  }
+
+  it('go without a walk, and clear() ends the markers of their namespace', async () => {
+    const { cache, immortalKeys, scansAfterEnds } = await open()
+    expect(await scansAfterEnds([])).toBe(0)
+    await cache.clear()
+    await eventually(async () => expect(await immortalKeys('*//spa*')).toEqual([]))
+  })
+
+  it('take the markers of their tags with them, however they go', async () => {
+    const { cache, immortalKeys } = await open()
+    await cache.setMany(['k', 'stays'].map((key) => [key, 1, { ttl, tags: ['t'] }] as const))
+    await cache.delete('k')
+    for (const name of [...Object.keys(ends), 'prefixed', 'cleared']) {
+      await cache.namespace(name).set('k', 1, { ttl, tags: ['t'] })
+    }
+    for (const [name, end] of Object.entries(ends)) await end(cache.namespace(name))
+    await cache.namespace('prefixed').deleteByPrefix('k')
+    await cache.namespace('cleared').clear()
+    await eventually(async () => expect(await immortalKeys('*//*tag[/:]*')).toEqual(['tag:t']))
+    expect(await cache.get('stays')).toBe(1)
+  })
+
+  it('share a later walk if they have tags and keep going', async () => {
+    const { cache, clock, immortalKeys, scansAfterEnds } = await open()
+    await cache.set('k', 1, { ttl, tags: ['first'] })
+    await cache.delete('k')
+    await eventually(async () => expect(await immortalKeys('*:first')).toEqual([]))
+    expect(await scansAfterEnds(['later'])).toBe(0)
+    expect(await immortalKeys('*:later')).toHaveLength(1)
+    clock.advance(12 * 3_600_000)
+    await eventually(async () => expect(await immortalKeys('*:later')).toEqual([]))
+  })
 })
 
 describe.runIf(requireRedis())('the markers of entries with a long TTL', () => {

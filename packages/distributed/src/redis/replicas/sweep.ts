@@ -6,11 +6,14 @@
  * none and that no record without a TTL needs any more. It marks these first; a write during the walk resets the mark, so a marker
  * that a new record needs is left alone. After a `clear` it does the same for markers with a long TTL, which would outlast
  * their records by up to that TTL.
+ *
+ * Only a walk could tell that a namespace has lost its last entry without a TTL. Its marker is not worth one, and may stay until a `clear`.
  */
 
+import { LONG_AGO } from '@mtaio/core/engine'
 import type { Lifetime, StoredEntry } from '../../store/cache-store.js'
 import { keptUntil, MIN_TTL, NO_TAGS } from '../format/envelope.js'
-import { KeySpace, parseKey, spaceAt, unusedKeyBeside } from '../format/keys.js'
+import { type KeySpace, parseKey, spaceAt, unusedKeyBeside } from '../format/keys.js'
 import { decodeMarker, INVALIDATION_TTL } from '../format/marker.js'
 import { Action, Flag, markerStep } from '../format/plan.js'
 import { makeVersion, timeOf, type Version } from '../format/version.js'
@@ -29,6 +32,11 @@ const MAX_WAITING = 1000
 const MAX_MARKERS = 200_000
 /** Between two sweeps lies so many times the duration of the first, and a second at least. */
 const REST = { times: 4, least: 1000 }
+/**
+ * The same factor for sweeps that can free only the markers of tags, which are small. After a walk over 10,000 entries, the next one
+ * waits for about 20 minutes.
+ */
+const RELEASE_REST_TIMES = 500
 
 /**
  * After a `clear` of entries that expire by themselves, one SCAN samples `count` keys of the server. A sweep follows only if at
@@ -43,8 +51,10 @@ export class Sweeper {
   /** How many records the last sweep has looked at. */
   lastCount = 0
   readonly #waiting = new Map<string, KeySpace>()
-  /** Namespaces that have lost an entry without a TTL, which may have been their last. */
+  /** Namespaces that have lost a tagged entry without a TTL, which may have been the last one with its tag. */
   readonly #released = new Map<string, KeySpace>()
+  /** When those namespaces may be swept next, ms on the monotonic clock. */
+  #releasedDueAt = LONG_AGO
   /** Namespaces that were cleared. Those that are not waiting, too, had only entries with a TTL. */
   readonly #cleared = new Map<string, KeySpace>()
   #isRunning = false
@@ -66,60 +76,18 @@ export class Sweeper {
    * worth a walk.
    */
   requestAfterClear(space: KeySpace, mayLeaveImmortals: boolean): void {
-    const isFull = this.#cleared.size >= MAX_WAITING
-    if (isFull) this.#cleared.clear()
-    const swept = isFull ? spaceAt(space.root, '') : space
-    this.#cleared.set(swept.path, swept)
+    addBounded(this.#cleared, space)
     if (mayLeaveImmortals) this.request(space)
     else if (!this.#isRunning) void this.#run()
   }
 
-  /** Takes note that an entry is about to be replaced or deleted. If it had no TTL, its markers may need one now. */
+  /** Takes note that an entry is about to be replaced or deleted. If it had no TTL, the markers of its tags may need one now. */
   noteReplaced(space: KeySpace, old: StoredEntry | undefined, next?: Lifetime): void {
     if (old?.expiresAt !== Number.POSITIVE_INFINITY || next?.expiresAt === Number.POSITIVE_INFINITY) return
-    this.#release(space, old.tags.length > 0)
-  }
-
-  /** @param needsSweep - whether the namespace is swept even if it has other entries without a TTL */
-  #release(space: KeySpace, needsSweep: boolean): void {
-    const isFull = this.#released.size >= MAX_WAITING
-    if (isFull) this.#released.clear()
-    if (isFull) this.#waiting.set(space.root, spaceAt(space.root, ''))
-    else if (needsSweep) this.#waiting.set(space.path, space)
-    this.#released.set(space.path, space)
+    if (old.tags.length === 0) return
+    addBounded(this.#released, space)
     // The change is still under way, and others are likely to follow.
     if (!this.#isRunning) void this.#run(REST.least)
-  }
-
-  /** Of each released namespace and those above it, the outermost one that has no entry without a TTL any more. */
-  async #unneededAmong(released: readonly KeySpace[]): Promise<KeySpace[]> {
-    const isNeeded = new Map<string, boolean>()
-    const unneeded = new Map<string, KeySpace>()
-    for (const space of released) {
-      let outermost: KeySpace | undefined
-      for (let depth = space.names.length; depth >= 0; depth--) {
-        const each = new KeySpace(space.root, space.names.slice(0, depth))
-        if (!isNeeded.has(each.path)) isNeeded.set(each.path, await this.#hasImmortal(each).catch(() => true))
-        if (isNeeded.get(each.path)) break
-        outermost = each
-      }
-      if (outermost !== undefined) unneeded.set(outermost.path, outermost)
-    }
-    return [...unneeded.values()]
-  }
-
-  /** Stops at the first entry without a TTL, so a cache that has many pays little for its deletions. */
-  async #hasImmortal(space: KeySpace): Promise<boolean> {
-    const { replicas } = this
-    for (const replica of replicas.sources.filter(({ isUp }) => isUp)) {
-      for await (const keys of scanServer(replicas, replica, space.patternBelow, this.#call)) {
-        const reads = await Promise.all(keys.map((key) => this.#read(replica, key)))
-        if (replicas.isClosed || reads.some((read) => read?.found.entry?.expiresAt === Number.POSITIVE_INFINITY))
-          return true
-        await pauseAfter(replicas, keys.length)
-      }
-    }
-    return false
   }
 
   async #run(delay = 0): Promise<void> {
@@ -129,10 +97,11 @@ export class Sweeper {
     if (delay > 0) await this.#rest(delay)
     while (this.#waiting.size + this.#released.size + this.#cleared.size > 0 && !replicas.isClosed) {
       const began = clock.now()
-      const released = [...this.#released.values()]
-      this.#released.clear()
-      if (released.length > 0)
-        for (const space of await this.#unneededAmong(released)) this.#waiting.set(space.path, space)
+      const sweepsReleased = this.#released.size > 0 && began >= this.#releasedDueAt
+      if (sweepsReleased) {
+        for (const [path, space] of this.#released) this.#waiting.set(path, space)
+        this.#released.clear()
+      }
       const spaces = [...this.#waiting.values()]
       const optional = [...this.#cleared.values()].filter(({ path }) => !this.#waiting.has(path))
       const cleared = new Set(this.#cleared.keys())
@@ -149,8 +118,9 @@ export class Sweeper {
           if (replica.isUp) await this.#sweepIfWorthIt(replica, space).catch(() => undefined)
         }
       }
-      const rest = Math.max(REST.least, REST.times * (clock.now() - began))
-      await this.#rest(rest)
+      const took = clock.now() - began
+      if (sweepsReleased) this.#releasedDueAt = clock.now() + RELEASE_REST_TIMES * took
+      await this.#rest(Math.max(REST.least, REST.times * took))
     }
     this.#isRunning = false
   }
@@ -228,8 +198,6 @@ export class Sweeper {
     if (isInvalid && this.#isEvidence(record.version)) this.request(space)
     else if (isInvalid) {
       await replica.store(() => removalOf(replicas, key, record.version))
-      // This sweep does not look after the markers of the namespaces above its own.
-      if (record.expiresAt === Number.POSITIVE_INFINITY && space.names.length > 0) this.#release(space, false)
       return
     }
     for (const marker of replicas.formats.current.stampingKeys(space, key, record)) {
@@ -259,6 +227,14 @@ export class Sweeper {
     const call = this.replicas.call()
     return { ...call, quorums: { ...call.quorums, read: 1 } }
   }
+}
+
+/** Adds a namespace to those that wait. If there are too many, the whole cache takes their place. */
+function addBounded(waiting: Map<string, KeySpace>, space: KeySpace): void {
+  const isFull = waiting.size >= MAX_WAITING
+  if (isFull) waiting.clear()
+  const swept = isFull ? spaceAt(space.root, '') : space
+  waiting.set(swept.path, swept)
 }
 
 function sweepStep(action: Action, space: KeySpace, marker: string, id: number, ttl: number): Write {
