@@ -1,6 +1,8 @@
 /** An overflow of the outage queue costs only the dropped keys, or the namespace of dropped tags, and the dropped deletions still hold. */
 import { DistributedCache, type DistributedCacheOptions } from '@mtaio/distributed'
 import { describe, expect, it, vi } from 'vitest'
+import { connectionOf } from '../../../packages/distributed/src/cli/connection.js'
+import { checkRedis } from '../../../packages/distributed/src/cli/doctor/redis.js'
 import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
 import { MAX_LOST_NAMESPACES, MAX_MISSED_WRITES } from '../../../packages/distributed/src/store/overflow.js'
 import { numbered, storeOf } from '../../kit/clients/cache-files.js'
@@ -102,6 +104,26 @@ async function open({ nodes, direct, fail }: Deployment, options: Partial<Distri
   return { writer, reader, outage, survivors }
 }
 
+/** What `mtaio doctor` says about the copies. */
+async function doctor(nodes: readonly string[]): Promise<string> {
+  const findings = await checkRedis(connectionOf({ values: {}, lists: { url: [nodes.join()] } }, {}))
+  return findings.flatMap(({ check, level, message }) => (check === 'copies' ? `${level}: ${message}` : [])).join('\n')
+}
+
+/** Holds up the walks over a server, until the returned function is called. */
+function refuseScans(proxy: FaultProxy, onRefused?: () => void): () => void {
+  proxy.refuse = ([name]) => {
+    if (name !== 'SCAN') return undefined
+    onRefused?.()
+    return 'ERR max requests limit exceeded'
+  }
+  // The proxy reads the commands of new connections only.
+  proxy.reset()
+  return () => {
+    proxy.refuse = undefined
+  }
+}
+
 const FLOODS = {
   keys: (cache: Namespace) => cache.deleteMany(FLOOD),
   tags: (cache: Namespace) => cache.deleteByTag(FLOOD),
@@ -142,17 +164,16 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
 
   it('by keys holds back only those keys until the scan has ended', async () => {
     const deployment = await behindProxies(1)
-    const proxy = deployment.proxies[0]!
     const { writer, outage, survivors } = await open(deployment)
     await writer.set('earlier', 1)
     let scans = 0
-    proxy.refuse = ([name]) => (name === 'SCAN' && ++scans > 0 ? 'ERR max requests limit exceeded' : undefined)
+    const allowScans = refuseScans(deployment.proxies[0]!, () => scans++)
     const ended = outage(FLOODS.keys)
     await eventually(() => expect(scans).toBeGreaterThan(0))
     await writer.set('later', 2)
     expect([await writer.get('earlier'), await writer.get('later')]).toEqual([1, 2])
     await expect(writer.with({ timeout: '200ms' }).get(STORED[0]!)).rejects.toThrow()
-    proxy.refuse = () => undefined
+    allowScans()
     await ended
     expect(await survivors()).toEqual({ sessions: 20, entries: 0 })
   })
@@ -169,6 +190,56 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     const { outage, survivors } = await open(await behindProxies(1))
     await outage((cache) => FLOODS.tags(cache).catch(() => cache.deleteMany(BYSTANDERS)))
     expect(await survivors()).toEqual({ sessions: 20, entries: 0 })
+  })
+
+  it.each([
+    ['writes', (cache: Namespace) => cache.setMany(FLOOD.map((key) => [key, 'new'] as const)), FLOOD.length],
+    ['tags', FLOODS.tags, 0],
+  ])('by %s ends with a refill, and the doctor knows until then', async (_, flood, entries) => {
+    const deployment = await behindProxies(2, 1)
+    const { nodes, proxies, servers } = deployment
+    const { writer, reader, outage } = await open(deployment)
+    await writer.setMany(USERS.map((key) => [key, 'bystander'] as const))
+    let scans = 0
+    const [allowRemoval, allowRefill] = [refuseScans(proxies[0]!, () => scans++), refuseScans(proxies[1]!)]
+    const delivered = outage(() => flood(writer))
+    await eventually(() => expect(scans).toBeGreaterThan(0))
+    expect(await doctor(nodes)).toContain(`${nodes[0]} lacks changes`)
+    allowRemoval()
+    await delivered
+    expect(await doctor(nodes)).toContain(`problem: ${nodes[0]} has lost entries`)
+    allowRefill()
+    await eventually(async () => {
+      await writer.get('traffic')
+      expect(await doctor(nodes)).toMatch(/^ok/)
+    })
+    await servers[1]!.kill()
+    await startRedisServer({ port: servers[1]!.port })
+    expect([await countIn(reader, USERS), await countIn(reader, FLOOD)]).toEqual([20, entries])
+    expect([...(await reader.getMany(STORED)).values()]).not.toContain('old')
+  })
+
+  it('by clears asks for no refill while another server still has the cleared entries', async () => {
+    const deployment = await behindProxies(2)
+    const { nodes, proxies } = deployment
+    const { writer, reader, outage, survivors } = await open(deployment)
+    const tenants = numbered('tenant ', MAX_MISSED_WRITES + 1)
+    await writer.namespace(tenants[0]!).set('k', 'old')
+    const longer = { what: 'cut' } as const
+    const delivered = outage(
+      (cache) => Promise.allSettled(tenants.map((name) => cache.namespace(name).clear())),
+      async () => proxies[1]!.begin(longer),
+    )
+    const { all } = (storeOf(writer) as RedisStore).replicas
+    const queued = () => nodes.map((node) => all.find(({ id }) => id === node)!.missedWrites.size > 0)
+    await eventually(() => expect(queued()).toEqual([false, true]))
+    expect(await doctor(nodes)).not.toContain('has lost entries')
+    for (const proxy of proxies) refuseScans(proxy)
+    proxies[1]!.end(longer)
+    await delivered
+    expect((await doctor(nodes)).match(/has lost entries/g)).toHaveLength(2)
+    expect(await reader.namespace(tenants[0]!).has('k')).toBe(false)
+    expect(await survivors()).toEqual({ sessions: 20, entries: 100 })
   })
 
   it('keeps the copies on a server that has all changes', async () => {

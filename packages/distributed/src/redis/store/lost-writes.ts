@@ -6,12 +6,15 @@
  *
  * Deleting the marker of a namespace would take one command. But that marker also vouches for the namespaces within it, which may
  * hold sessions. So a walk removes the namespace's own entries, and only a dropped `clear` costs the marker.
+ *
+ * Among independent servers, the others then hold the only copies of what was dropped or removed. So a refill follows.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { groupsToDrop, MAX_LOST_NAMESPACES } from '../../store/overflow.js'
 import { hasVersion, isTombstone } from '../format/envelope.js'
 import { type KeySpace, parseKey, spaceAt } from '../format/keys.js'
 import { newest, type Version } from '../format/version.js'
+import { requestRefill } from '../replicas/refill.js'
 import { deletionOf, removalOf } from '../replicas/removal.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import { scanServer } from '../replicas/walk.js'
@@ -56,11 +59,13 @@ export class LostWrites implements MissedWrite {
   /** Both by the path of the namespace. */
   readonly #losses = new Map<string, Loss>()
   readonly #clears = new Map<string, ClearProgress>()
-  /** The keys of all losses. The filter exists only while there are losses. */
+  /** The keys of all losses. The filter exists only until they are made up for. */
   #droppedKeys: BloomFilter | undefined
   /** One of the dropped writes. While that write fails, as on a shard that is down, a walk would fail after much more work. */
   #probe: MissedWrite | undefined
   #walk: AsyncGenerator<void> | undefined
+  /** The other servers whose refill waits until this one is finished. */
+  readonly #waitingRefills = new Set<LostWrites>()
 
   constructor(
     private readonly replicas: ReplicaSet,
@@ -108,12 +113,37 @@ export class LostWrites implements MissedWrite {
     try {
       this.#walk ??= this.#makeUp()
       if ((await this.#walk.next()).done) this.#walk = undefined
-      if (this.#losses.size === 0) this.#droppedKeys = undefined
+      if (!this.isUnfinished) this.#finish()
       return undefined
     } catch (error) {
       this.#walk = undefined
       return error as CacheError
     }
+  }
+
+  #finish(): void {
+    this.#walk = undefined
+    this.#droppedKeys = undefined
+    for (const each of [this, ...this.#waitingRefills]) each.#queueRefill()
+    this.#waitingRefills.clear()
+  }
+
+  /** As a missed write, the request is repeated after a failure, and this client's note stands until the request has arrived. */
+  #queueRefill(): void {
+    const { replicas, replica } = this
+    if (!replica.hasCopies || !replicas.all.includes(replica)) return
+    for (const write of replicas.all.flatMap(({ missedWrites }) => missedWrites.list())) {
+      if (write instanceof LostWrites && write.#isUnsafeSource) return void write.#waitingRefills.add(this)
+    }
+    replica.missedWrites.add({ id: `refill of ${replica.id}`, send: () => requestRefill(replicas, replica) })
+  }
+
+  /**
+   * Whether a refill could copy deleted entries back from this server. Elsewhere a dropped `clear` leaves no evidence, and the
+   * tombstones of changes that all servers have missed may expire before this server is back.
+   */
+  get #isUnsafeSource(): boolean {
+    return this.#clears.size > 0 || [...this.#losses.values()].some(({ needsTombstones }) => needsTombstones)
   }
 
   /** Returns `undefined` for a write that removes no entry, such as the release of a lease. */
