@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { aroundTransaction, type Cache, type StandardSchema, TTLCache, withLock } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
@@ -18,7 +19,7 @@ import { type RedisServer, requireRedis, startRedisServer } from '../../kit/serv
 import { command, startOneShardCluster, startSentinels } from '../../kit/servers/redis-topologies.js'
 import { errorsOf, turn, until } from '../freshness/scopes/fixture.js'
 
-type Options = Pick<SharedCacheOptions, 'clock' | 'defaultTtl' | 'loading' | 'inheritTags'>
+type Options = Pick<SharedCacheOptions, 'clock' | 'defaultTtl' | 'loading' | 'inheritTags' | 'nearCache'>
 type OpenPair = (options?: Options) => Promise<[Cache, Cache]>
 
 const PATIENT = { operationTimeout: 20 }
@@ -62,10 +63,10 @@ const onServers =
     for (const proxy of proxies) proxy.begin({ what: 'latency', direction: 'both', ms: 1 })
     return twice(() => openCache(proxies, { ...NEAR, replicationFactor: count, ...options }))
   }
-const inCluster: OpenPair = async () => {
+const inCluster: OpenPair = async (options) => {
   const cluster = await startOneShardCluster()
   onTestFinished(() => cluster.stop())
-  return twice(() => openUrl(cluster.url))
+  return twice(() => openUrl(cluster.url, options))
 }
 const STORES = Object.entries({
   'in memory': inMemory,
@@ -102,10 +103,78 @@ it.each([...STORES, ...TOPOLOGIES])('two clients hold a lock in turn %s', async 
   await winners[0]!.value.finish()
 })
 
+it.each([...STORES.slice(1), ...TOPOLOGIES])(
+  "a holder with a near cache reads its predecessor's write %s",
+  async (_, open) => {
+    const clients = await open({ nearCache: true })
+    for (let round = 0; round < 20; round++) {
+      const cache = clients[round % 2]!
+      await withLock(cache.namespace('jobs'), 'k', async () =>
+        cache.set('count', Number(await cache.get('count', 0)) + 1),
+      )
+      // This read puts the number into the near cache.
+      expect(await cache.get('count')).toBe(round + 1)
+    }
+  },
+)
+
+it.each([...STORES.slice(1), ...TOPOLOGIES])('a client gets a lock that another keeps busy %s', async (_, open) => {
+  const [cache, other] = await open()
+  const holder = await holdLock(cache)
+  let isOver = false
+  const keepBusy = async (): Promise<void> => {
+    while (!isOver) await withLock(cache, 'k', () => isOver || sleep(300), { timeout: '1m' })
+  }
+  const callers = [keepBusy(), keepBusy()]
+  await holder.finish()
+  const result = await withLock(other, 'k', () => 'ran', { timeout: '15s' }).catch(String)
+  isOver = true
+  await Promise.all(callers)
+  expect(result).toBe('ran')
+})
+
+it.runIf(requireRedis())('a holder reads past a near cache whose reports are late', async () => {
+  const server = await startRedisServer()
+  let lot = 0.9
+  const proxy = await FaultProxy.open(server.port, { random: () => lot })
+  const [cache, other] = [openCache([proxy], NEAR), openCache([server], PATIENT)]
+  await cache.set('count', 1)
+  // The subscription connects at the first read, so the fault below hits that connection alone.
+  lot = 0
+  const expectNearHit = async (): Promise<void> => {
+    cache.resetStats()
+    await cache.get('count')
+    expect(cache.getStats().near?.hits).toBe(1)
+  }
+  await until(expectNearHit)
+  const silence = { what: 'silence', direction: 'replies' } as const
+  proxy.begin(silence, 0.5)
+  await withLock(other, 'k', () => other.set('count', 2))
+  expect(await withLock(cache, 'k', () => cache.get('count'))).toBe(2)
+  proxy.end(silence)
+  await until(expectNearHit)
+})
+
 describe.each(STORES)('a lock %s', (_, open) => {
   it('passes to the next caller while the clock stands still', async () => {
     const [cache] = await open({ clock: new ManualClock() })
     await expectExclusion([cache])
+  })
+
+  it('passes to the next caller after functions that have moved the clock', async () => {
+    const clock = new ManualClock()
+    const [cache] = await open({ clock })
+    const calls = [1, 2, 3].map(() => withLock(cache, 'k', () => clock.advance(600)))
+    expect(await Promise.all(calls)).toHaveLength(3)
+  })
+
+  it('reports a loss that no renewal has noticed, and keeps the result', async () => {
+    const [cache, other] = await open()
+    const errors = errorsOf(cache)
+    const first = await holdLock(cache.namespace('jobs'))
+    await other.clear()
+    expect([await tryOnce(other.namespace('jobs')), await first.finish()]).toEqual(['ran', 'finished'])
+    expect(errors).toMatchObject([{ code: 'LOCK_LOST', key: 'k' }])
   })
 
   it('ignores schemas, defaults, loaders, transactions and the entry with its key', async () => {
@@ -250,7 +319,9 @@ describe.runIf(requireRedis())('a lock in trouble', () => {
     const isFreed = cache.namespace('lock').getStats().deletes === 1
     expect(isFreed || errors.length > 0).toBe(true)
     const work = vi.fn()
-    await expect(withLock(cache, 'free', work)).rejects.toThrow(Type)
+    const call = withLock(cache, 'free', work)
+    await expect(call).rejects.toThrow(Type)
+    if (count > 1) await expect(call).rejects.toThrow('a lock needs 2 of its servers, and 1 can be reached')
     expect(work).not.toHaveBeenCalled()
   })
 

@@ -44,11 +44,24 @@ export interface Stale<T> {
 /** A hit of a call that could have loaded the value. */
 export type HitListener = <T>(namespace: CacheNamespace<T>, key: string, load: Load<T>, options: CheckedLoading) => void
 
+/** Reads that learn of other clients' changes a moment later. */
+interface LaggingReads {
+  /**
+   * Begins to fetch the changes that are complete now. After a call of the returned function, every read sees those changes.
+   * Returns `undefined` if every read does so already.
+   */
+  catchUp(): (() => void) | undefined
+}
+
 /** What the namespaces of one cache share. */
 export interface SharedByNamespaces {
   readonly inheritsTags: boolean
   /** Those of `verifyHits`; `undefined` while there is none. */
   hitListeners: readonly HitListener[] | undefined
+  /** The near cache of a shared cache. */
+  readonly near?: LaggingReads | undefined
+  /** Returns a number in [0, 1). @defaultValue `Math.random` */
+  readonly random?: (() => number) | undefined
 }
 
 /** `Found` is what the cache's read found out, for the write that follows. */

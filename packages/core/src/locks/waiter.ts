@@ -6,25 +6,37 @@ import { type Clock, onAbort, setWaitingTimer } from '../clock.js'
 
 /** The pause doubles from the first to the longest, ms. The longest bounds how late a waiter notices a free lock. */
 const FIRST_PAUSE = 10
-const MAX_PAUSE = 250
-/**
- * Only the earliest waiters poll, because the attempts of hundreds would delay the holder's own calls.
- * One alone would rarely win against another process.
- */
-const MAX_POLLERS = 10
+export const MAX_PAUSE = 250
+/** The longest pause after the lock has changed hands elsewhere, because the next hold may be as short, ms. */
+const BUSY_PAUSE = 50
+/** A new caller behind this many others makes no attempt at first, because those of hundreds would delay the holder's own calls. */
+const MAX_FIRST_ATTEMPTS = 10
 
-/** The callers that wait, the earliest first, by namespace and key. */
-const waiting = /* @__PURE__ */ new WeakMap<object, Map<string, Set<Waiter>>>()
+interface Queue {
+  /** The earliest first. */
+  readonly waiters: Set<Waiter>
+  /** The waiters that have joined since the latest attempt ended. */
+  readonly newcomers: Set<Waiter>
+}
+
+/** The callers that wait, by namespace and key. */
+const waiting = /* @__PURE__ */ new WeakMap<object, Map<string, Queue>>()
+
+export function hasWaiters(namespace: object, key: string): boolean {
+  return waiting.get(namespace)?.has(key) === true
+}
 
 /** Ends the pause of the caller that has waited longest for a lock. */
 export function wakeNext(namespace: object, key: string): void {
-  const [next] = waiting.get(namespace)?.get(key) ?? []
+  const [next] = waiting.get(namespace)?.get(key)?.waiters ?? []
   next?.wake()
 }
 
 export class Waiter {
-  readonly #queues: Map<string, Set<Waiter>>
-  readonly #queue: Set<Waiter>
+  /** Whether the cache has answered since this caller came. The caller then waits for a holder, and also waits out an outage. */
+  hasReachedCache = false
+  readonly #queues: Map<string, Queue>
+  readonly #queue: Queue
   #backoff = FIRST_PAUSE
   /** The lock may be freed during an attempt that has already found it held. The next pause is then left out. */
   #isWoken = false
@@ -35,10 +47,33 @@ export class Waiter {
     namespace: object,
     private readonly key: string,
     private readonly clock: Required<Clock>,
+    private readonly random: () => number,
   ) {
     this.#queues = waiting.get(namespace) ?? new Map()
-    this.#queue = this.#queues.get(key) ?? new Set()
-    waiting.set(namespace, this.#queues.set(key, this.#queue.add(this)))
+    this.#queue = this.#queues.get(key) ?? { waiters: new Set(), newcomers: new Set() }
+    this.#queue.waiters.add(this)
+    this.#queue.newcomers.add(this)
+    waiting.set(namespace, this.#queues.set(key, this.#queue))
+  }
+
+  get isCrowded(): boolean {
+    return this.#queue.waiters.size > MAX_FIRST_ATTEMPTS
+  }
+
+  onAnswer(): void {
+    this.hasReachedCache = true
+    for (const newcomer of this.#queue.newcomers) newcomer.hasReachedCache = true
+    this.#queue.newcomers.clear()
+  }
+
+  /** Lets the callers that have come during an outage make their first attempt, so that they reject promptly. */
+  onFailure(): void {
+    for (const newcomer of this.#queue.newcomers) newcomer.wake()
+    this.#queue.newcomers.clear()
+  }
+
+  onOvertaken(): void {
+    this.#backoff = Math.min(this.#backoff, BUSY_PAUSE)
   }
 
   /** Resolves when the next attempt is due, after `limit` ms at the latest, or when the signal aborts. */
@@ -46,7 +81,7 @@ export class Waiter {
     const end = this.clock.now() + limit
     while (!this.#isWoken && !signal?.aborted) {
       // The random half keeps the waiters of many processes from trying together.
-      const delay = Math.min(end - this.clock.now(), (this.#backoff * (1 + Math.random())) / 2)
+      const delay = Math.min(end - this.clock.now(), (this.#backoff * (1 + this.random())) / 2)
       this.#backoff = Math.min(this.#backoff * 2, MAX_PAUSE)
       const undos: (() => void)[] = []
       await new Promise<void>((resolve) => {
@@ -55,7 +90,7 @@ export class Waiter {
         if (signal) undos.push(onAbort(signal, resolve))
       })
       for (const undo of undos) undo()
-      if (this.mayPoll() || this.clock.now() >= end) break
+      if (this.#mayPoll() || this.clock.now() >= end) break
     }
     this.#isWoken = false
   }
@@ -66,15 +101,14 @@ export class Waiter {
   }
 
   leave(): void {
-    this.#queue.delete(this)
-    if (this.#queue.size === 0) this.#queues.delete(this.key)
+    this.#queue.waiters.delete(this)
+    this.#queue.newcomers.delete(this)
+    if (this.#queue.waiters.size === 0) this.#queues.delete(this.key)
   }
 
-  mayPoll(): boolean {
-    const waiters = this.#queue.values()
-    for (let position = 0; position < MAX_POLLERS; position++) {
-      if (waiters.next().value === this) return true
-    }
-    return false
+  /** Only the earliest waiter polls, so a client with one caller has the same chance as a client with hundreds. */
+  #mayPoll(): boolean {
+    const [earliest] = this.#queue.waiters
+    return earliest === this
   }
 }

@@ -99,6 +99,17 @@ describe('withLock', () => {
     expect(await Promise.all(calls)).toEqual(positions)
   })
 
+  it("reports a lock that is gone after the caller's signal has aborted, but not one of a cache that was closed", async () => {
+    const [cache, onError, controller] = [new TTLCache(), vi.fn(), new AbortController()]
+    cache.on('error', onError)
+    const holder = await holdLock(cache, { signal: controller.signal })
+    controller.abort()
+    await cache.clear()
+    await holder.finish()
+    await withLock(cache, 'other', () => cache.close())
+    expect(onError.mock.calls).toMatchObject([[{ code: 'LOCK_LOST', key: 'k' }]])
+  })
+
   it('refuses bad input, and a cache that is disabled or closed', async () => {
     const [cache, work] = [new TTLCache(), vi.fn()]
     for (const options of [{ ttl: 0 }, { ttl: Infinity }, { timeout: -1 }, { signal: 1 }, { retries: 1 }, '30s']) {

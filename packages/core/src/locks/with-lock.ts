@@ -3,15 +3,18 @@ import { CacheConfigError, CacheLockError } from '@mtaio/exceptions'
 import type { Cache, Duration } from '../cache.js'
 import { checkKey, checkOptions, isPromise, neededFunction, type OptionChecks, valid } from '../checks.js'
 import { type Clock, onAbort, systemClock, withTimeout } from '../clock.js'
-import { FOREVER, parseDurationOrZero } from '../duration.js'
+import { FOREVER, LONG_AGO, parseDurationOrZero } from '../duration.js'
 import { findNamespace } from '../freshness/namespaces.js'
 import type { CacheNamespace, LoadTarget } from '../loading/target.js'
 import type { LocalEntries } from '../local/local-entries.js'
 import type { MaybePromise } from '../maybe-promise.js'
 import { openOriginals } from '../originals.js'
+import { isTransient } from './failures.js'
 import { LocalLock, type Lock, SharedLock } from './lock.js'
+import { PendingReleases } from './pending-releases.js'
 import { Renewal, validUntil } from './renewal.js'
-import { Waiter, wakeNext } from './waiter.js'
+import { Turns } from './turns.js'
+import { hasWaiters, Waiter, wakeNext } from './waiter.js'
 
 export interface LockOptions {
   /**
@@ -61,7 +64,8 @@ const CHECKS: OptionChecks<CheckedLockOptions> = {
  * among all clients of the cache. The lock is not reentrant, and is apart from the entry with the same key.
  *
  * A lock can be lost while the function runs, which aborts the function's `signal`. So it avoids double work, and does not replace
- * the constraints of a database. A failure to free the lock is an `'error'` event.
+ * the constraints of a database. A loss that shows only at the release is an `'error'` event. So is a release that fails, which is
+ * repeated in the background.
  *
  * @throws CacheLockError with the code `LOCKED` after `timeout`, or the error of a cache that fails. The function has then not run
  * @example
@@ -88,10 +92,17 @@ class LockCall {
   readonly #locks: Cache<string>
   /** `undefined` for a cache of the user's own. */
   readonly #namespace: CacheNamespace<unknown> | undefined
+  /** The object by which the callers of one client find each other. */
+  readonly #owner: object
   readonly #clock: Required<Clock>
-  readonly #lock: Lock
+  readonly #random: () => number
+  /** `undefined` for a local cache, which has no other clients. */
+  readonly #turns: Turns | undefined
+  #lock: Lock
   /** The latest attempt to acquire the lock. */
   #attempt: MaybePromise<boolean> = false
+  /** The call and each of its releases in the background use `#locks`. The last of them closes that handle. */
+  #users = 1
 
   constructor(
     private readonly cache: Cache,
@@ -101,26 +112,27 @@ class LockCall {
     this.#locks = openOriginals<string>(cache, 'lock')
     const namespace = findNamespace(this.#locks)
     this.#namespace = namespace
+    this.#owner = namespace ?? cache
     this.#clock = namespace?.clock ?? systemClock
-    this.#lock = namespace?.view
-      ? new LocalLock(namespace.view as LocalEntries<unknown>, key, options.ttl)
-      : new SharedLock(this.#locks, key, options.ttl)
+    this.#random = namespace?.shared.random ?? Math.random
+    this.#turns = namespace?.view ? undefined : new Turns(cache, this.#owner, key, this.#clock)
+    this.#lock = this.#newLock()
   }
 
   async run<R>(work: (context: LockContext) => R): Promise<Awaited<R>> {
-    const acquiredAt = await this.#acquire()
-    const { signal } = this.options
-    const controller = new AbortController()
-    const renewal = new Renewal(this.#lock, this.#clock, acquiredAt, (error) => controller.abort(error))
-    const stopListening = signal && onAbort(signal, () => controller.abort(signal.reason))
     try {
-      signal?.throwIfAborted()
-      return await work({ signal: controller.signal })
+      return await this.#hold(await this.#acquire(), work)
     } finally {
-      stopListening?.()
-      renewal.stop()
-      await this.#release().catch((error: unknown) => this.#namespace?.reportError(error))
+      wakeNext(this.#owner, this.key)
+      await this.#leaveHandle()
     }
+  }
+
+  #newLock(): Lock {
+    const { key, options } = this
+    return this.#turns
+      ? new SharedLock(this.#locks, key, options.ttl, this.#turns.clientId, this.#namespace?.shared.near)
+      : new LocalLock(this.#namespace!.view as LocalEntries<unknown>, key, options.ttl)
   }
 
   /** Returns when the successful attempt began. */
@@ -128,43 +140,122 @@ class LockCall {
     const { timeout, signal } = this.options
     const clock = this.#clock
     const deadline = clock.now() + timeout
-    const waiter = new Waiter(this.#namespace ?? this.cache, this.key, clock)
+    const waiter = new Waiter(this.#owner, this.key, clock, this.#random)
+    const timeToYield = (): number => Math.min(this.#turns?.yieldsUntil ?? LONG_AGO, deadline) - clock.now()
     try {
-      if (timeout > 0 && !waiter.mayPoll()) await waiter.pause(timeout, signal)
+      if (timeout > 0 && waiter.isCrowded) await waiter.pause(timeout, signal)
       for (;;) {
+        while (timeToYield() > 0 && !signal?.aborted) await waiter.pause(timeToYield(), signal)
+        signal?.throwIfAborted()
         const sentAt = clock.now()
-        const isAcquired = await this.#tryOnce()
+        const previousHolder = this.#lock.holder
+        const isAcquired = await this.#tryOnce(waiter, deadline)
         if (isAcquired && clock.now() < validUntil(this.#lock, sentAt)) return sentAt
+        if (isAcquired) this.#abandonAttempt()
         if (clock.now() >= deadline) throw isAcquired ? this.#tooSlowError() : this.#lockedError()
+        if (this.#turns?.isOtherClient(this.#lock.holder)) {
+          this.#turns.requestIfDue()
+          if (this.#lock.holder !== previousHolder) waiter.onOvertaken()
+        }
         await waiter.pause(deadline - clock.now(), signal)
       }
-    } catch (error) {
-      // An attempt that was aborted, or whose answer was lost, may have stored the lock. The caller has its error already.
-      void Promise.allSettled([this.#attempt])
-        .then(() => this.#release())
-        .catch(() => undefined)
-      throw error
     } finally {
       waiter.leave()
+      this.#turns?.withdrawRequest()
     }
   }
 
-  #tryOnce(): MaybePromise<boolean> {
+  /** Also returns `false` after a failure that the caller waits out. */
+  async #tryOnce(waiter: Waiter, deadline: number): Promise<boolean> {
     const { signal } = this.options
-    signal?.throwIfAborted()
-    this.#attempt = this.#lock.acquire()
-    if (!signal || !isPromise(this.#attempt)) return this.#attempt
-    // The cache's own timeout bounds the attempt.
-    return withTimeout(this.#clock, this.#attempt, FOREVER, () => undefined, signal)
+    try {
+      const attempt = this.#lock.acquire()
+      this.#attempt = attempt
+      // The cache's own timeout bounds the attempt.
+      const abortable =
+        signal && isPromise(attempt) ? withTimeout(this.#clock, attempt, FOREVER, () => undefined, signal) : attempt
+      const isAcquired = await abortable
+      waiter.onAnswer()
+      return isAcquired
+    } catch (error) {
+      this.#abandonAttempt()
+      if (!isTransient(error)) throw error
+      waiter.onFailure()
+      if (!waiter.hasReachedCache || this.#clock.now() >= deadline) throw error
+      return false
+    }
   }
 
-  async #release(): Promise<void> {
+  /**
+   * Frees the lock that the latest attempt may have stored, though the attempt was aborted, too slow or got no answer. The next
+   * attempt gets a new token, so that this release cannot free its lock.
+   */
+  #abandonAttempt(): void {
+    const lock = this.#lock
+    this.#lock = this.#newLock()
+    const releasing = Promise.allSettled([this.#attempt]).then(() => lock.release())
+    void this.#finishRelease(lock, releasing)
+  }
+
+  async #hold<R>(acquiredAt: number, work: (context: LockContext) => R): Promise<Awaited<R>> {
+    const { signal } = this.options
+    const controller = new AbortController()
+    let isLossSignalled = false
+    const renewal = new Renewal(this.#lock, this.#clock, acquiredAt, (error) => {
+      isLossSignalled = !controller.signal.aborted
+      controller.abort(error)
+    })
+    const stopListening = signal && onAbort(signal, () => controller.abort(signal.reason))
+    this.#turns?.onAcquired(acquiredAt)
     try {
-      await this.#lock.release()
+      signal?.throwIfAborted()
+      return await work({ signal: controller.signal })
     } finally {
-      wakeNext(this.#namespace ?? this.cache, this.key)
-      await this.#locks.close()
+      stopListening?.()
+      renewal.stop()
+      await this.#release(isLossSignalled)
     }
+  }
+
+  async #release(isLossSignalled: boolean): Promise<void> {
+    this.#turns?.beforeRelease(hasWaiters(this.#owner, this.key))
+    const releasing = this.#lock.release()
+    try {
+      const wasHeld = await releasing
+      if (!wasHeld && !isLossSignalled) this.#namespace?.reportError(this.#goneError())
+    } catch (error) {
+      void this.#finishRelease(this.#lock, releasing)
+      this.#namespace?.reportError(error)
+    }
+    this.#turns?.afterRelease()
+  }
+
+  /** Follows a release that no caller waits for, and repeats the release if it fails. Never rejects. */
+  async #finishRelease(lock: Lock, releasing: MaybePromise<boolean>): Promise<void> {
+    this.#users++
+    try {
+      if (await releasing) wakeNext(this.#owner, this.key)
+    } catch (error) {
+      if (!isTransient(error)) return
+      await PendingReleases.of(this.#namespace?.shared ?? this.cache, this.#clock, this.#random).add(lock)
+      wakeNext(this.#owner, this.key)
+    } finally {
+      await this.#leaveHandle()
+    }
+  }
+
+  async #leaveHandle(): Promise<void> {
+    try {
+      if (--this.#users === 0) await this.#locks.close()
+    } catch (error) {
+      this.#namespace?.reportError(error)
+    }
+  }
+
+  #goneError(): CacheLockError {
+    const text =
+      'the lock had expired or was removed when its function ended: check whether another caller has done the same work'
+    return new CacheLockError(text, { key: this.key, code: 'LOCK_LOST' })
   }
 
   #lockedError(): CacheLockError {

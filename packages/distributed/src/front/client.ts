@@ -83,6 +83,10 @@ export class Client {
     this.near = new NearCache(store as Required<CacheStore>, this.clock, options.nearCache, onError)
   }
 
+  get random(): (() => number) | undefined {
+    return this.dependencies.random
+  }
+
   get inheritsTags(): boolean {
     return this.options.inheritsTags
   }

@@ -31,6 +31,7 @@ export class NearCache implements ChangeListener, NearDependencies {
   period: Period = { completeUntil: LONG_AGO }
   idle = 0
   recoveries = 0
+  overdueCatchUps = 0
   readonly #cache: Local<unknown>
   readonly #feed: ChangeFeed
   readonly #spaces = new Map<string, NearNamespace<unknown>>()
@@ -92,6 +93,24 @@ export class NearCache implements ChangeListener, NearDependencies {
     this.keepVerified()
     const refusal = await this.#feed.verify()
     if (refusal !== undefined) throw refusal
+  }
+
+  /**
+   * Fetches the changes that are complete now, for the next holder of a lock. If the returned function is called before they have
+   * arrived, reads go to the store meanwhile. So a slow subscription delays no lock, and a quick one costs no hit.
+   */
+  catchUp(): (() => void) | undefined {
+    // A near cache that nobody reads serves nothing before its next check.
+    if (this.#cancelBeat === undefined && this.clock.now() >= this.period.completeUntil) return undefined
+    let hasArrived = false
+    const arrival = this.#feed.verify().then(() => {
+      hasArrived = true
+    })
+    return () => {
+      if (hasArrived) return
+      this.overdueCatchUps++
+      void arrival.then(() => this.overdueCatchUps--)
+    }
   }
 
   keepVerified(): void {

@@ -42,6 +42,8 @@ export interface NearDependencies {
   idle: number
   /** How often the store has begun to report changes. */
   readonly recoveries: number
+  /** How many holders of locks need reports that are still on their way. No entry is served meanwhile. */
+  readonly overdueCatchUps: number
   /** Verifies the subscription again and again, for as long as the cache is read. */
   keepVerified(): void
   /** @param until - until when the entry may be returned, ms on the monotonic clock */
@@ -86,6 +88,7 @@ export class NearNamespace<T> {
     // The report of a change may be on its way. That costs a reader a moment, but a load would store the old data for a whole TTL.
     if (scopes.load) return undefined
     const { near } = this
+    if (near.overdueCatchUps > 0) return undefined
     const entry = this.local.read(key, true)
     if (entry === undefined || entry.period !== near.period || this.#isWithheld(key)) return undefined
     // No timer can stand in for the clock: a process that was blocked or frozen may get a request before its timers run.

@@ -1,0 +1,35 @@
+/** What the errors of a shared cache mean for a lock. */
+import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
+import { isConflict } from '../transaction.js'
+
+/** The mark that a store puts on the error of a call which has changed nothing. */
+const REFUSED: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/refused')
+
+/** Whether a later attempt may succeed. */
+export function isTransient(error: unknown): boolean {
+  return error instanceof CacheConnectionError || isUnconfirmed(error) || isConflict(error)
+}
+
+/** Whether a commit that has failed with this error is known to have changed nothing. */
+export function isRefusal(error: unknown): boolean {
+  return isConflict(error) || (error instanceof CacheConnectionError && REFUSED in error)
+}
+
+/** Makes the error of a commit speak of the lock, because the caller has made no transaction. Its class and fields stay. */
+export function rewordForLock(error: unknown): void {
+  if (error instanceof CacheQuorumError) {
+    const facts = `a lock needs ${error.required} of its servers, and ${error.acknowledged} can be reached`
+    setMessage(error, `${facts}: try again when they are back. With replicationFactor: 3, one server may be down`)
+  } else if (isUnconfirmed(error)) {
+    setMessage(error, 'the cache has not confirmed a change of the lock: the lock is freed when the cache is back')
+  }
+}
+
+function isUnconfirmed(error: unknown): error is CacheTransactionError {
+  return error instanceof CacheTransactionError && error.code === 'UNKNOWN_OUTCOME'
+}
+
+function setMessage(error: Error, message: string): void {
+  if (error.stack !== undefined) error.stack = error.stack.replace(error.message, message)
+  error.message = message
+}

@@ -1,0 +1,114 @@
+/** Turns, retries and their cost, on fake timers. The same on real stores is in tests/promises/originals. */
+import { CacheConnectionError } from '@mtaio/exceptions'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { holdLock } from '../../test-support/hold-lock.js'
+import type { Cache, Transaction } from '../cache.js'
+import { TTLCache } from '../local/ttl-cache.js'
+import { withLock } from './with-lock.js'
+
+interface Link {
+  isDown: boolean
+  transactions: number
+  openHandles: number
+}
+
+/** Returns one of several clients that share `store`. */
+function clientOf(store: Cache): Cache & Link {
+  const namespace = (name: string): object => {
+    client.openHandles++
+    return {
+      async transaction(body: (txn: Transaction<unknown>) => unknown): Promise<unknown> {
+        client.transactions++
+        if (client.isDown) throw new CacheConnectionError('down')
+        return store.namespace(name).transaction(body)
+      },
+      close: () => client.openHandles--,
+    }
+  }
+  const client = { namespace, isDown: false, transactions: 0, openHandles: 0 }
+  return client as Cache & Link
+}
+
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
+
+/** Keeps `k` busy with holds of 300 ms, and counts them. */
+function keepBusy(cache: Cache, callers: number): { holds: number } {
+  const counts = { holds: 0 }
+  const repeat = async (): Promise<void> => {
+    for (; ; counts.holds++) await withLock(cache, 'k', () => sleep(300), { timeout: '1h' })
+  }
+  for (let caller = 0; caller < callers; caller++) void repeat()
+  return counts
+}
+
+let store: Cache
+beforeEach(() => {
+  vi.useFakeTimers()
+  store = new TTLCache()
+})
+afterEach(() => void vi.useRealTimers())
+
+describe('a lock that several clients share', () => {
+  it.each([1, 2, 30])('goes to another client while %i callers of one client keep it busy', async (callers) => {
+    keepBusy(clientOf(store), callers)
+    const other = clientOf(store)
+    for (let call = 0; call < 3; call++) {
+      const result = withLock(other, 'k', () => 'ran', { timeout: '2s' }).catch(String)
+      await vi.advanceTimersByTimeAsync(2001)
+      expect(await result).toBe('ran')
+    }
+  })
+
+  it('never lies idle once the other client has stopped waiting', async () => {
+    const cache = clientOf(store)
+    const holder = await holdLock(cache)
+    const counts = keepBusy(cache, 2)
+    void withLock(clientOf(store), 'k', () => 'ran', { timeout: '1s' }).catch(String)
+    await vi.advanceTimersByTimeAsync(1001)
+    await holder.finish()
+    await vi.advanceTimersByTimeAsync(3001)
+    expect(counts.holds).toBe(10)
+  })
+
+  it('costs two transactions without contention', async () => {
+    const cache = clientOf(store)
+    await withLock(cache, 'k', () => vi.advanceTimersByTimeAsync(5000))
+    expect(cache).toMatchObject({ transactions: 2, openHandles: 0 })
+  })
+
+  it('is no longer released once it has expired', async () => {
+    const cache = clientOf(store)
+    const holder = await holdLock(cache, { ttl: '5s' })
+    cache.isDown = true
+    await holder.finish()
+    await vi.advanceTimersByTimeAsync(4900)
+    expect(cache.openHandles).toBe(1)
+    await vi.advanceTimersByTimeAsync(400)
+    const { transactions } = cache
+    await vi.advanceTimersByTimeAsync(5000)
+    expect(cache).toMatchObject({ transactions, openHandles: 0 })
+  })
+
+  it('keeps its waiters in an outage until their timeouts, and rejects the callers that come behind them', async () => {
+    const cache = clientOf(store)
+    const holder = await holdLock(cache, { ttl: '10m' })
+    const ended: string[] = []
+    const call = (name: string, timeout: string): void =>
+      void withLock(cache, 'k', () => ended.push(`${name} ran`), { timeout }).catch((error) =>
+        ended.push(`${name} ${error.message}`),
+      )
+    call('impatient', '2s')
+    for (let count = 0; count < 20; count++) call('early', '1m')
+    await vi.advanceTimersByTimeAsync(100)
+    cache.isDown = true
+    await holder.finish()
+    for (let count = 0; count < 20; count++) call('late', '1m')
+    await vi.advanceTimersByTimeAsync(300)
+    expect(ended.splice(0)).toEqual(Array(20).fill('late down'))
+    await vi.advanceTimersByTimeAsync(3000)
+    expect(ended.splice(0)).toEqual(['impatient down'])
+    cache.isDown = false
+    await vi.advanceTimersByTimeAsync(300)
+    expect([ended, cache.openHandles]).toEqual([Array(20).fill('early ran'), 0])
+  })
+})

@@ -1,0 +1,29 @@
+/** A script whose functions end one after the other while its cache file is locked. It has to exit with their releases pending. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { withLock } from '@mtaio/core'
+import { createCache } from '@mtaio/distributed'
+import { loadDriver } from '../../../packages/distributed/src/sqlite/driver.js'
+
+const [path, ending] = process.argv.slice(2)
+const cache = createCache(path, { operationTimeout: '1s' })
+let failures = 0
+cache.on('error', () => failures++)
+await cache.set('bystander', 1)
+const otherProgram = loadDriver()(path!, false)
+// The listener also keeps the connection from being collected, which would unlock the file.
+process.on('exit', () => otherProgram.close())
+
+const delays = [0, 300, 600, 900]
+const holders: (() => void)[] = []
+async function work(delay: number): Promise<void> {
+  await new Promise<void>((resolve) => {
+    if (holders.push(resolve) < delays.length) return
+    otherProgram.exec('BEGIN IMMEDIATE')
+    for (const resume of holders) resume()
+  })
+  await sleep(delay)
+}
+
+await Promise.all(delays.map((delay) => withLock(cache, `k${delay}`, () => work(delay), { ttl: '10m' })))
+if (ending === 'closes') await cache.close()
+console.log(`${failures} releases have failed`)
