@@ -1,4 +1,6 @@
 /** What the benchmarks share with the tests, bundled from its sources. */
+export { noteKeysOf } from '../packages/distributed/src/redis/format/note.js'
+export { MAX_MISSED_WRITES } from '../packages/distributed/src/store/overflow.js'
 export { FaultProxy, type LinkFault } from '../tests/kit/faults/fault-proxy.js'
 export {
   findPostgres,

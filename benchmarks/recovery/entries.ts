@@ -1,0 +1,76 @@
+/** What the servers hold: bystanders, which no client touches during a recovery, and entries that an overflow deletes. */
+import { randomBytes } from 'node:crypto'
+import { DistributedCache } from '@mtaio/distributed'
+import { MAX_MISSED_WRITES } from '../test-support.js'
+
+export interface Contents {
+  readonly entries: number
+  readonly values: 'mixed' | 'small'
+}
+
+/** The first row that fits the number of an entry gives its size. */
+const SIZES = [
+  { every: 5000, bytes: 500_000 },
+  { every: 1000, bytes: 50_000 },
+  { every: 20, bytes: 2000 },
+]
+const SMALL_BYTES = 100
+const TEXT = randomBytes(SIZES[0].bytes).toString('base64')
+const BATCH = 500
+
+export const FLOOD = Array.from({ length: MAX_MISSED_WRITES + 1000 }, (_, id) => `flood:${id}`)
+
+export function bystanderKey(id: number): string {
+  return `entry:${id}`
+}
+
+/** @param isFlooded - also stores a key of the flood for every tenth bystander, so that the harm grows with the size */
+export function fill(nodes: string[], contents: Contents, isFlooded: boolean): Promise<void> {
+  return withClient(nodes, async (cache) => {
+    for (const ids of batchesOf(contents.entries)) {
+      await cache.setMany(ids.map((id) => [bystanderKey(id), bystanderValue(id, contents)] as const))
+    }
+    if (!isFlooded) return
+    for (const ids of batchesOf(Math.min(FLOOD.length, Math.ceil(contents.entries / 10)))) {
+      await cache.setMany(ids.map((id) => [FLOOD[id], 'old'] as const))
+    }
+  })
+}
+
+/** Counts what a new client finds on one server alone. */
+export function countLeft(node: string, contents: Contents): Promise<{ bystanders: number; undeleted: number }> {
+  return withClient([node], async (cache) => {
+    const left = { bystanders: 0, undeleted: 0 }
+    for (const ids of batchesOf(contents.entries)) {
+      const found = await cache.getMany(ids.map(bystanderKey))
+      left.bystanders += ids.filter((id) => found.get(bystanderKey(id)) === bystanderValue(id, contents)).length
+    }
+    for (const ids of batchesOf(FLOOD.length)) {
+      const found = await cache.getMany(ids.map((id) => FLOOD[id]))
+      left.undeleted += [...found.values()].filter((value) => value !== undefined).length
+    }
+    return left
+  })
+}
+
+export function* batchesOf(count: number): Generator<number[]> {
+  for (let from = 0; from < count; from += BATCH) {
+    yield Array.from({ length: Math.min(BATCH, count - from) }, (_, offset) => from + offset)
+  }
+}
+
+function bystanderValue(id: number, { values }: Contents): string {
+  const size = values === 'mixed' ? SIZES.find(({ every }) => id % every === 0) : undefined
+  return TEXT.slice(0, size?.bytes ?? SMALL_BYTES)
+}
+
+async function withClient<R>(nodes: string[], use: (cache: DistributedCache<string>) => Promise<R>): Promise<R> {
+  const cache = new DistributedCache<string>({ nodes, defaultTtl: '1d', operationTimeout: 30 })
+  // A client that lists one of two servers reports that.
+  cache.on('error', () => undefined)
+  try {
+    return await use(cache)
+  } finally {
+    await cache.close()
+  }
+}

@@ -1,0 +1,41 @@
+/**
+ * `npm run bench -- recovery`: what a refill, a `repair()` and an overflow of the outage queue cost beside many entries.
+ * The run fails if an old value is read or a bystander is lost.
+ */
+import { benchmarkCommand, hasDefaultOptions, positiveIntegers, someOf } from '../measure/command-line.js'
+import { saveResult } from '../measure/result-file.js'
+import { duration } from '../report/numbers.js'
+import { type Recovery, recoveryTable } from './results.js'
+import { SCENARIOS, type ScenarioName } from './scenarios.js'
+import { runTrial } from './trial.js'
+
+interface Options {
+  readonly quick?: true
+  readonly entries?: readonly number[]
+  readonly scenarios?: readonly ScenarioName[]
+  readonly small?: true
+}
+
+const FULL = [30_000, 300_000]
+const QUICK = [3000]
+const NAMES = Object.keys(SCENARIOS) as ScenarioName[]
+
+const options = benchmarkCommand('recovery', 'Measures a refill, a repair() and an overflow under traffic.')
+  .option('--quick', `${QUICK} entries`)
+  .option('--entries <a,b>', `how many (default: ${FULL})`, positiveIntegers)
+  .option('--scenarios <a,b>', `some of ${NAMES.join(', ')}`, someOf(NAMES))
+  .option('--small', 'only values of 100 bytes')
+  .parse()
+  .opts<Options>()
+
+const recoveries: Recovery[] = []
+for (const name of options.scenarios ?? NAMES) {
+  for (const entries of options.entries ?? (options.quick ? QUICK : FULL)) {
+    const recovery = await runTrial(SCENARIOS[name], { entries, values: options.small ? 'small' : 'mixed' })
+    console.error(`${name}, ${entries} entries: ${duration(recovery.ms)}`)
+    recoveries.push(recovery)
+  }
+}
+console.log(`\n${recoveryTable({ recoveries })}\n`)
+saveResult('recovery', { recoveries }, { isComplete: hasDefaultOptions() })
+if (recoveries.some(({ oldValues, bystanders, entries }) => oldValues > 0 || bystanders < entries)) process.exitCode = 1

@@ -1,0 +1,70 @@
+/** What happens to the first server, and what begins its recovery. */
+import type { WorkerProcess } from '../measure/worker-process.js'
+import { command, type FaultProxy, type RedisServer, startRedisServer, until } from '../test-support.js'
+import { batchesOf, bystanderKey } from './entries.js'
+import type { Worker } from './worker.js'
+
+interface Stage {
+  readonly servers: RedisServer[]
+  /** The application reaches the first server through it. */
+  readonly proxy: FaultProxy
+  readonly worker: WorkerProcess<Worker>
+  readonly entries: number
+}
+
+export interface Scenario {
+  readonly title: string
+  readonly servers: number
+  readonly isFlooded: boolean
+  harm(stage: Stage): Promise<void>
+  recover(stage: Stage): void | Promise<void>
+}
+
+/** The default of the option `namespace`. */
+export const ROOT = 'mtaio'
+const CUT = { what: 'cut' } as const
+
+export const SCENARIOS = {
+  refill: {
+    title: 'refill',
+    servers: 2,
+    isFlooded: false,
+    async harm({ servers, proxy, worker }) {
+      proxy.begin(CUT)
+      await servers[0].kill()
+      servers[0] = await startRedisServer({ port: servers[0].port })
+      await until(async () => !(await worker.call('hasDelivered')))
+    },
+    recover: ({ proxy }) => proxy.end(CUT),
+  },
+  repair: {
+    title: '`repair()`',
+    servers: 2,
+    isFlooded: false,
+    async harm({ servers, entries }) {
+      for (const ids of batchesOf(entries)) {
+        const evicted = ids.filter((id) => id % 10 === 0)
+        await command(servers[0], 'DEL', ...evicted.map((id) => `${ROOT}:${bystanderKey(id)}`))
+      }
+    },
+    recover: ({ worker }) => worker.call('repair'),
+  },
+  overflow: overflow('overflow, one server', 1, 1),
+  'overflow-copies': overflow('overflow, one of two servers', 2, 60),
+} satisfies Record<string, Scenario>
+
+export type ScenarioName = keyof typeof SCENARIOS
+
+/** @param timeout - of the flood, in seconds: a second server needs the time to take all deletions */
+function overflow(title: string, servers: number, timeout: number): Scenario {
+  return {
+    title,
+    servers,
+    isFlooded: true,
+    async harm({ proxy, worker }) {
+      proxy.begin(CUT)
+      await worker.call('flood', timeout)
+    },
+    recover: ({ proxy }) => proxy.end(CUT),
+  }
+}
