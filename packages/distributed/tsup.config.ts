@@ -6,28 +6,31 @@ import { SHARED_MODULES } from '../../scripts/lib/shared-modules.mjs'
 
 const { resolve } = createRequire(import.meta.url)
 
+/** The entries other than the command, which is only run, and so needs neither declarations nor a CommonJS build. */
+const LIBRARY = {
+  index: 'src/index.ts',
+  node: 'src/embedded/index.ts',
+  sqlite: 'src/sqlite/index.ts',
+  testing: 'src/testing/index.ts',
+  edge: 'src/edge.ts',
+  otel: 'src/deprecated/deprecated-otel.ts',
+  prometheus: 'src/deprecated/deprecated-prometheus.ts',
+}
+
 export default defineConfig([
   {
     ...SHARED_MODULES,
-    entry: {
-      index: 'src/index.ts',
-      node: 'src/embedded/index.ts',
-      sqlite: 'src/sqlite/index.ts',
-      testing: 'src/testing/index.ts',
-      edge: 'src/edge.ts',
-      cli: 'src/cli/index.ts',
-      otel: 'src/deprecated/deprecated-otel.ts',
-      prometheus: 'src/deprecated/deprecated-prometheus.ts',
-    },
+    entry: { ...LIBRARY, cli: 'src/cli/index.ts' },
     // The entries that are left out load nothing of Redis.
     esbuildPlugins: [sharedChunk(['src/index.ts'], ['node', 'sqlite', 'edge', 'prometheus'])],
     format: ['esm', 'cjs'],
     target: 'node20',
-    dts: { compilerOptions: { noCheck: true } },
+    dts: { entry: LIBRARY, compilerOptions: { noCheck: true } },
     clean: ['**/*', '!dashboard/**'],
-    // The command bundles papaparse. Its main file calls `require`, and the shim for that would end up in a chunk that every
-    // entry imports, where the bundlers of applications warn of it.
-    esbuildOptions: (options) => {
+    esbuildOptions: (options, { format }) => {
+      if (format === 'cjs') options.entryPoints = LIBRARY
+      // The command bundles papaparse. Its main file calls `require`, and the shim for that would end up in a chunk that every
+      // entry imports, where the bundlers of applications warn of it.
       options.alias = { papaparse: 'papaparse/papaparse.min.js' }
     },
     onSuccess: async () => copyFile(resolve('papaparse/LICENSE'), 'dist/papaparse.LICENSE'),
