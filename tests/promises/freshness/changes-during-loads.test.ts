@@ -1,0 +1,85 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** A change keeps out the loads that have read their source before it, and no others. */
+import { type Cache, type GetOrSetOptions, TTLCache } from '@mtaio/core'
+import { describe, expect, it } from 'vitest'
+import { openFile, tempPath } from '../../kit/clients/cache-files.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { startNodes } from '../../kit/servers/started-nodes.js'
+
+/** Lets a loader name its tags and return its value. Resolves with the result of `getOrSet`. */
+type FinishLoad = (value: string, tags?: string[]) => Promise<unknown>
+
+/** Resolves once the loader runs. */
+function beginLoad(cache: Cache<unknown>, key: string, options?: GetOrSetOptions): Promise<FinishLoad> {
+  return new Promise((onBegun, reject) => {
+    const result = cache.getOrSet(
+      key,
+      (context) =>
+        new Promise((answer) => {
+          onBegun((value, tags = []) => {
+            context.setTags(tags)
+            answer(value)
+            return result
+          })
+        }),
+      options,
+    )
+    result.catch(reject)
+  })
+}
+
+describe.each<[string, () => Promise<Cache<unknown>>]>([
+  ['in memory', async () => new TTLCache()],
+  ['in a file', async () => openFile(tempPath())],
+  ['on a server', async () => openCache(await startNodes(1), { operationTimeout: 20 })],
+])('%s', (_, open) => {
+  it('deleteByPrefix keeps out the load of a key with that prefix, and of no other key', async () => {
+    const cache = await open()
+    const finishUser = await beginLoad(cache, 'user:7')
+    const finishPost = await beginLoad(cache, 'post:7')
+    await cache.deleteByPrefix('user:')
+    expect([await finishUser('old'), await finishPost('kept')]).toEqual(['old', 'kept'])
+    expect([await cache.get('user:7'), await cache.get('post:7')]).toEqual([undefined, 'kept'])
+  })
+
+  it('a second deletion keeps out the second load while the first load still runs', async () => {
+    const cache = await open()
+    const finishFirst = await beginLoad(cache, 'price')
+    await cache.delete('price')
+    const finishSecond = await beginLoad(cache, 'price')
+    await cache.delete('price')
+    await finishSecond('old')
+    await finishFirst('older')
+    expect(await cache.get('price')).toBeUndefined()
+  })
+
+  it('a load that names its tags at its end is stored after an invalidation has kept out another load', async () => {
+    const cache = await open()
+    const finishUser = await beginLoad(cache, 'user')
+    const finishPost = await beginLoad(cache, 'post')
+    await cache.deleteByTag('users')
+    await finishUser('old', ['users'])
+    await finishPost('kept', ['posts'])
+    expect([await cache.get('user'), await cache.get('post')]).toEqual([undefined, 'kept'])
+  })
+
+  it('a forced load removes the old value if an invalidation keeps the new value out', async () => {
+    const cache = await open()
+    await cache.set('price', 'older')
+    const finish = await beginLoad(cache, 'price', { force: true })
+    await cache.deleteByTag('prices')
+    await finish('old', ['prices'])
+    expect(await cache.get('price')).toBeUndefined()
+  })
+
+  it('the value of a forced load is a conflict for a transaction that has read the key during that load', async () => {
+    const cache = await open()
+    await cache.set('price', 'old')
+    const finish = await beginLoad(cache, 'price', { force: true })
+    const txn = cache.transaction()
+    await txn.set('price', `${await txn.get('price')}, reduced`)
+    await finish('new')
+    await expect(txn.commit()).rejects.toMatchObject({ code: 'CONFLICT' })
+    expect(await cache.get('price')).toBe('new')
+  })
+})
