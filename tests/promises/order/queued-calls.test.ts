@@ -1,0 +1,50 @@
+/** Calls that are not awaited take effect in their order, although they wait in the client and share round trips. */
+import type { DistributedCacheOptions } from '@mtaio/distributed'
+import { expect, it } from 'vitest'
+import { WINDOW_SIZE } from '../../../packages/distributed/src/front/batch.js'
+import { numbered } from '../../kit/clients/cache-files.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { startNodes } from '../../kit/servers/started-nodes.js'
+
+/** Returns a connected client with some latency, and another client of the same server. */
+async function connect(options: Omit<DistributedCacheOptions, 'nodes'> = {}) {
+  const [node] = await startNodes(1)
+  const line = await FaultProxy.open(node.port)
+  line.delay = 2
+  const cache = openCache([line], { operationTimeout: 20, ...options })
+  await cache.get('any key')
+  return { cache, other: openCache([node], { operationTimeout: 20 }) }
+}
+
+it('a read between the changes of a key finds what the earlier changes have left', async () => {
+  const { cache, other } = await connect()
+  const [, , sum, read] = await Promise.all([
+    cache.set('visits', 1),
+    cache.set('visits', 10),
+    cache.increment('visits'),
+    cache.get('visits'),
+    cache.set('visits', 20),
+  ])
+  expect([sum, read, await other.get('visits')]).toEqual([11, 11, 20])
+})
+
+it('clear removes the earlier writes of a namespace within, and keeps the later writes', async () => {
+  const { cache, other } = await connect()
+  const users = cache.namespace('users')
+  await Promise.all([users.set('earlier', 1), users.increment('earlier'), cache.clear(), users.set('later', 3)])
+  const found = await other.namespace('users').getMany(['earlier', 'later'])
+  expect([...found.values()]).toEqual([undefined, 3])
+})
+
+it('the near cache does not answer for a key that a large setMany has yet to send', async () => {
+  const { cache } = await connect({ nearCache: { maxSize: 10, ttl: '1m' } })
+  // A batch prepares two windows of keys at once, so the last key is left for later.
+  const keys = [...numbered('key ', 2 * WINDOW_SIZE), 'last']
+  await cache.set('last', 'old')
+  const nearHits = () => cache.get('last').then(() => cache.getStats().near?.hits)
+  await expect.poll(nearHits, { timeout: 20_000 }).toBeGreaterThan(0)
+
+  const [, read] = await Promise.all([cache.setMany(keys.map((key) => [key, 'new'] as const)), cache.get('last')])
+  expect(read).toBe('new')
+})

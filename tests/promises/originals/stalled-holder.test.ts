@@ -1,0 +1,64 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** A holder that cannot renew its lock keeps others out for the lock's TTL, and no longer. */
+import { type Cache, TTLCache, withLock } from '@mtaio/core'
+import { ManualClock } from '@mtaio/core/testing'
+import { expect, it, onTestFinished } from 'vitest'
+import { openFile, tempPath } from '../../kit/clients/cache-files.js'
+import { openGatedCache, turnsOfTheLoop } from '../../kit/faults/gated-store.js'
+
+/** Takes the lock with a TTL of a second, for work that ignores its signal and lasts until the test ends. */
+function holdLock(cache: Cache): Promise<AbortSignal> {
+  cache.on('error', () => {})
+  return new Promise((onAcquired, reject) => {
+    let finish: (() => void) | undefined
+    const work = ({ signal }: { signal: AbortSignal }): Promise<void> => {
+      onAcquired(signal)
+      return new Promise((resolve) => (finish = resolve))
+    }
+    const holding = withLock(cache, 'job', work, { ttl: '1s' }).catch(reject)
+    onTestFinished(() => {
+      finish?.()
+      return holding
+    })
+  })
+}
+
+function tryLock(cache: Cache): Promise<string> {
+  return withLock(cache, 'job', () => 'acquired', { timeout: 0 })
+}
+
+it('a local lock whose timers do not fire ends with its TTL', async () => {
+  let now = 0
+  const cache = new TTLCache({ clock: { now: () => now, setTimer: () => () => {} } })
+  await holdLock(cache)
+  now = 999
+  await expect(tryLock(cache)).rejects.toMatchObject({ code: 'LOCKED' })
+  now = 1000
+  expect(await tryLock(cache)).toBe('acquired')
+})
+
+it('a holder that was told of the loss of its lock stops renewing, although a late renewal succeeds', async () => {
+  const clock = new ManualClock()
+  const path = tempPath()
+  let delay = 0
+  const deliver = async (method: string, send: () => Promise<unknown>): Promise<unknown> => {
+    const answer = await send()
+    if (method === 'commit' && delay > 0) await new Promise<void>((resolve) => clock.setTimer(resolve, delay))
+    return answer
+  }
+  const pass = async (ms: number): Promise<void> => {
+    for (let passed = 0; passed < ms; passed += 50) {
+      clock.advance(50)
+      await turnsOfTheLoop(10)
+    }
+  }
+  const signal = await holdLock(openGatedCache(undefined, { clock, path, deliver }).cache)
+
+  // The first renewal is sent after a third of the TTL, so its answer comes just after the end of the TTL.
+  delay = 700
+  await pass(1000)
+  delay = 0
+  expect(signal.reason).toMatchObject({ code: 'LOCK_LOST' })
+  await pass(1000)
+  expect(await tryLock(openFile(path, { clock }))).toBe('acquired')
+})
