@@ -1,0 +1,30 @@
+/** Hosted services charge for each command, so a script's ordinary answers must cause no repetition or further check. */
+import { expect, it } from 'vitest'
+import { INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
+import { logCommands } from '../../kit/clients/command-log.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { startNodes } from '../../kit/servers/started-nodes.js'
+
+/** Returns a connected client, and the commands that it sends from now on. */
+async function connect() {
+  const [node] = await startNodes(1)
+  const log = await logCommands(node)
+  const cache = openCache([log], { operationTimeout: 20 })
+  await cache.increment('any key')
+  log.commands.length = 0
+  return { cache, commands: log.commands }
+}
+
+it('an increment does not repeat a script that cannot add to its tagged number', async () => {
+  const { cache, commands } = await connect()
+  await cache.set('visits', 1, { tags: ['statistics'] })
+  expect(await cache.increment('visits')).toBe(2)
+  expect(commands.filter(([, digest]) => digest === INCREMENT.sha1).length).toBeLessThanOrEqual(1)
+})
+
+it('setting a counter takes one command', async () => {
+  const { cache, commands } = await connect()
+  for (let count = 0; count < 50; count++) await cache.set('visits', count)
+  // The rest is room for the client's checks in the background.
+  expect(commands.length).toBeLessThan(70)
+})
