@@ -4,6 +4,7 @@
 
 import { FOREVER } from '@mtaio/core/engine'
 import { APPLY, INCREMENT, type VersionedScript } from '../redis/format/scripts.js'
+import { FIND_LONGER } from '../redis/format/size-script.js'
 import { INCREMENT_FORMAT_1, SET_IF_NEWER, SET_IF_NEWEST } from '../redis/legacy/format-1-scripts.js'
 import { apply, applyOfRelease1_0, applyOfRelease1_2 } from './apply-script.js'
 import * as format1 from './format-1-scripts.js'
@@ -38,6 +39,17 @@ const hitsOf: NativeScript = (request, _keys, node) => {
   node.out.integer(left === FOREVER ? -1 : left)
 }
 
+const findLonger: NativeScript = (request, keys, node) => {
+  const limit = request.integer(3 + keys)
+  const longer: number[] = []
+  for (let i = 0; i < keys; i++) {
+    const slot = node.find(request, 3 + i)
+    if (slot >= 0 && node.store.valueLength(slot) > limit) longer.push(i)
+  }
+  node.out.array(longer.length)
+  for (const position of longer) node.out.integer(position)
+}
+
 function underAllDigests({ sha1, released }: VersionedScript, twin: NativeScript): [string, NativeScript][] {
   return [sha1, ...released].map((digest) => [digest, twin])
 }
@@ -49,6 +61,7 @@ export const SCRIPTS: ReadonlyMap<string, NativeScript> = new Map<string, Native
   ['5a34210b8292f12e8e407a8dcf629e0b8f3c42a6', applyOfRelease1_2],
   ['9095b263c66c935ce3b025dba0bd65ec6366855f', applyOfRelease1_2],
   ['699d537e71b6e0b691f0f1b69705233c6e922ffb', applyOfRelease1_0],
+  [FIND_LONGER.sha1, findLonger],
   [SET_IF_NEWER.sha1, format1.setIfNewer],
   [SET_IF_NEWEST.sha1, format1.setIfNewest],
   [INCREMENT_FORMAT_1.sha1, format1.increment],

@@ -574,12 +574,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     client.checkName(prefix, 'a prefix', CacheKeyError)
     const first = client.call(settings)
     await client.limit(client.keepAlive(entries.callOrder.beforeListing(prefix, first)), settings.signal)
-    const pages = entries.store.scan(prefix, first)[Symbol.asyncIterator]()
-    const seen = new Set<string>()
-    for (;;) {
-      const page = await client.limit(client.keepAlive(pages.next()), settings.signal)
-      if (page.done) return
-      const keys = page.value.filter((key) => key !== '' && !seen.has(key) && seen.add(key))
+    for await (const keys of this.#keysToRead(prefix, reading, first)) {
       const batch = new Batch<R | undefined>(client, client.call(settings))
       const readOne = (key: string, call: StoreCall): Promise<R | undefined> =>
         entries
@@ -592,6 +587,22 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
         settings.signal?.throwIfAborted()
         if (value !== undefined) yield [key, value]
       }
+    }
+  }
+
+  /** Yields each key of the store once, in batches that may be read at once. */
+  async *#keysToRead(prefix: string, { withValue }: ReadOptions, first: StoreCall): AsyncGenerator<readonly string[]> {
+    const { store } = this.#state.entries
+    const [client, settings] = [this.#client, this.#settings]
+    const pages = store.scan(prefix, first)[Symbol.asyncIterator]()
+    const seen = new Set<string>()
+    for (;;) {
+      const page = await client.limit(client.keepAlive(pages.next()), settings.signal)
+      if (page.done) return
+      const keys = page.value.filter((key) => key !== '' && !seen.has(key) && seen.add(key))
+      if (withValue && store.slicesOf)
+        yield* await client.limit(store.slicesOf(keys, client.call(settings)), settings.signal)
+      else yield keys
     }
   }
 

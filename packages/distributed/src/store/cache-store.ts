@@ -191,6 +191,12 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
   invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void>
   /** The keys that start with `prefix`, in batches. It may name a key twice, and keys that hold no live entry. */
   scan(prefix: string, call: StoreCall): AsyncIterable<readonly string[]>
+  /**
+   * Splits a batch of `scan` into slices whose values are small enough to be read at once.
+   *
+   * @internal Only the Redis store is asked.
+   */
+  slicesOf?(keys: readonly string[], call: StoreCall): Promise<(readonly string[])[]>
   /** Takes the right to load a key for at most `ttl`. Returns what gives it back, or `undefined` while another client has it. */
   lease(key: string, ttl: number, call: StoreCall): Promise<(() => Promise<void>) | undefined>
   /** Tells why a key has an entry or none. Changes nothing, and repairs nothing. */

@@ -42,9 +42,11 @@ export async function* select(store: OpenStore, selection: Selection): AsyncGene
     const namespaces = new Set(found.map((each) => each.names.join('/')))
     const keys = found.filter(isSelected)
     if (keys.length === 0) yield { entries: [], namespaces }
-    for (let from = 0; from < keys.length; from += size) {
-      const entries = await explainAll(store, keys.slice(from, from + size), withSizes)
-      yield { entries: entries.filter(isWanted), namespaces }
+    for (const slice of withSizes && store.slicesOf ? await store.slicesOf(keys) : [keys]) {
+      for (let from = 0; from < slice.length; from += size) {
+        const entries = await explainAll(store, slice.slice(from, from + size), withSizes)
+        yield { entries: entries.filter(isWanted), namespaces }
+      }
     }
   }
 }

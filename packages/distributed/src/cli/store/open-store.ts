@@ -27,6 +27,8 @@ export interface OpenStore {
   readonly client: Client
   /** The keys of a namespace and of those within it, in batches. It may name a key twice, and keys without a live entry. */
   scan(names: readonly string[]): AsyncIterable<readonly StoredKey[]>
+  /** Splits keys into slices whose values a server can send at once. */
+  slicesOf?(keys: readonly StoredKey[]): Promise<(readonly StoredKey[])[]>
   /** Takes about a second at most. */
   findNamespaces(): Promise<Namespaces>
   /** A sentence for each part of the store that the calls so far may not have reached. */

@@ -12,6 +12,7 @@ import { checkDistributedOptions } from '../../redis/cache/options.js'
 import { KeySpace, nodeListKeyOf, parseKey, unusedKeyBeside } from '../../redis/format/keys.js'
 import type { KeySpaceFormat } from '../../redis/legacy/key-space-format.js'
 import type { ReplicaSet } from '../../redis/replicas/replica-set.js'
+import { slicesOf } from '../../redis/replicas/slices.js'
 import { Sweeper } from '../../redis/replicas/sweep.js'
 import { scanServer } from '../../redis/replicas/walk.js'
 import type { Call } from '../../redis/server/call.js'
@@ -89,6 +90,12 @@ export class OpenRedis implements OpenStore {
         if (replicas.all.every(({ id }) => this.#missed.has(id))) throw error
       }
     }
+  }
+
+  slicesOf(keys: readonly StoredKey[]): Promise<(readonly StoredKey[])[]> {
+    const { replicas } = this
+    const keyOf = ({ names, key }: StoredKey): string => new KeySpace(replicas.deps.root, names).keyOf(key)
+    return slicesOf(replicas, keys, keyOf, replicas.call())
   }
 
   async findNamespaces(): Promise<Namespaces> {

@@ -11,7 +11,15 @@ import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { isTombstone, VERSION_AT } from '../format/envelope.js'
 import { KeySpace, parseKey, spaceAt } from '../format/keys.js'
-import { ABANDONED_AFTER, catchUpKeyOf, isRestartNote, type Note, notesIn, receiptFor } from '../format/note.js'
+import {
+  ABANDONED_AFTER,
+  catchUpKeyOf,
+  isRestartNote,
+  type Note,
+  notesIn,
+  RENEW_EVERY,
+  receiptFor,
+} from '../format/note.js'
 import { firstUnvouched, holds, invalidationOf } from '../format/verdict.js'
 import { compareVersions, copyVersion } from '../format/version.js'
 import type { Call } from '../server/call.js'
@@ -25,6 +33,7 @@ import { readRecord, restoreCopies } from './read.js'
 import { removalOf } from './removal.js'
 import { leaveFormerOwner, leaveStandIn } from './repair.js'
 import type { ReplicaSet } from './replica-set.js'
+import { slicesForHeads, slicesOf } from './slices.js'
 import { pauseAfter, scanPage, scanServer } from './walk.js'
 
 interface Progress {
@@ -36,6 +45,14 @@ interface Progress {
   /** The ids of the servers that are left, and the cursor of SCAN on the first one. */
   readonly servers: readonly string[]
   readonly cursor: string
+  /** How often the walker has renewed its claim within this page, which shows `repair()` that a slow page advances. */
+  readonly renewals?: number
+}
+
+/** The part of the work on a key that reads its value. */
+interface Transfer {
+  readonly key: string
+  run(): Promise<unknown>
 }
 
 /** How many keys a server looks at for each page. */
@@ -179,8 +196,22 @@ export class CatchUp {
     const { next: cursor, keys } = await scanPage(replicas, server, page, this.#call())
     const named = this.#namedBy(progress.notes)
     const among = named.includes(server) ? replicas.all : named
-    await Promise.all(keys.map((key) => this.#examine(server, key, among)))
+    await this.#examineAll(server, keys, among, this.#renewalOf(progress))
     return { next: { ...progress, servers: cursor === '0' ? others : progress.servers, cursor }, count: keys.length }
+  }
+
+  /** Returns a function that keeps the claim. Without it, clients would take a page of large values from each other forever. */
+  #renewalOf(progress: Progress): () => Promise<void> {
+    const { time, all } = this.replicas
+    let { at } = progress
+    let renewals = 0
+    return async () => {
+      if (time.now() - at < RENEW_EVERY) return
+      renewals++
+      const renewed = await this.#claim(() => ({ ...progress, renewals }))
+      if (renewed === undefined) throw all[0]!.catchingUp('has given the walk to another client')
+      at = renewed.at
+    }
   }
 
   /** Copies the entries that were written while the named servers were away. No guarantee depends on this. */
@@ -191,48 +222,72 @@ export class CatchUp {
       await new Promise<void>((resolve) => void replicas.deps.clock.setTimer(resolve, MAX_AGE))
     } else if (!server.hasCopies) return
     for await (const keys of scanServer(replicas, server, this.#pattern, this.#call)) {
-      await Promise.all(keys.map((key) => this.#examine(server, key, named)))
+      await this.#examineAll(server, keys, named)
       await pauseAfter(replicas, keys.length)
     }
   }
 
+  /** Compares the heads of a page first, so that only the values which a server lacks are measured and read. */
+  async #examineAll(
+    server: Replica,
+    keys: readonly string[],
+    among: readonly Replica[],
+    beforeSlice?: () => Promise<void>,
+  ): Promise<void> {
+    const { replicas } = this
+    for (const heads of await slicesForHeads(replicas, server, keys, this.#call)) {
+      const examined = await Promise.all(heads.map((key) => this.#examine(server, key, among)))
+      const transfers = examined.filter((each) => each !== undefined)
+      for (const slice of await slicesOf(replicas, transfers, ({ key }) => key, this.#call(), server)) {
+        await beforeSlice?.()
+        await Promise.all(slice.map((transfer) => transfer.run()))
+      }
+    }
+  }
+
   /**
-   * Compares the copies of a key that was found on a server.
+   * Compares the copies of a key that was found on a server, and returns what is left to do with its value.
    *
    * @param among - leaves the key alone unless one of these servers owns it
    * @throws CacheError unless that server is known to hold no outdated value of the key
    */
-  async #examine(server: Replica, key: string, among: readonly Replica[]): Promise<void> {
+  async #examine(server: Replica, key: string, among: readonly Replica[]): Promise<Transfer | undefined> {
     const { replicas } = this
     const { root } = replicas.deps
     const parsed = parseKey(root, key)
-    if (parsed?.kind !== 'entry') return
+    if (parsed?.kind !== 'entry') return undefined
     const { name } = parsed
     const space = spaceAt(root, parsed.path)
     const { owners } = replicas.routing.routeOf(name)
-    if (!owners.some((owner) => among.includes(owner))) return
+    if (!owners.some((owner) => among.includes(owner))) return undefined
     if (!owners.includes(server)) {
-      if (replicas.notes.hasStoodIn(server)) await leaveStandIn(replicas, server, space, name)
+      if (replicas.notes.hasStoodIn(server)) return { key, run: () => leaveStandIn(replicas, server, space, name) }
       // After servers were added or removed, reads and `repair` would take the copy for good once the notes are settled.
-      else if (replicas.notes.names(server)) await leaveFormerOwner(replicas, server, space, name)
-      return
+      if (replicas.notes.names(server)) return { key, run: () => leaveFormerOwner(replicas, server, space, name) }
+      return undefined
     }
     const request = { space, name, key, isHeadOnly: true, mustKnow: true, skipsRepair: true }
     const found = await readRecord(replicas, request, this.#call())
     const silent = owners.find((owner) => found.copyOn(owner) === undefined)
     if (silent !== undefined) throw silent.catchingUp('has not answered a comparison')
-    if (found.record === undefined || (!found.record.isTombstone && found.record.owner !== space.owner)) return
+    if (found.record === undefined || (!found.record.isTombstone && found.record.owner !== space.owner))
+      return undefined
     for (const copy of found.copies.filter((each) => this.#isOutdated(each, found, space, key))) {
       const version = copyVersion(copy.record!, VERSION_AT)
       const error = await (copy.server as Replica).store(() => removalOf(replicas, key, version))
       if (error !== undefined) throw error
     }
     const { entry } = found
-    if (entry === undefined) return
+    if (entry === undefined) return undefined
     // After a restart from a file, a server holds records for which its markers no longer vouch.
     const stamping = replicas.formats.current.stampingKeys(space, key, entry)
-    if (found.copies.every((copy) => holds(copy, entry) && !firstUnvouched(copy.record!, stamping, copy))) return
-    const error = await restoreCopies(replicas, space, name, this.#call())
+    if (found.copies.every((copy) => holds(copy, entry) && !firstUnvouched(copy.record!, stamping, copy)))
+      return undefined
+    return { key, run: () => this.#restore(space, name) }
+  }
+
+  async #restore(space: KeySpace, name: string): Promise<void> {
+    const error = await restoreCopies(this.replicas, space, name, this.#call())
     // A server that refuses copies, such as a full one, must not keep the notes standing.
     if (isTransient(error)) throw error
   }

@@ -18,6 +18,7 @@ import { deletionOf, removalOf } from './removal.js'
 import type { ReplicaSet } from './replica-set.js'
 import type { FormerPlacement } from './routing.js'
 import { awaitOtherClients, settleNotes } from './settling.js'
+import { slicesOf } from './slices.js'
 import { pauseAfter, scan } from './walk.js'
 
 /** How far a `repair` has come. */
@@ -30,6 +31,15 @@ export interface RepairReport {
   readonly removed: number
 }
 
+/** An entry whose copies have to be compared. */
+interface Task {
+  readonly key: string
+  readonly space: KeySpace
+  readonly name: string
+  /** Whether it was found on a server that does not own it. */
+  readonly isMisplaced: boolean
+}
+
 export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promise<RepairReport> {
   await replicas.readiness.wait(replicas.call())
   const before = replicas.repairs
@@ -38,19 +48,21 @@ export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promis
   let failure = await settleNotes(replicas, signal)
   const seen = new Set<string>()
   let removed = 0
-  const repairKey = async (replica: Replica, key: string): Promise<void> => {
+  const taskFor = (replica: Replica, key: string): Task | undefined => {
     const parsed = parseKey(root, key)
-    if (parsed?.kind !== 'entry') return
-    const space = spaceAt(root, parsed.path)
+    if (parsed?.kind !== 'entry') return undefined
     const { owners } = replicas.routing.routeOf(parsed.name)
     const isMisplaced = !owners.includes(replica)
-    if (seen.has(key) && !isMisplaced) return
+    if (seen.has(key) && !isMisplaced) return undefined
     seen.add(key)
-    const error = await restoreCopies(replicas, space, parsed.name)
+    return { key, space: spaceAt(root, parsed.path), name: parsed.name, isMisplaced }
+  }
+  const repairKey = async (replica: Replica, { space, name, isMisplaced }: Task): Promise<void> => {
+    const error = await restoreCopies(replicas, space, name)
     failure ??= error
     // A former owner keeps its copy until all owners have theirs.
     if (!isMisplaced || error !== undefined) return
-    const left = await leaveFormerOwner(replicas, replica, space, parsed.name, former)
+    const left = await leaveFormerOwner(replicas, replica, space, name, former)
     if (left === true) removed++
     else if (left !== false) failure ??= left
   }
@@ -63,9 +75,12 @@ export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promis
     () => replicas.call(),
     onMissed,
   )) {
-    signal?.throwIfAborted()
-    await Promise.all(keys.map((key) => repairKey(replica, key)))
-    await pauseAfter(replicas, keys.length)
+    const tasks = keys.flatMap((key) => taskFor(replica, key) ?? [])
+    for (const slice of await slicesOf(replicas, tasks, ({ key }) => key, replicas.call(), replica)) {
+      signal?.throwIfAborted()
+      await Promise.all(slice.map((task) => repairKey(replica, task)))
+    }
+    await pauseAfter(replicas, tasks.length)
   }
   await Promise.all(replicas.all.map((replica) => replica.isUp && afterWrites(replicas, replica)))
   // A server may have restarted or missed changes during the walk.

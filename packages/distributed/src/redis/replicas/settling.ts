@@ -76,8 +76,8 @@ function obstacleIn({ notes, ownNote, sources }: ReplicaSet, began: number): Cac
   return undefined
 }
 
-/** Returns a text that changes with each page of a catch-up. A page that fails again and again only changes the time. */
+/** Returns a text that changes as a catch-up advances. A page that fails again and again only changes the time. */
 async function progressOf({ all, deps }: ReplicaSet): Promise<string | undefined> {
   const { reply } = await all[0]!.bookkeeping.get(catchUpKeyOf(deps.root))
-  return JSON.stringify(contentOf(reply), ['servers', 'cursor'])
+  return JSON.stringify(contentOf(reply), ['servers', 'cursor', 'renewals'])
 }

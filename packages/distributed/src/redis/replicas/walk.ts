@@ -8,6 +8,7 @@ import { type Command, type Reply, stringsOf, textOf } from '../transport/reply.
 import { unreachable } from './failures.js'
 import type { ReplicaSet } from './replica-set.js'
 import { firstAnswer } from './retry.js'
+import { slicesForHeads } from './slices.js'
 
 /** About how many matching keys a page should have. */
 const PAGE = 256
@@ -62,7 +63,7 @@ export async function* scan(
 }
 
 /**
- * The keys of one server that match, page by page.
+ * The keys of one server that match, page by page. The heads of a page may be read at once; its values need `slicesOf`.
  *
  * @param count - how many keys the server looks at for each page. By default that number grows while few of them match, so the keys
  *   of other applications cost few commands
@@ -80,7 +81,7 @@ export async function* scanServer(
     const { next, keys } = await scanPage(replicas, replica, { cursor, pattern, count: count ?? fitting }, callOf())
     cursor = next
     fitting = Math.min(MAX_SCAN_COUNT, Math.max(PAGE, Math.floor(fitting * Math.min(MAX_GROWTH, PAGE / keys.length))))
-    yield keys
+    yield* await slicesForHeads(replicas, replica, keys, callOf)
   } while (cursor !== '0')
 }
 

@@ -10,6 +10,7 @@ import type { Deliver, Fetch } from './fetch.js'
 import type { Applied, Failure, RecordFormat, Write, WriteOutcome } from './format.js'
 import type { Layout, LayoutChoice } from './layout.js'
 import type { Quorums } from './quorums.js'
+import { RecordSizes } from './record-sizes.js'
 import { RemoteServer, type ServerDependencies } from './remote-server.js'
 import { RestartCheck } from './restart-check.js'
 
@@ -35,6 +36,7 @@ const BACKGROUND_TIMEOUT = 5000
 
 export class Replica extends RemoteServer {
   readonly restartCheck: RestartCheck
+  readonly recordSizes: RecordSizes = new RecordSizes(this)
   /** True while the server refuses every command of this client, as for a wrong password. */
   isUnusable = false
   readonly #batcher = new Batcher<WriteHandler>(this, {
@@ -164,6 +166,7 @@ export class Replica extends RemoteServer {
   connected(): void {
     this.scripts.forgetFallbacks()
     this.canMove = true
+    this.recordSizes.canUseScript = true
     this.restartCheck.begin()
     // A server that is down may only accept connections: its first answer starts the delivery.
     if (this.isUp) this.missedWrites.deliver()

@@ -15,6 +15,7 @@ import type {
 import type { KeyReport, ReportOptions } from '../../store/key-report.js'
 import type { KeySpace } from '../format/keys.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
+import { slicesOf } from '../replicas/slices.js'
 import { scan } from '../replicas/walk.js'
 import type { Found } from '../server/found.js'
 import { commit } from './commit.js'
@@ -123,6 +124,10 @@ export class RedisNamespace implements StoreNamespace<Found> {
     for await (const { keys } of scan(replicas, this.space.patternOf(prefix), () => nextStepOf(replicas, call))) {
       yield keys.flatMap((key) => this.space.nameOf(key) ?? [])
     }
+  }
+
+  slicesOf(names: readonly string[], call: StoreCall): Promise<(readonly string[])[]> {
+    return slicesOf(this.#replicas, names, (name) => this.space.keyOf(name), callOf(this.#replicas, call))
   }
 
   lease(name: string, ttl: number, call: StoreCall): Promise<(() => Promise<void>) | undefined> {

@@ -1,0 +1,63 @@
+/**
+ * Finds out how large the records on one server are, without reading them.
+ *
+ * STRLEN would tell, but neither the documented ACL nor the embedded servers have it. So GETRANGE asks for the byte at a few offsets.
+ * A script does that for a whole page, which costs the client far less than a command for each key.
+ */
+import { FIND_LONGER } from '../format/size-script.js'
+import { isTransient } from '../transport/errors.js'
+import type { Command } from '../transport/reply.js'
+import type { Answer, RemoteServer } from './remote-server.js'
+
+/** Sizes are rounded up to one of these, in bytes. Each takes a round trip if a record is longer than the one before. */
+const LIMITS = [4, 16, 64, 256, 1024].map((kibibytes) => kibibytes * 1024)
+
+export class RecordSizes {
+  /** False once the server has refused the script over the present connection. */
+  canUseScript = true
+
+  constructor(private readonly server: RemoteServer) {}
+
+  /** Returns the most bytes that each key holds: `Infinity` above 1 MiB, and if the server does not tell. Never rejects. */
+  async of(keys: readonly string[], deadline: number): Promise<number[]> {
+    const sizes = keys.map(() => Number.POSITIVE_INFINITY)
+    let open = keys.map((_, index) => index)
+    for (const limit of LIMITS) {
+      if (open.length === 0) break
+      const asked = open.map((index) => keys[index]!)
+      const areLonger = await this.#areLonger(asked, String(limit), deadline)
+      if (areLonger === undefined) break
+      for (let i = 0; i < open.length; i++) if (!areLonger[i]) sizes[open[i]!] = limit
+      open = open.filter((_, i) => areLonger[i])
+    }
+    return sizes
+  }
+
+  /** Returns `undefined` if the server fails. */
+  async #areLonger(keys: readonly string[], limit: string, deadline: number): Promise<boolean[] | undefined> {
+    if (this.canUseScript && this.server.layout.groupsOf(keys).length === 1) {
+      const command = ['EVAL', FIND_LONGER.text, String(keys.length), ...keys, limit]
+      const [answer] = (await this.#send([command], deadline)) ?? []
+      if (answer === undefined) return undefined
+      if (Array.isArray(answer.reply)) {
+        const longer = new Set(answer.reply.map(Number))
+        return keys.map((_, i) => longer.has(i))
+      }
+      this.canUseScript = isTransient(answer.error)
+    }
+    const commands = keys.map((key) => ['GETRANGE', key, limit, limit])
+    const answers = await this.#send(commands, deadline)
+    // A read returns nothing for a value of another type.
+    if (answers?.some(({ error }) => error !== undefined && error.code !== 'WRONGTYPE')) return undefined
+    return answers?.map(({ reply }) => reply instanceof Uint8Array && reply.length > 0)
+  }
+
+  /** Returns `undefined` as soon as the server is found to hang. */
+  async #send(commands: readonly Command[], deadline: number): Promise<Answer[] | undefined> {
+    const { server } = this
+    const answers = await server.untilDown((onSlow) =>
+      Promise.all(commands.map((command) => server.request(command, { deadline }, onSlow))),
+    )
+    return Array.isArray(answers) ? answers : undefined
+  }
+}
