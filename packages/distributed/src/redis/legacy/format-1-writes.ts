@@ -228,7 +228,7 @@ export async function incrementFormat1(
   const answer = await node.runScript(INCREMENT_FORMAT_1, keys, args, { deadline, once: true })
   if (answer.error !== undefined) return { kind: 'failed', ...answer }
   const { reply } = answer
-  if (!(reply instanceof Uint8Array)) return { kind: !mayStart && Number(reply) === 1 ? 'missing' : 'not-a-number' }
+  if (!(reply instanceof Uint8Array)) return { kind: !mayStart && Number(reply) === 1 ? 'missing' : 'read-and-replace' }
   if (reply.length > VERSION_BYTES) return { kind: 'sum', record: options.decode(reply.slice()) }
   // The reply is the timestamp of another client. The next attempt draws a version past it.
   time.observe(reply)

@@ -212,7 +212,7 @@ export class MixedFormat implements RecordFormat {
         (await this.#refusalOf(node, request, deadline)) ?? this.#writer.increment(node, request, deadline, mayStart)
       )
     }
-    if (request.touches) return { kind: 'not-a-number' }
+    if (request.touches) return { kind: 'read-and-replace' }
     const deleted = this.deps.format0.isPresent ? await this.#deletedByFormat0(node, request, deadline) : undefined
     if (deleted !== undefined && 'error' in deleted) return { kind: 'failed', ...deleted }
     const decode = (bytes: Uint8Array): StoredRecord => this.decode(bytes, request.key, node.id)
@@ -233,7 +233,7 @@ export class MixedFormat implements RecordFormat {
     node.deps.time.observe(cleared)
     const { reply, error } = head
     const isOlder = reply instanceof Uint8Array && hasVersion(reply) && compareVersions(reply, cleared, VERSION_AT) < 0
-    return isOlder || error !== undefined ? { kind: 'not-a-number' } : undefined
+    return isOlder || error !== undefined ? { kind: 'read-and-replace' } : undefined
   }
 
   async #deletedByFormat0(

@@ -10,6 +10,7 @@ import type { StoredRecord } from '../format/envelope.js'
 import type { Call } from '../server/call.js'
 import type { IncrementRequest, Write } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
+import { canDecideNow, prepareDecider } from './decider.js'
 import { compareCopies } from './read.js'
 import { copyOf } from './read-repair.js'
 import type { ReplicaSet } from './replica-set.js'
@@ -22,7 +23,7 @@ const MAX_ATTEMPTS = 10
 export class Counters {
   constructor(private readonly replicas: ReplicaSet) {}
 
-  /** @returns `undefined` if the value is not a plain number, and nothing was changed */
+  /** @returns `undefined` if nothing was changed, and the caller has to read and replace the value */
   increment(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
     return this.#add(request, call).catch(markUnlessUnknown)
   }
@@ -43,13 +44,17 @@ export class Counters {
       if (replica.isUp && (lacksNotes || replicas.notes.names(replica)))
         await compareCopies(replicas, space, name, call)
       for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+        const unprepared = canDecideNow(replicas, replica)
+          ? undefined
+          : await prepareDecider(replicas, replica, [key], call)
+        if (unprepared !== undefined) return unprepared
         const format = replicas.formats.current
         const refusal = replica.refusalOf(key, format.keysToRead(space, key))
         if (refusal !== undefined) return refusal
         replica.flushWrites()
         const answer = await format.increment(replica, request, call.deadline, mayStart)
         if (answer.kind === 'sum') return this.#spread(answer.record, replica, request, call)
-        if (answer.kind === 'not-a-number') break
+        if (answer.kind === 'read-and-replace') break
         if (answer.kind === 'failed') {
           if (!answer.mayHaveRun) return answer.error
           const text = `it is not known whether '${name}' was incremented: ${answer.error.message}`

@@ -11,6 +11,7 @@ import type { Call } from '../server/call.js'
 import type { Applied, Write, WriteOutcome } from '../server/format.js'
 import { majorityOf } from '../server/quorums.js'
 import { preferUp, type Replica } from '../server/replica.js'
+import { canDecideNow, prepareDecider } from './decider.js'
 import { deletionOf, removalOf } from './removal.js'
 import type { ReplicaSet } from './replica-set.js'
 import { firstAnswer, pauseBeforeRetry } from './retry.js'
@@ -37,6 +38,12 @@ export async function decide(replicas: ReplicaSet, request: DecisionRequest, cal
   let appliedOn: Replica | undefined
   try {
     const conflicts = await firstAnswer(replicas, deciders, call, async (replica) => {
+      if (!canDecideNow(replicas, replica)) {
+        const keys = writes.map(({ key }) => key)
+        const unprepared = await prepareDecider(replicas, replica, keys, call)
+        if (appliedOn === replica) return undefined
+        if (unprepared !== undefined) return unprepared
+      }
       const own = route.owners.includes(replica)
         ? writes
         : writes.map((each) => replicas.standIns.prepare(replica, each))

@@ -44,6 +44,8 @@ interface Poll {
   sentAt: number
   /** How many commands the server had answered by then. */
   answers: number
+  /** The number of the checked connection over which the notes were last read; `undefined` if its check had not ended. */
+  connection: number | undefined
 }
 
 const POLL_EVERY = 1000
@@ -90,6 +92,12 @@ export class KnownNotes {
   /** Whether the server may have missed changes of other clients. */
   names({ id }: { readonly id: string }): boolean {
     return this.#named.has(id)
+  }
+
+  /** Whether a restart note names the server, or may do so: the check of a new connection can leave one. */
+  mayAwaitRefill(server: Replica): boolean {
+    const isKnown = this.#pollOf(server).connection === server.restartCheck.connection
+    return !isKnown || this.restarts.some(({ servers }) => servers.includes(server.id))
   }
 
   /** The time of the newest change of another client that the server may have missed, ms since the epoch; 0 if there is none. */
@@ -191,11 +199,13 @@ export class KnownNotes {
     poll.startedAt = startedAt
     poll.sentAt = this.replicas.deps.clock.now()
     poll.answers = server.latency.answers
+    const { isDone, connection } = server.restartCheck
     const answers = await Promise.all(this.#keys.map((key) => server.bookkeeping.get(key)))
     poll.running = undefined
     if (answers.some(({ error }) => error !== undefined && !isForbidden(error))) return
     const [standIn, ...documents] = answers
     poll.readAt = startedAt
+    poll.connection = isDone ? connection : undefined
     poll.hasStoodIn = standIn!.reply instanceof Uint8Array
     poll.notes = documents.flatMap(({ reply }) => notesIn(contentOf(reply)))
     this.#merge()
@@ -252,6 +262,7 @@ export class KnownNotes {
         running: undefined,
         sentAt: LONG_AGO,
         answers: 0,
+        connection: 0,
       }
       this.#polls.set(server, poll)
     }

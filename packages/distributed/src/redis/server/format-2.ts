@@ -127,7 +127,7 @@ export class Format2 implements RecordFormat {
     mayStart: boolean,
   ): Promise<Incremented> {
     const { space, key, by, expiresAt, touches } = request
-    if (touches && server.scripts.lacks(INCREMENT)) return { kind: 'not-a-number' }
+    if (touches && server.scripts.lacks(INCREMENT)) return { kind: 'read-and-replace' }
     const { time } = server.deps
     const payload = Buffer.alloc(8)
     payload.writeDoubleBE(by)
@@ -144,7 +144,7 @@ export class Format2 implements RecordFormat {
       // While its slot is being moved, or where the script is unknown, it is read and replaced like any other value.
       const isMoving = answer.error.code === 'TRYAGAIN' && !answer.mayHaveRun
       return isMoving || (touches && isLuaRefusal(answer.error))
-        ? { kind: 'not-a-number' }
+        ? { kind: 'read-and-replace' }
         : { kind: 'failed', ...answer }
     }
     const { reply } = answer
@@ -157,7 +157,7 @@ export class Format2 implements RecordFormat {
     if (found === undefined) return { kind: 'failed', error: wrongReply(server.id), mayHaveRun: true }
     const [outcome] = reply as [number | Uint8Array]
     if (outcome === Answer.missing) return { kind: 'missing' }
-    if (outcome === Answer.notANumber) return { kind: 'not-a-number' }
+    if (outcome === Answer.notANumber) return { kind: 'read-and-replace' }
     time.observe(outcome instanceof Uint8Array ? outcome : lastInvalidationIn(found, markers.spaces).version)
     return { kind: 'again' }
   }

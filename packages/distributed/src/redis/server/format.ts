@@ -79,8 +79,10 @@ export interface IncrementRequest {
 
 export type Incremented =
   | { readonly kind: 'sum'; readonly record: StoredRecord }
-  /** The server may have lost a number that others have; it is not a plain number; it must be asked again. */
-  | { readonly kind: 'missing' | 'not-a-number' | 'again' }
+  /** The server may have lost a number that others have; it must be asked again. */
+  | { readonly kind: 'missing' | 'again' }
+  /** Nothing was changed, because the value is no plain number, or the server cannot add to it now. The caller adds by itself. */
+  | { readonly kind: 'read-and-replace' }
   | ({ readonly kind: 'failed' } & Failure)
 
 export interface RecordFormat {

@@ -104,6 +104,11 @@ export class RemoteServer {
     return this.deps.layouts.current
   }
 
+  /** False if the next command may open a new connection, because the last one is closed or has long been idle. */
+  get hasLiveConnection(): boolean {
+    return this.deps.transport.isConnected?.(this.id) !== false && this.#idle.testFor(undefined) === undefined
+  }
+
   onOverflow(isRepeated: boolean): void {
     this.deps.onOverflow(this.id, isRepeated)
   }

@@ -52,6 +52,11 @@ export class RespTransport implements NetworkTransport {
     return this.topologies.detected(node)?.masterOf?.(key)
   }
 
+  isConnected(node: string): boolean {
+    const topology = this.topologies.detected(node)
+    return topology !== undefined && topology.isConnected !== false
+  }
+
   addNode(address: NodeAddress): void {
     this.topologies.add(address)
   }

@@ -102,6 +102,8 @@ export interface Transport {
   slotOf?(key: string): number
   /** Returns a name for the master that serves a key, if the node is a Redis Cluster and the master is known. */
   masterOf?(node: string, key: Command[number]): string | undefined
+  /** Returns `false` if the node's next command is known to need a new connection, which may lead to a restarted server. */
+  isConnected?(node: string): boolean
   /** Sends one command to a node, named by its id. */
   send(node: string, command: Command, options: SendOptions, handler: ReplyHandler): void
   /** Calls `run` once, just before the commands of this tick are written. Callers use this to batch commands. */

@@ -68,6 +68,10 @@ export class SentinelMaster implements Topology, Route {
     this.current = { name: context.node, connectionCount: 0, dispatch: (pending) => this.resend(pending) }
   }
 
+  get isConnected(): boolean {
+    return this.master?.isOpen === true
+  }
+
   dispatch(pending: PendingReply): void {
     if (pending.command[0] === 'SCAN') scanServer(pending, this.current, this.context.tracker)
     else this.resend(pending)

@@ -32,6 +32,10 @@ export class SingleServer implements Topology {
     })
   }
 
+  get isConnected(): boolean {
+    return this.server.isOpen
+  }
+
   dispatch(pending: PendingReply): void {
     if (pending.command[0] === 'SCAN') scanServer(pending, this.server, this.context.tracker)
     else this.server.dispatch(pending)

@@ -15,6 +15,8 @@ export interface Dispatcher {
 
 /** `openPushes` and `describe` are called only after the node has answered a command. */
 export interface Topology extends Dispatcher {
+  /** See `Transport.isConnected`. A Redis Cluster has many connections, and does not tell. */
+  readonly isConnected?: boolean
   openPushes(listener: PushListener, options: SendOptions): PushConnection | Promise<PushConnection>
   describe(options: SendOptions): Promise<NodeDescription>
   /** Only a Redis Cluster has this method. See `Transport.masterOf`. */

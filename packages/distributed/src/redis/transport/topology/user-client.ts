@@ -12,6 +12,7 @@ import { describeServer, type Topology, type TopologyContext } from './topology.
 
 export class UserClient implements Topology {
   readonly server: ClientConnection
+  isConnected = false
   private readonly prefix: KeyPrefix | undefined
   private connectionCount = 0
   private readonly stopListening: readonly (() => void)[]
@@ -25,10 +26,13 @@ export class UserClient implements Topology {
       connectionCount: () => this.connectionCount,
       onReply: () => {
         // The client was connected before this cache was created, or reports no connections.
-        if (this.connectionCount === 0) this.connected()
+        if (!this.isConnected) this.connected()
       },
     })
-    const onLost = (): void => context.onChanged(changedError(context.node, 'has lost the connection of your client'))
+    const onLost = (): void => {
+      this.isConnected = false
+      context.onChanged(changedError(context.node, 'has lost the connection of your client'))
+    }
     this.stopListening = [
       listenTo(client, ['ready'], () => this.connected()),
       listenTo(client, ['close', 'reconnecting', 'end'], onLost),
@@ -65,6 +69,7 @@ export class UserClient implements Topology {
   }
 
   private connected(): void {
+    this.isConnected = true
     this.connectionCount++
     this.context.onChanged(changedError(this.context.node, 'has a new connection of your client'))
     this.context.onConnected()
