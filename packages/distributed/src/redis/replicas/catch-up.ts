@@ -61,6 +61,8 @@ const PAGE = 256
 const CLOSING_TIME = 500
 /** The pause before a client tries again to begin a walk, ms. */
 const RETRY_AFTER = 2000
+/** Revisions of a restart note within this time are taken for one restart, ms. After a later one, the walk ends first. */
+const SAME_RESTART = 5000
 /** How long the progress of a walk is kept that nobody goes on with, ms. */
 const PROGRESS_TTL = 3_600_000
 
@@ -105,17 +107,17 @@ export class CatchUp {
     if (ready.length === 0 || !replicas.all.every(({ isUp }) => isUp)) return
     let progress = await this.#claim((stored) => stored ?? this.#begin(ready))
     if (progress === undefined) return
-    const { notes } = progress
-    const named = this.#namedBy(notes.filter((note) => !isRestartNote(note)))
-    const restarted = this.#namedBy(notes.filter(isRestartNote))
     while (progress !== undefined && progress.servers.length > 0) {
       const { next, count } = await this.#walkPage(progress)
       const isLeaving = this.#isClosing && next.servers.length > 0
-      progress = await this.#claim(() => next, isLeaving)
+      progress = await this.#claim(() => this.#beginAgainIfRevised(next), isLeaving)
       if (isLeaving) return
       if (next.cursor !== '0') await pauseAfter(replicas, count)
     }
     if (progress === undefined) return
+    const { notes } = progress
+    const named = this.#namedBy(notes.filter((note) => !isRestartNote(note)))
+    const restarted = this.#namedBy(notes.filter(isRestartNote))
     await this.#storeEverywhere(notes.map((note) => receiptFor(note, replicas.time.now())))
     for (const server of named) replicas.deps.events.onError(caughtUp(server))
     const unfilled = named.filter((server) => !restarted.includes(server))
@@ -131,6 +133,20 @@ export class CatchUp {
     const restarted = this.#namedBy(notes.filter(isRestartNote))
     const sources = this.replicas.all.filter((server) => restarted.some((each) => each !== server))
     return { notes, servers: [...new Set([...behind, ...sources])].map(({ id }) => id), cursor: '0' }
+  }
+
+  /**
+   * Each client that notices a restart revises its note, and may invalidate what was copied so far. A walk settles only the revision
+   * that it began with, so going on to the end would mean a second whole walk.
+   */
+  #beginAgainIfRevised(progress: Progress): Omit<Progress, 'walker' | 'at'> {
+    const revisionOf = (note: Note): Note | undefined =>
+      this.replicas.notes.restarts.find(
+        ({ writer, at }) => writer === note.writer && at > note.at && at < note.at + SAME_RESTART,
+      )
+    // The other notes cast doubt, so a server that keeps restarting must not hold up their receipts.
+    if (!progress.notes.every(isRestartNote) || !progress.notes.some(revisionOf) || this.#isClosing) return progress
+    return this.#begin(progress.notes.map((note) => revisionOf(note) ?? note))
   }
 
   #namedBy(notes: readonly Note[]): Replica[] {
