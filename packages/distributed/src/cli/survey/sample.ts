@@ -20,6 +20,12 @@ export interface KeySample {
   readonly isComplete: boolean
 }
 
+export interface KeyCount {
+  readonly count: number
+  /** Whether no further keys match. */
+  readonly isComplete: boolean
+}
+
 /** What the first bytes of a record with a value tell. */
 export interface RecordHead {
   readonly format: number
@@ -32,6 +38,9 @@ export interface RecordHead {
 const MAX_PAGES = 100
 const MAX_TIME = 1000
 const PAGE = 1000
+
+/** The limits of a count. A server looks at about a million keys per second. */
+const COUNT = { maxTime: 30_000, page: 5000 }
 
 export function ask({ transport, clock, timeout }: Servers, node: string, command: Command): Promise<Reply> {
   return request(transport, node, command, { deadline: clock.now() + timeout })
@@ -53,6 +62,22 @@ export async function sampleKeys(servers: Servers, pattern: string): Promise<Key
   }
   const ended = await Promise.all(servers.nodes.map((node) => walk(node).catch(() => false)))
   return { keys, isComplete: ended.every(Boolean) }
+}
+
+/** Counts the keys of one node that match, until it has found enough. Never rejects: a failure makes the count incomplete. */
+export async function countKeys(servers: Servers, node: string, pattern: string, enough: number): Promise<KeyCount> {
+  const end = servers.clock.now() + COUNT.maxTime
+  let [count, cursor] = [0, '0']
+  while (count < enough && servers.clock.now() < end) {
+    const reply = await ask(servers, node, ['SCAN', cursor, 'MATCH', pattern, 'COUNT', `${COUNT.page}`]).catch(
+      () => null,
+    )
+    if (!Array.isArray(reply)) break
+    count += stringsOf(reply[1]).length
+    cursor = textOf(reply[0])
+    if (cursor === '0') return { count, isComplete: true }
+  }
+  return { count, isComplete: false }
 }
 
 /** Returns `undefined` for a tombstone, for what is no record, and where the key cannot be read. */

@@ -36,6 +36,7 @@ interface Servers {
 interface Poll {
   notes: readonly Note[]
   hasStoodIn: boolean
+  hasFailed: boolean
   /** When the last poll that has succeeded began, and when the last one began. */
   readAt: number
   startedAt: number
@@ -124,6 +125,11 @@ export class KnownNotes {
     return this.#ageOf(this.#pollOf(server).readAt) < EVIDENCE_LASTS
   }
 
+  /** Whether the last poll of the server has failed or was forbidden. */
+  hasPollFailed(server: Replica): boolean {
+    return this.#pollOf(server).hasFailed
+  }
+
   /** Whether the notes of a server are out of date although it answers. Another server's copy must then not be trusted alone. */
   readonly areMissingFrom = (server: Replica): boolean => {
     const { running, readAt, answers } = this.#pollOf(server)
@@ -202,6 +208,7 @@ export class KnownNotes {
     const { isDone, connection } = server.restartCheck
     const answers = await Promise.all(this.#keys.map((key) => server.bookkeeping.get(key)))
     poll.running = undefined
+    poll.hasFailed = answers.some(({ error }) => error !== undefined)
     if (answers.some(({ error }) => error !== undefined && !isForbidden(error))) return
     const [standIn, ...documents] = answers
     poll.readAt = startedAt
@@ -257,6 +264,7 @@ export class KnownNotes {
       poll = {
         notes: [],
         hasStoodIn: false,
+        hasFailed: false,
         readAt: LONG_AGO,
         startedAt: LONG_AGO,
         running: undefined,
