@@ -299,11 +299,14 @@ export class CatchUp {
     const stamping = replicas.formats.current.stampingKeys(space, key, entry)
     if (found.copies.every((copy) => holds(copy, entry) && !firstUnvouched(copy.record!, stamping, copy)))
       return undefined
-    return { key, run: () => this.#restore(space, name) }
+    if (!entry.hasPayload) return { key, run: () => this.#restore(space, name) }
+    // A short record has come whole with its head.
+    await this.#restore(space, name, found)
+    return undefined
   }
 
-  async #restore(space: KeySpace, name: string): Promise<void> {
-    const error = await restoreCopies(this.replicas, space, name, this.#call())
+  async #restore(space: KeySpace, name: string, found?: Found): Promise<void> {
+    const error = await restoreCopies(this.replicas, space, name, this.#call(), found)
     // A server that refuses copies, such as a full one, must not keep the notes standing.
     if (isTransient(error)) throw error
   }

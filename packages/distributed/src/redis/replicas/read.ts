@@ -94,15 +94,20 @@ export function compareCopies(
   return readRecord(replicas, { space, name, key: space.keyOf(name) }, askingAll(call))
 }
 
-/** The same, but waits for the copies that it sends. Resolves with the reason if an owner may still lack the value. */
+/**
+ * The same, but waits for the copies that it sends. Resolves with the reason if an owner may still lack the value.
+ *
+ * @param known - what all replicas have just answered, which saves the read
+ */
 export async function restoreCopies(
   replicas: ReplicaSet,
   space: KeySpace,
   name: string,
   call = replicas.call(),
+  known?: Found,
 ): Promise<CacheError | undefined> {
   const request = { space, name, key: space.keyOf(name), skipsRepair: true }
-  const found = await readRecord(replicas, request, askingAll(call))
+  const found = known ?? (await readRecord(replicas, request, askingAll(call)))
   const { owners } = replicas.routing.routeOf(name)
   const errors = await Promise.all(
     repairCopies(replicas, request, found, found.copies as readonly Copy<Replica>[], owners),
