@@ -4,9 +4,12 @@ import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { connectionOf } from '../../../packages/distributed/src/cli/connection.js'
 import { checkRedis } from '../../../packages/distributed/src/cli/doctor/redis.js'
+import { stateOf } from '../../../packages/distributed/src/front/internals.js'
 import { DistributedCache, type DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
-import { noteKeysOf } from '../../../packages/distributed/src/redis/format/note.js'
+import { noteKeysOf, restartNoteFor } from '../../../packages/distributed/src/redis/format/note.js'
 import { Placement } from '../../../packages/distributed/src/redis/replicas/placement.js'
+import { storeNote } from '../../../packages/distributed/src/redis/server/store-note.js'
+import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
 import { logCommands } from '../../kit/clients/command-log.js'
 import { FaultProxy } from '../../kit/faults/fault-proxy.js'
 import {
@@ -144,6 +147,27 @@ describe.runIf(requireRedis())('a rolling restart', () => {
     expect(await job(servers, count)).toEqual(INTACT)
   })
 
+  it('is walked to its end only once, although another client revises its note', async () => {
+    const [a, b] = await startServers(2)
+    const log = await logCommands(b!)
+    const cache = open([a!, log])
+    await fill(cache)
+    await command(b!, 'EVAL', "for i = 1, 10000 do redis.call('SET', i, '') end", '0')
+    const { replicas } = stateOf(cache, 'the test').entries.client.store as RedisStore
+    const now = replicas.time.now()
+    log.commands.length = 0
+    for (const at of [now, now + 1]) {
+      await storeNote(replicas.byId(addressOf(a!))!, restartNoteFor(addressOf(a!), at))
+      await replicas.notes.pollNow()
+    }
+    await vi.waitFor(async () => {
+      await replicas.notes.pollNow()
+      expect(replicas.notes.restarts).toEqual([])
+    }, SOON)
+    const cursors = log.commands.flatMap(([name, cursor]) => (name === 'SCAN' ? [cursor] : []))
+    expect(cursors.length).toBeLessThan(1.5 * new Set(cursors).size)
+  })
+
   it('is noted by a job while a third server hangs', async () => {
     const [a, b, c] = await startServers(3)
     const line = await FaultProxy.open(c!.port)
@@ -181,6 +205,41 @@ describe.runIf(requireRedis())('a rolling restart', () => {
     await remove(open([{ ...a, port: line.port }, b!]))
     await expect(job([a!, b!], repair)).rejects.toThrow('server0 lacks changes that a running process')
     expect(await job([a!, b!], count)).toEqual(INTACT)
+  })
+})
+
+describe.runIf(requireRedis())('the doctor', () => {
+  it('tells a healthy server from an empty one beside 120,000 keys of another application', async () => {
+    const servers = await startServers(2, () => [...IN_MEMORY, '--dir', temporaryFolder()])
+    const a = servers[0]!
+    for (const server of servers)
+      await command(server, 'EVAL', "for i = 1, 120000 do redis.call('SET', i, '') end", '0')
+    await command(a, 'SAVE')
+    await job(servers, (cache) => cache.set('only', 1))
+    expect(await doctor(servers)).toMatch(/^ok/)
+    await job(servers, fill)
+    expect(await doctor(servers)).toMatch(/^ok/)
+    await a.stop()
+    await a.start()
+    expect(await doctor(servers)).toMatch(/^problem: .* has not been refilled yet\nwarning: .* is nearly empty/)
+  })
+
+  it.each([
+    ['{notes}', /^problem: .* has not told/],
+    ['SCAN', /^warning: .* may be nearly empty/],
+    ['INFO', /^note: .* shows no run id/],
+  ])('does not call the copies ok if a server refuses %s', async (refused, finding) => {
+    const lines = await Promise.all((await startServers(2)).map(({ port }) => FaultProxy.open(port)))
+    await job(lines, fill)
+    lines[0]!.refuse = (words) => (words.some((word) => word.includes(refused)) ? 'NOPERM no permissions' : undefined)
+    expect(await doctor(lines)).toMatch(finding)
+  })
+
+  it('does not call the copies ok if it finds no such cache, or lacks a server', async () => {
+    const servers = await startServers(3)
+    expect(await doctor(servers)).toMatch(/^note: no server has anything/)
+    await job(servers, (cache) => cache.set('only', 1))
+    expect([await doctor(servers), await doctor(servers.slice(1))]).toEqual([expect.stringMatching(/^ok/), ''])
   })
 })
 
