@@ -220,7 +220,8 @@ describe.runIf(requireRedis())('doctor', () => {
   it('has nothing to object to embedded nodes, and points to the namespaces that exist', async () => {
     const nodes = await startNodes(2)
     await openCache(nodes, { namespace: 'shop' }).set('a', 1)
-    const { namespace, latency: _latency, ...others } = await doctor(urlOf(...nodes))
+    const { namespace, copies, latency: _latency, ...others } = await doctor(urlOf(...nodes))
+    expect(copies).toMatch(/^note: no server has anything of the cache 'mtaio'/)
     expect(Object.values(others).join()).not.toMatch(/(note|warning|problem):/)
     expect(namespace).toContain('choose with --namespace: shop')
   })
