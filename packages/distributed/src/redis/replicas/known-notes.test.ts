@@ -15,8 +15,9 @@ async function isNewsAt(now: number, times: Pick<Note, 'at' | 'since'>): Promise
   const note: Note = { writer: 1, servers: ['a'], until: times.at, ...times }
   const reply = Buffer.concat([Buffer.alloc(STAMPS_AT), Buffer.from(JSON.stringify([note]))])
   const bookkeeping = { get: async (key: string) => ({ reply: key === noteKeyOf('mtaio', 1) ? reply : null }) }
+  const server = { isUp: true, bookkeeping, restartCheck: { isDone: true, connection: 1 } }
   const notes = new KnownNotes({
-    withFormer: ['a', 'b'].map((id) => ({ id, isUp: true, bookkeeping, latency: new Latency() }) as unknown as Replica),
+    withFormer: ['a', 'b'].map((id) => ({ ...server, id, latency: new Latency() }) as unknown as Replica),
     time: { now: () => now, writer: 2 } as unknown as ClusterClock,
     timers: new Timers(systemClock),
     deps: { root: 'mtaio', clock: systemClock },
