@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util'
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads'
 import { build } from 'esbuild'
 import { workspaceAlias } from '../scripts/lib/sources.mjs'
-import { hasSqlite, sqliteNode } from '../scripts/lib/sqlite-node.mjs'
+import { fastNode, hasSqlite } from '../scripts/lib/sqlite-node.mjs'
 
 const SELF = fileURLToPath(import.meta.url)
 const BUNDLE = fileURLToPath(new URL('../node_modules/.cache/simulation.mjs', import.meta.url))
@@ -18,7 +18,7 @@ const BUNDLE = fileURLToPath(new URL('../node_modules/.cache/simulation.mjs', im
 const BLOCK = 250
 
 // Some histories are about a file.
-if (!hasSqlite) process.exit(spawnSync(sqliteNode(), process.argv.slice(1), { stdio: 'inherit' }).status ?? 1)
+if (!hasSqlite) process.exit(spawnSync(fastNode(), process.argv.slice(1), { stdio: 'inherit' }).status ?? 1)
 else if (isMainThread) await main()
 else await work()
 

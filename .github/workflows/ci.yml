@@ -71,7 +71,8 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          # The oldest supported version. Most deep files run on Node 24 all the same.
+          node-version: 20
       # .ci/install takes PostgreSQL 18 from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       # The tests of a full disk mount a small one in a user namespace. Ubuntu forbids that by default, and they would be skipped.

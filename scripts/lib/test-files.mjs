@@ -6,6 +6,8 @@ import { fileURLToPath } from 'node:url'
 const root = fileURLToPath(new URL('../../', import.meta.url))
 
 const DRAWS_CASES = /fast-check|random-cases/
+/** The bounds of such tests are those of one garbage collector, so they do not move to a later Node. */
+const MEASURES_GARBAGE = /WeakRef|memoryUsage|expose[-_]gc/
 
 /** Signs that a test file changes its process, or depends on what earlier files have left in it. */
 const NEEDS_OWN_PROCESS = [
@@ -14,10 +16,16 @@ const NEEDS_OWN_PROCESS = [
   // A warning of each kind is emitted once per process.
   /emitWarning|'warn(ing)?'/,
   // Garbage of other files would count.
-  /WeakRef|memoryUsage|expose[-_]gc/,
+  MEASURES_GARBAGE,
   // The first starts another Node, and the second registers its cleanup when it is imported.
   /needsSqlite|core-process\.js/,
 ]
+
+/**
+ * The paths of deep tests that stay on the Node which has started the run, the oldest supported one in CI. `AsyncLocalStorage` is
+ * another mechanism from Node 24 on, and later versions load modules that Node 20 refuses.
+ */
+const NEEDS_OLDEST_NODE = /scope|\/runtimes\/|\/packaging\/|sqlite\/drivers/
 
 /** @returns {string[]} the deep test files, and the quick ones that draw more random cases in the deep run */
 export function filesOfDeepRun() {
@@ -33,16 +41,20 @@ export function filesOfDeepRun() {
 }
 
 /**
- * Importing the sources costs more than most tests do, so these files run one after another in the same process.
+ * Importing the sources costs more than most tests do, so files run one after another in the same process where they can.
  *
- * @returns {string[]} the quick test files that need no process of their own
+ * @returns {Record<'isolated' | 'shared' | 'deep' | 'deep-isolated' | 'deep-shared', string[]>} the files of Vitest's projects
  */
-export function filesWithoutIsolation() {
-  return sourcesIn('').filter((path) => {
-    if (!path.endsWith('.test.ts') || path.endsWith('.deep.test.ts')) return false
+export function filesByProject() {
+  const files = { isolated: [], shared: [], deep: [], 'deep-isolated': [], 'deep-shared': [] }
+  for (const path of sourcesIn('').filter((each) => each.endsWith('.test.ts'))) {
     const text = textOf(path)
-    return !NEEDS_OWN_PROCESS.some((sign) => sign.test(text))
-  })
+    const kind = NEEDS_OWN_PROCESS.some((sign) => sign.test(text)) ? 'isolated' : 'shared'
+    if (!path.endsWith('.deep.test.ts')) files[kind].push(path)
+    else if (NEEDS_OLDEST_NODE.test(path) || MEASURES_GARBAGE.test(text)) files.deep.push(path)
+    else files[`deep-${kind}`].push(path)
+  }
+  return files
 }
 
 /**

@@ -24,7 +24,9 @@ const builtCode = readPackages(root)
 describe.each(readReleases())('of $version', (release) => {
   const { errors, errorCodes, commands, environmentVariables, dashboardRoutes } = release.api
 
-  it('every declaration is published', () => expect(breaksSince(release, 'build')).toEqual([]))
+  it('every declaration is published', () => {
+    expect(breaksSince(release), 'keep it, and mark it @deprecated if it has a successor').toEqual([])
+  })
 
   it.each(Object.entries(errors))('%s has its code and its parents', (name, { code, extends: parents }) => {
     const classes: Record<string, any> = exceptions

@@ -9,12 +9,8 @@ import { ModuleComparison } from './module-comparison.js'
 
 const root = fileURLToPath(new URL('../../../', import.meta.url))
 
-/**
- * Returns a sentence for each change since a release that breaks a program.
- *
- * @param today - whether to read the sources, or the declarations that the packages publish
- */
-export function breaksSince({ folder, api }: Release, today: 'sources' | 'build'): string[] {
+/** Returns a sentence for each change of the built declarations since a release that breaks a program. */
+export function breaksSince({ folder, api }: Release): string[] {
   const pathOf = (name: string): string =>
     join(folder, 'api', `${name.replaceAll('/', '-')}.d.ts`).replaceAll('\\', '/')
   const specifiers = [...Object.keys(api.entryPoints), ...Object.keys(api.namesOnly)]
@@ -32,7 +28,7 @@ export function breaksSince({ folder, api }: Release, today: 'sources' | 'build'
   const comparison = new ModuleComparison({
     files: new Map([...released, ...current]),
     isReleased: (path) => released.has(path),
-    options: compilerOptions(today),
+    options: compilerOptions(),
   })
 
   const published = readPackages(root).flatMap(entryPointsOf)
@@ -52,10 +48,10 @@ function declarationsOf(report: string): string {
   return code.replace(/from '(@mtaio\/[^']+)'/g, (_, specifier) => `from './${specifier.replaceAll('/', '-')}.js'`)
 }
 
-function compilerOptions(today: 'sources' | 'build'): ts.CompilerOptions {
+function compilerOptions(): ts.CompilerOptions {
   const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile)
   const { options } = ts.parseJsonConfigFileContent({ ...config, include: [] }, ts.sys, root)
   const typeRoots = [join(root, 'node_modules/@types')]
   // With exactOptionalPropertyTypes, leaving out `| undefined` would count as a break.
-  return { ...options, typeRoots, exactOptionalPropertyTypes: false, ...(today === 'build' && { paths: {} }) }
+  return { ...options, typeRoots, exactOptionalPropertyTypes: false, paths: {} }
 }
