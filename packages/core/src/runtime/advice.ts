@@ -2,11 +2,11 @@
 import type { LoadingOptions } from '../cache.js'
 
 /** These options still work, but no message recommends them. */
-const DEPRECATED = ['negativeTtl', 'earlyRefresh', 'lease', 'keyTemplate', 'logLevel']
+const DEPRECATED = ['negativeTtl', 'earlyRefresh', 'lease', 'keyTemplate', 'logLevel'] as const
 /** More suggestions than this help less than the list of all options. */
 const MAX_SUGGESTIONS = 4
 /** A cache takes these inside its option `loading`. */
-const LOADING_OPTIONS: Record<keyof LoadingOptions, true> = {
+const LOADING_OPTIONS: Record<Exclude<keyof LoadingOptions, (typeof DEPRECATED)[number]>, true> = {
   ttl: true,
   sliding: true,
   tags: true,
@@ -30,7 +30,7 @@ export function explainSeconds(seconds: number): string {
 
 /** Returns the end of a message: the options that `name` resembles, or where it belongs, or else all options. */
 export function adviseOnOption(name: string, known: readonly string[]): string {
-  const current = known.filter((option) => !DEPRECATED.includes(option))
+  const current = known.filter((option) => DEPRECATED.every((each) => each !== option))
   // A misspelled deprecated option is about that option, and not about one that shares a word with it.
   const similar = similarTo(name, known).filter((option) => current.includes(option))
   if (similar.length === 0 || similar.length > MAX_SUGGESTIONS) {
