@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { type CancelTimer, type Clock, hasSystemTimers, setWaitingTimer, systemClock } from './clock.js'
 import { checkClock } from './options.js'
 import { ManualClock } from './testing/manual-clock.js'
@@ -49,4 +49,16 @@ it("a waiting timer fires in its caller's AsyncLocalStorage", async () => {
   })
   storage.disable()
   expect(seen).toBe('request')
+})
+
+it('entries expire by fake timers that have replaced performance.timeOrigin with a function', async () => {
+  vi.useFakeTimers()
+  vi.stubGlobal('performance', { now: () => 0, timeOrigin: nothing })
+  onTestFinished(() => void vi.unstubAllGlobals().useRealTimers())
+  vi.resetModules()
+  const { sync } = new (await import('./index.js')).TTLCache()
+  sync.set('key', 'value', 60)
+  expect(sync.get('key')).toBe('value')
+  vi.advanceTimersByTime(61_000)
+  expect(sync.get('key')).toBeUndefined()
 })

@@ -38,7 +38,8 @@ const importedTimeout = globalThis.setTimeout
 // Where fake timers were installed before this module was loaded, no `Date` counts as the real one.
 const isNative = Date.prototype.constructor === Date && /native code/.test(Function.prototype.toString.call(Date))
 const RealDate = isNative ? Date : undefined
-const timeOrigin = performance.timeOrigin ?? 0
+// The fake timers of Jest 29 put a function there.
+const timeOrigin = Number(performance.timeOrigin) || 0
 // In Cloudflare Workers time stands still between I/O, and a timer ends with its request.
 const isWorker = 'WebSocketPair' in globalThis
 
