@@ -215,6 +215,23 @@ export const SCENARIOS: readonly Scenario[] = [
   days(0.5, 'file', 'file'),
 ]
 
+/** Histories of `withLock` alone: see `locks/locks-run.ts`. */
+export const LOCK_SCENARIOS: readonly Scenario[] = [
+  locks(1, 'one server', 1, 'calm'),
+  locks(2, 'one server, outages', 1, 'outage'),
+  locks(2, 'one server, stalls', 1, 'stalls'),
+  locks(2, 'one server, lost answers', 1, 'lost answers'),
+  locks(1, 'one server, refusals', 1, 'refusals'),
+  locks(2, 'one server, storm', 1, 'storm'),
+  { ...locks(1, 'one server, full', 1, 'calm'), isFull: true },
+  locks(2, 'two servers, stalls', 2, 'stalls'),
+  locks(1, 'two servers, refusals', 2, 'refusals'),
+  locks(3, 'two servers, storm', 2, 'storm'),
+  locks(2, 'three copies, storm', 3, 'storm', { replicationFactor: 3 }),
+  { ...locks(2, 'slots, shards fail', 1, 'shards'), isSlotted: true },
+  locks(1, 'file, outages', 'file', 'outage'),
+]
+
 /** Such a history draws its own calls and faults: see `days/plan.ts`. */
 export function lastsDays({ name }: Scenario): boolean {
   return name.startsWith('days: ')
@@ -230,6 +247,10 @@ function scenario(weight: number, name: string, store: Store, settings: Settings
 
 function days(weight: number, name: string, store: Store): Scenario {
   return { ...scenario(weight, `days: ${name}`, store, {}, 'calm'), settings: {} }
+}
+
+function locks(weight: number, name: string, store: Store, faults: Faults, settings: Settings = {}): Scenario {
+  return { ...scenario(weight, `locks: ${name}`, store, settings, faults), operations: {} }
 }
 
 function originals(weight: number, name: string, store: Store, faults: Faults): Scenario {

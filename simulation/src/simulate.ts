@@ -5,15 +5,19 @@
  * two events. They share nothing: a seed is the whole of a history.
  */
 import { DaysRun } from './days/days-run.js'
+import { LocksRun } from './locks/locks-run.js'
 import type { Mutation } from './mutations.js'
 import type { Violation } from './rules/violation.js'
 import type { Run, RunOptions } from './run.js'
-import { lastsDays, SCENARIOS, type Scenario } from './scenarios.js'
+import { LOCK_SCENARIOS, lastsDays, SCENARIOS, type Scenario } from './scenarios.js'
 import { SeededRandom } from './seeded-random.js'
 import { SimulationRun } from './simulation-run.js'
 
 /** Histories side by side. More make a turn cheaper, and the processor's cache colder. */
 const AT_ONCE = 4
+/** Unless a scenario or a mutation is given, one seed in so many draws locks. Their weights then move no other seed to another scenario. */
+const SEEDS_PER_LOCK_HISTORY = 20
+const ALL_SCENARIOS = [...SCENARIOS, ...LOCK_SCENARIOS]
 
 export interface SimulationOptions {
   /** The first seed. @defaultValue 1 */
@@ -124,6 +128,7 @@ export async function replay(
 }
 
 function runOf(seed: number, scenario: Scenario, options: RunOptions): Run {
+  if (LOCK_SCENARIOS.includes(scenario)) return new LocksRun(seed, scenario, options)
   return new (lastsDays(scenario) ? DaysRun : SimulationRun)(seed, scenario, options)
 }
 
@@ -160,14 +165,15 @@ async function watchRejections(run: (rejections: unknown[]) => Promise<void>): P
 }
 
 function scenarioOf(seed: number, { mutation, scenario: name = mutation?.scenario }: ReplayOptions): Scenario {
-  const exact = SCENARIOS.find((each) => each.name === name)
+  const exact = ALL_SCENARIOS.find((each) => each.name === name)
   if (exact !== undefined) return exact
   // Mutations are bugs of replication, which plain calls among failing servers find soonest.
   const isWanted = (each: Scenario): boolean =>
     name === undefined ? mutation === undefined || !each.name.includes(': ') : each.name.startsWith(name)
-  const scenarios = SCENARIOS.filter(isWanted)
+  const unnamed = mutation === undefined && seed % SEEDS_PER_LOCK_HISTORY === 0 ? LOCK_SCENARIOS : SCENARIOS
+  const scenarios = (name === undefined ? unnamed : ALL_SCENARIOS).filter(isWanted)
   if (scenarios.length === 0)
-    throw new Error(`there is no scenario '${name}': ${SCENARIOS.map((each) => each.name).join(', ')}`)
+    throw new Error(`there is no scenario '${name}': ${ALL_SCENARIOS.map((each) => each.name).join(', ')}`)
   let left = new SeededRandom(seed ^ 0x5ca1ab1e).next() * scenarios.reduce((sum, { weight }) => sum + weight, 0)
   for (const each of scenarios) {
     left -= each.weight

@@ -40,6 +40,10 @@ export type Rule =
   | 'deadline'
   /** Two clients loaded a key at the same time, where one was to load it for all. */
   | 'double-load'
+  /** Two callers held a lock at the same time, and nothing that the guide names explains that. */
+  | 'two-holders'
+  /** A lock has no holder and is still taken after the faults, though its client runs. */
+  | 'orphaned-lock'
   /** A rejection was not handled. */
   | 'rejection'
   /** A call failed with an error that is not documented. */
