@@ -1,7 +1,9 @@
 /** Deliberate bugs in the protocol. The checkers must find each of them. */
 import type { GetOrSetOptions, LoadContext } from '@mtaio/core'
 import { CacheTimeoutError } from '@mtaio/exceptions'
+import { PendingReleases } from '../../packages/core/src/locks/pending-releases.js'
 import { scopes } from '../../packages/core/src/scope.js'
+import { stateOf } from '../../packages/distributed/src/front/internals.js'
 import { isTombstone } from '../../packages/distributed/src/redis/format/envelope.js'
 import { Action } from '../../packages/distributed/src/redis/format/plan.js'
 import { makeVersion, timeOf, writerOf } from '../../packages/distributed/src/redis/format/version.js'
@@ -307,6 +309,21 @@ export const MUTATIONS: readonly Mutation[] = [
     scenario: 'bystanders: overflows, one server',
     client: (client) => {
       client.floodQueues = () => void client.cache.clear().catch(() => undefined)
+    },
+  },
+  {
+    name: 'lock without a condition',
+    says: 'a caller that has found a lock free stores it, though another was faster',
+    scenario: 'locks: one server',
+    client: onStore((write) => ({ ...write, expected: undefined })),
+  },
+  {
+    name: 'release once',
+    says: 'the release of a lock is not repeated after a failure',
+    scenario: 'locks: one server, outages',
+    client: ({ cache, process }) => {
+      const { client } = stateOf(cache, 'release once').entries
+      PendingReleases.of(client, process.clock, Math.random).add = async () => undefined
     },
   },
 ]
