@@ -18,6 +18,7 @@ it('waits for a function that runs without the cache, though its client has clos
 })
 
 it.each([
+  ['a release frees a lock that the server which it reads has missed', 627, 'locks: two servers, storm'],
   ['a sweep leaves what a server that is behind has missed', 2769, 'days: independent servers'],
   ['a sweep in trouble does not keep a load from being stored', 15342, 'tags'],
   ['a refresh replaces a value that only a server which is down has', 8079, 'days: independent servers'],
