@@ -204,7 +204,7 @@ describe.runIf(requireRedis())('an overflow of the outage queue', { timeout: 240
     const [allowRemoval, allowRefill] = [refuseScans(proxies[0]!, () => scans++), refuseScans(proxies[1]!)]
     const delivered = outage(() => flood(writer))
     await eventually(() => expect(scans).toBeGreaterThan(0))
-    expect(await doctor(nodes)).toContain(`${nodes[0]} lacks changes`)
+    expect(await doctor(nodes)).toContain(`problem: ${nodes[0]} lacks changes`)
     allowRemoval()
     await delivered
     expect(await doctor(nodes)).toContain(`problem: ${nodes[0]} has lost entries`)

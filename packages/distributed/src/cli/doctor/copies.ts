@@ -99,7 +99,7 @@ function judgeNotes(
     ...abandoned.map((id) =>
       problem(`${id} has missed changes of a process that has exited, and has not caught up yet`, REPAIR),
     ),
-    ...owed.map((id) => warning(`${id} lacks changes that a running process has yet to deliver`, REPAIR)),
+    ...owed.map((id) => problem(`${id} lacks changes that a running process has yet to deliver`, REPAIR)),
   ]
 }
 
