@@ -38,6 +38,7 @@ it.each([
   ],
   ['the failed changes of a transaction are recorded in its namespace', 13108, 'pages: one server'],
   ['a prefix deletes the value that only an absent server has over a tombstone', 14313, 'days: independent servers'],
+  ['two clients that disagree on which server is up do not both get a lock', 3508, 'locks: two servers, storm'],
 ])('%s', async (_, seed, scenario) => {
   expect((await replay(seed, { scenario })).violations).toEqual([])
 })

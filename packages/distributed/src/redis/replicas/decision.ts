@@ -121,7 +121,8 @@ export async function runExclusively<R>(
         conflicts = found
         if (conflicts !== undefined) break
         locked.push(replica)
-        if (locked.length === majority) return await run(locked)
+        // If all replicas are needed, a client that sees them all up takes no lock. So the first decides for this client, too.
+        if (locked.length === majority) return await run(majority === copies ? owners.slice(0, 1) : locked)
       }
     } finally {
       // The lock is also released on replicas whose answer was lost, or is on its way. The lock of another client stays.
