@@ -82,6 +82,7 @@ export class SimulatedNetwork {
     let isClosed = false
     return {
       isSlotted: [...this.nodes.values()].some(({ isSlotted }) => isSlotted),
+      isConnected: (id) => connected.get(id) === this.nodes.get(id)?.life,
       send: (id, command, options, handler) => {
         if (isClosed) return queueMicrotask(() => handler.onError(new CacheClosedError('the cache is closed'), false))
         const node = this.nodes.get(id)!
