@@ -8,8 +8,30 @@ import { MUTATIONS, replay, simulate } from './index.js'
 
 /** Seeds within which each mutation is found. */
 const MOST_SEEDS = 3000
-/** The search for a rare mutation begins at a seed that is known to show it, which `npm run simulate -- --mutations` prints. */
-const FIRST_SEEDS: Record<string, number> = { 'forget stand-ins': 1357 }
+/** The search begins at 1, or at a later seed that is known to show the mutation, which `npm run simulate -- --mutations` prints. */
+const FIRST_SEEDS: Record<string, number> = {
+  'store every record': 36,
+  'acknowledge early': 147,
+  'forget deletions': 29,
+  'repeat versions': 9,
+  'store every loaded value': 36,
+  'trust a restarted node': 53,
+  'store loads with late tags': 7,
+  'read before hints': 14,
+  'forget what nodes missed': 14,
+  'leave no note': 3,
+  'forget stand-ins': 1357,
+  'take silence for success': 8,
+  'wait for ever': 2,
+  'give up in a stall': 3,
+  'repeat an increment': 19,
+  'take out of turn': 7,
+  'keep the pages of a part': 113,
+  'forget a rollback': 9,
+  'take originals for copies': 3,
+  'lock without a condition': 11,
+  'release once': 5,
+}
 
 it('waits for a function that runs without the cache, though its client has closed the cache', async () => {
   const { trace, violations } = await replay(3178, { scenario: 'all calls: one server' })
