@@ -8,6 +8,7 @@ import { memoizedTable } from '../local/memoized-results.js'
 import { estimateSummary, estimateTable } from '../memory-estimate/results.js'
 import { nodeTable } from '../node/results.js'
 import { backlogTable, followerSummary, stalenessTable, statementCpuTable, writerTable } from '../postgres/results.js'
+import { recoveryTable } from '../recovery/results.js'
 import { chartOf } from '../redis/chart.js'
 import { cpuTable, entrySizeTable, hitTable, speedTable } from '../redis/results.js'
 import { TYPICAL_SIZE } from '../redis/suites.js'
@@ -85,6 +86,7 @@ function detailBlocks(stored: Stored): Blocks {
       `These are the totals of ${failover.runs} runs at up to ${count(failover.rate)} calls per second.`,
     ],
     faults: [faultTable(stored.faults)],
+    recovery: [recoveryTable(stored.recovery)],
     node: [nodeTable(stored.node)],
   }
 }

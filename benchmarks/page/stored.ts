@@ -10,6 +10,7 @@ import type { Saved } from '../measure/result-file.js'
 import type { EstimateResults } from '../memory-estimate/results.js'
 import type { NodeResults } from '../node/results.js'
 import type { PostgresResults, StatementCpu } from '../postgres/results.js'
+import type { RecoveryResults } from '../recovery/results.js'
 import type { RedisResults } from '../redis/results.js'
 import type { StartResults } from '../start/results.js'
 import type { TagResults } from '../tags/results.js'
@@ -35,6 +36,7 @@ export function readStored(root: URL) {
     drill: read<Saved<DrillResults>>('drill'),
     failover: read<Saved<FailoverResults>>('failover'),
     faults: read<Saved<FaultResults>>('faults'),
+    recovery: read<Saved<RecoveryResults>>('recovery'),
     node: read<Saved<NodeResults>>('node'),
   }
 }
