@@ -137,6 +137,19 @@ it('a script exits with releases pending, whether or not it closes its cache', a
   for (const { stdout } of await Promise.all(scripts)) expect(stdout).toBe('4 releases have failed\n')
 })
 
+it('a script that ends or closes its cache during a blip frees its locks first', async () => {
+  const program = join(tempFolder(), 'script.mjs')
+  await buildDistributed(program, '../../../tests/promises/originals/lock-script.ts')
+  const scripts = ['closes', 'ends'].map(async (ending) => {
+    const path = tempPath()
+    const { stdout } = await promisify(execFile)(process.execPath, [program, path, ending, 'blip'], { timeout: 25_000 })
+    const cache = openFile(path)
+    for (const key of ['k0', 'k300', 'k600', 'k900']) await withLock(cache, key, () => {}, { timeout: 0 })
+    expect([stdout, await cache.get('bystander')]).toEqual(['4 releases have failed\n', 1])
+  })
+  await Promise.all(scripts)
+})
+
 describe.runIf(requireRedis())('on Redis', () => {
   it.each([
     [1, 'requests'],

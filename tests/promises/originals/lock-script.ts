@@ -1,10 +1,10 @@
-/** A script whose functions end one after the other while its cache file is locked. It has to exit with their releases pending. */
+/** A script whose functions end one after the other while its cache file is locked. It has to exit, whether the outage is a blip or lasts. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { withLock } from '@mtaio/core'
 import { createCache } from '@mtaio/distributed'
 import { loadDriver } from '../../../packages/distributed/src/sqlite/driver.js'
 
-const [path, ending] = process.argv.slice(2)
+const [path, ending, outage] = process.argv.slice(2)
 const cache = createCache(path, { operationTimeout: '1s' })
 let failures = 0
 cache.on('error', () => failures++)
@@ -25,5 +25,7 @@ async function work(delay: number): Promise<void> {
 }
 
 await Promise.all(delays.map((delay) => withLock(cache, `k${delay}`, () => work(delay), { ttl: '10m' })))
+// The timer must not be what keeps the script alive.
+if (outage === 'blip') setTimeout(() => otherProgram.exec('ROLLBACK'), 1500).unref()
 if (ending === 'closes') await cache.close()
 console.log(`${failures} releases have failed`)

@@ -60,6 +60,8 @@ export interface SharedByNamespaces {
   hitListeners: readonly HitListener[] | undefined
   /** The near cache of a shared cache. */
   readonly near?: LaggingReads | undefined
+  /** The releases of locks that go on in the background, for which `close` of a shared cache waits. None of them rejects. */
+  readonly releases?: Set<Promise<void>> | undefined
   /** Returns a number in [0, 1). @defaultValue `Math.random` */
   readonly random?: (() => number) | undefined
 }

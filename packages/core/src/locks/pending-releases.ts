@@ -1,15 +1,19 @@
 /**
  * Repeats the releases that have failed, so that a blip does not block a lock for its whole TTL.
  *
- * A call of the cache keeps the process alive, and a pause does not. So the releases of one cache are repeated together, in rounds:
- * with a timer each, their calls could overlap without a gap, and a script would not exit during an outage.
+ * The releases of one cache are repeated together, in batches, so an outage costs the same however many are pending. With a timer
+ * each, their calls could also overlap without a gap, and a script would never exit during an outage.
  */
-import type { Clock } from '../clock.js'
+import { type Clock, setWaitingTimer } from '../clock.js'
+import { LONG_AGO } from '../duration.js'
 import { isTransient } from './failures.js'
 import type { Lock } from './lock.js'
 
-/** The longest pause between two rounds, ms. */
+/** The longest pause between two batches, ms. */
 const MAX_PAUSE = 250
+const BATCH_SIZE = 50
+/** For so long a failed release keeps its process alive, and `close()` waits for it, so that a job outlasts a blip, ms. */
+export const RELEASE_GRACE = 5000
 
 interface PendingRelease {
   readonly lock: Lock
@@ -20,8 +24,9 @@ interface PendingRelease {
 const byCache = /* @__PURE__ */ new WeakMap<object, PendingReleases>()
 
 export class PendingReleases {
-  readonly #pending = new Set<PendingRelease>()
+  readonly #pending: PendingRelease[] = []
   #isRepeating = false
+  #keepsAliveUntil = LONG_AGO
 
   private constructor(
     private readonly clock: Required<Clock>,
@@ -36,27 +41,43 @@ export class PendingReleases {
   /** Resolves when the lock is free or has expired, or the cache is closed. */
   add(lock: Lock): Promise<void> {
     return new Promise((onEnd) => {
-      this.#pending.add({ lock, expiresAt: this.clock.now() + lock.ttl, onEnd })
+      this.#pending.push({ lock, expiresAt: this.clock.now() + lock.ttl, onEnd })
+      this.#keepsAliveUntil = this.clock.now() + RELEASE_GRACE
       if (!this.#isRepeating) void this.#repeat()
     })
   }
 
   async #repeat(): Promise<void> {
     this.#isRepeating = true
-    while (this.#pending.size > 0) {
-      await new Promise<void>((resolve) => this.clock.setTimer(resolve, (MAX_PAUSE * (1 + this.random())) / 2))
-      await Promise.all([...this.#pending].map((release) => this.#tryOnce(release)))
+    let hasProgressed = false
+    while (this.#pending.length > 0) {
+      if (!hasProgressed) await this.#pause()
+      const ended = await Promise.all(this.#pending.splice(0, BATCH_SIZE).map((release) => this.#tryOnce(release)))
+      hasProgressed = ended.includes(true)
     }
     this.#isRepeating = false
   }
 
-  async #tryOnce(release: PendingRelease): Promise<void> {
+  #pause(): Promise<void> {
+    const { clock } = this
+    const delay = (MAX_PAUSE * (1 + this.random())) / 2
+    return new Promise((resolve) => {
+      if (clock.now() < this.#keepsAliveUntil) setWaitingTimer(clock, resolve, delay)
+      else clock.setTimer(resolve, delay)
+    })
+  }
+
+  /** Returns whether the release has ended. Otherwise it goes behind the others, whose servers may be up. */
+  async #tryOnce(release: PendingRelease): Promise<boolean> {
     try {
-      await release.lock.release()
+      if (this.clock.now() < release.expiresAt) await release.lock.release()
     } catch (error) {
-      if (isTransient(error) && this.clock.now() < release.expiresAt) return
+      if (isTransient(error)) {
+        this.#pending.push(release)
+        return false
+      }
     }
-    this.#pending.delete(release)
     release.onEnd()
+    return true
   }
 }

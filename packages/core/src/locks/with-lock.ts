@@ -194,7 +194,7 @@ class LockCall {
     const lock = this.#lock
     this.#lock = this.#newLock()
     const releasing = Promise.allSettled([this.#attempt]).then(() => lock.release())
-    void this.#finishRelease(lock, releasing)
+    this.#releaseInBackground(lock, releasing)
   }
 
   async #hold<R>(acquiredAt: number, work: (context: LockContext) => R): Promise<Awaited<R>> {
@@ -224,10 +224,16 @@ class LockCall {
       const wasHeld = await releasing
       if (!wasHeld && !isLossSignalled) this.#namespace?.reportError(this.#goneError())
     } catch (error) {
-      void this.#finishRelease(this.#lock, releasing)
+      this.#releaseInBackground(this.#lock, releasing)
       this.#namespace?.reportError(error)
     }
     this.#turns?.afterRelease()
+  }
+
+  #releaseInBackground(lock: Lock, releasing: MaybePromise<boolean>): void {
+    const releases = this.#namespace?.shared.releases
+    const finishing: Promise<void> = this.#finishRelease(lock, releasing).finally(() => releases?.delete(finishing))
+    releases?.add(finishing)
   }
 
   /** Follows a release that no caller waits for, and repeats the release if it fails. Never rejects. */

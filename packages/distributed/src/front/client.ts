@@ -6,6 +6,7 @@ import {
   HandleCollector,
   type HitListener,
   hasSystemTimers,
+  RELEASE_GRACE,
   systemClock,
   withTimeout,
 } from '@mtaio/core/engine'
@@ -55,6 +56,8 @@ export class Client {
   readonly near: NearCache | undefined
   readonly admission: Admission
   readonly handles = new HandleCollector()
+  /** See `withLock`. */
+  readonly releases = new Set<Promise<void>>()
   /** See `verifyHits`. */
   hitListeners: readonly HitListener[] | undefined
   isClosed = false
@@ -162,6 +165,12 @@ export class Client {
     if (--this.#changes > 0) return
     this.#keepAlive.release()
     if (this.isClosed) for (const resolve of this.#waiting.splice(0)) resolve()
+  }
+
+  /** Waits a while for the locks that are still being freed. The clock of a test may stand still, so there is no wait on such a clock. */
+  async awaitReleases(): Promise<void> {
+    if (!hasSystemTimers(this.clock)) return
+    await withTimeout(this.clock, Promise.all(this.releases), RELEASE_GRACE, () => undefined).catch(() => undefined)
   }
 
   /** Closes the store once the changes under way have ended. */

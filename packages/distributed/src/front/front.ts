@@ -696,9 +696,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   async close(): Promise<void> {
     const { handle } = this.#dependencies
     if (handle !== undefined) return handle.close()
-    // The cache stays open meanwhile, because a refresh may use it.
+    // The cache stays open meanwhile, because refreshes and the releases of locks use it.
     const refreshes = this.#state.awaitedRefreshes()
     if (refreshes.length > 0) await Promise.allSettled(refreshes)
+    if (this.#client.releases.size > 0) await this.#client.awaitReleases()
     const closed = this.#client.close()
     this.#state.abortLoads()
     await closed
