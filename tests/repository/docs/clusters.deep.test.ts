@@ -46,6 +46,7 @@ it.runIf(requireRedis())('the gate opens only when each cache is refilled', asyn
     closeAfterTest(() => clearInterval(traffic))
   }
   expect((await end).code).toBe(0)
+  expect(output).toMatch(/^problem +copies .*\nwaits for shop/)
 
   await b.restart()
   for (const name of names) expect([...(await open(name).getMany(KEYS)).values()]).toEqual(KEYS.map(() => 1))

@@ -1,7 +1,8 @@
 /** Whether each independent server has its copies, so that another one may be stopped. What cannot be checked is never `ok`. */
-import { formatKeyOf, KeySpace } from '../../redis/format/keys.js'
+import { formatKeyOf, KeySpace, nodeListKeyOf } from '../../redis/format/keys.js'
 import { decodeMarker } from '../../redis/format/marker.js'
 import { isRestartNote, type Note } from '../../redis/format/note.js'
+import { latestKeyOf } from '../../redis/legacy/format-1-timestamps.js'
 import { awaitOtherClients } from '../../redis/replicas/settling.js'
 import type { Replica } from '../../redis/server/replica.js'
 import { textOf } from '../../redis/transport/reply.js'
@@ -15,6 +16,8 @@ import { note, ok, problem, type Verdict, warning } from './finding.js'
 const NEARLY_EMPTY = 0.25
 /** With fewer keys on the fullest server, such a difference may be chance. */
 const MIN_KEYS = 40
+/** A client leaves its restart note a few round trips after its first traces. This is the time that it gets for them, ms. */
+const NOTE_DELAY = 1000
 const REPAIR =
   'stop no other server until cache.repair() has resolved, or the running application has caught this one up'
 
@@ -27,6 +30,8 @@ interface Traces {
   readonly hasMarker: boolean
   /** No client has used the server, so none has left a note if it has restarted empty. */
   readonly isBlank: boolean
+  /** The server has only what a client writes as it connects. That can last if the server owns no entry. */
+  readonly hasOnlyFirstTraces: boolean
   /** A server that has restarted from a file looks full, and has no note until a client connects. */
   readonly hasAnotherRun: boolean
   /** Whether such a restart would go unseen. */
@@ -40,7 +45,9 @@ export async function checkCopies(store: OpenRedis, used: readonly string[] | un
   if (all.length === 1) return []
   const counts = await countEverywhere(servers, new KeySpace(deps.root).patternBelow)
   const traces = await Promise.all(all.filter(({ isUp }) => isUp).map(readTraces))
-  // A client leaves its note before it covers the traces of a restart, so the notes are read last.
+  if (traces.some(({ hasOnlyFirstTraces }) => hasOnlyFirstTraces))
+    await replicas.timers.keptAlive(() => replicas.timers.pause(NOTE_DELAY))
+  // A client that covers the signs of a restart leaves a note, so the notes are read last.
   await replicas.notes.pollNow()
   const verdicts = [...judgeNotes(store, used, traces), ...judgeSizes(servers, counts), ...findUnchecked(store, traces)]
   // The check of the topology reports the servers that are down or were not given.
@@ -55,16 +62,21 @@ export async function checkCopies(store: OpenRedis, used: readonly string[] | un
 async function readTraces(server: Replica): Promise<Traces> {
   const { id, bookkeeping, deps } = server
   const failure = await server.restartCheck.run()
-  const [marker, format] = await Promise.all([
+  const [marker, format, ...firstTraces] = await Promise.all([
     bookkeeping.get(new KeySpace(deps.root).markers[0]!),
     bookkeeping.get(formatKeyOf(deps.root)),
+    bookkeeping.get(nodeListKeyOf(deps.root)),
+    bookkeeping.get(latestKeyOf(deps.root)),
   ])
+  const isUnused = marker.reply === null && format.reply === null
+  const wasReached = firstTraces.some(({ reply }) => reply instanceof Uint8Array)
   const run = (marker.reply instanceof Uint8Array && decodeMarker(marker.reply)?.run) || 0
   return {
     id,
     isReadable: (failure ?? marker.error ?? format.error) === undefined,
     hasMarker: marker.reply instanceof Uint8Array,
-    isBlank: marker.reply === null && format.reply === null,
+    isBlank: isUnused && !wasReached,
+    hasOnlyFirstTraces: isUnused && wasReached,
     hasAnotherRun: run !== 0 && server.run !== 0 && run !== server.run,
     hidesRun: server.run === 0 && !(await isEmbedded(server)),
   }

@@ -64,6 +64,8 @@ export class OpenRedis implements OpenStore {
     this.client = root.state.entries.client
     this.replicas = store.replicas
     this.transport = transport
+    // Only a command that writes covers the signs of a restart, and so has to leave the note.
+    if (access !== 'write') for (const { restartCheck } of this.replicas.all) restartCheck.onRestart = undefined
   }
 
   /** The nodes that answer. */
@@ -131,7 +133,12 @@ export class OpenRedis implements OpenStore {
     await Promise.all(replicas.all.map(free))
   }
 
-  close(): Promise<void> {
+  async close(): Promise<void> {
+    const { all, timers } = this.replicas
+    // The restart note for a far server can take longer than the command's own work.
+    const noting = all.filter((server) => server.isUp && server.latency.answers > 0 && server.restartCheck.onRestart)
+    const checks = Promise.all(noting.map(({ restartCheck }) => restartCheck.run()))
+    await timers.keptAlive(() => timers.until(this.replicas.call().deadline, checks, undefined))
     return this.client.close()
   }
 

@@ -21,7 +21,9 @@ const OTHERS_GRACE = 100
 
 /** Resolves with the error that has prevented the note. */
 export function noteRestart(replicas: Servers, server: Replica, sign: RestartSign): Promise<CacheError | undefined> {
-  if (sign === 'another run') return requestRefill(replicas, server)
+  const { clock, isVisitor, patience } = server.deps
+  // The `mtaio` command may have a name for the server that no client knows, so it always looks at their list.
+  if (sign === 'another run' && !isVisitor) return requestRefill(replicas, server)
   const others = replicas.all.filter((other) => other !== server && other.isUp)
   // One server's word is enough. A job that waited for one that hangs would exit without a note, having covered the signs.
   let note: Promise<CacheError | undefined> | undefined
@@ -29,7 +31,8 @@ export function noteRestart(replicas: Servers, server: Replica, sign: RestartSig
     if (await hasSharedEntries(other, server)) note ??= requestRefill(replicas, server)
   }
   const noting = Promise.all(others.map(consult)).then(() => note)
-  return replicas.timers.until(server.deps.clock.now() + OTHERS_GRACE, noting, undefined)
+  const grace = patience === undefined ? OTHERS_GRACE : patience / 2
+  return replicas.timers.until(clock.now() + grace, noting, undefined)
 }
 
 /**
@@ -44,13 +47,13 @@ async function hasSharedEntries(other: Replica, blank: Replica): Promise<boolean
 
 /**
  * Asks for a refill of a server that has lost entries, whatever the cause. Any client carries it out, and `mtaio doctor` reports a
- * problem until then. A server without copies elsewhere gets none, and the `mtaio` command asks for none.
+ * problem until then. A server without copies elsewhere gets none.
  *
  * @returns the error that has prevented the note
  */
 export async function requestRefill({ notes }: Servers, server: Replica): Promise<CacheError | undefined> {
-  const { time, isVisitor } = server.deps
-  if (!server.hasCopies || isVisitor) return undefined
+  const { time } = server.deps
+  if (!server.hasCopies) return undefined
   if (!time.isKnown) await server.timeCheck.join().measured
   const error = await storeNote(server, restartNoteFor(server.id, time.now()))
   // A poll starts the catch-up, and the next call that would cause one may be far off.

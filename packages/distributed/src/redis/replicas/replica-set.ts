@@ -192,7 +192,7 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
     this.routing.place(ids)
     for (const id of this.routing.ids.filter((each) => !this.#servers.has(each))) {
       const server = new Replica(id, shared)
-      if (!deps.isVisitor) server.restartCheck.onRestart = (sign) => noteRestart(this, server, sign)
+      server.restartCheck.onRestart = (sign) => noteRestart(this, server, sign)
       this.#servers.set(id, server)
     }
     this.all = this.routing.ids.map((id) => this.#servers.get(id)!)
