@@ -25,7 +25,7 @@ export { plainHitsOf } from './local/compat/plain-hits.js'
 export { fastHitsOf } from './local/fast-hits.js'
 export { NO_COUNTS } from './local/store.js'
 export type { SyncTTLCache } from './local/sync-cache.js'
-export { RELEASE_GRACE } from './locks/pending-releases.js'
+export { awaitReleases } from './locks/pending-releases.js'
 export * from './maybe-promise.js'
 export { parseAmount, parseBytes } from './memory-limit.js'
 export {

@@ -62,6 +62,8 @@ export interface SharedByNamespaces {
   readonly near?: LaggingReads | undefined
   /** The releases of locks that go on in the background, for which `close` of a shared cache waits. None of them rejects. */
   readonly releases?: Set<Promise<void>> | undefined
+  /** The option of a shared cache, ms. */
+  readonly operationTimeout?: number | undefined
   /** Returns a number in [0, 1). @defaultValue `Math.random` */
   readonly random?: (() => number) | undefined
 }

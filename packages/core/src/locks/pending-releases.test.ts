@@ -1,8 +1,9 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { CacheConnectionError } from '@mtaio/exceptions'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { systemClock } from '../clock.js'
 import { ManualClock } from '../testing/manual-clock.js'
-import { PendingReleases } from './pending-releases.js'
+import { awaitReleases, PendingReleases } from './pending-releases.js'
 
 it('5,000 pending releases cost few attempts in an outage, and need no pause after it', async () => {
   const clock = new ManualClock()
@@ -26,4 +27,26 @@ it('5,000 pending releases cost few attempts in an outage, and need no pause aft
   clock.advance(250)
   await Promise.all(ends)
   expect(attempts).toBe(5200)
+})
+
+it('in a long outage the commands of one attempt end before the next begins, so that a script can exit', async () => {
+  const clock = new ManualClock()
+  const times: number[] = []
+  const release = async () => {
+    times.push(clock.now())
+    throw new CacheConnectionError('the server hangs')
+  }
+  const lock = { key: 'k', ttl: 600_000, acquire: () => true, renew: () => true, release }
+  void PendingReleases.of({}, clock, () => 1, 2000).add(lock)
+  for (let pause = 0; pause < 48; pause++) {
+    clock.advance(250)
+    await turn()
+  }
+  expect([times[1]! - times[0]!, times.at(-1)! - times.at(-2)!]).toEqual([250, 2250])
+})
+
+it('closing waits for no release while fake timers stand still', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  await expect(awaitReleases([new Promise(() => {})], systemClock)).resolves.toBeUndefined()
 })

@@ -4,16 +4,16 @@
  * The releases of one cache are repeated together, in batches, so an outage costs the same however many are pending. With a timer
  * each, their calls could also overlap without a gap, and a script would never exit during an outage.
  */
-import { type Clock, setWaitingTimer } from '../clock.js'
+import { type Clock, hasSystemTimers, isFake, setWaitingTimer, withTimeout } from '../clock.js'
 import { LONG_AGO } from '../duration.js'
 import { isTransient } from './failures.js'
 import type { Lock } from './lock.js'
 
-/** The longest pause between two batches, ms. */
+/** The longest pause between two batches in a blip, ms. */
 const MAX_PAUSE = 250
 const BATCH_SIZE = 50
 /** For so long a failed release keeps its process alive, and `close()` waits for it, so that a job outlasts a blip, ms. */
-export const RELEASE_GRACE = 5000
+const RELEASE_GRACE = 5000
 
 interface PendingRelease {
   readonly lock: Lock
@@ -23,6 +23,12 @@ interface PendingRelease {
 
 const byCache = /* @__PURE__ */ new WeakMap<object, PendingReleases>()
 
+/** Waits a while for the locks that are still being freed. The time of a test may stand still, so there is no wait in a test. */
+export async function awaitReleases(releases: Iterable<Promise<void>>, clock: Required<Clock>): Promise<void> {
+  if (isFake() || !hasSystemTimers(clock)) return
+  await withTimeout(clock, Promise.all(releases), RELEASE_GRACE, () => undefined).catch(() => undefined)
+}
+
 export class PendingReleases {
   readonly #pending: PendingRelease[] = []
   #isRepeating = false
@@ -31,10 +37,11 @@ export class PendingReleases {
   private constructor(
     private readonly clock: Required<Clock>,
     private readonly random: () => number,
+    private readonly operationTimeout: number,
   ) {}
 
-  static of(cache: object, clock: Required<Clock>, random: () => number): PendingReleases {
-    if (!byCache.has(cache)) byCache.set(cache, new PendingReleases(clock, random))
+  static of(cache: object, clock: Required<Clock>, random: () => number, operationTimeout = 0): PendingReleases {
+    if (!byCache.has(cache)) byCache.set(cache, new PendingReleases(clock, random, operationTimeout))
     return byCache.get(cache)!
   }
 
@@ -63,7 +70,8 @@ export class PendingReleases {
     const delay = (MAX_PAUSE * (1 + this.random())) / 2
     return new Promise((resolve) => {
       if (clock.now() < this.#keepsAliveUntil) setWaitingTimer(clock, resolve, delay)
-      else clock.setTimer(resolve, delay)
+      // A command to a server that hangs keeps the process alive until its deadline, even if its call has failed before that.
+      else clock.setTimer(resolve, this.operationTimeout + delay)
     })
   }
 

@@ -243,7 +243,8 @@ class LockCall {
       if (await releasing) wakeNext(this.#owner, this.key)
     } catch (error) {
       if (!isTransient(error)) return
-      await PendingReleases.of(this.#namespace?.shared ?? this.cache, this.#clock, this.#random).add(lock)
+      const shared = this.#namespace?.shared
+      await PendingReleases.of(shared ?? this.cache, this.#clock, this.#random, shared?.operationTimeout).add(lock)
       wakeNext(this.#owner, this.key)
     } finally {
       await this.#leaveHandle()

@@ -6,7 +6,6 @@ import {
   HandleCollector,
   type HitListener,
   hasSystemTimers,
-  RELEASE_GRACE,
   systemClock,
   withTimeout,
 } from '@mtaio/core/engine'
@@ -90,6 +89,10 @@ export class Client {
     return this.dependencies.random
   }
 
+  get operationTimeout(): number {
+    return this.options.operationTimeout
+  }
+
   get inheritsTags(): boolean {
     return this.options.inheritsTags
   }
@@ -165,12 +168,6 @@ export class Client {
     if (--this.#changes > 0) return
     this.#keepAlive.release()
     if (this.isClosed) for (const resolve of this.#waiting.splice(0)) resolve()
-  }
-
-  /** Waits a while for the locks that are still being freed. The clock of a test may stand still, so there is no wait on such a clock. */
-  async awaitReleases(): Promise<void> {
-    if (!hasSystemTimers(this.clock)) return
-    await withTimeout(this.clock, Promise.all(this.releases), RELEASE_GRACE, () => undefined).catch(() => undefined)
   }
 
   /** Closes the store once the changes under way have ended. */

@@ -22,6 +22,7 @@ import type {
 } from '@mtaio/core'
 import {
   andThen,
+  awaitReleases,
   CacheAliases,
   type CacheDescription,
   type CheckedLoading,
@@ -699,7 +700,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     // The cache stays open meanwhile, because refreshes and the releases of locks use it.
     const refreshes = this.#state.awaitedRefreshes()
     if (refreshes.length > 0) await Promise.allSettled(refreshes)
-    if (this.#client.releases.size > 0) await this.#client.awaitReleases()
+    const { releases, clock } = this.#client
+    if (releases.size > 0) await awaitReleases(releases, clock)
     const closed = this.#client.close()
     this.#state.abortLoads()
     await closed
