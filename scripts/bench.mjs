@@ -1,17 +1,18 @@
 /**
- * `npm run bench -- NAME [options]` runs a benchmark: a folder of benchmarks/ (`local`), or one of its programs (`local/chart`).
- * Without a name it lists them.
+ * `npm run bench -- NAME [options]` runs a benchmark: a folder of benchmarks/ (`local`), or one of its programs (`local/memoized`).
+ * Without a name it lists them. Benchmarks run on Node 24 or later, because some ratios differ severalfold on Node 20.
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { become, prepare, root } from './lib/run.mjs'
+import { fastNode } from './lib/sqlite-node.mjs'
 
 const [name = '', ...options] = process.argv.slice(2)
 const program = name.includes('/') ? name : `${name}/run`
 if (existsSync(join(root, 'benchmarks', `${program}.ts`))) {
   const peers = `benchmarks/${name}/peers`
   await prepare('@mtaio-private/benchmarks', existsSync(join(root, peers)) ? peers : undefined)
-  become(process.execPath, ['--expose-gc', `benchmarks/dist/${program}.js`, ...options])
+  become(fastNode(), ['--expose-gc', `benchmarks/dist/${program}.js`, ...options])
 } else {
   const names = readdirSync(join(root, 'benchmarks')).filter((each) =>
     existsSync(join(root, 'benchmarks', each, 'run.ts')),

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { align } from './options-page.mjs'
 
 const PAGE = new URL('../docs/comparison.md', import.meta.url)
-const RESULTS = new URL('../benchmarks/results/behaviour-node20.json', import.meta.url)
+const RESULTS = new URL('../benchmarks/results/behaviour.json', import.meta.url)
 const LIBRARIES = [
   'TTLCache',
   'DistributedCache',

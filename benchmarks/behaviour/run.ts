@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- behaviour`: runs the same probes on every library. Prints a table; a whole run also writes
- * `results/behaviour-node<major>.json`.
+ * `results/behaviour.json`.
  */
 import { readFile, writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
@@ -51,8 +51,7 @@ for (const name of names) {
 const results: Results = { node: process.version, columns }
 process.stdout.write(`${tableOf(probes, results)}\n`)
 if (probes.length === PROBES.length && names.length === LIBRARY_NAMES.length) {
-  const major = process.versions.node.split('.')[0]
-  const path = new URL(`../../results/behaviour-node${major}.json`, import.meta.url)
+  const path = new URL('../../results/behaviour.json', import.meta.url)
   await writeFile(path, `${JSON.stringify(results, undefined, 2)}\n`)
 }
 // A library that keeps the process alive was read here, too.

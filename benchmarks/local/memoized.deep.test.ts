@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { memoizedTable } from './memoized-results.js'
-import { HIT_CELLS, type HitCell, hitsOf, MEMOIZERS } from './memoizers.js'
+import { HIT_CELLS, type HitCell, hitsOf, MEMOIZERS, type Memoizing } from './memoizers.js'
 
 it.each(Object.entries(MEMOIZERS))('every timed call of %s is a hit', async (_name, { load }) => {
   const library = await load()
@@ -14,6 +14,22 @@ it.each(Object.entries(MEMOIZERS))('every timed call of %s is a hit', async (_na
 it('a pass fails for a library that keeps nothing', async () => {
   const pass = await hitsOf({ query: (load) => load }, 'query', 1)
   await expect(pass!(0)).rejects.toThrow('loaded what was cached')
+})
+
+it('a pass includes the work that a library defers to the next tick', async () => {
+  const { string: memoize } = await MEMOIZERS['p-memoize'].load()
+  let deferred = 0
+  const deferring: Memoizing['string'] = (load) => {
+    const find = memoize!(load)
+    return (key) => {
+      deferred++
+      process.nextTick(() => deferred--)
+      return find(key)
+    }
+  }
+  const pass = await hitsOf({ string: deferring }, 'string', 1)
+  await pass!(0)
+  expect(deferred).toBe(0)
 })
 
 it('a peer without tags makes its plain calls in the cell with tags', async () => {

@@ -193,5 +193,8 @@ async function passOf<A>(memoize: Memoize<A>, argumentOf: (id: number) => A, see
       const id = requests[call]
       if ((await find(argumentOf(id))).id !== id) throw new Error('loaded what was cached, or returned another result')
     }
+    // memoizee queues a tick for each hit, and a loop of awaits alone lets no tick run. Their work would not be timed, and
+    // the growing queue would burden the garbage collector as it does in no program.
+    await new Promise((resolve) => process.nextTick(resolve))
   }
 }

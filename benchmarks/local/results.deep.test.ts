@@ -17,8 +17,8 @@ const results: Results = {
 }
 
 describe('results', () => {
-  it('compare the faster quarter of the rounds, and tell how far the rounds lie apart', () => {
-    expect(cellOf([10, 20, 30], [30, 20, 90])).toEqual({ ratio: 1.67, least: 1, most: 3, ns: 15 })
+  it('take the median of the ratios of the rounds, and tell how far the rounds lie apart', () => {
+    expect(cellOf([10, 20, 30], [20, 20, 90])).toEqual({ ratio: 2, least: 1, most: 3, ns: 20 })
   })
 
   it('name every cell in which mtaio is slower', () => {

@@ -1,16 +1,16 @@
 /** What a run found, as it is kept in `results/`, and as text. */
-import { quantile } from '../measure/ratios.js'
+import { spreadOf } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
 import { CELL_NAMES } from './cells.js'
 import { REFERENCE } from './contenders.js'
 import { DEFAULT_WORKLOAD_NAME } from './workload.js'
 
 export interface Cell {
-  /** How many times as fast as the reference with the same keys: by the faster quarter of the rounds, and least and most of them. */
+  /** How many times as fast as the reference with the same keys: the median of the rounds, and the least and most of them. */
   readonly ratio: number
   readonly least: number
   readonly most: number
-  /** Time of a call in the faster quarter of the rounds. */
+  /** Time of a call, as the median of the rounds. */
   readonly ns: number
 }
 
@@ -35,28 +35,15 @@ export const MILLION = {
 }
 
 /**
- * Disturbances of a shared machine only add time, so the faster quarter of the rounds is compared: medians differed by half from
- * run to run.
+ * Compares round by round, because a shared machine can be twice as fast in one round as in the next.
  *
  * @param own - times of a cell, round by round; `undefined` where there is none
  */
 export function cellOf(own: readonly (number | undefined)[], reference: readonly (number | undefined)[]): Cell {
   const ratios = own.map((ns, round) => reference[round]! / ns!).filter((ratio) => !Number.isNaN(ratio))
-  const ns = fasterQuarter(own)
-  return {
-    ratio: rounded(fasterQuarter(reference) / ns),
-    least: rounded(Math.min(...ratios)),
-    most: rounded(Math.max(...ratios)),
-    ns: rounded(ns),
-  }
-}
-
-export function fasterQuarter(times: readonly (number | undefined)[]): number {
-  const known = times.filter((time) => time !== undefined)
-  return quantile(
-    known.sort((a, b) => a - b),
-    0.25,
-  )
+  const { median, min, max } = spreadOf(ratios)!
+  const times = spreadOf(own.filter((ns) => ns !== undefined))!
+  return { ratio: rounded(median), least: rounded(min), most: rounded(max), ns: rounded(times.median) }
 }
 
 /** To three digits: more are noise. */
@@ -66,7 +53,7 @@ export function rounded(value: number): number {
 
 export function reportOf({ node, machine, rounds, contenders, speed, million }: Results): string {
   const parts = [
-    `Speed as a ratio to ${REFERENCE}, Node ${node}, ${machine}, the faster quarter of ${rounds} rounds. Above 1 is faster.`,
+    `Speed as a ratio to ${REFERENCE}, Node ${node}, ${machine}, the median of ${rounds} rounds. Above 1 is faster.`,
   ]
   const ours = Object.fromEntries(Object.entries(speed).map(([workload, rows]) => [workload, rows.mtaio ?? {}]))
   parts.push(ratioTable('mtaio', ours), ratioTable(DEFAULT_WORKLOAD_NAME, speed[DEFAULT_WORKLOAD_NAME]))

@@ -20,7 +20,7 @@ const HELP = `npm run bench -- local [options]
   --quick             one short round of mtaio and ${REFERENCE}; does not replace the stored results
   --contenders a,b    these and ${REFERENCE} only: ${Object.keys(CONTENDERS).join(', ')}
   --rounds n          default: 5
-  --node 24           measures with another Node: a major version from npm, or the path of a binary
+  --node 22           another Node, as a major version from npm or a path; does not replace the stored results
   --svg file          where to draw the chart; a whole run draws docs/assets/local.svg
   --chart             draws the chart from the stored results, and measures nothing
 `
@@ -37,6 +37,7 @@ const { values: options } = parseArgs({
   },
 })
 const WORKER = new URL('worker.js', import.meta.url)
+const RESULTS = new URL('../../results/local.json', import.meta.url)
 const CHART = new URL('../../../docs/assets/local.svg', import.meta.url)
 const MS_PER_CELL = options.quick ? 20 : 60
 
@@ -46,18 +47,14 @@ type Round = Record<string, Record<string, number>>
 if (options.help) {
   process.stdout.write(HELP)
 } else if (options.chart) {
-  await writeFile(options.svg ?? CHART, chartOf(JSON.parse(await readFile(resultsFile('v20'), 'utf8')) as Results))
+  await writeFile(options.svg ?? CHART, chartOf(JSON.parse(await readFile(RESULTS, 'utf8')) as Results))
 } else {
   const results = await measure()
   process.stdout.write(reportOf(results))
-  const isWhole = !options.quick && options.contenders === undefined
-  if (isWhole) await writeFile(resultsFile(results.node), `${JSON.stringify(results, null, 2)}\n`)
-  const chart = options.svg ?? (isWhole && options.node === undefined ? CHART : undefined)
+  const isStored = !options.quick && options.contenders === undefined && options.node === undefined
+  if (isStored) await writeFile(RESULTS, `${JSON.stringify(results, null, 2)}\n`)
+  const chart = options.svg ?? (isStored ? CHART : undefined)
   if (chart !== undefined) await writeFile(chart, chartOf(results))
-}
-
-function resultsFile(nodeVersion: string): URL {
-  return new URL(`../../results/local-node${/\d+/.exec(nodeVersion)![0]}.json`, import.meta.url)
 }
 
 async function measure(): Promise<Results> {

@@ -1,7 +1,7 @@
 /** Times the passes of a cell, in the turns of this process. */
+import { spreadOf } from '../measure/ratios.js'
 import { nextTurn } from '../measure/turns.js'
 import { CALLS, type Pass, requestsFor } from './cells.js'
-import { fasterQuarter } from './results.js'
 
 /** In each cell. */
 export const TURNS = 4
@@ -46,5 +46,5 @@ export async function nsOf(pass: Pass, { entries, ms, clock = () => performance.
     await nextTurn()
     await run(ms / TURNS)
   }
-  return fasterQuarter(times)
+  return spreadOf(times)!.q1
 }

@@ -3,7 +3,7 @@ import type { Results } from '../local/results.js'
 import { DEFAULT_WORKLOAD_NAME } from '../local/workload.js'
 import { markdownTable } from '../report/markdown-table.js'
 
-/** Cells of the benchmark → what the page calls them. */
+/** Cells of the benchmark → what the page calls them. The page takes the hits of `getOrSet` from `local/memoized`. */
 const OPERATIONS = {
   'hit Zipf': 'hit',
   miss: 'miss',
@@ -11,7 +11,6 @@ const OPERATIONS = {
   evict: 'set and evict',
   mixed: 'reads and writes',
   'async get': '`await get`',
-  'getOrSet warm': '`getOrSet`, hit',
   'getOrSet cold': '`getOrSet`, miss',
 }
 

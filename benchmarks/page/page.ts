@@ -18,13 +18,13 @@ import { startTable } from '../start/results.js'
 import { tagTable } from '../tags/results.js'
 import { localTable } from './local-table.js'
 import { readStored, type Stored } from './stored.js'
-import { copiesTable, examplesTable, inProcessTable, oneServerTable } from './summaries.js'
+import { copiesTable, exampleTables, inProcessTable, oneServerTable } from './summaries.js'
 
 /** The paragraphs of each block, by its name. */
 type Blocks = Readonly<Record<string, readonly string[]>>
 
 const PAGES: Readonly<Record<string, (stored: Stored) => Blocks>> = {
-  'README.md': (stored) => ({ examples: [examplesTable(stored)] }),
+  'README.md': (stored) => ({ examples: exampleTables(stored) }),
   'docs/performance.md': performanceBlocks,
   'benchmarks/README.md': detailBlocks,
 }
@@ -56,7 +56,7 @@ function performanceBlocks(stored: Stored): Blocks {
     'one-server': [oneServerTable(stored)],
     'entry-size': [entrySizeTable(redis.entrySizes)],
     staleness: [stalenessTable(postgres.staleness), followerSummary(postgres)],
-    start: [startTable(stored.start)],
+    start: [startTable(stored.start, stored.start.environment.versions.Node)],
   }
 }
 

@@ -1,14 +1,22 @@
 import { expect, it } from 'vitest'
 import { besideFastest, ratiosOf } from './peers.js'
 
-const single = ratiosOf({ one: { ratio: 1 }, mtaio: { ratio: 2 }, 'mtaio FIFO': { ratio: 9 }, other: { ratio: 4 } })
-const concurrent = ratiosOf({ one: { ratio: 1 }, mtaio: { ratio: 3 }, other: { ratio: 0.5 } })
+const ratios = ratiosOf({ one: { ratio: 1 }, mtaio: { ratio: 2 }, 'mtaio FIFO': { ratio: 9 }, other: { ratio: 4 } })
 
-it('each load is compared with its own fastest peer', () => {
-  expect(besideFastest([single, concurrent])).toBe('0.50 / 3.00 × other / one')
-  expect(besideFastest([single, concurrent], ['one'])).toBe('2.00 / 3.00 × one')
+it('mtaio is compared with the fastest of the peers that count', () => {
+  expect(besideFastest(ratios)).toBe('0.50 × other')
+  expect(besideFastest(ratios, ['one'])).toBe('2.0 × one')
+})
+
+it.each([
+  [0.617, '0.62'],
+  [0.996, '1.0'],
+  [57.46, '57'],
+  [123, '120'],
+])('a cell shows %d as %s, with the plain name of the peer', (ratio, figure) => {
+  expect(besideFastest({ 'memoizee bounded': ratio })).toBe(`${figure} × memoizee with a size limit`)
 })
 
 it('no peer is called the fastest while another one was not measured', () => {
-  expect(besideFastest([single], ['one', 'absent'])).toBe('–')
+  expect(besideFastest(ratios, ['one', 'absent'])).toBe('–')
 })

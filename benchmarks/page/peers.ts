@@ -1,4 +1,13 @@
 /** Finds the fastest of the libraries that a call of mtaio is compared with. */
+import { EXACT_REFERENCE } from '../local/contenders.js'
+import { BOUNDED_MEMOIZEE } from '../local/memoizers.js'
+import { twoDigits } from '../report/numbers.js'
+
+/** For readers who do not know what the benchmarks call the settings of a peer. */
+const PLAIN_NAMES: Readonly<Record<string, string>> = {
+  [BOUNDED_MEMOIZEE]: 'memoizee with a size limit',
+  [EXACT_REFERENCE]: 'lru-cache with an exact clock',
+}
 
 /** The speed of mtaio relative to each peer, by the peer's name. */
 export type Ratios = Readonly<Record<string, number>>
@@ -12,13 +21,12 @@ export function ratiosOf(speeds: Readonly<Record<string, { readonly ratio: numbe
 }
 
 /**
- * Returns a table cell with the ratio to the fastest peer under each load, followed by the names of those peers.
+ * Returns a table cell with the ratio to the fastest peer, followed by the name of that peer.
  *
  * @param peers - those that count; the cell is a dash unless all of them were measured. @defaultValue all that were measured
  */
-export function besideFastest(loads: readonly Ratios[], peers: readonly string[] = Object.keys(loads[0])): string {
-  if (!loads.every((ratios) => peers.every((peer) => peer in ratios))) return '–'
-  const fastest = loads.map((ratios) => peers.reduce((best, peer) => (ratios[peer] < ratios[best] ? peer : best)))
-  const figures = fastest.map((peer, index) => loads[index][peer].toFixed(2))
-  return `${figures.join(' / ')} × ${[...new Set(fastest)].join(' / ')}`
+export function besideFastest(ratios: Ratios, peers: readonly string[] = Object.keys(ratios)): string {
+  if (!peers.every((peer) => peer in ratios)) return '–'
+  const fastest = peers.reduce((best, peer) => (ratios[peer] < ratios[best] ? peer : best))
+  return `${twoDigits(ratios[fastest])} × ${PLAIN_NAMES[fastest] ?? fastest}`
 }

@@ -24,7 +24,7 @@ export function readStored(root: URL) {
   const read = <R>(name: string): R =>
     JSON.parse(readFileSync(new URL(`benchmarks/results/${name}.json`, root), 'utf8'))
   return {
-    local: read<LocalResults>('local-node20'),
+    local: read<LocalResults>('local'),
     memoized: read<MemoizedResults>('memoized'),
     start: read<Saved<StartResults>>('start'),
     estimates: read<Saved<EstimateResults>>('memory-estimate'),

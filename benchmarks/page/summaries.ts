@@ -6,29 +6,30 @@ import { DEFAULT_WORKLOAD_NAME } from '../local/workload.js'
 import { type Cell, OPERATION_TITLES } from '../redis/results.js'
 import { TYPICAL_SIZE } from '../redis/suites.js'
 import type { Operation } from '../redis/workload.js'
-import { markdownTable } from '../report/markdown-table.js'
-import { count } from '../report/numbers.js'
+import { type Align, markdownTable } from '../report/markdown-table.js'
+import { count, nodeTitle } from '../report/numbers.js'
 import { besideFastest, ratiosOf } from './peers.js'
 import type { Stored } from './stored.js'
 
-const HEADS = ['call', 'fastest peer', 'fastest that does the same job']
 /** The peers whose `getOrSet` shares loads and has tags. */
 const WITH_TAGS = ['BentoCache']
 /** The memoizers that have a TTL and a limit on their size. */
 const BOUNDED = [BOUNDED_MEMOIZEE, 'async-cache-dedupe']
 
 /** The calls that the README's examples make, whether mtaio wins or loses them. */
-export function examplesTable(stored: Stored): string {
-  const rows = [
-    ['in memory: `getOrSet` with tags, hit', ...localHit(stored, 'getOrSetTags', WITH_TAGS)],
-    ['in memory: `getOrSet`, miss', ...localMiss(stored)],
-    ['in memory: `withCache`, hit', ...localHit(stored, 'string', BOUNDED)],
-    ['on Redis: `getOrSet`, hit', ...onRedis(stored, 'warm')],
-    ['on Redis: `getOrSet`, miss', ...onRedis(stored, 'cold')],
-    ['on Redis: a read with two tags', ...onRedis(stored, 'tagged')],
-    ['on Redis: a write with two tags', ...onRedis(stored, 'tagged-set')],
+export function exampleTables(stored: Stored): string[] {
+  const memoryRows = [
+    ['`getOrSet` with tags, hit', ...localHit(stored, 'getOrSetTags', WITH_TAGS)],
+    ['`getOrSet`, miss', ...localMiss(stored)],
+    ['`withCache`, hit', ...localHit(stored, 'string', BOUNDED)],
   ]
-  return markdownTable(HEADS, rows, ['left', 'left', 'left'])
+  const redisRows = [
+    ['`getOrSet`, hit', ...onRedis(stored, 'warm')],
+    ['`getOrSet`, miss', ...onRedis(stored, 'cold')],
+    ['a read with two tags', ...onRedis(stored, 'tagged')],
+    ['a write with two tags', ...onRedis(stored, 'tagged-set')],
+  ]
+  return [textTable(memoryHeads(stored), memoryRows), textTable(redisHeads(stored), redisRows)]
 }
 
 export function inProcessTable(stored: Stored): string {
@@ -40,7 +41,7 @@ export function inProcessTable(stored: Stored): string {
     ['the same as a method', ...localHit(stored, 'method', BOUNDED)],
     ['`withCache`, hit with a query object', ...localHit(stored, 'query', BOUNDED)],
   ]
-  return markdownTable(HEADS, rows, ['left', 'left', 'left'])
+  return textTable(memoryHeads(stored), rows)
 }
 
 /** The server's CPU time is that with many calls in flight, as under load. */
@@ -51,13 +52,7 @@ export function oneServerTable(stored: Stored): string {
     const serverCpu = [contenders.mtaio, contenders.ioredis].map((each) => `${each.serverMicroseconds.toFixed(0)} µs`)
     return [OPERATION_TITLES[operation], ...onRedis(stored, operation), ...serverCpu]
   })
-  return markdownTable([...HEADS, "Redis's CPU per call", 'with ioredis'], rows, [
-    'left',
-    'left',
-    'left',
-    'right',
-    'right',
-  ])
+  return textTable([...redisHeads(stored), "Redis's CPU per call", 'with ioredis'], rows)
 }
 
 export function copiesTable({ redis: { suites } }: Stored): string {
@@ -73,6 +68,20 @@ export function copiesTable({ redis: { suites } }: Stored): string {
   return markdownTable(['', 'in flight', 'two copies, one is read', 'three copies, two are read'], rows)
 }
 
+function textTable(heads: readonly string[], rows: readonly string[][]): string {
+  const aligns = heads.map((): Align => 'left')
+  return markdownTable(heads, rows, aligns)
+}
+
+function memoryHeads({ local, memoized }: Stored): string[] {
+  return [`in memory, ${nodeTitle(local.node, memoized.node)}`, 'fastest peer', 'fastest that does the same job']
+}
+
+function redisHeads({ redis }: Stored): string[] {
+  const title = `on Redis, ${nodeTitle(redis.environment.versions.Node)}`
+  return [title, 'fastest peer', 'fastest, 64 at once', 'same job', 'same job, 64 at once']
+}
+
 /** Returns the cell with one call in flight, and then that with many. */
 function typicalCells(cells: readonly Cell[], operation: Operation): Cell[] {
   return cells.filter((cell) => cell.operation === operation && cell.size === TYPICAL_SIZE)
@@ -80,12 +89,13 @@ function typicalCells(cells: readonly Cell[], operation: Operation): Cell[] {
 
 function onRedis({ redis }: Stored, operation: Operation): string[] {
   const loads = typicalCells(redis.suites.server, operation).map(({ contenders }) => ratiosOf(contenders))
-  return [besideFastest(loads, ['ioredis', 'node-redis', ...WITH_TAGS]), besideFastest(loads, WITH_TAGS)]
+  const everyPeer = ['ioredis', 'node-redis', ...WITH_TAGS]
+  return [everyPeer, WITH_TAGS].flatMap((peers) => loads.map((ratios) => besideFastest(ratios, peers)))
 }
 
 function localHit({ memoized }: Stored, cell: HitCell, withSameJob: readonly string[]): string[] {
-  const loads = [relativeToEachPeer(memoized, cell)]
-  return [besideFastest(loads), besideFastest(loads, withSameJob)]
+  const ratios = relativeToEachPeer(memoized, cell)
+  return [besideFastest(ratios), besideFastest(ratios, withSameJob)]
 }
 
 /** Every peer that has this call does the same job: it shares the load, and stores the value with a TTL. */
@@ -94,6 +104,6 @@ function localMiss({ local }: Stored): string[] {
     name,
     cells['getOrSet cold'],
   ])
-  const cell = besideFastest([ratiosOf(Object.fromEntries(speeds))])
+  const cell = besideFastest(ratiosOf(Object.fromEntries(speeds)))
   return [cell, cell]
 }

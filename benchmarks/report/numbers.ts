@@ -5,6 +5,11 @@ export function digits(value: number): string {
   return value >= 100 ? count(value) : value.toFixed(value >= 10 ? 1 : 2)
 }
 
+/** `0.62`, `1.0`, `57`: a third digit of a ratio is noise. */
+export function twoDigits(value: number): string {
+  return value.toLocaleString('en', { minimumSignificantDigits: 2, maximumSignificantDigits: 2 })
+}
+
 export function count(value: number): string {
   return Math.round(value).toLocaleString('en')
 }
@@ -18,4 +23,10 @@ export function bytes(value: number): string {
 /** `16 ms`, `1.2 s` */
 export function duration(ms: number): string {
   return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`
+}
+
+/** `Node 24`, or `Node 20 and 24` for a table whose runs differ. */
+export function nodeTitle(...versions: string[]): string {
+  const majors = versions.map((version) => /\d+/.exec(version)![0])
+  return `Node ${[...new Set(majors)].join(' and ')}`
 }

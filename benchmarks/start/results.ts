@@ -1,5 +1,6 @@
 /** What a run of `start` found, and its table. */
 import { markdownTable } from '../report/markdown-table.js'
+import { nodeTitle } from '../report/numbers.js'
 
 /** Medians of the rounds. Times are CPU milliseconds. */
 export interface StartRow {
@@ -8,8 +9,6 @@ export interface StartRow {
   readonly peer: string
   readonly ms: number
   readonly peerMs: number
-  /** Our time divided by the peer's, round by round. */
-  readonly ratio: number
 }
 
 export interface StartResults {
@@ -17,15 +16,14 @@ export interface StartResults {
   readonly rows: readonly StartRow[]
 }
 
-export function startTable({ rows }: StartResults): string {
+export function startTable({ rows }: StartResults, nodeVersion: string): string {
   return markdownTable(
-    ['', 'mtaio, ms', 'peer', 'peer, ms', 'times the peer'],
-    rows.map(({ title, loader, peer, ms, peerMs, ratio }) => [
+    [nodeTitle(nodeVersion), 'mtaio, ms', 'peer', 'peer, ms'],
+    rows.map(({ title, loader, peer, ms, peerMs }) => [
       `${title}, \`${loader}\``,
       ms.toFixed(0),
       peer,
       peerMs.toFixed(0),
-      ratio.toFixed(2),
     ]),
   )
 }

@@ -52,8 +52,8 @@ const server = await startRedisServer()
 try {
   const rows = CONTESTS.flatMap((contest) => [measure(contest, 'import'), measure(contest, 'require')])
   const results = { rounds: options.rounds, rows }
-  console.log(`\n${startTable(results)}\n`)
   const versions = { Node: execFileSync(node, ['-p', 'process.versions.node'], { encoding: 'utf8' }).trim() }
+  console.log(`\n${startTable(results, versions.Node)}\n`)
   saveResult('start', results, { isComplete: hasDefaultOptions(), packages: ['lru-cache', 'ioredis'], versions })
 } finally {
   await server.kill()
@@ -68,7 +68,6 @@ function measure({ title, ours, peer }: Contest, loader: StartRow['loader']): St
     peer: peer.package,
     ms: median(([ms]) => ms),
     peerMs: median(([, peerMs]) => peerMs),
-    ratio: median(([ms, peerMs]) => ms / peerMs),
   }
 }
 
