@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- NAME [options]` runs a benchmark: a folder of benchmarks/ (`local`), or one of its programs (`local/memoized`).
- * Without a name it lists them. Benchmarks run on Node 24 or later, because some ratios differ severalfold on Node 20.
+ * Without a name it lists them. Benchmarks run on Node 24 or later, because ratios depend on the version.
  */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,5 +1,6 @@
 /** Results → the chart: mtaio relative to the reference, with a row per workload and a column per operation. */
 import { escaped, text } from '../report/bar-chart.js'
+import { twoDigits } from '../report/numbers.js'
 import { SYNC_CELLS } from './cells.js'
 import { REFERENCE } from './contenders.js'
 import type { Results } from './results.js'
@@ -69,8 +70,8 @@ export function chartOf({ node, machine, contenders, speed }: Results): string {
 }
 
 function tile(left: number, top: number, columnWidth: number, ratio: number): string {
-  const label = ratio.toFixed(2)
-  const { fill } = VERDICTS.find(({ from }) => Number(label) >= from)!
+  const label = twoDigits(ratio)
+  const { fill } = VERDICTS.find(({ from }) => ratio >= from)!
   const width = columnWidth - GAP
   return [
     `<rect x="${left}" y="${top}" width="${width}" height="${ROW_HEIGHT - GAP}" rx="3" fill="${fill}"/>`,

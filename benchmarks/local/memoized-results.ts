@@ -1,6 +1,7 @@
 /** What a run of `local/memoized` found, and its table. */
 import { speedRatios } from '../measure/ratios.js'
 import { markdownTable } from '../report/markdown-table.js'
+import { twoDigits } from '../report/numbers.js'
 import { HIT_CELLS, type HitCell } from './memoizers.js'
 
 /** For each cell that a contender has, the nanoseconds of CPU time for a call in each round. */
@@ -19,7 +20,7 @@ export function memoizedTable(results: MemoizedResults): string {
   const cells = (Object.keys(HIT_CELLS) as HitCell[]).filter((cell) => mtaio[cell] !== undefined)
   const rows = cells.map((cell) => [
     HIT_CELLS[cell],
-    ...relativeToFastestPeer(results, cell).map((ratio) => ratio?.toFixed(2) ?? '–'),
+    ...relativeToFastestPeer(results, cell).map((ratio) => (ratio === undefined ? '–' : twoDigits(ratio))),
   ])
   const names = Object.entries(peers).map(([name, { version }]) => `${name} ${version}`)
   return markdownTable(['', 'mtaio', ...names], rows)

@@ -47,9 +47,9 @@ it('the table compares each round with the same round of the fastest peer', () =
   const table = memoizedTable({ node: 'v20', machine: '', rounds: 3, contenders })
   expect(table.replace(/ +/g, ' ')).toContain(
     [
-      '| a function of a string | 2.00 | 1.00 | 0.50 |',
-      '| a function of a query object | 0.50 | 1.00 | – |',
-      '| `getOrSet` | 0.50 | – | 1.00 |',
+      '| a function of a string | 2.0 | 1.0 | 0.50 |',
+      '| a function of a query object | 0.50 | 1.0 | – |',
+      '| `getOrSet` | 0.50 | – | 1.0 |',
     ].join('\n'),
   )
 })

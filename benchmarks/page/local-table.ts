@@ -2,6 +2,7 @@
 import type { Results } from '../local/results.js'
 import { DEFAULT_WORKLOAD_NAME } from '../local/workload.js'
 import { markdownTable } from '../report/markdown-table.js'
+import { twoDigits } from '../report/numbers.js'
 
 /** Cells of the benchmark → what the page calls them. The page takes the hits of `getOrSet` from `local/memoized`. */
 const OPERATIONS = {
@@ -17,7 +18,7 @@ const OPERATIONS = {
 export function localTable({ contenders, speed, million }: Results): string {
   const rows = Object.entries(speed[DEFAULT_WORKLOAD_NAME]).map(([name, cells]) => [
     name.startsWith('mtaio') ? name : `${name} ${contenders[name].version}`,
-    ...Object.keys(OPERATIONS).map((cell) => cells[cell]?.ratio.toFixed(2) ?? '–'),
+    ...Object.keys(OPERATIONS).map((cell) => (cell in cells ? twoDigits(cells[cell].ratio) : '–')),
     million[name]?.bytes?.toFixed(0) ?? '–',
   ])
   return markdownTable(['', ...Object.values(OPERATIONS), 'bytes per entry'], rows)
