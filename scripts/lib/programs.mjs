@@ -19,6 +19,20 @@ const PROGRAMS = [
     isInstalled: () => process.platform !== 'win32' && (isOnPath('initdb') || hasDebianPostgres()),
   },
   {
+    tests: 'tests against MySQL',
+    debianPackage: 'mysql-8.4',
+    variable: 'MTAIO_MYSQLD',
+    isInstalled: () => existsSync('/opt/mtaio/mysql-8.4/bin/mysqld'),
+    isDeep: true,
+  },
+  {
+    tests: 'tests against MariaDB',
+    debianPackage: 'mariadb-server',
+    variable: 'MTAIO_MARIADBD',
+    isInstalled: () => isOnPath('mariadbd') || existsSync('/usr/sbin/mariadbd'),
+    isDeep: true,
+  },
+  {
     tests: 'tests in a browser',
     debianPackage: 'chromium',
     variable: 'MTAIO_CHROMIUM',

@@ -1,0 +1,258 @@
+/**
+ * Real MySQL and MariaDB servers for tests, on loopback and without passwords. Where one is not installed, tests against it do
+ * not run; on CI that is a failure, so that they cannot fall silent.
+ */
+import { execFile, spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { existsSync, realpathSync, rmSync, statSync } from 'node:fs'
+import { cp, mkdir, mkdtemp, rename, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { promisify } from 'node:util'
+import mysql from 'mysql2/promise'
+import { closeAfterTest, findProgram, freePort } from './redis-server.js'
+
+export type MysqlKind = 'mysql' | 'mariadb'
+export const MYSQL_KINDS: readonly MysqlKind[] = ['mysql', 'mariadb']
+
+/** Settings by their names in `my.cnf`. `true` gives a setting that takes no value, such as `skip_log_bin`. */
+type Settings = Readonly<Record<string, string | number | true>>
+
+const START_WITHIN_MS = 120_000
+const SOURCES = {
+  mysql: { variable: 'MTAIO_MYSQLD', installs: 'mysql-8.4' },
+  mariadb: { variable: 'MTAIO_MARIADBD', installs: 'mariadb-server' },
+} as const
+/** These keep a server small, and spare it the waits for the disk. A killed server still loses no commit. */
+const SMALL: Readonly<Record<MysqlKind, Settings>> = {
+  mysql: { innodb_redo_log_capacity: '32M', innodb_flush_method: 'nosync', mysqlx: 'OFF' },
+  mariadb: { innodb_log_file_size: '16M', debug_no_sync: true, character_set_server: 'utf8mb4' },
+}
+const COMMON: Settings = {
+  innodb_buffer_pool_size: '64M',
+  innodb_flush_log_at_trx_commit: 2,
+  innodb_doublewrite: 0,
+  innodb_use_native_aio: 0,
+}
+
+export interface MysqlServer {
+  readonly kind: MysqlKind
+  readonly port: number
+  /** The id of the server's process, which changes with a restart. */
+  readonly pid: number
+  /** Returns the address of a database. By default it names none, and the user is `root`. */
+  url(database?: string, user?: string): string
+  /** Runs statements as `root` on a new connection. For a single query, it returns the rows. */
+  query<Row = Record<string, unknown>>(sql: string, database?: string): Promise<Row[]>
+  /** Ends the server, and starts it again with the same port and files. */
+  restart(options?: RestartOptions): Promise<void>
+  /** Ends the server and removes its files. */
+  stop(): Promise<void>
+}
+
+export interface MysqlServerOptions {
+  /** The binary log is on, in the format `ROW`, unless these say otherwise. */
+  readonly settings?: Settings
+  /** Makes the server a replica that applies the whole log of this one, and logs it again. `stop replica` promotes it. */
+  readonly replicaOf?: MysqlServer
+}
+
+export interface RestartOptions {
+  /** `SIGTERM` shuts the server down in order. @defaultValue `SIGKILL`, which is a crash */
+  readonly signal?: 'SIGKILL' | 'SIGTERM'
+  /** Added to those of the first start, for this run only. */
+  readonly settings?: Settings
+  readonly whileDown?: () => unknown
+}
+
+/** Returns the path of the server's program: `MTAIO_MYSQLD` or `MTAIO_MARIADBD`, else the one that `.ci/install` brings. */
+export function findMysql(kind: MysqlKind): string | undefined {
+  const given = process.env[SOURCES[kind].variable]
+  if (given) return given
+  // A `mysqld` on the PATH is not taken, because MariaDB installs one, too.
+  if (kind === 'mysql') return ['/opt/mtaio/mysql-8.4/bin/mysqld'].find(existsSync)
+  return findProgram('mariadbd') ?? ['/usr/sbin/mariadbd'].find(existsSync)
+}
+
+/**
+ * Whether tests against a real server can run: `describe.runIf(requireMysql(kind))(…)`.
+ *
+ * @throws Error when there is no server and `CI` is set
+ */
+export function requireMysql(kind: MysqlKind): boolean {
+  if (findMysql(kind) !== undefined) return true
+  if (process.env.CI) throw new Error(notInstalled(kind))
+  console.warn(`NOT RUN: ${notInstalled(kind)}`)
+  return false
+}
+
+/** Starts a new server and waits until it answers. One that was started within a test ends with it. */
+export async function startMysql(kind: MysqlKind, options: MysqlServerOptions = {}): Promise<MysqlServer> {
+  const program = findMysql(kind)
+  if (program === undefined) throw new Error(notInstalled(kind))
+  const template = await initializedData(kind, program)
+  const folder = await mkdtemp(join(tmpdir(), `mtaio-${kind}-`))
+  await cp(template, join(folder, 'data'), { recursive: true })
+  const port = await freePort()
+  const settings: Settings = {
+    datadir: join(folder, 'data'),
+    tmpdir: folder,
+    socket: join(folder, 'socket'),
+    pid_file: join(folder, 'pid'),
+    bind_address: '127.0.0.1',
+    port,
+    server_id: port,
+    log_bin: 'binlog',
+    relay_log: 'relay',
+    binlog_format: 'ROW',
+    ...(options.replicaOf && { log_slave_updates: 'ON' }),
+    ...options.settings,
+  }
+
+  const url = (database = '', user = 'root') => `mysql://${user}@127.0.0.1:${port}/${encodeURIComponent(database)}`
+  const query = async <Row>(sql: string, database?: string) => {
+    const connection = await mysql.createConnection({ uri: url(database), multipleStatements: true })
+    try {
+      return (await connection.query(sql))[0] as Row[]
+    } finally {
+      await connection.end().catch(() => {})
+    }
+  }
+
+  let running = launch(program, flagsOf(kind, settings))
+  const removeFolder = () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
+  const endNow = () => {
+    void running.end('SIGKILL')
+    removeFolder()
+  }
+  process.once('exit', endNow)
+  const stop = async () => {
+    process.off('exit', endNow)
+    await running.end('SIGKILL')
+    removeFolder()
+  }
+  const untilItAnswers = async () => {
+    const deadline = Date.now() + START_WITHIN_MS
+    while ((await query('select 1').catch(() => [])).length === 0) {
+      if (running.hasEnded || Date.now() > deadline) {
+        await stop()
+        throw new Error(`${program} did not come up on port ${port}: ${running.lastOutput}`)
+      }
+      await sleep(50)
+    }
+  }
+  const restart = async ({ signal = 'SIGKILL', settings: changed, whileDown }: RestartOptions = {}) => {
+    await running.end(signal)
+    try {
+      await whileDown?.()
+    } finally {
+      running = launch(program, flagsOf(kind, { ...settings, ...changed }))
+      await untilItAnswers()
+    }
+  }
+
+  await untilItAnswers()
+  closeAfterTest(stop)
+  if (options.replicaOf) await query(replicate(options.replicaOf))
+  return {
+    kind,
+    port,
+    get pid() {
+      return running.pid
+    },
+    url,
+    query,
+    restart,
+    stop,
+  }
+}
+
+function notInstalled(kind: MysqlKind): string {
+  return `${kind} is not installed: run \`.ci/install ${SOURCES[kind].installs}\`, or set ${SOURCES[kind].variable}`
+}
+
+function replicate({ kind, port }: MysqlServer): string {
+  return kind === 'mysql'
+    ? `change replication source to source_host = '127.0.0.1', source_port = ${port}, source_user = 'root'; start replica`
+    : `change master to master_host = '127.0.0.1', master_port = ${port}, master_user = 'root'; start replica`
+}
+
+function flagsOf(kind: MysqlKind, settings: Settings): string[] {
+  // Neither server runs as root unless it is told to.
+  const all: Settings = { ...(process.getuid?.() === 0 && { user: 'root' }), ...COMMON, ...SMALL[kind], ...settings }
+  const flags = Object.entries(all).map(
+    ([name, value]) => `--${name.replaceAll('_', '-')}${value === true ? '' : `=${value}`}`,
+  )
+  return ['--no-defaults', ...flags]
+}
+
+interface Running {
+  readonly pid: number
+  hasEnded: boolean
+  lastOutput: string
+  end(signal: NodeJS.Signals): Promise<void>
+}
+
+function launch(program: string, flags: readonly string[]): Running {
+  const child = spawn(program, flags, { stdio: ['ignore', 'ignore', 'pipe'] })
+  const gone = new Promise((resolve) => child.once('close', resolve).once('error', resolve)).then(() => {
+    running.hasEnded = true
+  })
+  const running: Running = {
+    pid: child.pid ?? Number.NaN,
+    hasEnded: false,
+    lastOutput: '',
+    end: (signal) => {
+      child.kill(signal)
+      return gone
+    },
+  }
+  child.stderr.on('data', (chunk) => {
+    running.lastOutput = `${running.lastOutput}${chunk}`.slice(-2000)
+  })
+  return running
+}
+
+/**
+ * Returns a data directory to copy. Initializing one takes much longer than a start, so it is kept in the system's temporary
+ * folder, for each build of the server.
+ */
+async function initializedData(kind: MysqlKind, program: string): Promise<string> {
+  const build = JSON.stringify([program, statSync(program).mtimeMs, process.getuid?.(), flagsOf(kind, {})])
+  const template = join(
+    tmpdir(),
+    `mtaio-${kind}-template-${createHash('sha256').update(build).digest('hex').slice(0, 12)}`,
+  )
+  if (existsSync(template)) return template
+
+  const draft = await mkdtemp(`${template}-`)
+  const datadir = join(draft, 'data')
+  const run = promisify(execFile)
+  try {
+    await mkdir(datadir)
+    const flags = flagsOf(kind, { datadir, tmpdir: draft })
+    if (kind === 'mysql') {
+      await run(program, [...flags, '--initialize-insecure'])
+      // This file holds the server's UUID. Without it, each copy makes up its own.
+      await rm(join(datadir, 'auto.cnf'))
+    } else {
+      const installer = join(dirname(realpathSync(program)), '../bin/mariadb-install-db')
+      // With `--user`, the installer would also change the owner of the system's PAM plugin.
+      const own = flags.filter((flag) => !flag.startsWith('--user='))
+      await run(installer, [
+        ...own,
+        '--auth-root-authentication-method=normal',
+        '--skip-test-db',
+        '--skip-name-resolve',
+      ])
+    }
+    await rename(datadir, template).catch((error: unknown) => {
+      // Another test file may have been quicker.
+      if (!existsSync(template)) throw error
+    })
+  } finally {
+    await rm(draft, { recursive: true, force: true })
+  }
+  return template
+}
