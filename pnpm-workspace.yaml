@@ -23,3 +23,5 @@ overrides:
   "mtaio>@mtaio/policies": workspace:*
   # pnpm installs optional peers of the workspace's own packages. The one test that needs this one installs it.
   "@mtaio/distributed>better-sqlite3": "-"
+  # This version of the driver depends on its own linter by mistake.
+  "mysql2@3.0.0>eslint-config-prettier": "-"
