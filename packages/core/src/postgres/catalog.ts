@@ -1,25 +1,18 @@
 /** Decides from PostgreSQL's catalog whether the triggers of a table report all that its readers depend on. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { quoted } from '../checks.js'
+import type { TableState as AnyState } from '../follow/source.js'
+import type { Table } from '../follow/tables.js'
 import { PostgresSetupError } from './errors.js'
 import type { Description } from './queries.js'
 import { followCall } from './setup.js'
 import type { Spelling } from './spelling.js'
-import type { Table } from './tables.js'
 
-export interface TableState {
-  /** The table's name in the log; `undefined` if the table does not exist. */
-  readonly relation: string | undefined
-  /** A digest of the table's catalog entries. It differs after each change that fires no trigger, such as `ALTER TABLE`. */
-  readonly fingerprint: string
+export interface TableState extends AnyState {
   /** How the triggers spell the followed columns. */
   readonly spellings: ReadonlyMap<string, Spelling>
   /** The values of the enum columns. */
   readonly labels: ReadonlyMap<string, readonly string[]>
-  /** Why nothing may be cached from the table. */
-  readonly problem: Error | undefined
-  /** Whether all that is wrong is a partition without triggers. Scheduled jobs add partitions, which must not keep an application from starting. */
-  readonly hasNewPartition: boolean
 }
 
 /** The state of each table, by the name that the application uses. */

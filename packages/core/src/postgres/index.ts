@@ -1,8 +1,10 @@
 /** `@mtaio/core/postgres`: invalidates entries when rows change in PostgreSQL, whoever writes them. */
+
+export type { Follower as PostgresFollower, RowFilter } from '../follow/follow.js'
+export type { FollowerStats as PostgresStats } from '../follow/poller.js'
+export type { Tables as PostgresTables } from '../follow/tables.js'
+export type { ColumnValue } from '../follow/values.js'
 export { PostgresSetupError } from './errors.js'
-export { followPostgres, type PostgresFollower, type PostgresOptions, type RowFilter } from './follow.js'
-export type { PostgresStats } from './poller.js'
+export { followPostgres, type PostgresOptions } from './follow.js'
 export type { PostgresQuery } from './queries.js'
 export { postgresSetup } from './setup.js'
-export type { ColumnValue } from './spelling.js'
-export type { PostgresTables } from './tables.js'

@@ -1,6 +1,7 @@
 /** The SQL for a migration: the schema `mtaio`, and a call for each table. */
+
+import { checkTables, type Tables as PostgresTables, type Table } from '../follow/tables.js'
 import { SCHEMA } from './schema.js'
-import { checkTables, type PostgresTables, type Table } from './tables.js'
 
 /**
  * Returns the SQL that makes PostgreSQL 14 or later record the changes of these tables, for a migration.

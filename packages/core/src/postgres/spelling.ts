@@ -6,9 +6,7 @@
  */
 import { CacheKeyError } from '@mtaio/exceptions'
 import { invalid } from '../checks.js'
-
-/** A value that a column is compared with. `null` selects the rows in which the column is null. */
-export type ColumnValue = string | number | bigint | boolean | Uint8Array | null
+import { decimalOf, hexOf, matching, textOf, uuidOf } from '../follow/values.js'
 
 /** The families of column types, as `mtaio.spellings` names them. */
 export type Spelling = 'integer' | 'numeric' | 'text' | 'bpchar' | 'citext' | 'uuid' | 'bool' | 'date' | 'bytea'
@@ -47,24 +45,6 @@ export function keyOf(table: string, column: string, spelling: Spelling, value: 
   return isLong ? `${column} is long` : `${column}=${text}`
 }
 
-function textOf(value: unknown): string | undefined {
-  // Drivers send half of a surrogate pair as the replacement character.
-  if (typeof value === 'string') return value.replace(/\p{Surrogate}/gu, '\uFFFD')
-  return typeof value === 'bigint' || Number.isSafeInteger(value) ? String(value) : undefined
-}
-
-/** Leaves out a plus sign and the zeros at both ends. */
-function decimalOf(value: unknown): string | undefined {
-  const isExact = typeof value === 'number' && Math.abs(value) <= Number.MAX_SAFE_INTEGER
-  const text = (isExact ? String(value) : textOf(value))?.trim() ?? ''
-  const parts = /^([+-]?)(?=\.?\d)(\d*)(?:\.(\d*))?$/.exec(text)
-  if (parts === null) return undefined
-  const [, sign, whole = '', fraction = ''] = parts
-  const decimals = fraction.replace(/(?<!0)0+$/, '')
-  const digits = (whole.replace(/^0+/, '') || '0') + (decimals && `.${decimals}`)
-  return sign === '-' && digits !== '0' ? `-${digits}` : digits
-}
-
 /** Keeps the characters whose lower case is the same in every locale. Turkish has another one for I, and the Kelvin sign may become k. */
 function caselessOf(value: unknown): string | undefined {
   return textOf(value)
@@ -72,23 +52,7 @@ function caselessOf(value: unknown): string | undefined {
     .replace(/[^0-9a-hjl-z]/g, '')
 }
 
-/** PostgreSQL also reads capitals, braces, and hyphens in other places. */
-function uuidOf(value: unknown): string | undefined {
-  const digits = matching(textOf(value)?.replace(/[{}-]/g, ''), /^[0-9a-f]{32}$/i)
-  return digits?.toLowerCase().replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
-}
-
 function booleanOf(value: unknown): string | undefined {
   if (value === true || value === 'true') return 't'
   return value === false || value === 'false' ? 'f' : undefined
-}
-
-function hexOf(value: unknown): string | undefined {
-  if (!ArrayBuffer.isView(value)) return undefined
-  const bytes = new Uint8Array(value.buffer, value.byteOffset, value.byteLength)
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
-}
-
-function matching(value: unknown, pattern: RegExp): string | undefined {
-  return typeof value === 'string' && pattern.test(value) ? value : undefined
 }

@@ -105,7 +105,7 @@ export interface Scope {
   readonly check?: CheckScope | undefined
 }
 
-/** Watches over the tags that a database invalidates. `postgres/guard.ts` implements it. */
+/** Watches over the tags that a database invalidates. `follow/guard.ts` implements it. */
 export interface TagGuard {
   /** Called before a call that may load looks for its value, so that `Scopes.lag` is up to date. */
   beforeLookup(namespace: NamespaceName): void

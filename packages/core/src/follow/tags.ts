@@ -10,20 +10,21 @@
  * Entries in a shared cache outlive a release, so the spelling of these tags is stored data.
  */
 
-const PREFIX = 'pg:'
+/** Each kind of database has a prefix of this length, such as `pg:`. */
+const PREFIX_LENGTH = 3
 
-export function tableTag(table: string): string {
-  return `${PREFIX}${table.replaceAll(':', '%3A')}`
+export function tableTag(prefix: string, table: string): string {
+  return `${prefix}${table.replaceAll(':', '%3A')}`
 }
 
 /** Returns the tag of the table that a tag of `rowTags` belongs to. */
 export function tableTagIn(tag: string): string {
-  const end = tag.indexOf(':', PREFIX.length)
+  const end = tag.indexOf(':', PREFIX_LENGTH)
   return end < 0 ? tag : tag.slice(0, end)
 }
 
-export function rowTags(table: string, keys: readonly string[]): string[] {
-  return [...keys, '*'].map((key) => keyTag(table, key))
+export function rowTags(prefix: string, table: string, keys: readonly string[]): string[] {
+  return [...keys, '*'].map((key) => keyTag(prefix, table, key))
 }
 
 /**
@@ -31,10 +32,10 @@ export function rowTags(table: string, keys: readonly string[]): string[] {
  *
  * @param keys - the keys of the changed rows, or `null` for all rows
  */
-export function changedTags(table: string, keys: readonly string[] | null): string[] {
-  return [tableTag(table), ...(keys ?? ['*']).map((key) => keyTag(table, key))]
+export function changedTags(prefix: string, table: string, keys: readonly string[] | null): string[] {
+  return [tableTag(prefix, table), ...(keys ?? ['*']).map((key) => keyTag(prefix, table, key))]
 }
 
-function keyTag(table: string, key: string): string {
-  return `${tableTag(table)}:${key}`
+function keyTag(prefix: string, table: string, key: string): string {
+  return `${tableTag(prefix, table)}:${key}`
 }

@@ -16,9 +16,10 @@ import { isError } from '../realms.js'
 import { type Guarded, type GuardHandle, register } from './guard.js'
 import type { Invalidator, InvalidatorDependencies } from './invalidator.js'
 import type { LoadLimit } from './load-limit.js'
+import type { Dialect } from './source.js'
 
-/** Counters since `followPostgres`, and the lag. */
-export interface PostgresStats {
+/** Counters since the start, and the lag. */
+export interface FollowerStats {
   /** Seconds. All that was committed longer ago has been invalidated. `Infinity` before the first poll has succeeded. */
   readonly lag: number
   /** Polls by this process. It makes none while another process polls for a shared cache. */
@@ -96,6 +97,10 @@ export class Poller implements Guarded {
     return withTimeout(systemClock, this.#nextSync, FOREVER, () => undefined)
   }
 
+  get dialect(): Dialect {
+    return this.dependencies.dialect
+  }
+
   isRecorded(table: string): boolean {
     return this.invalidator.catalog.get(table)?.problem === undefined
   }
@@ -114,7 +119,7 @@ export class Poller implements Guarded {
     return this.#lag() - this.timing.maxLag
   }
 
-  stats(): PostgresStats {
+  stats(): FollowerStats {
     return Object.freeze({ lag: this.#lag() / 1000, ...this.invalidator.counts })
   }
 
@@ -192,10 +197,10 @@ export class Poller implements Guarded {
 
   /** Deletes old rows of the log. Pruning runs beside the polls, which must not wait for it, and never rejects. */
   async #prune(): Promise<void> {
-    const { queries, namespace } = this.dependencies
+    const { source, namespace } = this.dependencies
     this.#pruneDueAt = systemClock.now() + PRUNE_INTERVAL
     try {
-      if ((await queries.prune(PRUNE_ROWS)) >= PRUNE_ROWS) this.#pruneDueAt = 0
+      if (((await source.prune?.(PRUNE_ROWS)) ?? 0) >= PRUNE_ROWS) this.#pruneDueAt = 0
     } catch (error) {
       if (!this.isClosed) namespace.reportError(error)
     }
@@ -215,7 +220,7 @@ export class Poller implements Guarded {
   #lagError(): CacheError {
     const why = isError(this.#failure) ? `: ${this.#failure.message}` : ''
     const text = `no poll has succeeded within maxLag (${this.timing.maxLag} ms), so followed entries count as stale`
-    return new CacheError(text + why, { code: 'POSTGRES_LAG', cause: this.#failure })
+    return new CacheError(text + why, { code: this.dialect.lagCode, cause: this.#failure })
   }
 
   #advanceTo(asOf: number): void {

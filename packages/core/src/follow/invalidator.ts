@@ -1,5 +1,5 @@
 /**
- * One step of following: reads the cursor, asks PostgreSQL what has changed since, invalidates that, and then moves the cursor.
+ * One step of following: reads the cursor, asks the database what has changed since, invalidates that, and then moves the cursor.
  * A step that fails or dies halfway is repeated from the old cursor. This file sets no timers: `poller.ts` decides when to step.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -7,9 +7,8 @@ import type { Cache } from '../cache.js'
 import { systemClock } from '../clock.js'
 import { FOREVER } from '../duration.js'
 import type { ScopedNamespace } from '../scope.js'
-import { type Catalog, catalogOf } from './catalog.js'
 import type { AgedCursor, Cursor, CursorStore } from './cursor.js'
-import type { Poll, Queries } from './queries.js'
+import type { Catalog, Dialect, Poll, Source } from './source.js'
 import type { Table } from './tables.js'
 import { changedTags } from './tags.js'
 
@@ -18,7 +17,8 @@ export interface InvalidatorDependencies {
   /** What all handles of the namespace of `cache` share. */
   readonly namespace: ScopedNamespace
   readonly tables: readonly Table[]
-  readonly queries: Queries
+  readonly dialect: Dialect
+  readonly source: Source
   readonly cursors: CursorStore
 }
 
@@ -33,11 +33,8 @@ export class Invalidator {
   readonly counts = { polls: 0, invalidations: 0, resets: 0 }
   catalog: Catalog
   readonly #dependencies: InvalidatorDependencies
+  readonly #prefix: string
   #latest: Poll
-  /** The latest poll before the catalog was read. */
-  #atCatalog: Poll
-  /** The source and the digest of the catalog when it was last read. */
-  #digest: string | undefined
   /** Tables whose catalog this process saw change. Until it saw that, it may have spelled their keys in the old way. */
   readonly #altered = new Set<string>()
   /** When polls stopped reaching each earlier server, by its `source`. */
@@ -47,16 +44,16 @@ export class Invalidator {
 
   private constructor(dependencies: InvalidatorDependencies, poll: Poll, catalog: Catalog) {
     this.#dependencies = dependencies
+    this.#prefix = dependencies.dialect.tagPrefix
     this.#latest = poll
-    this.#atCatalog = poll
     this.catalog = catalog
   }
 
   /** @throws CacheConfigError if the database is not set up for the tables */
   static async open(dependencies: InvalidatorDependencies): Promise<Invalidator> {
-    const { queries, tables, namespace } = dependencies
-    const poll = await queries.poll(undefined, [])
-    const catalog = catalogOf(tables, await queries.describe())
+    const { source, namespace } = dependencies
+    const poll = await source.poll(undefined, [])
+    const catalog = await source.catalogAt(poll, true)
     for (const { problem, hasNewPartition } of catalog.values()) {
       if (hasNewPartition) namespace.reportError(problem)
       else if (problem !== undefined) throw problem
@@ -106,14 +103,15 @@ export class Invalidator {
     if (((await cursors.foreign(this.#scope()))?.age ?? FOREVER) <= maxAge) return
     const others = await cursors.announced(this.#scope(), this.#tableScopes())
     const unpolled = [...this.catalog.keys()].filter((_, index) => (others[index]?.age ?? FOREVER) > maxAge)
-    await cache.expireByTag(allTagsOf(unpolled))
+    await cache.expireByTag(allTagsOf(this.#prefix, unpolled))
   }
 
   /** The entries of a shared cache stay: other processes follow them, and one that starts later goes on from the cursor. */
   async close(): Promise<void> {
-    const { cursors } = this.#dependencies
+    const { cursors, source } = this.#dependencies
+    source.close?.()
     await cursors.close()
-    if (!cursors.isShared) await this.#invalidate(allTagsOf([...this.catalog.keys()]))
+    if (!cursors.isShared) await this.#invalidate(allTagsOf(this.#prefix, [...this.catalog.keys()]))
   }
 
   /** Polls, and returns the tags to invalidate. */
@@ -122,11 +120,11 @@ export class Invalidator {
     scope: string,
     comparesCatalog: boolean,
   ): Promise<{ poll: Poll; tags: string[] }> {
-    const poll = await this.#dependencies.queries.poll(from?.snapshot, this.#relations())
+    const poll = await this.#dependencies.source.poll(from, this.#relations())
     this.counts.polls++
     if (poll.source !== this.#latest.source) this.#serverChanged(poll.source)
     this.#latest = poll
-    if (comparesCatalog || !this.#agreesWith(from)) await this.#readCatalog(poll)
+    this.#takeCatalog(await this.#dependencies.source.catalogAt(poll, comparesCatalog || !this.#agreesWith(from)))
     return { poll, tags: await this.#changedSince(from, poll, scope) }
   }
 
@@ -137,17 +135,21 @@ export class Invalidator {
       return tables.flatMap((table) => this.#changedTags(table, from, poll))
     }
     // This set of tables has no usable cursor. A follower of another set, such as the previous release, may have one for some of them.
-    const { cursors, queries } = this.#dependencies
+    const { cursors, source } = this.#dependencies
     const others = await cursors.announced(scope, this.#tableScopes())
     const polls = new Map<string, Poll>()
     const tags: string[][] = []
     for (const [index, table] of tables.entries()) {
       const other = others[index]
       if (other?.source === poll.source && !polls.has(other.snapshot)) {
-        polls.set(other.snapshot, await queries.poll(other.snapshot, this.#relations()))
+        polls.set(other.snapshot, await source.poll(other, this.#relations()))
       }
       const since = other?.source === poll.source ? polls.get(other.snapshot) : undefined
-      tags.push(since?.source === poll.source ? this.#changedTags(table, other!, since) : changedTags(table, null))
+      tags.push(
+        since?.source === poll.source
+          ? this.#changedTags(table, other!, since)
+          : changedTags(this.#prefix, table, null),
+      )
     }
     if ([...polls.values()].every(({ changes }) => changes === null)) this.counts.resets++
     return tags.flat()
@@ -158,9 +160,9 @@ export class Invalidator {
     const { relation = '', fingerprint, problem } = this.catalog.get(table)!
     const isAltered = this.#altered.has(table) || from.fingerprints[table] !== fingerprint
     // A table that lacks a trigger may have changed at any time. Loads store nothing of it, but `set` does.
-    if (changes === null || isAltered || problem !== undefined) return changedTags(table, null)
+    if (changes === null || isAltered || problem !== undefined) return changedTags(this.#prefix, table, null)
     const keys = changes[relation]
-    return keys === undefined ? [] : changedTags(table, keys)
+    return keys === undefined ? [] : changedTags(this.#prefix, table, keys)
   }
 
   /** A restart or a failover leads to a new `source`. Only an address with several servers behind it leads back to an earlier one. */
@@ -171,8 +173,9 @@ export class Invalidator {
     this.#leftAt.set(this.#latest.source, now)
     if (!this.#leftAt.has(source) || now - this.#switchReportedAt < SWITCH_BACK_WITHIN) return
     this.#switchReportedAt = now
-    const text = 'query reaches several PostgreSQL servers by turns, and each switch invalidates all followed entries'
-    const wayOut = 'give query and the loads the address of one server, not that of a load balancer'
+    const { name, serverOption } = this.#dependencies.dialect
+    const text = `${serverOption} reaches several ${name} servers by turns, and each switch invalidates all followed entries`
+    const wayOut = `give ${serverOption} and the loads the address of one server, not that of a load balancer`
     this.#dependencies.namespace.reportError(new CacheConfigError(`${text}: ${wayOut}`))
   }
 
@@ -183,19 +186,8 @@ export class Invalidator {
     this.counts.invalidations += tags.length
   }
 
-  async #readCatalog(poll: Poll): Promise<void> {
-    const { queries, tables } = this.#dependencies
-    // Without a commit nothing can have changed. The snapshot of a standby does not show each commit.
-    const isIdle = poll.source === this.#atCatalog.source && poll.snapshot === this.#atCatalog.snapshot
-    if (isIdle && !poll.isStandby) return
-    // The digest is taken first, so a change between the two queries shows in the next digest.
-    const digest = poll.revision === undefined ? undefined : `${poll.source} ${await queries.catalogDigest()}`
-    if (digest === undefined || digest !== this.#digest) this.#takeCatalog(catalogOf(tables, await queries.describe()))
-    this.#digest = digest
-    this.#atCatalog = poll
-  }
-
   #takeCatalog(catalog: Catalog): void {
+    if (catalog === this.catalog) return
     const { namespace } = this.#dependencies
     for (const [table, { fingerprint, problem }] of catalog) {
       const before = this.catalog.get(table)
@@ -234,6 +226,6 @@ function isSameCursor(a: Cursor | undefined, b: Cursor): boolean {
 }
 
 /** Returns the tags that reach all entries of these tables. */
-function allTagsOf(tables: readonly string[]): string[] {
-  return tables.flatMap((table) => changedTags(table, null))
+function allTagsOf(prefix: string, tables: readonly string[]): string[] {
+  return tables.flatMap((table) => changedTags(prefix, table, null))
 }

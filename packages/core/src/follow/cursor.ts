@@ -12,6 +12,7 @@ import { systemClock } from '../clock.js'
 import { describeCache } from '../description.js'
 import { hashString } from '../key-index.js'
 import { SIGHT, type Sighting, type SightingCache } from '../sighting.js'
+import type { Dialect } from './source.js'
 
 /** All changes that `snapshot` sees have been invalidated. */
 export interface Cursor {
@@ -114,9 +115,12 @@ export class SharedCursorStore implements CursorStore {
   #own: (OwnCursor & { readonly scope: string }) | undefined
   #storedAt = 0
 
-  constructor(cache: Cache) {
+  constructor(
+    cache: Cache,
+    private readonly dialect: Dialect,
+  ) {
     this.#cache = cache
-    this.#cursors = cache.namespace<string>('mtaio-postgres')
+    this.#cursors = cache.namespace<string>(dialect.cursorNamespace)
   }
 
   /**
@@ -140,7 +144,7 @@ export class SharedCursorStore implements CursorStore {
   async foreign(scope: string): Promise<AgedCursor | undefined> {
     this.#own = undefined
     const sighting = await this.#cursors[SIGHT]!(keyOf('cursor', scope), false).catch(ignoreUnreadable)
-    const cursor = agedCursorIn(sighting)
+    const cursor = agedCursorIn(this.dialect, sighting)
     if (cursor === undefined) return undefined
     if (cursor.by === this.#id) {
       this.#own = { scope, cursor, renew: (next) => this.#renew(sighting!, cursor, next) }
@@ -216,12 +220,15 @@ export class SharedCursorStore implements CursorStore {
 
   /** `getEntry` reads past the near cache. */
   async #read(key: string): Promise<(StoredCursor & AgedCursor) | undefined> {
-    return agedCursorIn(await this.#cursors.getEntry(key).catch(ignoreUnreadable))
+    return agedCursorIn(this.dialect, await this.#cursors.getEntry(key).catch(ignoreUnreadable))
   }
 }
 
-function agedCursorIn(entry: { value: string; ttl: number } | undefined): (StoredCursor & AgedCursor) | undefined {
-  const cursor = entry && parse(entry.value)
+function agedCursorIn(
+  dialect: Dialect,
+  entry: { value: string; ttl: number } | undefined,
+): (StoredCursor & AgedCursor) | undefined {
+  const cursor = entry && parse(dialect, entry.value)
   // The TTL runs on the server's clock, so the clocks of the processes need not agree.
   return cursor && { ...cursor, age: Math.max(0, CURSOR_TTL - entry.ttl) * 1000 }
 }
@@ -240,13 +247,11 @@ function ignoreUnreadable(error: unknown): undefined {
   if (!(error instanceof CacheSerializationError)) throw error
 }
 
-function parse(text: string): StoredCursor | undefined {
+function parse({ snapshotPattern }: Dialect, text: string): StoredCursor | undefined {
   try {
     const cursor = JSON.parse(text)
     const { source, snapshot, fingerprints, took } = cursor
-    return isText(source) && /^\d+:\d+:[\d,]*$/.test(snapshot) && isRecord(fingerprints) && took >= 0
-      ? cursor
-      : undefined
+    return isText(source) && snapshotPattern.test(snapshot) && isRecord(fingerprints) && took >= 0 ? cursor : undefined
   } catch {
     return undefined
   }

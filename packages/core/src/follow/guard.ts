@@ -10,12 +10,20 @@ import type { LoadTarget } from '../loading/target.js'
 import { type Lag, type NamespaceName, type ScopedNamespace, scopes, type TagGuard } from '../scope.js'
 import { LimitedLoads } from './limited-loads.js'
 import type { LoadLimit } from './load-limit.js'
+import type { Dialect } from './source.js'
 import { tableTag, tableTagIn } from './tags.js'
+
+type Naming = Pick<Dialect, 'tagPrefix' | 'caller'>
+
+/** Release 1.4 follows PostgreSQL only. */
+const DEFAULT_NAMING: Naming = { tagPrefix: 'pg:', caller: 'followPostgres' }
 
 /** A follower, as far as the guard needs it. */
 export interface Guarded {
   readonly loadLimit: LoadLimit
-  /** Whether the triggers of the table record each of its changes. */
+  /** Missing in a follower of release 1.4, which may be in the same process. */
+  readonly dialect?: Naming
+  /** Whether the database records each change of the table. */
   isRecorded(table: string): boolean
   /** Compares the lag with `maxLag` now, without waiting for the follower's timer. */
   checkLag(): void
@@ -45,16 +53,17 @@ interface FollowedCache {
 
 class FollowedTags implements TagGuard, Lag {
   readonly #caches = new WeakMap<object, FollowedCache>()
-  /** The tags of all tables that any cache follows. The application's own tags may look alike, and are not judged. */
-  readonly #tableTags = new Set<string>()
+  /** The tags of all tables that any cache follows, each with the function that follows it. The application's own tags may look alike, and are not judged. */
+  readonly #tableTags = new Map<string, string>()
   readonly #lagging = new Set<Registration>()
   readonly #limitedLoads = new LimitedLoads()
 
   register({ shared, path }: NamespaceName, names: readonly string[], follower: Guarded): GuardHandle {
     const cache = this.#caches.get(shared) ?? { registrations: new Set(), everFollowed: new Map() }
     this.#caches.set(shared, cache)
-    const tables = new Map(names.map((name) => [tableTag(name), name]))
-    for (const tag of tables.keys()) this.#tableTags.add(tag)
+    const { tagPrefix, caller } = follower.dialect ?? DEFAULT_NAMING
+    const tables = new Map(names.map((name) => [tableTag(tagPrefix, name), name]))
+    for (const tag of tables.keys()) this.#tableTags.set(tag, caller)
     cache.everFollowed.set(path, new Set([...(cache.everFollowed.get(path) ?? []), ...tables.keys()]))
     const registration = { shared, path, tables, follower }
     cache.registrations.add(registration)
@@ -104,9 +113,10 @@ class FollowedTags implements TagGuard, Lag {
     const cache = this.#caches.get(shared)
     let isAdmitted = true
     for (const tag of new Set(tags.map(tableTagIn))) {
-      if (!this.#tableTags.has(tag)) continue
+      const caller = this.#tableTags.get(tag)
+      if (caller === undefined) continue
       // A tag of a closed follower is no mistake, because loads may still be under way.
-      if (!cache?.everFollowed.get(path)?.has(tag)) throw notFollowed(tag, path)
+      if (!cache?.everFollowed.get(path)?.has(tag)) throw notFollowed(tag, path, caller)
       // Tables of one name in two databases have the same tags, so the entry may depend on any of these followers.
       const followers = [...cache.registrations].filter((each) => each.path === path && each.tables.has(tag))
       isAdmitted &&=
@@ -128,7 +138,7 @@ function concerns({ tables }: Registration, tags: readonly string[] = []): boole
   return tags.some((tag) => tables.has(tableTagIn(tag)))
 }
 
-function notFollowed(tag: string, path: string): CacheConfigError {
+function notFollowed(tag: string, path: string, caller: string): CacheConfigError {
   const where = path === '' ? 'this cache' : `the namespace ${quoted(path)}`
-  return new CacheConfigError(`nobody invalidates the tags of ${quoted(tag)} in ${where}: pass it to followPostgres`)
+  return new CacheConfigError(`nobody invalidates the tags of ${quoted(tag)} in ${where}: pass it to ${caller}`)
 }

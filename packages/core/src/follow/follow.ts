@@ -1,0 +1,164 @@
+/** Checks what the application passes, and gives its readers their tags. */
+import { CacheClosedError, CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
+import type { Cache, Duration } from '../cache.js'
+import { checkKnownOptions, invalid, isRecord, quoted, valid } from '../checks.js'
+import { systemClock, withTimeout } from '../clock.js'
+import { describeCache } from '../description.js'
+import { FOREVER, parseWait } from '../duration.js'
+import { namespaceOf } from '../freshness/namespaces.js'
+import { LocalCursorStore, SharedCursorStore } from './cursor.js'
+import { Invalidator } from './invalidator.js'
+import { LoadLimit } from './load-limit.js'
+import { type FollowerStats, Poller, type Timing } from './poller.js'
+import type { Dialect, Source, TableState } from './source.js'
+import { type Tables as AnyTables, checkTables, type Table } from './tables.js'
+import { rowTags, tableTag } from './tags.js'
+import type { ColumnValue } from './values.js'
+
+/** The options that all followers have. Each database documents them in its own type. */
+interface FollowOptions<Tables extends AnyTables = AnyTables> {
+  tables: Tables
+  interval?: Duration | undefined
+  maxLag?: Duration | undefined
+}
+
+/** What a source is made from. */
+export interface SourceSettings extends Timing {
+  readonly tables: readonly Table[]
+  /** How long an answer of the database is waited for, ms. */
+  readonly timeout: number
+  readonly loadLimit: LoadLimit
+}
+
+/** Columns, each with a value or a list of values. */
+export type RowFilter<Column extends string = string> = {
+  readonly [Name in Column]?: ColumnValue | readonly ColumnValue[]
+}
+
+/** A follower of a database. Its functions need no `this`. */
+export interface Follower<Tables extends AnyTables = AnyTables> extends AsyncDisposable {
+  /**
+   * Returns the tags for an entry that is made of the rows with this value in a column, also of those that are yet to get it. With
+   * several values or columns, a change of a row that has any of them counts. More than 500 values count as the whole table.
+   *
+   * @throws CacheConfigError for a table or column that is not followed; CacheKeyError for a value that does not suit its column
+   * @example
+   * await cache.getOrSet('posts-of:7', findPosts, { tags: db.rows('posts', { author_id: 7 }) })
+   */
+  rows<Name extends keyof Tables & string>(table: Name, where: RowFilter<Tables[Name][number]>): string[]
+  /** Returns the tags for an entry that any change of the table invalidates. @throws CacheConfigError if it is not followed */
+  table(table: keyof Tables & string): string[]
+  /**
+   * Resolves when all that was committed before the call has been invalidated, in the near cache of this process, too. Concurrent
+   * calls share a poll.
+   *
+   * @throws CacheConnectionError if the database or the cache cannot be reached. Catch it after a write: the write is committed, and
+   *   a later poll invalidates its entries.
+   */
+  sync(): Promise<void>
+  getStats(): FollowerStats
+  /** Stops polling, and removes the followed entries of a local cache. Closing the cache does that, too. */
+  close(): Promise<void>
+}
+
+const DEFAULT_INTERVAL = 100
+const DEFAULT_MAX_LAG = 5000
+/** `maxLag` must span this many intervals, because the cursor may be two intervals old before another process takes over. */
+const MIN_LAG_INTERVALS = 3
+/** A query may take at least this many ms. With only a short `maxLag`, a busy server might never answer in time. */
+const MIN_QUERY_TIMEOUT = 5000
+/** A poll that waits for longer than this, or for a fifth of `maxLag`, limits the followed loads, ms. */
+const MAX_POLL_WAIT = 500
+/** With more values than this, `rows` returns the tags of the whole table. It is half of the tags that an entry can have. */
+const MAX_VALUES = 500
+
+/** Starts a follower, and resolves after its first poll. */
+export async function follow<Tables extends AnyTables, State extends TableState>(
+  dialect: Dialect<State>,
+  cache: Cache,
+  options: FollowOptions<Tables>,
+  sourceOf: (settings: SourceSettings) => Source<State>,
+): Promise<Follower<Tables>> {
+  const namespace = namespaceOf(cache, dialect.caller)
+  const description = describeCache(cache)
+  if (description === undefined) throw new CacheConfigError(`${dialect.caller} takes the cache, not its sync`)
+  checkKnownOptions(options, ['tables', dialect.serverOption, 'interval', 'maxLag'], dialect.caller)
+  const tables = checkTables(options.tables)
+  const timing = checkTiming(options)
+  const timeout = Math.max(timing.maxLag, MIN_QUERY_TIMEOUT)
+  const loadLimit = new LoadLimit(systemClock, Math.min(timing.maxLag / 5, MAX_POLL_WAIT))
+  const dependencies = {
+    cache,
+    namespace,
+    tables,
+    dialect,
+    source: sourceOf({ ...timing, tables, timeout, loadLimit }),
+    cursors: description.isLocal ? new LocalCursorStore() : new SharedCursorStore(cache, dialect),
+  }
+  // The caller waits, so the process stays alive even if the driver's sockets do not keep it so.
+  const opening = withTimeout(systemClock, Invalidator.open(dependencies), FOREVER, () => undefined)
+  const invalidator = await opening.catch((error: unknown) => {
+    dependencies.source.close?.()
+    throw error
+  })
+  const poller = new Poller(invalidator, dependencies, timing, loadLimit)
+  await poller.start()
+
+  const checkOpen = (): void => {
+    if (poller.isClosed) throw new CacheClosedError(`the follower is closed: call ${dialect.caller} again`)
+  }
+  const followed = (name: string): Table => {
+    checkOpen()
+    const table = tables.find((each) => each.name === name)
+    if (table !== undefined) return table
+    throw new CacheConfigError(`the table ${quoted(name)} is not followed: add it to the option tables`)
+  }
+  return {
+    rows: (name, where) => tagsOfRows(dialect, followed(name), invalidator.catalog.get(name)!, where),
+    table: (name) => [tableTag(dialect.tagPrefix, followed(name).name)],
+    async sync() {
+      checkOpen()
+      await poller.sync()
+    },
+    getStats: () => poller.stats(),
+    close: () => poller.close(),
+    [Symbol.asyncDispose]: () => poller.close(),
+  }
+}
+
+function checkTiming(options: FollowOptions): Timing {
+  const interval = options.interval === undefined ? DEFAULT_INTERVAL : parseWait(options.interval, 'interval')
+  valid(interval < FOREVER, 'interval', 'finite', options.interval)
+  const leastLag = MIN_LAG_INTERVALS * interval
+  if (options.maxLag === undefined) return { interval, maxLag: Math.max(DEFAULT_MAX_LAG, leastLag) }
+  const maxLag = parseWait(options.maxLag, 'maxLag')
+  valid(
+    maxLag >= leastLag && maxLag < FOREVER,
+    'maxLag',
+    `finite and three intervals (${leastLag} ms) or more`,
+    options.maxLag,
+  )
+  return { interval, maxLag }
+}
+
+function tagsOfRows(dialect: Dialect, { name, columns }: Table, state: TableState, where: RowFilter): string[] {
+  const conditions = isRecord(where) ? Object.entries(where) : []
+  if (conditions.length === 0) {
+    throw invalid('the rows', 'named by a column, as in { id: 7 } (table() stands for all rows)', where, CacheKeyError)
+  }
+  const unknown = conditions.find(([column]) => !columns.includes(column))?.[0]
+  if (unknown !== undefined) {
+    throw new CacheConfigError(`${name} is not followed by the column ${quoted(unknown)}: add it to the option tables`)
+  }
+  // The spelling of keys is not certain then, and the application has to go on.
+  if (state.problem !== undefined) return [tableTag(dialect.tagPrefix, name)]
+  const cells = conditions.flatMap(([column, given]) => {
+    const values: readonly unknown[] = Array.isArray(given) ? given : [given]
+    return values.map((value) => ({ column, value }))
+  })
+  const found = cells.map(({ column, value }) => dialect.keysOf(name, state, column, value))
+  const keys = [...new Set(found.flatMap((each) => each ?? []))]
+  return found.includes(null) || keys.length > MAX_VALUES
+    ? [tableTag(dialect.tagPrefix, name)]
+    : rowTags(dialect.tagPrefix, name, keys)
+}

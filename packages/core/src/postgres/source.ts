@@ -1,0 +1,36 @@
+/** PostgreSQL as a follower's source: polls the log of the triggers, and reads the catalog only if it may have changed. */
+import type { Place, Source } from '../follow/source.js'
+import type { Table } from '../follow/tables.js'
+import { type Catalog, catalogOf, type TableState } from './catalog.js'
+import type { Poll, Queries } from './queries.js'
+
+export class TriggerSource implements Source<TableState> {
+  /** The catalog, its source and digest, and the latest poll before it was read. */
+  #known: { catalog: Catalog; digest: string | undefined; poll: Poll } | undefined
+
+  constructor(
+    private readonly queries: Queries,
+    private readonly tables: readonly Table[],
+  ) {}
+
+  poll(since: Place | undefined, relations: readonly string[]): Promise<Poll> {
+    return this.queries.poll(since?.snapshot, relations)
+  }
+
+  async catalogAt(poll: Poll, isDue: boolean): Promise<Catalog> {
+    const { queries, tables } = this
+    const known = this.#known
+    // Without a commit nothing can have changed. The snapshot of a standby does not show each commit.
+    const isIdle = poll.source === known?.poll.source && poll.snapshot === known.poll.snapshot && !poll.isStandby
+    if (known !== undefined && (isIdle || !isDue)) return known.catalog
+    // The digest is taken first, so a change between the two queries shows in the next digest.
+    const digest = known && poll.revision !== undefined ? `${poll.source} ${await queries.catalogDigest()}` : undefined
+    const isSame = digest !== undefined && digest === known?.digest
+    this.#known = { catalog: isSame ? known.catalog : catalogOf(tables, await queries.describe()), digest, poll }
+    return this.#known.catalog
+  }
+
+  prune(maxRows: number): Promise<number> {
+    return this.queries.prune(maxRows)
+  }
+}
