@@ -17,14 +17,14 @@ const ARROWS: Readonly<Record<string, readonly string[]>> = {
 
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask', 'requestIdleCallback']
 const CLOCKS = ['Date.now', 'performance.now', 'Math.random', 'crypto.getRandomValues', 'crypto.randomUUID']
-/** Each with the files that may use it: as a fallback, to throw, or only within Next.js. `event-loop.ts` has real schedulers. */
+/** Each with the files that may use it: as a fallback, to throw, or only within Next.js or beside `mysql2`. `event-loop.ts` has real schedulers. */
 const UNUSABLE_IN_TESTS: Readonly<Record<string, RegExp | undefined>> = {
   queueMicrotask: /\/express-session\.ts$/,
   'process.nextTick': undefined,
   setImmediate: undefined,
   structuredClone: undefined,
-  TextEncoder: /\/(digest|sha256)\.ts$/,
-  TextDecoder: /\/built-in-values\.ts$|\/adapters\/next\//,
+  TextEncoder: /\/(digest|sha256|mysql\/connection)\.ts$/,
+  TextDecoder: /\/(built-in-values|binlog\/bytes)\.ts$|\/adapters\/next\//,
 }
 const DISTRIBUTED = 'packages/distributed/src/'
 /** The folders of distributed from top to bottom. Each imports only those below it. */
@@ -67,6 +67,9 @@ const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 const COMPAT_USERS =
   /^packages\/core\/src\/((local\/)?compat\/|(local\/ttl-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
 
+/** Each is an entry of its own. They share `core/follow`, which knows neither of them. */
+const DATABASES = ['core/postgres', 'core/mysql']
+
 /** Modules that are entries of their own, and bridges to packages that the user has installed. */
 const BRIDGES: Readonly<Record<string, readonly string[]>> = {
   'core/telemetry': ['@opentelemetry/api', 'prom-client', 'node:diagnostics_channel', 'node:perf_hooks'],
@@ -107,6 +110,7 @@ export const nevers: Rule = (graph) =>
       if (to === 'distributed/redis/transport' || to === 'distributed/embedded' || packageOf(imported) === undefined)
         return `${from} is pure and must not import ${to}`
     }
+    if (DATABASES.includes(to) && from !== to && from.startsWith('core/')) return `only users of ${to} pay for it`
     if (from === 'distributed/sqlite' && to.startsWith('distributed/redis/')) return 'SQLite knows nothing of Redis'
     if (imported === `${DISTRIBUTED}redis/transport/resp-transport.ts`) {
       // The package's entry may re-export the types of its options.

@@ -7,6 +7,7 @@ import { describeCache } from '../description.js'
 import { FOREVER, parseWait } from '../duration.js'
 import { namespaceOf } from '../freshness/namespaces.js'
 import { LocalCursorStore, SharedCursorStore } from './cursor.js'
+import { installGuard } from './guard.js'
 import { Invalidator } from './invalidator.js'
 import { LoadLimit } from './load-limit.js'
 import { type FollowerStats, Poller, type Timing } from './poller.js'
@@ -95,6 +96,7 @@ export async function follow<Tables extends AnyTables, State extends TableState>
     source: sourceOf({ ...timing, tables, timeout, loadLimit }),
     cursors: description.isLocal ? new LocalCursorStore() : new SharedCursorStore(cache, dialect),
   }
+  installGuard(dialect)
   // The caller waits, so the process stays alive even if the driver's sockets do not keep it so.
   const opening = withTimeout(systemClock, Invalidator.open(dependencies), FOREVER, () => undefined)
   const invalidator = await opening.catch((error: unknown) => {

@@ -52,6 +52,8 @@ interface FollowedCache {
 }
 
 class FollowedTags implements TagGuard, Lag {
+  /** The guard of release 1.4 lacks this mark, and takes each follower for one of PostgreSQL. */
+  readonly knowsDialects = true
   readonly #caches = new WeakMap<object, FollowedCache>()
   /** The tags of all tables that any cache follows, each with the function that follows it. The application's own tags may look alike, and are not judged. */
   readonly #tableTags = new Map<string, string>()
@@ -126,9 +128,20 @@ class FollowedTags implements TagGuard, Lag {
   }
 }
 
-/** Makes a follower known for the tables of a namespace. */
-export function register(namespace: NamespaceName, tables: readonly string[], follower: Guarded): GuardHandle {
+/**
+ * Installs the guard, unless the process has one.
+ *
+ * @throws CacheConfigError if that guard does not know these tags, and so would serve their entries while their follower lags
+ */
+export function installGuard({ tagPrefix, caller }: Naming): void {
   scopes.tagGuard ??= new FollowedTags()
+  if (tagPrefix === DEFAULT_NAMING.tagPrefix || 'knowsDialects' in scopes.tagGuard) return
+  const text = 'an older copy of @mtaio/core already follows PostgreSQL in this process'
+  throw new CacheConfigError(`${text}: upgrade that copy, or call ${caller} before its followPostgres`)
+}
+
+/** Makes a follower known for the tables of a namespace. `installGuard` has to be called first. */
+export function register(namespace: NamespaceName, tables: readonly string[], follower: Guarded): GuardHandle {
   // The guard may be from the other build of this module, CommonJS or ESM.
   return (scopes.tagGuard as FollowedTags).register(namespace, tables, follower)
 }

@@ -29,6 +29,12 @@ export function checkTables(tables: Tables): Table[] {
   })
 }
 
+/** Returns the schema, if a checked name has one, and the table, both without quotes. */
+export function partsOf(name: string): string[] {
+  const parts = TABLE_NAME.exec(name)!.slice(1).filter(isText)
+  return parts.map((part) => part.replace(/^"|"$/g, '').replaceAll('""', '"'))
+}
+
 function identifierOf(name: string): string {
   const parts = TABLE_NAME.exec(name)?.slice(1).filter(isText)
   if (parts === undefined) throw invalid('a table', "named as 'table' or 'schema.table'", name)

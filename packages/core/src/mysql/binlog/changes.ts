@@ -1,0 +1,67 @@
+/**
+ * The changes that the cursor has not passed yet. A poll may be repeated, so reporting a change does not remove it.
+ *
+ * Each key is kept once, with the start of the last transaction that changed it. Too many keys turn into "all rows", so the memory
+ * depends neither on the number of transactions nor on their size.
+ */
+import { compare, type Position } from './position.js'
+
+interface TableChanges {
+  /** The last transaction that changed any row. */
+  latest: Position
+  /** The last transaction that counts as a change of all rows. */
+  whole: Position | undefined
+  readonly keys: Map<string, Position>
+}
+
+/** The same as for PostgreSQL. */
+const MAX_KEYS_PER_TABLE = 10_000
+const MAX_KEYS = 50_000
+
+export class Changes<Table> {
+  readonly #tables = new Map<Table, TableChanges>()
+  #keyCount = 0
+
+  /** @param keys - `null` for all rows */
+  add(table: Table, transaction: Position, keys: readonly string[] | null): void {
+    if (this.isWhole(table, transaction)) return
+    const changes = this.#tables.get(table) ?? { latest: transaction, whole: undefined, keys: new Map() }
+    this.#tables.set(table, changes)
+    changes.latest = transaction
+    this.#keyCount -= changes.keys.size
+    for (const key of keys ?? []) changes.keys.set(key, transaction)
+    if (keys === null || changes.keys.size > Math.min(MAX_KEYS_PER_TABLE, MAX_KEYS - this.#keyCount)) {
+      changes.whole = transaction
+      changes.keys.clear()
+    }
+    this.#keyCount += changes.keys.size
+  }
+
+  /** Whether the transaction already counts as a change of all rows, so that its further keys do not matter. */
+  isWhole(table: Table, transaction: Position): boolean {
+    return this.#tables.get(table)?.whole === transaction
+  }
+
+  /** Returns the changed keys, `null` for all rows, or `undefined` if the table has not changed. */
+  of(table: Table): string[] | null | undefined {
+    const changes = this.#tables.get(table)
+    return changes && (changes.whole ? null : [...changes.keys.keys()])
+  }
+
+  get isEmpty(): boolean {
+    return this.#tables.size === 0
+  }
+
+  forgetBefore(position: Position): void {
+    this.#keyCount = 0
+    for (const [table, changes] of this.#tables) {
+      if (compare(changes.latest, position) < 0) {
+        this.#tables.delete(table)
+        continue
+      }
+      if (changes.whole && compare(changes.whole, position) < 0) changes.whole = undefined
+      for (const [key, transaction] of changes.keys) if (compare(transaction, position) < 0) changes.keys.delete(key)
+      this.#keyCount += changes.keys.size
+    }
+  }
+}

@@ -1,0 +1,185 @@
+/**
+ * Cuts the rows of an event into cells. It decodes no value, so of each type it knows only the length.
+ *
+ * @see `Table_map_event` and `Rows_event` in MySQL's `rows_event.h`, `calc_field_size` in `binary_log_funcs.cpp`, and `pack_row` in
+ *   `sql/rpl_record.cc`
+ */
+import { Bytes, isSet } from './bytes.js'
+import { EVENT } from './events.js'
+
+/** A cell's bytes; `null` for NULL; `undefined` if the row leaves the column out, as with `binlog_row_image = MINIMAL`. */
+export type Cell = Uint8Array | null | undefined
+
+/** The cells by the places of their columns. */
+export interface Row {
+  /** The row as it was inserted or deleted, or as it was before its update. */
+  readonly cells: readonly Cell[]
+  /** The row after its update. A column that is left out has not changed. */
+  readonly updated: readonly Cell[]
+}
+
+export interface RowsFormat {
+  readonly action: 'insert' | 'update' | 'delete'
+  /** Whether the event has a header of variable length. MySQL writes one, and MariaDB does not. */
+  readonly hasExtraHeader: boolean
+  /** Whether an update may have only the changed parts of JSON values. */
+  readonly isPartial?: boolean
+}
+
+/** The types of the events that have rows. */
+export const ROWS_FORMATS: ReadonlyMap<number, RowsFormat> = new Map<number, RowsFormat>([
+  [EVENT.WRITE_ROWS_V1, { action: 'insert', hasExtraHeader: false }],
+  [EVENT.UPDATE_ROWS_V1, { action: 'update', hasExtraHeader: false }],
+  [EVENT.DELETE_ROWS_V1, { action: 'delete', hasExtraHeader: false }],
+  [EVENT.WRITE_ROWS, { action: 'insert', hasExtraHeader: true }],
+  [EVENT.UPDATE_ROWS, { action: 'update', hasExtraHeader: true }],
+  [EVENT.DELETE_ROWS, { action: 'delete', hasExtraHeader: true }],
+  [EVENT.PARTIAL_UPDATE_ROWS, { action: 'update', hasExtraHeader: true, isPartial: true }],
+])
+
+/** A cell has a fixed number of bytes, or begins with its length in `prefix` bytes. */
+type Size = number | { readonly prefix: number }
+
+/** How the rows of a table are laid out. */
+export interface Shape {
+  readonly sizes: readonly Size[]
+  readonly jsonColumns: number
+}
+
+/** `enum_field_types`. `BLOB` also stands for `TEXT`, and `STRING` for `CHAR`, `BINARY`, `ENUM` and `SET`. */
+const TYPE = {
+  TINY: 1,
+  SHORT: 2,
+  LONG: 3,
+  FLOAT: 4,
+  DOUBLE: 5,
+  LONGLONG: 8,
+  INT24: 9,
+  DATE: 10,
+  YEAR: 13,
+  VARCHAR: 15,
+  BIT: 16,
+  TIMESTAMP2: 17,
+  DATETIME2: 18,
+  TIME2: 19,
+  VECTOR: 242,
+  JSON: 245,
+  NEWDECIMAL: 246,
+  ENUM: 247,
+  SET: 248,
+  BLOB: 252,
+  STRING: 254,
+  GEOMETRY: 255,
+} as const
+
+const FIXED_SIZES: Readonly<Record<number, number>> = {
+  [TYPE.TINY]: 1,
+  [TYPE.SHORT]: 2,
+  [TYPE.INT24]: 3,
+  [TYPE.LONG]: 4,
+  [TYPE.LONGLONG]: 8,
+  [TYPE.DATE]: 3,
+  [TYPE.YEAR]: 1,
+}
+/** Each two digits of a fraction of a second take another byte. */
+const TIME_SIZES: Readonly<Record<number, number>> = { [TYPE.TIMESTAMP2]: 4, [TYPE.DATETIME2]: 5, [TYPE.TIME2]: 3 }
+/** The length of the extra header counts its own two bytes. */
+const EXTRA_HEADER_PREFIX = 2
+const PARTIAL_JSON_UPDATES = 1
+/** An event has about 8 kB by default. One with more cells than this would hold up the event loop. */
+const MAX_CELLS = 50_000
+
+/**
+ * @param map - a table map, after its names
+ * @param width - how many columns the table is known to have
+ * @throws RangeError for an unknown type, or for another number of columns, whose places are then uncertain
+ */
+export function readShape(map: Bytes, width: number): Shape {
+  if (map.packedInteger() !== width) throw new RangeError('the log has other columns than the table')
+  const types = [...map.take(width)]
+  const metadata = new Bytes(map.take(map.packedInteger()))
+  const sizes = types.map((type) => readSize(type, metadata))
+  if (metadata.left > 0) throw new RangeError('a table map has unknown metadata')
+  return { sizes, jsonColumns: types.filter((type) => type === TYPE.JSON).length }
+}
+
+/** @param body - an event, after its table's id @throws RangeError if the rows do not fit the shape, or are too many */
+export function readRows(body: Bytes, format: RowsFormat, shape: Shape): Row[] {
+  if (format.hasExtraHeader) body.skip(body.integer(EXTRA_HEADER_PREFIX) - EXTRA_HEADER_PREFIX)
+  if (body.packedInteger() !== shape.sizes.length) throw new RangeError('rows have other columns than their table map')
+  const places = readPlaces(body, shape)
+  const updatedPlaces = format.action === 'update' ? readPlaces(body, shape) : []
+  // A minimal row that has only default values takes no byte, so such rows cannot be counted.
+  if (places.length === 0) throw new RangeError('rows have no columns')
+  const rows: Row[] = []
+  do {
+    if (rows.length * shape.sizes.length > MAX_CELLS) throw new RangeError('an event has too many rows')
+    const cells = readCells(body, shape, places)
+    if (format.isPartial) skipPartialOptions(body, shape)
+    rows.push({ cells, updated: readCells(body, shape, updatedPlaces) })
+  } while (body.left > 0)
+  return rows
+}
+
+function readSize(type: number, metadata: Bytes): Size {
+  if (type in FIXED_SIZES) return FIXED_SIZES[type]!
+  if (type in TIME_SIZES) return TIME_SIZES[type]! + Math.ceil(metadata.integer(1) / 2)
+  switch (type) {
+    case TYPE.FLOAT:
+    case TYPE.DOUBLE:
+      return metadata.integer(1)
+    case TYPE.BLOB:
+    case TYPE.JSON:
+    case TYPE.GEOMETRY:
+    case TYPE.VECTOR:
+      return { prefix: metadata.integer(1) }
+    case TYPE.VARCHAR: {
+      const maxBytes = metadata.integer(2)
+      return { prefix: maxBytes > 255 ? 2 : 1 }
+    }
+    case TYPE.BIT: {
+      const [oddBits, wholeBytes] = [metadata.integer(1), metadata.integer(1)]
+      return wholeBytes + Math.sign(oddBits)
+    }
+    case TYPE.NEWDECIMAL: {
+      const [precision, scale] = [metadata.integer(1), metadata.integer(1)]
+      return bytesForDigits(precision - scale) + bytesForDigits(scale)
+    }
+    case TYPE.STRING: {
+      const [realType, length] = [metadata.integer(1), metadata.integer(1)]
+      if (realType === TYPE.ENUM || realType === TYPE.SET) return length
+      // If a CHAR can have more than 255 bytes, the high bits of that number are folded into its type.
+      return { prefix: realType === TYPE.STRING ? 1 : 2 }
+    }
+    default:
+      throw new RangeError(`a column has the unknown type ${type}`)
+  }
+}
+
+/** A DECIMAL packs nine digits into four bytes, and two of the remaining digits into each further byte. */
+function bytesForDigits(digits: number): number {
+  return Math.floor(digits / 9) * 4 + Math.ceil((digits % 9) / 2)
+}
+
+/** Returns the places of the columns that the rows have. */
+function readPlaces(body: Bytes, { sizes }: Shape): number[] {
+  const present = body.bitmap(sizes.length)
+  return [...sizes.keys()].filter((place) => isSet(present, place))
+}
+
+function readCells(body: Bytes, { sizes }: Shape, places: readonly number[]): Cell[] {
+  const nulls = body.bitmap(places.length)
+  const cells: Cell[] = []
+  for (const [index, place] of places.entries()) {
+    const size = sizes[place]!
+    cells[place] = isSet(nulls, index) ? null : body.take(typeof size === 'number' ? size : body.integer(size.prefix))
+  }
+  return cells
+}
+
+/** The options have a bit for each JSON column of the table. A partial value begins with its length, as a whole one does. */
+function skipPartialOptions(body: Bytes, { jsonColumns }: Shape): void {
+  const options = body.packedInteger()
+  if (options === PARTIAL_JSON_UPDATES) body.bitmap(jsonColumns)
+  else if (options !== 0) throw new RangeError('a row has unknown options')
+}

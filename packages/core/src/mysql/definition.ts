@@ -1,0 +1,133 @@
+/**
+ * Reads the definition of one table. `information_schema` hides foreign keys from some accounts without a word, so they are taken
+ * from `SHOW CREATE TABLE`, which answers in full or fails.
+ */
+import { CacheConfigError } from '@mtaio/exceptions'
+import type { Queryable } from './connection.js'
+import { isServerError, MysqlSetupError } from './errors.js'
+import { identifierOf, type TableName, tableNameOf } from './names.js'
+import type { Server } from './server.js'
+
+interface Column {
+  readonly name: string
+  readonly type: string
+  readonly collation: string
+  readonly isVirtual: boolean
+}
+
+/** A foreign key by which a change of the parent changes rows of this table. */
+export interface ForeignKey {
+  readonly columns: readonly string[]
+  readonly parent: TableName
+  readonly referenced: readonly string[]
+  /** What happens to the rows whose parent is deleted. */
+  readonly onDelete: 'deleted' | 'updated' | undefined
+  readonly onUpdate: boolean
+}
+
+export interface Definition extends TableName {
+  /** The table's `CREATE TABLE`; empty if it cannot be read. */
+  readonly sql: string
+  readonly columns: readonly Column[]
+  /** The number of columns in the log. */
+  readonly width: number
+  readonly foreignKeys: readonly ForeignKey[]
+  /** Why the log does not tell of all changes of the table. */
+  readonly problem: Error | undefined
+}
+
+const NAME = '`(?:[^`]|``)+`'
+const NAMES = `(${NAME}(?:(?:, ?|\\.)${NAME})*)`
+const FOREIGN_KEY = new RegExp(
+  `^ +CONSTRAINT ${NAME} FOREIGN KEY \\(${NAMES}\\) REFERENCES ${NAMES} \\(${NAMES}\\)(.*)`,
+  'gm',
+)
+const ANY_FOREIGN_KEY = new RegExp(`^ +(CONSTRAINT ${NAME} )?FOREIGN KEY `, 'gm')
+/** Other engines show changes before they are logged. With system versioning, MariaDB logs a deletion as an update. */
+const PLAIN_INNODB = /^\) (\/\*.*\*\/ )?ENGINE=InnoDB(?!.*(SYSTEM VERSIONING|SEQUENCE=1))/m
+/** MariaDB appends a hidden column for each such key. */
+const HASHED_KEY = /^ +UNIQUE KEY .* USING HASH/gm
+
+/**
+ * A table that is missing or may not be read gets a definition with a problem.
+ *
+ * @param known - is returned if the table's SQL is still the same, which saves a query
+ */
+export async function readDefinition(
+  connection: Queryable,
+  server: Server,
+  { database, name }: TableName,
+  known: Definition | undefined,
+): Promise<Definition> {
+  const table = { database, name }
+  const identifier = identifierOf(table)
+  try {
+    const [[, created = ''] = []] = await connection.query(`show create table ${identifier}`)
+    const sql = created.replace(/^(\) .*?) AUTO_INCREMENT=\d+/m, '$1')
+    if (sql === known?.sql) return known
+    const columns = (await connection.query(`show full columns from ${identifier}`)).map(columnOf)
+    const width = columns.length + (server.isMariaDb ? countIn(sql, HASHED_KEY) : 0)
+    const foreignKeys = foreignKeysIn(sql, database, server)
+    return { ...table, sql, columns, width, foreignKeys, problem: problemOf(table, sql, server) }
+  } catch (error) {
+    return { ...table, sql: '', columns: [], width: 0, foreignKeys: [], problem: explain(error, identifier, server) }
+  }
+}
+
+function columnOf([name = '', type = '', collation = '', _null, _key, _default, extra = '']: string[]): Column {
+  return { name, type, collation, isVirtual: extra.includes('VIRTUAL') }
+}
+
+function foreignKeysIn(sql: string, database: string, { fold }: Server): ForeignKey[] {
+  const keys = [...sql.matchAll(FOREIGN_KEY)].map(
+    ([, columns = '', parent = '', referenced = '', actions = '']): ForeignKey => ({
+      columns: namesIn(columns),
+      parent: tableNameOf(namesIn(parent), database, fold),
+      referenced: namesIn(referenced),
+      onDelete: onDeleteIn(actions),
+      onUpdate: /ON UPDATE (CASCADE|SET)/.test(actions),
+    }),
+  )
+  return keys.filter(({ onDelete, onUpdate }) => onDelete !== undefined || onUpdate)
+}
+
+function onDeleteIn(actions: string): ForeignKey['onDelete'] {
+  if (actions.includes('ON DELETE CASCADE')) return 'deleted'
+  return actions.includes('ON DELETE SET') ? 'updated' : undefined
+}
+
+function problemOf(table: TableName, sql: string, server: Server): Error | undefined {
+  const identifier = identifierOf(table)
+  if (!PLAIN_INNODB.test(sql)) return notPlain(identifier)
+  if (countIn(sql, FOREIGN_KEY) !== countIn(sql, ANY_FOREIGN_KEY)) {
+    return new CacheConfigError(`${identifier} has a foreign key in an unknown form: leave it out of the option tables`)
+  }
+  if (server.isLogged(table.database)) return undefined
+  return new MysqlSetupError(`binlog_do_db or binlog_ignore_db keeps ${identifier} out of the log: remove that filter`)
+}
+
+/** Returns the table's problem. Throws an error that does not concern this table alone. */
+function explain(error: unknown, identifier: string, { account }: Server): Error {
+  if (isServerError(error, 'ER_NO_SUCH_TABLE', 'ER_BAD_DB_ERROR', 'ER_WRONG_DB_NAME', 'ER_WRONG_TABLE_NAME')) {
+    return new MysqlSetupError(`the table ${identifier} does not exist: create it, or correct the option tables`)
+  }
+  if (isServerError(error, 'ER_VIEW_INVALID')) return notPlain(identifier)
+  if (!isServerError(error, 'ER_TABLEACCESS_DENIED_ERROR', 'ER_DBACCESS_DENIED_ERROR')) throw error
+  if (String(Object(error).message).startsWith('SHOW VIEW')) return notPlain(identifier)
+  const text = `${account} may not read the definition of ${identifier}, which is followed or cascades into a followed table`
+  return new MysqlSetupError(text, `grant select on ${identifier} to ${account};`)
+}
+
+function notPlain(identifier: string): Error {
+  return new CacheConfigError(
+    `${identifier} is no ordinary InnoDB table: convert it, or for a view follow the tables that it reads`,
+  )
+}
+
+function namesIn(list: string): string[] {
+  return [...list.matchAll(new RegExp(NAME, 'g'))].map(([name]) => name.slice(1, -1).replaceAll('``', '`'))
+}
+
+function countIn(sql: string, pattern: RegExp): number {
+  return sql.match(pattern)?.length ?? 0
+}

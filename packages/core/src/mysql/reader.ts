@@ -1,0 +1,217 @@
+/**
+ * Turns events into changed keys. It does no I/O, and skips nothing that it does not understand:
+ *
+ * | what cannot be read           | counts as                                             |
+ * | ----------------------------- | ----------------------------------------------------- |
+ * | a value                       | a change for all readers of its column                |
+ * | rows, or their table's shape  | a change of the table, and of those it cascades into  |
+ * | any other event               | a change of all tables                                |
+ * | the position of an event      | a lost place, and so a reset                          |
+ */
+
+import type { Bytes } from './binlog/bytes.js'
+import { Changes } from './binlog/changes.js'
+import {
+  announcesChecksums,
+  BEGINNINGS,
+  EVENT,
+  eventOf,
+  HARMLESS,
+  type LogEvent,
+  readCheckpoint,
+  readName,
+  readQueryDatabase,
+  readRotation,
+  readTableId,
+} from './binlog/events.js'
+import { compare, type Position } from './binlog/position.js'
+import { ROWS_FORMATS, type Row, type RowsFormat, readRows, readShape, type Shape } from './binlog/rows.js'
+import { cascadesOf, type Layout, type Watched, withDescendants } from './layout.js'
+import { keyOfCell } from './spelling.js'
+import { effectOf } from './statements.js'
+
+/** Is told which tables may no longer be what the layout says. */
+export interface SchemaObserver {
+  mayBeAltered(table: Watched): void
+  /** The log refers to the table by this number. */
+  sawTableId(table: Watched, id: number): void
+}
+
+/** The starts of at least this many transactions are kept. If more commits are unfinished, the cursor stays where it is. */
+const KEPT_STARTS = 10_000
+/** Rows follow their table map closely, so older maps can be dropped. */
+const MAX_TABLE_MAPS = 10_000
+/** A longer statement is not searched for names, because that would hold up the event loop. */
+const MAX_STATEMENT_BYTES = 256 * 1024
+/** Comparing longer cells would hold up the event loop. No key of InnoDB is as long. */
+const MAX_COMPARED_BYTES = 4096
+
+export class LogReader {
+  readonly changes: Changes<Watched> = new Changes()
+  /** Where the next event begins. */
+  position: Position
+  /** The changes are complete from here on. */
+  from: Position
+  /** The starts of the latest transactions since `from`, in any table. */
+  starts: Position[] = []
+  /** Whether MariaDB has begun a file, and has not yet shown that the commits of the previous file are finished. */
+  isRotating = false
+  /** Whether the events are not those that follow `from`. The reader is of no use then. */
+  isLost = false
+  /** The start of the transaction that is being read. */
+  #transaction: Position
+  #hasChecksums = false
+  /** The table maps of that transaction by their ids, with `null` for a table whose rows need not be read. */
+  readonly #maps = new Map<number, { table: Watched; shape: Shape | undefined } | null>()
+
+  constructor(
+    readonly layout: Layout,
+    private readonly observer: SchemaObserver,
+    from: Position,
+  ) {
+    this.from = from
+    this.#transaction = from
+    this.position = { file: from.file, offset: from.offset }
+  }
+
+  /** The description of the file has to be read, too: it shows that the server has accepted the place, and that the file is the same. */
+  hasReached(end: Position): boolean {
+    return this.position.createdAt !== undefined && compare(this.position, end) >= 0
+  }
+
+  /** Forgets what the cursor has passed. */
+  forgetBefore(from: Position): void {
+    this.from = from
+    this.starts = this.starts.filter((start) => compare(start, from) >= 0)
+    this.changes.forgetBefore(from)
+  }
+
+  /** Reads the next event. Never throws. */
+  take(bytes: Uint8Array): void {
+    try {
+      const event = eventOf(bytes, this.#hasChecksums)
+      if (event.type === EVENT.ROTATE) {
+        this.#rotate(readRotation(event.body))
+        return
+      }
+      if (event.type === EVENT.FORMAT_DESCRIPTION) this.#beginFile(event.timestamp, announcesChecksums(bytes))
+      else this.#interpret(event)
+      const { file, offset, createdAt } = this.position
+      if (event.nextOffset > offset) this.position = { file, offset: event.nextOffset, createdAt }
+    } catch {
+      this.isLost = true
+    }
+  }
+
+  #rotate(next: Position): void {
+    this.isLost ||= compare(next, this.position) < 0
+    this.position = next
+  }
+
+  #beginFile(createdAt: number, hasChecksums: boolean): void {
+    this.#hasChecksums = hasChecksums
+    this.position = { ...this.position, createdAt }
+    this.isLost ||= this.position.file === this.from.file && (this.from.createdAt ?? createdAt) !== createdAt
+  }
+
+  #interpret({ type, body }: LogEvent): void {
+    const format = ROWS_FORMATS.get(type)
+    try {
+      if (format !== undefined) this.#takeRows(body, format)
+      else if (BEGINNINGS.has(type)) this.#beginTransaction()
+      else if (type === EVENT.TABLE_MAP) this.#takeTableMap(body)
+      else if (type === EVENT.QUERY) this.#takeStatement(body)
+      else if (type === EVENT.MARIADB_CHECKPOINT) this.isRotating = readCheckpoint(body) !== this.position.file
+      else if (!HARMLESS.has(type)) this.#changeWhole(this.layout.watched, true)
+    } catch {
+      this.#changeWhole(this.layout.watched, true)
+    }
+  }
+
+  #beginTransaction(): void {
+    this.isRotating = false
+    this.#transaction = this.position
+    this.#maps.clear()
+    if (!this.#isPassed()) this.starts.push(this.position)
+    if (this.starts.length > 2 * KEPT_STARTS) this.starts = this.starts.slice(-KEPT_STARTS)
+  }
+
+  /** Whether the transaction is before the cursor, because another process has invalidated it. */
+  #isPassed(): boolean {
+    return compare(this.#transaction, this.from) < 0
+  }
+
+  #takeTableMap(body: Bytes): void {
+    const id = readTableId(body)
+    const table = this.layout.find({ database: readName(body), name: readName(body) })
+    if (this.#maps.size >= MAX_TABLE_MAPS) this.#maps.clear()
+    if (table !== undefined) this.observer.sawTableId(table, id)
+    const matters = table !== undefined && !this.#isPassed()
+    this.#maps.set(id, matters ? { table, shape: ifReadable(() => readShape(body, table.width)) } : null)
+  }
+
+  #takeStatement(body: Bytes): void {
+    const database = this.layout.fold(readQueryDatabase(body))
+    if (body.left > MAX_STATEMENT_BYTES) throw new RangeError('a statement is too long')
+    const { tables, mayAlter } = effectOf(body.text(), database, this.layout.watched)
+    this.#changeWhole(tables, mayAlter)
+  }
+
+  #takeRows(body: Bytes, format: RowsFormat): void {
+    const map = this.#maps.get(readTableId(body))
+    if (map === undefined) throw new RangeError('rows have no table map')
+    if (map === null) return
+    const { table, shape } = map
+    const needsKeys = table.followed.size > 0 && !this.changes.isWhole(table, this.#transaction)
+    const cascades = format.action === 'update' ? table.cascades.filter(({ onUpdate }) => onUpdate) : []
+    const rows = needsKeys || cascades.length > 0 ? shape && ifReadable(() => readRows(body, format, shape)) : []
+    if (rows === undefined) {
+      this.#changeWhole([table], false)
+      return
+    }
+    this.changes.add(table, this.#transaction, needsKeys ? keysOf(table, rows) : [])
+    const moved = cascades
+      .flatMap(({ referenced }) => referenced)
+      .filter((place) => rows.some((row) => mayDiffer(row, place)))
+    for (const child of cascadesOf(table, format.action === 'delete' ? 'deleted' : moved)) {
+      this.changes.add(child, this.#transaction, null)
+    }
+  }
+
+  /** Renaming a table or a column also alters the foreign keys of its children. */
+  #changeWhole(tables: readonly Watched[], mayAlter: boolean): void {
+    for (const table of withDescendants(tables)) {
+      if (mayAlter) this.observer.mayBeAltered(table)
+      if (!this.#isPassed()) this.changes.add(table, this.#transaction, null)
+    }
+  }
+}
+
+function keysOf({ followed }: Watched, rows: readonly Row[]): string[] {
+  const keys: string[] = []
+  for (const column of followed.values()) {
+    for (const row of rows) {
+      keys.push(keyOfCell(column, row.cells[column.place]))
+      if (mayDiffer(row, column.place)) keys.push(keyOfCell(column, row.updated[column.place]))
+    }
+  }
+  return keys
+}
+
+/** Whether an update may have changed a column. */
+function mayDiffer({ cells, updated }: Row, place: number): boolean {
+  const before = cells[place]
+  const after = updated[place]
+  if (after === undefined) return false
+  if (!before || !after) return before !== after
+  if (before.length !== after.length || before.length > MAX_COMPARED_BYTES) return true
+  return before.some((byte, index) => byte !== after[index])
+}
+
+function ifReadable<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch {
+    return undefined
+  }
+}

@@ -1,0 +1,175 @@
+/**
+ * Polls one server. A poll asks where the binary log ends, and reads the log up to there on a second connection.
+ *
+ * The timeline of a commit has a gap:
+ *
+ * 1. The server writes the transaction to the log, and sends it to the log's readers.
+ * 2. It may wait for the disk, or for a replica. Queries still see the old rows.
+ * 3. InnoDB makes the transaction visible.
+ * 4. The writer gets its answer.
+ *
+ * If a follower invalidates at 1 only, a load at 2 stores the old row for good. So the cursor passes a transaction only if that was
+ * visible before its invalidation began. Until then, each poll invalidates it again. `endOfLog` and `countUnfinished` say how each
+ * server shows what is visible. A `sync()` after 4 finds the transaction before the end of the log.
+ */
+import { setBackgroundTimer, systemClock } from '../clock.js'
+import type { Catalog, Place, Poll } from '../follow/source.js'
+import type { Table } from '../follow/tables.js'
+import { FIRST_OFFSET } from './binlog/events.js'
+import { type Bookmark, bookmarkOf, compare, type Position, snapshotOf } from './binlog/position.js'
+import type { Connection } from './connection.js'
+import type { MysqlTable } from './layout.js'
+import { LogReader } from './reader.js'
+import { Schema } from './schema.js'
+import { checkSettings, countUnfinished, endOfLog, explainDenial, identify, inspect, type Server } from './server.js'
+import { LogStream } from './stream.js'
+
+export interface MysqlPoll extends Poll {
+  readonly catalog: Catalog<MysqlTable>
+}
+
+/** The log has been read to its end. */
+interface Reading {
+  readonly reader: LogReader
+  readonly next: Bookmark
+}
+
+/** How often the settings, and the tables that have a problem, are checked again, ms. */
+const RECHECK_INTERVAL = 1000
+/** How often a follower without a place looks whether the commits under way have finished, and the pause between, ms. */
+const SETTLING = { attempts: 50, pause: 20 } as const
+/** A longer file of MariaDB has a transaction. Its first events take about 300 bytes, and 16 for each server that has ever written. */
+const MAX_NEW_FILE_BYTES = 16 * 1024
+
+/** After any error, a session has to be closed. */
+export class Session {
+  readonly #schema: Schema
+  #stream: LogStream | undefined
+  /** The schema knows of all DDL before this place. */
+  #schemaAsOf: Position | undefined
+  #checkedAt = systemClock.now()
+
+  private constructor(
+    private readonly connect: () => Promise<Connection>,
+    private readonly control: Connection,
+    readonly server: Server,
+    tables: readonly Table[],
+  ) {
+    this.#schema = new Schema(control, server, tables)
+  }
+
+  static async open(connect: () => Promise<Connection>, tables: readonly Table[]): Promise<Session> {
+    const control = await connect()
+    try {
+      return new Session(connect, control, await inspect(control), tables)
+    } catch (error) {
+      control.close()
+      throw error
+    }
+  }
+
+  async poll(since: Place | undefined): Promise<MysqlPoll> {
+    await this.#recheck()
+    const { source } = this.server
+    // A new primary may lack commits that are cached, so not even a GTID would be a place to go on from.
+    const from = since?.source === source ? bookmarkOf(since.snapshot) : undefined
+    const continued = from && (await this.#read(from))
+    const { reader, next } = continued ?? (await this.#findPlace())
+    const layout = await this.#schema.refresh()
+    this.#schemaAsOf = reader.position
+    // What the cursor has not passed is read again with the new layout.
+    if (layout !== reader.layout) this.closeLog()
+    const changes = from && continued ? changesSince(from, reader) : null
+    return { source, snapshot: snapshotOf(next), changes, catalog: layout.catalog }
+  }
+
+  /** Stops receiving the log until the next poll. */
+  closeLog(): void {
+    this.#stream?.connection.close()
+    this.#stream = undefined
+  }
+
+  close(): void {
+    this.closeLog()
+    this.control.close()
+  }
+
+  async #recheck(): Promise<void> {
+    if (systemClock.now() < this.#checkedAt + RECHECK_INTERVAL) return
+    await checkSettings(this.control, this.server)
+    this.#schema.doubtProblems()
+    this.#checkedAt = systemClock.now()
+  }
+
+  /** Reads to the end of the log. Returns `undefined` if the place is lost. */
+  async #read(from: Bookmark): Promise<Reading | undefined> {
+    const end = await endOfLog(this.control, this.server)
+    const stream = compare(from.position, end) <= 0 ? await this.#streamFrom(from.position, end) : undefined
+    const isRead = await stream?.readTo(end).catch((error: unknown) => {
+      throw explainDenial(error, this.server)
+    })
+    if (stream && isRead) return { reader: stream.reader, next: await this.#nextBookmark(from, stream.reader) }
+    this.closeLog()
+    this.#schemaAsOf = undefined
+    return undefined
+  }
+
+  /** Returns the start of the first transaction that may not be visible yet, or else the end of what was read. */
+  async #nextBookmark(from: Bookmark, { starts, position, changes, isRotating }: LogReader): Promise<Bookmark> {
+    if (isRotating) return from
+    const matters = !from.isSettled || !changes.isEmpty
+    const finished = starts.length - (matters ? await countUnfinished(this.control, this.server) : 0)
+    return finished >= 0 ? { position: starts[finished] ?? position, isSettled: true } : from
+  }
+
+  /**
+   * Begins at the end of the log, where commits may be under way whose rows the follower will never read. If they do not finish soon,
+   * the place stays unsettled. A replica that applies a long `ALTER TABLE` looks the same.
+   */
+  async #findPlace(): Promise<Reading> {
+    const end = await endOfLog(this.control, this.server)
+    // Only the first events of a file show whether MariaDB is still rotating.
+    const mayBeRotating = this.server.isMariaDb && end.offset <= MAX_NEW_FILE_BYTES
+    const from = { position: mayBeRotating ? { file: end.file, offset: FIRST_OFFSET } : end, isSettled: false }
+    for (let attempt = 1; ; attempt++) {
+      const reading = await this.#read(from)
+      if (reading === undefined) throw new Error(`the server does not send its binary log from ${end.file}`)
+      if (reading.next.isSettled || attempt === SETTLING.attempts) return reading
+      await new Promise<void>((resolve) => setBackgroundTimer(resolve, SETTLING.pause))
+    }
+  }
+
+  /** Returns the open stream if it has all changes from this place on, and else a new one. */
+  async #streamFrom(from: Position, end: Position): Promise<LogStream> {
+    const open = this.#stream
+    if (
+      open &&
+      !open.connection.isBroken &&
+      compare(open.reader.from, from) <= 0 &&
+      compare(open.reader.position, end) <= 0
+    ) {
+      open.reader.forgetBefore(from)
+      return open
+    }
+    this.closeLog()
+    if (this.#schemaAsOf === undefined || compare(this.#schemaAsOf, from) < 0) this.#schema.doubtAll()
+    const reader = new LogReader(await this.#schema.refresh(), this.#schema, from)
+    const connection = await this.connect()
+    this.#stream = new LogStream(connection, reader)
+    if ((await identify(connection)).source !== this.server.source) {
+      throw new Error('connect reaches several servers: give it the address of one, not that of a load balancer')
+    }
+    await connection.requestLog(from)
+    return this.#stream
+  }
+}
+
+/** Before an unsettled place there may be unfinished commits in any table. */
+function changesSince({ isSettled }: Bookmark, { layout, changes }: LogReader): Poll['changes'] {
+  const changed: Record<string, string[] | null> = {}
+  for (const { relation, watched } of layout.catalog.values()) {
+    const keys = isSettled ? changes.of(watched) : null
+    if (keys !== undefined) changed[relation] = keys
+  }
+  return changed
+}

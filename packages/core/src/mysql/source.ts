@@ -1,0 +1,124 @@
+/** MySQL as a follower's source: keeps a session with the server that the address leads to, and replaces it after a failure. */
+import { CacheClosedError, CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
+import { type CancelTimer, setBackgroundTimer, systemClock } from '../clock.js'
+import type { SourceSettings } from '../follow/follow.js'
+import type { Catalog, Place, Source } from '../follow/source.js'
+import { Connection } from './connection.js'
+import { isRefusal, isServerError } from './errors.js'
+import type { MysqlTable } from './layout.js'
+import { identify } from './server.js'
+import { type MysqlPoll, Session } from './session.js'
+
+/** A process that has not polled for this long stops receiving the log, because another one polls for it, ms. */
+const IDLE_TIMEOUT = 10_000
+/** The longest pause after a refusal, ms. Each login that the server turns down may be a line in its error log. */
+const MAX_BACKOFF = 5000
+
+export class BinlogSource implements Source<MysqlTable> {
+  #session: Session | undefined
+  /** A session whose server may no longer be the one that new connections reach. */
+  #outdated: Session | undefined
+  #probedAt = 0
+  #isProbing = false
+  /** The latest of a run of refusals, which polls repeat until `retryAt` without asking the server. */
+  #refusal: { error: Error; firstAt: number; retryAt: number } | undefined
+  #cancelIdleTimer: CancelTimer | undefined
+  #isClosed = false
+
+  constructor(
+    private readonly connect: () => unknown,
+    private readonly settings: SourceSettings,
+  ) {}
+
+  /** @throws CacheConfigError if something has to be corrected, else a `CacheConnectionError` of code `MYSQL_QUERY` */
+  async poll(since: Place | undefined): Promise<MysqlPoll> {
+    if (this.#isClosed) throw new CacheClosedError('the follower is closed: call followMysql again')
+    if (this.#refusal && systemClock.now() < this.#refusal.retryAt) throw this.#refusal.error
+    this.#cancelIdleTimer?.()
+    await this.#checkAddress()
+    const wasConnected = this.#session !== undefined
+    try {
+      if (!wasConnected) this.#probedAt = systemClock.now()
+      this.#session ??= await Session.open(this.#open, this.settings.tables)
+      const poll = await this.#session.poll(since)
+      this.#cancelIdleTimer = setBackgroundTimer(() => this.#session?.closeLog(), IDLE_TIMEOUT)
+      this.#refusal = undefined
+      return poll
+    } catch (cause) {
+      this.#disconnect()
+      // A connection may have broken while it was idle, so new ones get one try.
+      if (wasConnected) return this.poll(since)
+      const error = explain(cause)
+      if (isRefusal(cause)) this.#backOff(error)
+      throw error
+    }
+  }
+
+  /** Each poll brings the catalog up to date. */
+  async catalogAt({ catalog }: MysqlPoll): Promise<Catalog<MysqlTable>> {
+    return catalog
+  }
+
+  close(): void {
+    this.#isClosed = true
+    this.#cancelIdleTimer?.()
+    this.#disconnect()
+  }
+
+  readonly #open = (): Promise<Connection> => Connection.open(this.connect, this.settings.timeout)
+
+  #disconnect(): void {
+    this.#session?.close()
+    this.#session = undefined
+    this.#outdated = undefined
+  }
+
+  /** Each pause is as long as the refusals have lasted, so it doubles. */
+  #backOff(error: Error): void {
+    const now = systemClock.now()
+    const firstAt = this.#refusal?.firstAt ?? now
+    this.#refusal = { error, firstAt, retryAt: now + Math.min(now - firstAt, MAX_BACKOFF) }
+  }
+
+  /** After a switchover the address leads to another server, while open connections stay with the former one. */
+  async #checkAddress(): Promise<void> {
+    const session = this.#session
+    if (session === undefined) return
+    const { maxLag } = this.settings
+    const age = systemClock.now() - this.#probedAt
+    if (age >= maxLag && !this.#isProbing) {
+      const probe = this.#probe(session)
+      // Regular polls do not wait for a login. If this process has not polled for a while, the move may be long ago.
+      if (age >= 2 * maxLag) await probe
+    }
+    if (this.#outdated === session) this.#disconnect()
+  }
+
+  /** Finds out which server a new connection reaches. Never rejects. */
+  async #probe(session: Session): Promise<void> {
+    this.#isProbing = true
+    let connection: Connection | undefined
+    try {
+      connection = await this.#open()
+      if ((await identify(connection)).source !== session.server.source) this.#outdated = session
+    } catch (error) {
+      // A server that turns down the follower's account may be a new one that serves the loads. One that is full or down serves no
+      // new connection, and giving up the session would send it more loads.
+      const isFull = isServerError(error, 'ER_CON_COUNT_ERROR', 'ER_TOO_MANY_USER_CONNECTIONS', 'ER_USER_LIMIT_REACHED')
+      if (isRefusal(error) && !isFull) this.#outdated = session
+    }
+    connection?.close()
+    this.#probedAt = systemClock.now()
+    this.#isProbing = false
+  }
+}
+
+function explain(cause: unknown): Error {
+  if (cause instanceof CacheConfigError) return cause
+  // The error for several addresses that all refuse has a code and no message.
+  const { message, code } = Object(cause)
+  return new CacheConnectionError(`MySQL cannot be polled: ${message || code || String(cause)}`, {
+    code: 'MYSQL_QUERY',
+    cause,
+  })
+}

@@ -1,0 +1,52 @@
+/**
+ * Says which tables a logged statement may have changed, without parsing SQL. DDL changes the tables that it mentions. Any other
+ * statement may reach all tables through views and triggers: it comes from a connection with a `binlog_format` of its own.
+ */
+import type { TableName } from './names.js'
+
+export interface Effect<Table> {
+  readonly tables: readonly Table[]
+  /** Whether the definitions of the tables may have changed, too. */
+  readonly mayAlter: boolean
+}
+
+/** The server runs what is inside of a comment that begins like this. */
+const EXECUTABLE_COMMENT = /\/\*m?!\d*/g
+const LEADING_COMMENTS = /^(?:\s+|\/\*[\s\S]*?\*\/|(?:--|#)[^\n]*)+/
+/** `analyze` needs its `table`, because MariaDB's `ANALYZE UPDATE` does update. */
+const HARMLESS =
+  /^(begin$|(commit|rollback|savepoint|xa (start|end|rollback)|grant|revoke|flush|(analyze|optimize)\s+tables?)\b)/
+const DDL = /^(alter|create|drop|rename|truncate)\b/
+const DML = /^(insert|update|delete|replace|select)\b/
+/** With these words, DDL reaches tables that it does not name: it drops their database, or fills a table by calling a function. */
+const FAR_REACHING =
+  /^(drop|create\s+or\s+replace)\s*(\/\*|--|#|database\b|schema\b)|^create\s+(or\s+replace\s+)?(temporary\s+)?table\b[\s\S]*\bselect\b/
+const NOT_ASCII = /\P{ASCII}/u
+
+/** @param database - the database that the statement's connection was using */
+export function effectOf<Table extends TableName>(
+  statement: string,
+  database: string,
+  tables: Iterable<Table>,
+): Effect<Table> {
+  const sql = statement.toLowerCase().replace(EXECUTABLE_COMMENT, ' ').replace(LEADING_COMMENTS, '')
+  if (HARMLESS.test(sql)) return { tables: [], mayAlter: false }
+  // The rows of an XA transaction were logged when it was prepared, which may be long ago.
+  if (sql.startsWith('xa commit')) return { tables: [...tables], mayAlter: false }
+
+  const words = new Set(wordsOf(sql))
+  // The statement is in the character set of its connection, so only ASCII can be compared.
+  const hasOtherLetters = NOT_ASCII.test(statement)
+  const mentions = (name: string): boolean =>
+    NOT_ASCII.test(name) ? hasOtherLetters : wordsOf(name.toLowerCase()).every((word) => words.has(word))
+  const all = [...tables]
+  const near = all.filter((table) => table.database === database || mentions(table.database))
+  if (DDL.test(sql) && !FAR_REACHING.test(sql))
+    return { tables: near.filter(({ name }) => mentions(name)), mayAlter: true }
+  // Hosted services write heartbeats as statements into a database of their own, which must not empty the cache.
+  return { tables: near.length > 0 ? all : [], mayAlter: !DML.test(sql) }
+}
+
+function wordsOf(text: string): string[] {
+  return text.match(/\w+/g) ?? []
+}
