@@ -20,7 +20,7 @@ const DDL = /^(alter|create|drop|rename|truncate)\b/
 const DML = /^(insert|update|delete|replace|select)\b/
 /** With these words, DDL reaches tables that it does not name: it drops their database, or fills a table by calling a function. */
 const FAR_REACHING =
-  /^(drop|create\s+or\s+replace)\s*(\/\*|--|#|database\b|schema\b)|^create\s+(or\s+replace\s+)?(temporary\s+)?table\b[\s\S]*\bselect\b/
+  /^(drop|create\s+or\s+replace)\s*([^\w\s]|database\b|schema\b)|^create\s+(or\s+replace\s+)?(temporary\s+)?table\b[\s\S]*\bselect\b/
 const NOT_ASCII = /\P{ASCII}/u
 
 /** @param database - the database that the statement's connection was using */

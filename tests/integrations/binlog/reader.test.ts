@@ -1,0 +1,146 @@
+/** The reader of the binary log over logs that `record.deep.test.ts` has recorded, whole and damaged. */
+import { readFileSync } from 'node:fs'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { Changes } from '../../../packages/core/src/mysql/binlog/changes.js'
+import { BEGINNINGS, EVENT } from '../../../packages/core/src/mysql/binlog/events.js'
+import { ROWS_FORMATS } from '../../../packages/core/src/mysql/binlog/rows.js'
+import type { LogReader } from '../../../packages/core/src/mysql/reader.js'
+import { effectOf } from '../../../packages/core/src/mysql/statements.js'
+import { LogStream } from '../../../packages/core/src/mysql/stream.js'
+import { changedIn, EVERYTHING, pathOf, type Recording, readersOf, replay, STEPS } from './scenario.js'
+
+/** Where the fields of an event begin. */
+const AT = { type: 4, size: 9, body: 19 }
+const SEEDED = { seed: 1, numRuns: 500 }
+
+/** Cuts an event, and corrects its size, so that the reader gets as far as the body. */
+function shortened(event: Buffer, length: number): Buffer {
+  const copy = Buffer.from(event.subarray(0, length))
+  if (length >= AT.body) copy.writeUInt32LE(length, AT.size)
+  return copy
+}
+
+describe.each(['mysql', 'mariadb'])('the recorded log of %s', async (kind) => {
+  const recording: Recording = JSON.parse(readFileSync(pathOf(kind), 'utf8'))
+  const newReader = await readersOf(recording)
+  const eventsOf = (steps: number): Buffer[] =>
+    recording.steps.slice(0, steps).flatMap(({ events }) => events.map((event) => Buffer.from(event, 'base64')))
+  const hasRows = (event: Buffer): boolean => ROWS_FORMATS.has(event[AT.type]!)
+  const read = (events: readonly Buffer[], reader = newReader()): LogReader => {
+    for (const event of events) reader.take(event)
+    return reader
+  }
+
+  it('has the keys of each write, and no others', async () => {
+    expect(await replay(recording)).toEqual(STEPS)
+  })
+
+  it('changes all tables by an event of an unknown type', () => {
+    const events = eventsOf(1)
+    events.find(hasRows)![AT.type] = 99
+    expect(changedIn(read(events))).toEqual(EVERYTHING)
+  })
+
+  it('changes all tables by rows without a table map', () => {
+    expect(changedIn(read(eventsOf(1).filter((event) => event[AT.type] !== EVENT.TABLE_MAP)))).toEqual(EVERYTHING)
+  })
+
+  it('changes the whole table, or loses the place, wherever a row is cut', () => {
+    const events = eventsOf(STEPS.findIndex(([, { kinds }]) => kinds) + 1)
+    const index = events.map(hasRows).lastIndexOf(true)
+    for (let length = 0; length < events[index]!.length; length++) {
+      const reader = read([...events.slice(0, index), shortened(events[index]!, length)])
+      expect(reader.isLost || changedIn(reader).kinds === null, `cut at ${length}`).toBe(true)
+    }
+  })
+
+  it('loses the place in another file of the same name', () => {
+    expect(read(eventsOf(1), newReader({ ...recording.start, createdAt: 1 })).isLost).toBe(true)
+  })
+
+  it('fails wherever the connection ends before the end of the log', async () => {
+    const events = eventsOf(3)
+    for (let count = 1; count < events.length; count++) {
+      const batches = [events.slice(0, count)]
+      const connection = {
+        isBroken: false,
+        close() {},
+        events: async () => batches.pop() ?? Promise.reject(new Error('ended')),
+      }
+      await expect(new LogStream(connection, newReader()).readTo(recording.steps[2]!.end)).rejects.toThrow('ended')
+    }
+  })
+
+  it('finds fewer keys than bytes, and never throws, whatever is cut or overwritten', () => {
+    const damage = fc.record({ index: fc.nat(), at: fc.nat(), byte: fc.nat(255), cuts: fc.boolean() })
+    const law = fc.property(
+      fc.array(damage, { minLength: 10, maxLength: 40 }),
+      fc.integer({ min: 1, max: STEPS.length }),
+      (damages, steps) => {
+        const events = eventsOf(steps)
+        for (const { index, at, byte, cuts } of damages) {
+          const event = events[index % events.length]!
+          if (cuts) events[index % events.length] = shortened(event, 1 + (at % event.length))
+          else event[at % event.length] = byte
+        }
+        const reader = read(events)
+        expect(Object.values(changedIn(reader)).flat().length).toBeLessThan(Buffer.concat(events).length)
+        expect(reader.starts.length).toBeLessThanOrEqual(events.length)
+      },
+    )
+    fc.assert(law, SEEDED)
+  })
+
+  it('keeps a bounded number of transactions while the cursor stands still', () => {
+    const events = eventsOf(1)
+    const beginning = events.find((event) => BEGINNINGS.has(event[AT.type]!))
+    const reader = read([...events, ...Array(50_000).fill(beginning)])
+    expect(reader.starts.length).toBeLessThanOrEqual(20_000)
+    expect(changedIn(reader)).toEqual(STEPS[0]![1])
+  })
+})
+
+describe('the changes', () => {
+  const at = (offset: number) => ({ file: 'binlog.000001', offset })
+  const keys = (count: number): string[] => Array.from({ length: count }, (_, id) => `id=${id}`)
+
+  it('turn too many keys into all rows, until the cursor has passed them', () => {
+    const changes = new Changes<string>()
+    changes.add('users', at(10), keys(10_001))
+    changes.add('users', at(20), ['id=1'])
+    changes.forgetBefore(at(10))
+    expect(changes.of('users')).toBeNull()
+    changes.forgetBefore(at(20))
+    expect(changes.of('users')).toEqual(['id=1'])
+    changes.forgetBefore(at(30))
+    expect(changes.of('users')).toBeUndefined()
+  })
+
+  it('bound the keys of all tables together', () => {
+    const changes = new Changes<number>()
+    for (let table = 0; table < 6; table++) changes.add(table, at(10), keys(10_000))
+    expect([changes.of(4)?.length, changes.of(5)]).toEqual([10_000, null])
+  })
+})
+
+describe('a statement', () => {
+  const ALL = ['users', 'posts', 'bücher']
+  const tables = ALL.map((name) => ({ database: 'blog', name }))
+
+  it.each([
+    ['-- why\nALTER TABLE `Users` ADD x int', 'blog', ['users']],
+    ['truncate /*!50000users*/', 'blog', ['users']],
+    ['truncate b\uFFFDcher', 'blog', ['bücher']],
+    ['truncate blog.posts', 'other', ['posts']],
+    ['truncate posts', 'other', []],
+    ['analyze table users', 'blog', []],
+    ['analyze update users set id = 2', 'blog', ALL],
+    ['create table copy as select purge_all()', 'blog', ALL],
+    ['drop /* all of it */ database blog', '', ALL],
+    ['/*!40000 drop */ /*!40000 database blog */', '', ALL],
+    ['insert into heartbeat values (1)', 'mysql', []],
+  ])('%j in the database %j changes %j', (sql, database, changed) => {
+    expect(effectOf(sql, database, tables).tables.map(({ name }) => name)).toEqual(changed)
+  })
+})
