@@ -55,6 +55,10 @@ describe.each(['mysql', 'mariadb'])('the recorded log of %s', async (kind) => {
     }
   })
 
+  it('has the id of an XA COMMIT', () => {
+    expect(read(eventsOf(STEPS.length)).committedXids()).toEqual(['x'])
+  })
+
   it('loses the place in another file of the same name', () => {
     expect(read(eventsOf(1), newReader({ ...recording.start, createdAt: 1 })).isLost).toBe(true)
   })

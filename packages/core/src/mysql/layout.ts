@@ -4,7 +4,7 @@
  * InnoDB carries out `ON DELETE` and `ON UPDATE` by itself, so the log has only the parent's row. The rows of the child are not
  * known, and all of them count as changed.
  *
- * @see "InnoDB and MySQL Replication" in MySQL's manual
+ * @see https://bugs.mysql.com/bug.php?id=32506, and "Replication and Foreign Keys" in MariaDB's documentation
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { quoted } from '../checks.js'

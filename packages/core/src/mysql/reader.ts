@@ -61,6 +61,8 @@ export class LogReader {
   /** The start of the transaction that is being read. */
   #transaction: Position
   #hasChecksums = false
+  /** The ids of the XA transactions that were committed since `from`. */
+  readonly #xids = new Changes<'committed'>()
   /** The table maps of that transaction by their ids, with `null` for a table whose rows need not be read. */
   readonly #maps = new Map<number, { table: Watched; shape: Shape | undefined } | null>()
 
@@ -84,6 +86,12 @@ export class LogReader {
     this.from = from
     this.starts = this.starts.filter((start) => compare(start, from) >= 0)
     this.changes.forgetBefore(from)
+    this.#xids.forgetBefore(from)
+  }
+
+  /** Returns the ids in each `XA COMMIT` since `from`, `null` if they are not all known, or `undefined` if there was none. */
+  committedXids(): string[] | null | undefined {
+    return this.#xids.of('committed')
   }
 
   /** Reads the next event. Never throws. */
@@ -153,8 +161,9 @@ export class LogReader {
   #takeStatement(body: Bytes): void {
     const database = this.layout.fold(readQueryDatabase(body))
     if (body.left > MAX_STATEMENT_BYTES) throw new RangeError('a statement is too long')
-    const { tables, mayAlter } = effectOf(body.text(), database, this.layout.watched)
+    const { tables, mayAlter, xid } = effectOf(body.text(), database, this.layout.watched)
     this.#changeWhole(tables, mayAlter)
+    if (xid !== undefined) this.#xids.add('committed', this.#transaction, xid === null ? null : [xid])
   }
 
   #takeRows(body: Bytes, format: RowsFormat): void {

@@ -31,6 +31,8 @@ const SETTINGS = [
   { name: 'binlog_storage_engine', needed: '', isDynamic: false },
   { name: 'binlog_format', needed: 'ROW', isDynamic: true },
   { name: 'binlog_order_commits', needed: 'ON', isDynamic: true },
+  // Without this setting, MariaDB moves its position before the last commits of a group are visible.
+  { name: 'binlog_optimize_thread_scheduling', needed: 'ON', isDynamic: false },
   { name: 'binlog_transaction_compression', needed: 'OFF', isDynamic: true },
   { name: 'log_bin_compress', needed: 'OFF', isDynamic: true },
 ] as const
@@ -108,14 +110,34 @@ export function explainDenial(error: unknown, { account }: Identity): unknown {
  * Returns a place after all commits that are visible.
  *
  * On MariaDB the commits before that place are visible, too: it moves `binlog_snapshot_position` under the lock under which it
- * commits. The exception is a rotation, which moves the position to the new file at once.
+ * commits. There are three exceptions: a rotation moves the position to the new file at once, and see `endOfFile` and `preparedXids`.
  *
- * @see `last_commit_pos_offset` and `LOCK_commit_ordered` in MariaDB's `sql/log.cc`
+ * @see `trx_group_commit_leader` in MariaDB's `sql/log.cc`
  */
-export async function endOfLog(connection: Queryable, { isMariaDb, showLog }: Identity): Promise<Position> {
-  const [file, offset] = isMariaDb
-    ? (await connection.query("show status like 'binlog_snapshot_%'")).map(([, value]) => value)
-    : await firstRow(connection, showLog)
+export async function endOfLog(connection: Queryable, server: Identity): Promise<Position> {
+  if (!server.isMariaDb) return endOfFile(connection, server)
+  return positionOf((await connection.query("show status like 'binlog_snapshot_%'")).map(([, value = '']) => value))
+}
+
+/**
+ * Returns how far the log has been written. MariaDB's `endOfLog` can be beyond that: a commit that finishes after a rotation sets
+ * its offset in the old file, beside the name of the new one. The next commit or checkpoint corrects it.
+ */
+export async function endOfFile(connection: Queryable, { showLog }: Identity): Promise<Position> {
+  return positionOf(await firstRow(connection, showLog))
+}
+
+/**
+ * Returns the ids of the XA transactions that are prepared and not finished. MariaDB moves its position past an `XA COMMIT` before
+ * InnoDB commits it, and lists it here until then.
+ *
+ * @see `binlog_commit_by_xid` in MariaDB's `sql/log.cc`, which logs without an ordered commit
+ */
+export async function preparedXids(connection: Queryable): Promise<string[]> {
+  return (await connection.query('xa recover')).map(([_format, _globalLength, _branchLength, xid = '']) => xid)
+}
+
+function positionOf([file, offset]: readonly string[]): Position {
   if (!file || !(Number(offset) > 0)) throw new Error('the server does not say where its binary log ends')
   return { file, offset: Number(offset) }
 }

@@ -21,7 +21,17 @@ import type { Connection } from './connection.js'
 import type { MysqlTable } from './layout.js'
 import { LogReader } from './reader.js'
 import { Schema } from './schema.js'
-import { checkSettings, countUnfinished, endOfLog, explainDenial, identify, inspect, type Server } from './server.js'
+import {
+  checkSettings,
+  countUnfinished,
+  endOfFile,
+  endOfLog,
+  explainDenial,
+  identify,
+  inspect,
+  preparedXids,
+  type Server,
+} from './server.js'
 import { LogStream } from './stream.js'
 
 export interface MysqlPoll extends Poll {
@@ -40,6 +50,8 @@ const RECHECK_INTERVAL = 1000
 const SETTLING = { attempts: 50, pause: 20 } as const
 /** A longer file of MariaDB has a transaction. Its first events take about 300 bytes, and 16 for each server that has ever written. */
 const MAX_NEW_FILE_BYTES = 16 * 1024
+/** A file up to this size is read within seconds. */
+const MAX_SEARCHED_BYTES = 128 * 1024 * 1024
 
 /** After any error, a session has to be closed. */
 export class Session {
@@ -103,37 +115,64 @@ export class Session {
 
   /** Reads to the end of the log. Returns `undefined` if the place is lost. */
   async #read(from: Bookmark): Promise<Reading | undefined> {
-    const end = await endOfLog(this.control, this.server)
+    const { end, isCertain } = await this.#endAfter(from.position)
     const stream = compare(from.position, end) <= 0 ? await this.#streamFrom(from.position, end) : undefined
     const isRead = await stream?.readTo(end).catch((error: unknown) => {
       throw explainDenial(error, this.server)
     })
-    if (stream && isRead) return { reader: stream.reader, next: await this.#nextBookmark(from, stream.reader) }
+    if (stream && isRead) {
+      const { reader } = stream
+      return { reader, next: isCertain ? await this.#nextBookmark(from, reader) : from }
+    }
     this.closeLog()
     this.#schemaAsOf = undefined
     return undefined
   }
 
+  /** Returns how far to read. Unless that end is certain, it says nothing about which commits are visible. */
+  async #endAfter(from: Position | undefined): Promise<{ end: Position; isCertain: boolean }> {
+    const end = await endOfLog(this.control, this.server)
+    const isNearRotation = from?.file !== end.file || (from.offset <= MAX_NEW_FILE_BYTES && from.offset !== end.offset)
+    const written = this.server.isMariaDb && isNearRotation ? await endOfFile(this.control, this.server) : end
+    return compare(end, written) <= 0 ? { end, isCertain: true } : { end: written, isCertain: false }
+  }
+
+  /** On MySQL, `countUnfinished` includes an `XA COMMIT`. */
+  async #hasUnfinishedXa(reader: LogReader): Promise<boolean> {
+    const committed = reader.committedXids()
+    if (!this.server.isMariaDb || committed === undefined) return false
+    return (await preparedXids(this.control)).some((xid) => committed === null || committed.includes(xid))
+  }
+
   /** Returns the start of the first transaction that may not be visible yet, or else the end of what was read. */
-  async #nextBookmark(from: Bookmark, { starts, position, changes, isRotating }: LogReader): Promise<Bookmark> {
-    if (isRotating) return from
+  async #nextBookmark(from: Bookmark, reader: LogReader): Promise<Bookmark> {
+    const { starts, position, changes, isRotating } = reader
+    if (isRotating || (await this.#hasUnfinishedXa(reader))) return from
     const matters = !from.isSettled || !changes.isEmpty
     const finished = starts.length - (matters ? await countUnfinished(this.control, this.server) : 0)
     return finished >= 0 ? { position: starts[finished] ?? position, isSettled: true } : from
   }
 
   /**
-   * Begins at the end of the log, where commits may be under way whose rows the follower will never read. If they do not finish soon,
-   * the place stays unsettled. A replica that applies a long `ALTER TABLE` looks the same.
+   * Begins at the end of the log, where commits may be under way whose rows the follower has not read. If they do not finish soon, it
+   * reads the current file to find them. If that file is too long, the place stays unsettled. A replica that applies a long
+   * `ALTER TABLE` looks like a server with such a commit.
    */
   async #findPlace(): Promise<Reading> {
-    const end = await endOfLog(this.control, this.server)
+    const { end, isCertain } = await this.#endAfter(undefined)
+    const startOfFile = { file: end.file, offset: FIRST_OFFSET }
     // Only the first events of a file show whether MariaDB is still rotating.
-    const mayBeRotating = this.server.isMariaDb && end.offset <= MAX_NEW_FILE_BYTES
-    const from = { position: mayBeRotating ? { file: end.file, offset: FIRST_OFFSET } : end, isSettled: false }
+    if (this.server.isMariaDb) return this.#settle(isCertain && end.offset > MAX_NEW_FILE_BYTES ? end : startOfFile)
+    const reading = await this.#settle(end)
+    return reading.next.isSettled || end.offset > MAX_SEARCHED_BYTES ? reading : this.#settle(startOfFile)
+  }
+
+  /** Reads from a place, and waits a while for the commits before it to finish. */
+  async #settle(position: Position): Promise<Reading> {
+    const from = { position, isSettled: false }
     for (let attempt = 1; ; attempt++) {
       const reading = await this.#read(from)
-      if (reading === undefined) throw new Error(`the server does not send its binary log from ${end.file}`)
+      if (reading === undefined) throw new Error(`the server does not send its binary log from ${position.file}`)
       if (reading.next.isSettled || attempt === SETTLING.attempts) return reading
       await new Promise<void>((resolve) => setBackgroundTimer(resolve, SETTLING.pause))
     }

@@ -2,12 +2,15 @@
  * Says which tables a logged statement may have changed, without parsing SQL. DDL changes the tables that it mentions. Any other
  * statement may reach all tables through views and triggers: it comes from a connection with a `binlog_format` of its own.
  */
+import { Bytes } from './binlog/bytes.js'
 import type { TableName } from './names.js'
 
 export interface Effect<Table> {
   readonly tables: readonly Table[]
   /** Whether the definitions of the tables may have changed, too. */
   readonly mayAlter: boolean
+  /** For `XA COMMIT`, the transaction's id as `XA RECOVER` shows it, or `null` if it cannot be read. */
+  readonly xid?: string | null
 }
 
 /** The server runs what is inside of a comment that begins like this. */
@@ -32,7 +35,7 @@ export function effectOf<Table extends TableName>(
   const sql = statement.toLowerCase().replace(EXECUTABLE_COMMENT, ' ').replace(LEADING_COMMENTS, '')
   if (HARMLESS.test(sql)) return { tables: [], mayAlter: false }
   // The rows of an XA transaction were logged when it was prepared, which may be long ago.
-  if (sql.startsWith('xa commit')) return { tables: [...tables], mayAlter: false }
+  if (sql.startsWith('xa commit')) return { tables: [...tables], mayAlter: false, xid: xidIn(sql) }
 
   const words = new Set(wordsOf(sql))
   // The statement is in the character set of its connection, so only ASCII can be compared.
@@ -45,6 +48,12 @@ export function effectOf<Table extends TableName>(
     return { tables: near.filter(({ name }) => mentions(name)), mayAlter: true }
   // Hosted services write heartbeats as statements into a database of their own, which must not empty the cache.
   return { tables: near.length > 0 ? all : [], mayAlter: !DML.test(sql) }
+}
+
+/** The log has the two parts of the id in hexadecimal digits. */
+function xidIn(sql: string): string | null {
+  const pairs = /^xa commit x'(\w*)',x'(\w*)'/.exec(sql)?.slice(1).join('').match(/../g)
+  return pairs ? new Bytes(Uint8Array.from(pairs, (pair) => Number.parseInt(pair, 16))).text() : null
 }
 
 function wordsOf(text: string): string[] {
