@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { shortForm } from '../../../packages/core/test-support/short-form.js'
 import { entryPointsOf } from '../../../scripts/lib/packages.mjs'
 import { sqliteNode } from '../../../scripts/lib/sqlite-node.mjs'
+import { type MysqlServer, requireMysql, startMysql } from '../../kit/servers/mysql-server.js'
 import { type PostgresServer, requirePostgres, startPostgres } from '../../kit/servers/postgres-server.js'
 import { type RedisServer, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 import { packages, root, run } from './application.js'
@@ -17,17 +18,19 @@ type Store = 'memory' | 'a file' | 'Redis'
 type Loaded = Record<string, { bytes: number; faults: Record<string, string[]> }>
 
 /** What the adapters and the programs import, from the checkout's node_modules. */
-const LIBRARIES = ['@opentelemetry', 'express-session', 'prom-client', 'pg']
+const LIBRARIES = ['@opentelemetry', 'express-session', 'prom-client', 'pg', 'mysql2']
 /** A script that does not end by itself is stopped after this time, ms. */
 const SCRIPT_TIMEOUT = 120_000
 
 const hasRedis = requireRedis()
 const hasPostgres = requirePostgres()
+const hasMariaDb = requireMysql('mariadb')
 const SHARED_STORES: Store[] = hasRedis ? ['a file', 'Redis'] : ['a file']
 
 const project = mkdtempSync(join(tmpdir(), 'mtaio-packed-'))
 const servers: RedisServer[] = []
 let postgres: PostgresServer | undefined
+let mariaDb: MysqlServer | undefined
 let names = 0
 
 beforeAll(async () => {
@@ -42,10 +45,11 @@ beforeAll(async () => {
   cpSync(new URL('programs', import.meta.url), project, { recursive: true })
   while (hasRedis && servers.length < 2) servers.push(await startRedisServer())
   if (hasPostgres) postgres = await startPostgres()
+  if (hasMariaDb) mariaDb = await startMysql('mariadb')
 })
 
 afterAll(async () => {
-  await Promise.all([...servers, postgres].map((server) => server?.stop()))
+  await Promise.all([...servers, postgres, mariaDb].map((server) => server?.stop()))
   rmSync(project, { recursive: true, force: true })
 })
 
@@ -91,6 +95,15 @@ describe.concurrent.each(['import', 'require', 'both'])('by %s, scripts finish t
     await postgres!.psql(`create database by_${way}`)
     expect(await printedBy('follow', way, postgres!.url(`by_${way}`))).toEqual(['Ada', 'invalidated'])
   })
+
+  it.runIf(hasMariaDb).each(['closed', 'open'])(
+    'one waits for followMysql() and sync(), and leaves it %s',
+    async (state) => {
+      const database = `${state}_by_${way}`
+      await mariaDb!.query(`create database ${database}`)
+      expect(await printedBy('follow-mysql', way, mariaDb!.url(database), state)).toEqual(['Ada', 'invalidated'])
+    },
+  )
 })
 
 describe.concurrent.each(['import', 'require'])('by %s', (way) => {
