@@ -37,8 +37,12 @@ const SETTINGS = [
   { name: 'log_bin_compress', needed: 'OFF', isDynamic: true },
 ] as const
 
-/** `SHOW CREATE TABLE` depends on the mode and the quotes. Inside a transaction, MariaDB may report an old end of the log. */
-const PREPARE = "set names utf8mb4, autocommit = 1, sql_mode = '', sql_quote_show_create = 1"
+/**
+ * `SHOW CREATE TABLE` depends on the mode and the quotes, and a low limit would cut off the lists of columns and settings. Inside a
+ * transaction, MariaDB may report an old end of the log.
+ */
+const PREPARE =
+  "set names utf8mb4, autocommit = 1, sql_mode = '', sql_quote_show_create = 1, sql_select_limit = 1000000"
 
 /** Prepares a new connection, and returns which server it has reached. @throws MysqlSetupError for a server that cannot be followed */
 export async function identify(connection: Queryable): Promise<Identity> {
