@@ -1,0 +1,311 @@
+/** Which entries each kind of write invalidates, and which it leaves alone. */
+import mysql from 'mysql2/promise'
+import { describe, expect, it } from 'vitest'
+import {
+  ALL_FOLLOWED,
+  ALL_POSTS,
+  BLOG,
+  eventually,
+  onBothServers,
+  probe,
+  probeBlog,
+  RENAME_ADA,
+  readName,
+  setGlobal,
+} from './database.js'
+
+const POST_10 = ['post 10', 'posts of 1', 'all posts']
+const RETITLE = "update posts set title = concat(title, '!') where id = 10"
+
+onBothServers(({ kind, server, open }) => {
+  async function openBlog(more = '') {
+    const database = await open(BLOG + more)
+    const following = await database.follow()
+    return { ...database, ...following, gone: await probeBlog(following) }
+  }
+
+  describe('rows', () => {
+    it.each<[string, string[]]>([
+      [RENAME_ADA, ['user 1']],
+      ["insert into posts values (30, 2, 'New')", ['posts of 2', 'all posts']],
+      ['delete from posts where id = 10', POST_10],
+      ['update posts set author_id = 1 where id = 20', ['posts of 1', 'posts of 2', 'all posts']],
+      ["replace into users values (2, 'Hopper')", ['user 2']],
+      ["insert into users values (2, '') on duplicate key update name = 'Hopper'", ['user 2']],
+      [
+        "update users u join posts on author_id = u.id set name = '', title = '' where u.id = 1",
+        ['user 1', ...POST_10],
+      ],
+      [`begin; ${RENAME_ADA}; rollback`, []],
+      [`begin; ${RENAME_ADA}; savepoint posts; delete from posts; rollback to posts; commit`, ['user 1']],
+      ['insert into visits values ()', []],
+      ['analyze table users', []],
+    ])('%s invalidates %j', async (sql, expected) => {
+      const { query, gone, errors } = await openBlog()
+      await query(sql)
+      expect([await gone(), await gone(), errors]).toEqual([expected, [], []])
+    })
+
+    it('are followed without sync()', async () => {
+      const database = await open()
+      const following = await database.follow({ interval: undefined, maxLag: '10m' })
+      expect(await readName(following, database)).toBe('Ada')
+      await database.query(RENAME_ADA)
+      await eventually(() => readName(following, database)).toBe('Augusta')
+    })
+
+    it('that a trigger or a view changes count like any other', async () => {
+      const { query, gone } = await openBlog(`create view people as select * from users;
+        create trigger visited after insert on visits for each row ${RETITLE}`)
+      await query("insert into visits values (); update people set name = '' where id = 2")
+      expect(await gone()).toEqual(['user 2', ...POST_10])
+    })
+
+    it('of a long transaction count at its commit, and do not hold up later ones', async () => {
+      const { query, begin, gone } = await openBlog()
+      const long = await begin(RENAME_ADA)
+      await query(RETITLE)
+      expect(await gone()).toEqual(POST_10)
+      await long('commit')
+      expect(await gone()).toEqual(['user 1'])
+    })
+
+    it('of a table of the same name in another database are told apart', async () => {
+      const other = await open()
+      const { gone } = await openBlog()
+      await other.query(`${RENAME_ADA}; truncate posts`)
+      expect(await gone()).toEqual([])
+    })
+
+    it('in great number invalidate their table, and no other', async () => {
+      const { query, gone } = await openBlog()
+      await query(`insert into posts (id)
+        with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < 200)
+        select a.n * 1000 + b.n from numbers a, numbers b`)
+      expect([await gone(), await gone()]).toEqual([ALL_POSTS, []])
+    })
+
+    it('that span several packets keep their keys', async () => {
+      await setGlobal(server(), 'max_allowed_packet', 64 << 20)
+      const { query, gone } = await openBlog('alter table posts add body longblob first')
+      await query(`update posts set body = repeat('x', 17 << 20) where id = 10; ${RENAME_ADA}`)
+      expect(await gone()).toEqual(['user 1', ...POST_10])
+    })
+
+    it('with a minimal image invalidate all readers of the missing column', async () => {
+      const { query, gone } = await openBlog()
+      await query("set binlog_row_image = minimal; update posts set title = '' where id = 20")
+      expect(await gone()).toEqual(['posts of 1', 'posts of 2', 'all posts'])
+    })
+
+    it('that consist of defaults are noticed with a minimal image', async () => {
+      const { query, gone } = await openBlog(`delete from posts;
+        alter table posts alter id set default 10, alter author_id set default 1`)
+      await query('set binlog_row_image = minimal; insert into posts values ()')
+      expect(await gone()).toEqual(ALL_POSTS)
+    })
+
+    it.runIf(kind === 'mysql')('with a partial update of JSON keep their keys', async () => {
+      const { query, gone } = await openBlog(`alter table posts add meta json first;
+        update posts set meta = json_object('views', 1, 'text', repeat('x', 500))`)
+      await query(`set binlog_row_value_options = partial_json;
+        update posts set meta = json_set(meta, '$.views', 2), author_id = 1 where id = 20`)
+      expect(await gone()).toEqual(['posts of 1', 'posts of 2', 'all posts'])
+    })
+
+    it('keep their keys beside hidden columns', async () => {
+      const index = kind === 'mysql' ? 'index ((id + 1))' : 'unique (title)'
+      const { query, gone } = await openBlog(`alter table posts add secret int invisible first, add ${index};
+        alter table posts add twice int as (id * 2) virtual after id`)
+      await query(RETITLE)
+      expect(await gone()).toEqual(POST_10)
+    })
+  })
+
+  describe('foreign keys', () => {
+    const authorKey = (action: string) =>
+      `alter table posts add foreign key (author_id) references users (id) ${action};`
+
+    it.each<[string, string, string[]]>([
+      ['on delete cascade', 'delete from users where id = 1', ['user 1', ...ALL_POSTS]],
+      ['on delete cascade', "replace into users values (1, 'Augusta')", ['user 1', ...ALL_POSTS]],
+      ['on delete set null', 'delete from users where id = 1', ['user 1', ...ALL_POSTS]],
+      ['on update cascade', 'update users set id = 3 where id = 1', ['user 1', ...ALL_POSTS]],
+      [
+        'on update set null',
+        'set binlog_row_image = minimal; update users set id = 3 where id = 1',
+        ['user 1', ...ALL_POSTS],
+      ],
+      ['on delete cascade on update cascade', RENAME_ADA, ['user 1']],
+      ['on delete restrict', "insert into users values (3, ''); delete from users where id = 3", []],
+    ])('with %s, %s invalidates %j', async (action, sql, expected) => {
+      const { query, gone } = await openBlog(authorKey(action))
+      await query(sql)
+      expect(await gone()).toEqual(expected)
+    })
+
+    it.each(['delete from sites', "update sites set code = 'A'"])(
+      'are walked through unfollowed parents: %s',
+      async (sql) => {
+        const cascades = 'on delete cascade on update cascade'
+        const { query, gone } = await openBlog(`
+        create table sites (code char(1) primary key);
+        create table blogs (site char(1) primary key, foreign key (site) references sites (code) ${cascades});
+        insert into sites values ('a'); insert into blogs values ('a');
+        alter table posts add blog char(1) default 'a', add foreign key (blog) references blogs (site) ${cascades}`)
+        await query(sql)
+        expect(await gone()).toEqual(ALL_POSTS)
+      },
+    )
+
+    it('may lead back to their own table', async () => {
+      const { query, gone } = await openBlog(`
+        alter table users add boss int, add foreign key (boss) references users (id) on delete cascade;
+        update users set boss = 1 where id = 2`)
+      await query('delete from users where id = 1')
+      expect(await gone()).toEqual(['user 1', 'user 2'])
+    })
+
+    it('count when they are added later, and after their parent is renamed', async () => {
+      const { query, gone } = await openBlog('insert into visits (id) values (1), (2)')
+      await query('alter table posts add foreign key (author_id) references visits (id) on delete cascade')
+      await gone()
+      await query('delete from visits where id = 1')
+      expect(await gone()).toEqual(ALL_POSTS)
+      await query('rename table visits to authors')
+      await gone()
+      await query('delete from authors')
+      expect(await gone()).toEqual(ALL_POSTS)
+    })
+  })
+
+  describe('statements', () => {
+    const COPY =
+      'create table draft (title text, author_id int, id int primary key); insert into draft select title, author_id, id from posts'
+
+    it.each([
+      'alter table posts add views int first',
+      'alter table posts modify author_id int first',
+      '/* begin */ ALTER TABLE `posts` MODIFY id BIGINT UNSIGNED',
+      "truncate posts; insert into posts values (10, 1, '')",
+      `${COPY}; rename table posts to former, draft to posts; drop table former`,
+      `${COPY}; drop table posts; create table posts select * from draft`,
+    ])('%s invalidates that table, whose rows are told apart afterwards', async (sql) => {
+      const { query, gone, errors } = await openBlog()
+      await query(sql)
+      expect(await gone()).toEqual(ALL_POSTS)
+      await query(RETITLE)
+      expect([await gone(), errors]).toEqual([POST_10, []])
+    })
+
+    it.each([
+      'use mysql; truncate $database.posts',
+      '/*!50000truncate*/ /*!50000posts*/',
+      '-- commit\ntruncate posts',
+      'set sql_mode = ansi_quotes; truncate "posts"',
+      'set @text = concat("truncate po", "sts"); prepare run from @text; execute run',
+      'create table parts like posts; alter table parts partition by hash (id); alter table parts exchange partition p0 with table posts',
+    ])('%j is noticed', async (sql) => {
+      const { name, query, gone } = await openBlog()
+      await query(sql.replace('$database', name))
+      expect(await gone()).toEqual(expect.arrayContaining(ALL_POSTS))
+    })
+
+    it('about other tables, and the heartbeats of a host, invalidate nothing', async () => {
+      const host = await open('create table heartbeat (beat int)')
+      const { query, gone } = await openBlog()
+      await query('alter table visits add path text; create table posts_archive (id int); truncate visits')
+      await host.query('set binlog_format = statement; insert into heartbeat values (1)')
+      expect(await gone()).toEqual([])
+    })
+
+    it('that are not logged do not make the follower misread later rows', async () => {
+      const { query, gone } = await openBlog()
+      await query(RETITLE)
+      await gone()
+      await query(`set sql_log_bin = 0; alter table posts modify author_id int first; set sql_log_bin = 1; ${RETITLE}`)
+      expect(await gone()).toEqual(ALL_POSTS)
+    })
+
+    it.each(['statement', 'mixed'])(
+      'from one connection in the format %s invalidate all followed tables',
+      async (format) => {
+        const { query, gone } = await openBlog(
+          `create trigger visited after insert on visits for each row ${RENAME_ADA}`,
+        )
+        await query(`set binlog_format = ${format}; insert into visits (id) values (1)`)
+        expect([await gone(), await gone()]).toEqual([ALL_FOLLOWED, []])
+      },
+    )
+
+    it.runIf(kind === 'mysql')('from one connection with compression invalidate all followed tables', async () => {
+      const { query, gone } = await openBlog()
+      await query("set binlog_transaction_compression = on; update users set name = repeat('a', 5000) where id = 1")
+      expect([await gone(), await gone()]).toEqual([ALL_FOLLOWED, []])
+    })
+
+    it('XA COMMIT invalidates what was loaded since XA PREPARE', async () => {
+      const { begin, gone } = await openBlog()
+      const branch = await begin(`commit; xa start 'one'; ${RENAME_ADA}; xa end 'one'; xa prepare 'one'`)
+      await gone()
+      await branch("xa commit 'one'")
+      expect(await gone()).toEqual(ALL_FOLLOWED)
+    })
+
+    it('that drop and make the database again invalidate all followed tables', async () => {
+      const { name, query, gone } = await openBlog()
+      await query(`drop database ${name}; create database ${name}; use ${name}; ${BLOG}`)
+      expect(await gone()).toEqual(ALL_FOLLOWED)
+    })
+  })
+
+  describe('names', () => {
+    const quote = (name: string) => `\`${name.replaceAll('`', '``')}\``
+
+    it.each([
+      'select',
+      'Mixed Case',
+      'a`; drop table visits; --',
+      "it's\\",
+      'v1.items',
+      'say "no"',
+      '? :id %',
+      '用户',
+      'é',
+      'two\nlines',
+      '__proto__',
+      '123',
+    ])('%j stays text, for a table, its column and its parent', async (name) => {
+      const [id, parent] = [quote(name), quote(`${name}2`)]
+      const table = /[."]/.test(name) ? `"${name.replaceAll('"', '""')}"` : name
+      const database = await open(
+        `${BLOG} create table ${parent} (${id} int primary key); insert into ${parent} values (1);
+           create table ${id} (${id} int, foreign key (${id}) references ${parent} (${id}) on update cascade)`,
+        { [table]: [name], users: [] },
+      )
+      const following = await database.follow()
+      const { db } = following
+      const gone = await probe(following, {
+        one: db.rows(table, { [name]: 1 }),
+        two: db.rows(table, { [name]: 2 }),
+        users: db.table('users'),
+      })
+      await database.query(`insert into ${id} values (1)`)
+      expect(await gone()).toEqual(['one'])
+      await database.query(`update ${parent} set ${id} = 2`)
+      expect(await gone()).toEqual(['one', 'two'])
+      await database.query(`truncate ${id}`)
+      expect(await gone()).toEqual(['one', 'two'])
+      expect(await database.query('select * from visits')).toEqual([])
+    })
+
+    it('are recognized in a statement of another character set', async () => {
+      const database = await open('create table café (id int)', { café: [] })
+      const following = await database.follow()
+      const gone = await probe(following, { all: following.db.table('café') })
+      const latin1 = await mysql.createConnection({ uri: server().url(database.name), charset: 'latin1' })
+      await latin1.query('truncate café').finally(() => latin1.end())
+      expect(await gone()).toEqual(['all'])
+    })
+  })
+})

@@ -1,0 +1,103 @@
+/** Followers in processes of their own. Only there can a test choose which copy of the library has started first. */
+import { execFile } from 'node:child_process'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { DistributedCache } from '@mtaio/distributed'
+import { build } from 'esbuild'
+import { expect, it, onTestFinished } from 'vitest'
+import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
+import { requireRedis, startRedisServer, temporaryFolder } from '../../kit/servers/redis-server.js'
+import { oldBuild } from '../../releases/old-build.js'
+import { BLOG_TABLES, HAS_POSTGRES, usePostgres } from '../postgres/database.js'
+import { onBothServers, probeBlog, RENAME_ADA } from './database.js'
+
+const postgres = usePostgres()
+
+const PRELUDE = `
+  import { TTLCache } from '@mtaio/core'
+  import { followMysql } from '@mtaio/core/mysql'
+  import mysql from 'mysql2/promise'
+  const tables = ${JSON.stringify(BLOG_TABLES)}
+`
+
+/** Runs a script over the sources until its process ends by itself, and returns the JSON that it has printed. */
+async function run(script: string): Promise<unknown> {
+  const outfile = join(temporaryFolder(), 'script.mjs')
+  await build({
+    stdin: { contents: PRELUDE + script, resolveDir: fileURLToPath(new URL('.', import.meta.url)) },
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    banner: {
+      js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url)",
+    },
+    alias: workspaceAlias,
+    external: ['file:*'],
+  })
+  return JSON.parse((await promisify(execFile)(process.execPath, [outfile], { timeout: 60_000 })).stdout)
+}
+
+onBothServers(({ open }) => {
+  it.runIf(requireRedis())(
+    'a script goes on from the cursor of another process, and ends without close()',
+    async () => {
+      const database = await open()
+      const options = { nodes: [`127.0.0.1:${(await startRedisServer()).port}`], operationTimeout: '20s' }
+      const cache = new DistributedCache(options)
+      onTestFinished(() => cache.close())
+      await probeBlog(await database.follow({}, cache))
+      await database.query(RENAME_ADA)
+      const stats = await run(`
+      import { DistributedCache } from '@mtaio/distributed'
+      const cache = new DistributedCache(${JSON.stringify(options)})
+      const db = await followMysql(cache, { tables, connect: () => mysql.createConnection('${database.url}') })
+      console.log(JSON.stringify(db.getStats()))`)
+      expect(stats).toMatchObject({ resets: 0 })
+      expect([await cache.get('user 1'), await cache.get('user 2')]).toEqual([undefined, 'user 2'])
+    },
+  )
+
+  it.runIf(HAS_POSTGRES).each([
+    ['before', 'followMysql is refused'],
+    ['after', 'a lag withholds only the entries of MySQL'],
+  ])('with a follower of PostgreSQL from 1.4.0 that starts %s it, %s', async (order) => {
+    const [inMysql, inPostgres, release] = [await open(), await postgres.open(), await oldBuild('1.4.0')]
+    const starts = [
+      "const old = await followPostgres(cache, { tables, query: (text, values) => pool.query(text, values), interval: '1h' })",
+      "const db = await followMysql(cache, { tables, connect, interval: '50ms', maxLag: '500ms' })",
+    ]
+    const seen = run(`
+        import { setTimeout as sleep } from 'node:timers/promises'
+        import pg from 'pg'
+        import { followPostgres } from '${release.urlOf('@mtaio/core/postgres')}'
+        const pool = new pg.Pool({ connectionString: '${inPostgres.url}', allowExitOnIdle: true })
+        const cache = new TTLCache()
+        cache.on('error', () => {})
+        const connections = []
+        let isDown = false
+        async function connect() {
+          const connection = await mysql.createConnection('${inMysql.url}')
+          connections.push(connection)
+          if (isDown) connection.destroy()
+          return connection
+        }
+        ${(order === 'before' ? starts : starts.reverse()).join('\n')}
+        const read = async (value) => ({
+          mysql: await cache.getOrSet('mysql', () => value, { tags: db.rows('users', { id: 1 }) }),
+          postgres: await cache.getOrSet('postgres', () => value, { tags: old.rows('users', { id: 1 }) }),
+        })
+        await read('first')
+        isDown = true
+        for (const connection of connections) connection.destroy()
+        while (db.getStats().lag < 0.6) await sleep(20)
+        const duringLag = await read('second')
+        await pool.query("${RENAME_ADA}")
+        await old.sync()
+        console.log(JSON.stringify([duringLag, await read('third')]))`)
+    // The older copy would judge the tags of both, and knows only those of PostgreSQL.
+    if (order === 'before') await expect(seen).rejects.toThrow(/CacheConfigError: .*followMysql/)
+    else expect(await seen).toMatchObject([{ mysql: 'second', postgres: 'first' }, { postgres: 'third' }])
+  })
+})

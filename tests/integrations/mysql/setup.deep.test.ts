@@ -1,0 +1,271 @@
+/** What a follower needs of the driver, the account and the server, and what it says when something is missing. */
+import { createRequire } from 'node:module'
+import { MysqlSetupError } from '@mtaio/core/mysql'
+import { CacheClosedError, CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
+import withCallbacks from 'mysql2'
+import mysql from 'mysql2/promise'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { FaultProxy } from '../../kit/faults/fault-proxy.js'
+import { startMysql } from '../../kit/servers/mysql-server.js'
+import {
+  ALL_POSTS,
+  BLOG,
+  codesOf,
+  type Database,
+  eventually,
+  type Following,
+  failureOf,
+  onBothServers,
+  openDatabase,
+  probe,
+  probeBlog,
+  QUICK,
+  RENAME_ADA,
+  readName,
+  setGlobal,
+  through,
+} from './database.js'
+
+const require = createRequire(import.meta.url)
+const oldestDriver: typeof mysql = require('mysql2-oldest/promise')
+
+async function expectToFollow(database: Database, following: Following): Promise<void> {
+  const gone = await probeBlog(following)
+  await database.query(RENAME_ADA)
+  expect([await gone(), following.errors]).toEqual([['user 1'], []])
+}
+
+async function expectRefusal(start: Promise<unknown>, cause: RegExp): Promise<void> {
+  const error = await failureOf(start)
+  expect(error).toBeInstanceOf(CacheConfigError)
+  expect(error.message).toMatch(cause)
+}
+
+/** Expects the start to fail, and runs the SQL of its error. */
+async function cure(database: Database): Promise<void> {
+  const error = await failureOf(database.follow())
+  expect(error).toBeInstanceOf(MysqlSetupError)
+  expect(error.code).toBe('MYSQL_SETUP')
+  await database.query(error.sql)
+}
+
+onBothServers(({ kind, server, open }) => {
+  const compression = kind === 'mysql' ? 'binlog_transaction_compression' : 'log_bin_compress'
+  const wrongSettings = [
+    ['binlog_format', 'MIXED'],
+    [compression, 'ON'],
+    ...(kind === 'mysql' ? [['binlog_order_commits', 'OFF']] : []),
+  ]
+
+  it('a replica that does not log what it applies is refused', async () => {
+    const database = await open()
+    const replica = await startMysql(kind, { replicaOf: server(), settings: { log_slave_updates: 'OFF' } })
+    await eventually(() => replica.query('select * from posts', database.name)).toHaveLength(2)
+    await expectRefusal(database.follow(through(replica, database)), /log_(slave|replica)_updates/)
+  })
+
+  describe('connect', () => {
+    it.each<[string, (uri: string) => object]>([
+      ['mysql2 3.0.0', (uri) => oldestDriver.createConnection(uri)],
+      ['the API with callbacks', (uri) => withCallbacks.createConnection(uri)],
+      [
+        'other shapes of rows',
+        (uri) => mysql.createConnection({ uri, nestTables: true, namedPlaceholders: true, charset: 'latin1' }),
+      ],
+      ['its own typeCast', (uri) => mysql.createConnection({ uri, typeCast: (field) => [field.string()] })],
+      ['no typeCast', (uri) => mysql.createConnection({ uri, typeCast: false })],
+      [
+        'a session of other habits',
+        async (uri) => {
+          const connection = await mysql.createConnection(uri)
+          await connection.query(
+            "set sql_mode = 'ANSI', autocommit = 0, sql_quote_show_create = 0, sql_select_limit = 1",
+          )
+          return connection
+        },
+      ],
+    ])('may use %s', async (_, connect) => {
+      const database = await open()
+      const following = await database.follow({ connect: () => connect(database.url) })
+      await expectToFollow(database, following)
+    })
+
+    it.runIf(kind === 'mysql')('may use TLS', async () => {
+      const database = await open()
+      await database.query(`alter user ${database.name} require ssl`)
+      const connect = () => mysql.createConnection({ uri: database.url, ssl: { rejectUnauthorized: false } })
+      await expectToFollow(database, await database.follow({ connect }))
+    })
+
+    it('is refused a pool and its connections, and leaves the pool usable', async () => {
+      const database = await open()
+      const pool = mysql.createPool({ uri: database.url, connectionLimit: 1 })
+      onTestFinished(() => pool.end())
+      await expectRefusal(database.follow({ connect: () => pool }), /createConnection/)
+      await expectRefusal(database.follow({ connect: () => pool.getConnection() }), /createConnection/)
+      expect((await pool.query('select * from users'))[0]).toHaveLength(2)
+    })
+
+    it('is refused another driver, and compression', async () => {
+      const { follow, url, connections } = await open()
+      await expectRefusal(follow({ connect: () => ({ query() {}, end() {} }) }), /mysql2/)
+      await expectRefusal(follow({ connect: () => mysql.createConnection({ uri: url, compress: true }) }), /compress/)
+      await eventually(connections).toEqual([])
+    })
+
+    it('needs a default database, unless each table names its own', async () => {
+      const { name, follow, query } = await open()
+      const connect = () => mysql.createConnection(server().url('', name))
+      await expectRefusal(follow({ connect }), /no (default )?database/)
+      const following = await follow({ connect, tables: { [`${name}.users`]: ['id'] } })
+      const gone = await probe(following, { ada: following.db.rows(`${name}.users`, { id: 1 }) })
+      await query(RENAME_ADA)
+      expect(await gone()).toEqual(['ada'])
+    })
+
+    it('that fails gives MYSQL_QUERY with its cause', async () => {
+      const database = await open()
+      const proxy = await FaultProxy.open(server().port)
+      proxy.begin({ what: 'cut' })
+      const error = await failureOf(database.follow(through(proxy, database)))
+      expect(error).toBeInstanceOf(CacheConnectionError)
+      expect(error).toMatchObject({ code: 'MYSQL_QUERY', cause: expect.any(Error) })
+    })
+  })
+
+  describe('the account', () => {
+    it.each(['replication slave', 'replication client'])('gets %s from the SQL of the error', async (right) => {
+      const database = await open()
+      await database.query(`revoke ${right} on *.* from ${database.name}`)
+      await cure(database)
+      await expectToFollow(database, await database.follow())
+    })
+
+    it.each(['', 'grant select (id) on visits to $account'])(
+      'must see the whole of an unfollowed parent: %j',
+      async (grant) => {
+        const database = await open(`${BLOG} insert into visits (id) values (1), (2);
+        alter table posts add foreign key (author_id) references visits (id) on delete cascade`)
+        const { name, query } = database
+        await query(`revoke select on ${name}.* from ${name}; grant select on users to ${name}; grant select on posts to ${name};
+        ${grant.replace('$account', name)}`)
+        await cure(database)
+        const gone = await probeBlog(await database.follow())
+        await query('delete from visits where id = 1')
+        expect(await gone()).toEqual(ALL_POSTS)
+      },
+    )
+
+    it('that sees only some columns misses no change', async () => {
+      const { name, query, follow } = await open(`${BLOG} alter table users add pin int default 7 first`)
+      await query(`revoke select on ${name}.* from ${name}; grant select on posts to ${name};
+        grant select (id, name), delete on users to ${name}`)
+      const gone = await probeBlog(await follow())
+      await query(RENAME_ADA)
+      expect(await gone()).toContain('user 1')
+    })
+
+    it('is quoted in the SQL of the error', async () => {
+      const database = await open()
+      const user = "o'ne`il@work"
+      await database.query(
+        `create user ${mysql.escape(user)}; grant select on ${database.name}.* to ${mysql.escape(user)}`,
+      )
+      const connect = () =>
+        mysql.createConnection({ host: '127.0.0.1', port: server().port, user, database: database.name })
+      await database.query((await failureOf(database.follow({ connect }))).sql)
+      await expectToFollow(database, await database.follow({ connect }))
+    })
+  })
+
+  describe('a table', () => {
+    it.each([
+      ['a view', 'create view odd as select 1 as id'],
+      ['not InnoDB', "create table odd (id int) engine = MyISAM comment '\n) ENGINE=InnoDB'"],
+      ['missing', 'do 1'],
+      ['without the column', 'create table odd (other int)'],
+      ...(kind === 'mariadb' ? [['versioned', 'create table odd (id int) with system versioning']] : []),
+    ])('is refused if it is %s', async (_, schema) => {
+      const database = await open(schema, { odd: ['id'] })
+      await expectRefusal(database.follow(), /\bodd\b/)
+      await eventually(database.connections).toEqual([])
+    })
+
+    it('or column that is not followed has no tags', async () => {
+      const { db } = await (await open()).follow()
+      expect(() => db.table('visits')).toThrow(CacheConfigError)
+      expect(() => db.rows('users', { name: 'Ada' })).toThrow(CacheConfigError)
+    })
+  })
+
+  describe('the server', () => {
+    it.each(wrongSettings)('is refused with %s = %s, which the SQL of the error cures', async (name, value) => {
+      const database = await open()
+      await setGlobal(server(), name, value)
+      await cure(database)
+      await expectToFollow(database, await database.follow())
+    })
+
+    it.each(wrongSettings)('is reported when it gets %s = %s later, and no old row is served', async (name, value) => {
+      const database = await open()
+      const following = await database.follow(QUICK)
+      await readName(following, database)
+      await setGlobal(server(), name, value)
+      await database.query(RENAME_ADA)
+      await eventually(() => codesOf(following)).toContain('MYSQL_SETUP')
+      await eventually(() => readName(following, database)).toBe('Augusta')
+      await database.query(following.errors.find(({ code }) => code === 'MYSQL_SETUP').sql)
+      await eventually(() => readName(following, database).then(() => following.cache.get('name'))).toBe('Augusta')
+    })
+
+    it('may change its checksums while it is followed', async () => {
+      const database = await open()
+      const gone = await probeBlog(await database.follow())
+      await setGlobal(server(), 'binlog_checksum', 'NONE')
+      await database.query(`${RENAME_ADA}; set global binlog_checksum = crc32; truncate posts`)
+      expect(await gone()).toEqual(['user 1', ...ALL_POSTS])
+    })
+
+    it('is refused without a log, or with one that leaves the database out, which no SQL cures', async () => {
+      const own = await startMysql(kind, { settings: { binlog_do_db: 'another' } })
+      const database = await openDatabase(own)
+      const refusal = (cause: RegExp) => ({ code: 'MYSQL_SETUP', sql: '', message: expect.stringMatching(cause) })
+      expect(await failureOf(database.follow())).toMatchObject(refusal(/binlog.do.db/))
+      await own.restart({ settings: { skip_log_bin: true } })
+      expect(await failureOf(database.follow())).toMatchObject(refusal(/log.bin/))
+    })
+
+    // Only MariaDB can be told which version to report.
+    it.runIf(kind === 'mariadb').each([
+      ['5.7.44-log', /5\.7/],
+      ['8.0.30-Vitess', /Vitess/],
+    ])('is refused by name if its version is %s', async (version, name) => {
+      const database = await openDatabase(await startMysql(kind, { settings: { version } }))
+      await expectRefusal(database.follow(), name)
+    })
+
+    // MySQL takes this setting only when its data directory is initialized.
+    it.runIf(kind === 'mariadb')('may ignore the case of names', async () => {
+      const own = await startMysql(kind, { settings: { lower_case_table_names: 1 } })
+      const database = await openDatabase(own, BLOG, { Users: ['id'] })
+      const following = await database.follow()
+      const gone = await probe(following, { ada: following.db.rows('Users', { id: 1 }) })
+      for (const sql of [RENAME_ADA, 'truncate USERS']) {
+        await database.query(sql)
+        expect(await gone()).toEqual(['ada'])
+      }
+    })
+  })
+
+  it('close() ends the connections and removes the followed entries, and nothing was written', async () => {
+    const database = await open()
+    const logs = await database.query('show binary logs')
+    const following = await database.follow()
+    await probeBlog(following)
+    await following.db.close()
+    expect([await following.cache.get('user 1'), await following.cache.get('session')]).toEqual([undefined, 'session'])
+    await expect(following.db.sync()).rejects.toThrow(CacheClosedError)
+    expect(await database.query('show binary logs')).toEqual(logs)
+    await eventually(database.connections).toEqual([])
+  })
+})
