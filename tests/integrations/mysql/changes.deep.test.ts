@@ -105,13 +105,14 @@ onBothServers(({ kind, server, open }) => {
       expect(await gone()).toEqual(ALL_POSTS)
     })
 
-    it.runIf(kind === 'mysql')('with a partial update of JSON keep their keys', async () => {
-      const { query, gone } = await openBlog(`alter table posts add meta json first;
+    if (kind === 'mysql')
+      it('with a partial update of JSON keep their keys', async () => {
+        const { query, gone } = await openBlog(`alter table posts add meta json first;
         update posts set meta = json_object('views', 1, 'text', repeat('x', 500))`)
-      await query(`set binlog_row_value_options = partial_json;
+        await query(`set binlog_row_value_options = partial_json;
         update posts set meta = json_set(meta, '$.views', 2), author_id = 1 where id = 20`)
-      expect(await gone()).toEqual(['posts of 1', 'posts of 2', 'all posts'])
-    })
+        expect(await gone()).toEqual(['posts of 1', 'posts of 2', 'all posts'])
+      })
 
     it('keep their keys beside hidden columns', async () => {
       const index = kind === 'mysql' ? 'index ((id + 1))' : 'unique (title)'
@@ -238,11 +239,12 @@ onBothServers(({ kind, server, open }) => {
       },
     )
 
-    it.runIf(kind === 'mysql')('from one connection with compression invalidate all followed tables', async () => {
-      const { query, gone } = await openBlog()
-      await query("set binlog_transaction_compression = on; update users set name = repeat('a', 5000) where id = 1")
-      expect([await gone(), await gone()]).toEqual([ALL_FOLLOWED, []])
-    })
+    if (kind === 'mysql')
+      it('from one connection with compression invalidate all followed tables', async () => {
+        const { query, gone } = await openBlog()
+        await query("set binlog_transaction_compression = on; update users set name = repeat('a', 5000) where id = 1")
+        expect([await gone(), await gone()]).toEqual([ALL_FOLLOWED, []])
+      })
 
     it('XA COMMIT invalidates what was loaded since XA PREPARE', async () => {
       const { begin, gone } = await openBlog()

@@ -90,12 +90,13 @@ onBothServers(({ kind, server, open }) => {
       await expectToFollow(database, following)
     })
 
-    it.runIf(kind === 'mysql')('may use TLS', async () => {
-      const database = await open()
-      await database.query(`alter user ${database.name} require ssl`)
-      const connect = () => mysql.createConnection({ uri: database.url, ssl: { rejectUnauthorized: false } })
-      await expectToFollow(database, await database.follow({ connect }))
-    })
+    if (kind === 'mysql')
+      it('may use TLS', async () => {
+        const database = await open()
+        await database.query(`alter user ${database.name} require ssl`)
+        const connect = () => mysql.createConnection({ uri: database.url, ssl: { rejectUnauthorized: false } })
+        await expectToFollow(database, await database.follow({ connect }))
+      })
 
     it('is refused a pool and its connections, and leaves the pool usable', async () => {
       const database = await open()
@@ -236,25 +237,27 @@ onBothServers(({ kind, server, open }) => {
     })
 
     // Only MariaDB can be told which version to report.
-    it.runIf(kind === 'mariadb').each([
-      ['5.7.44-log', /5\.7/],
-      ['8.0.30-Vitess', /Vitess/],
-    ])('is refused by name if its version is %s', async (version, name) => {
-      const database = await openDatabase(await startMysql(kind, { settings: { version } }))
-      await expectRefusal(database.follow(), name)
-    })
+    if (kind === 'mariadb')
+      it.each([
+        ['5.7.44-log', /5\.7/],
+        ['8.0.30-Vitess', /Vitess/],
+      ])('is refused by name if its version is %s', async (version, name) => {
+        const database = await openDatabase(await startMysql(kind, { settings: { version } }))
+        await expectRefusal(database.follow(), name)
+      })
 
     // MySQL takes this setting only when its data directory is initialized.
-    it.runIf(kind === 'mariadb')('may ignore the case of names', async () => {
-      const own = await startMysql(kind, { settings: { lower_case_table_names: 1 } })
-      const database = await openDatabase(own, BLOG, { Users: ['id'] })
-      const following = await database.follow()
-      const gone = await probe(following, { ada: following.db.rows('Users', { id: 1 }) })
-      for (const sql of [RENAME_ADA, 'truncate USERS']) {
-        await database.query(sql)
-        expect(await gone()).toEqual(['ada'])
-      }
-    })
+    if (kind === 'mariadb')
+      it('may ignore the case of names', async () => {
+        const own = await startMysql(kind, { settings: { lower_case_table_names: 1 } })
+        const database = await openDatabase(own, BLOG, { Users: ['id'] })
+        const following = await database.follow()
+        const gone = await probe(following, { ada: following.db.rows('Users', { id: 1 }) })
+        for (const sql of [RENAME_ADA, 'truncate USERS']) {
+          await database.query(sql)
+          expect(await gone()).toEqual(['ada'])
+        }
+      })
   })
 
   it('close() ends the connections and removes the followed entries, and nothing was written', async () => {
