@@ -2,6 +2,7 @@
 export { noteKeysOf } from '../packages/distributed/src/redis/format/note.js'
 export { MAX_MISSED_WRITES } from '../packages/distributed/src/store/overflow.js'
 export { FaultProxy, type LinkFault } from '../tests/kit/faults/fault-proxy.js'
+export { type MysqlKind, startMysql } from '../tests/kit/servers/mysql-server.js'
 export {
   findPostgres,
   type PostgresServer,

@@ -13,10 +13,18 @@ export interface WorkerProcess<T> {
   stop(): Promise<void>
 }
 
-/** @param script - passes its object to `serve` */
-export async function startWorker<T>(script: URL, name: string, settings: unknown): Promise<WorkerProcess<T>> {
+/**
+ * @param script - passes its object to `serve`
+ * @param flags - further options of Node
+ */
+export async function startWorker<T>(
+  script: URL,
+  name: string,
+  settings: unknown,
+  flags: readonly string[] = [],
+): Promise<WorkerProcess<T>> {
   const child = fork(fileURLToPath(script), [JSON.stringify(settings)], {
-    execArgv: ['--expose-gc'],
+    execArgv: ['--expose-gc', ...flags],
     // Settings of the caller's Node are not for the measured one.
     env: { ...process.env, NODE_OPTIONS: '', NODE_ENV: 'production' },
   })

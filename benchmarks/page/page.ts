@@ -6,6 +6,7 @@ import { faultTable } from '../faults/results.js'
 import { fileTable } from '../file/results.js'
 import { memoizedTable } from '../local/memoized-results.js'
 import { estimateSummary, estimateTable } from '../memory-estimate/results.js'
+import { mysqlTable } from '../mysql/results.js'
 import { nodeTable } from '../node/results.js'
 import { backlogTable, followerSummary, stalenessTable, statementCpuTable, writerTable } from '../postgres/results.js'
 import { recoveryTable } from '../recovery/results.js'
@@ -80,6 +81,7 @@ function detailBlocks(stored: Stored): Blocks {
     'statement-cpu': [statementCpuTable(writers)],
     'commit-rate': [writerTable(postgres.writers)],
     backlog: [backlogTable(postgres.backlogs)],
+    mysql: [mysqlTable(stored.mysql)],
     drill: [drillTable(stored.drill)],
     failover: [
       failoverTable(failover),

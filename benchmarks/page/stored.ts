@@ -8,6 +8,7 @@ import type { MemoizedResults } from '../local/memoized-results.js'
 import type { Results as LocalResults } from '../local/results.js'
 import type { Saved } from '../measure/result-file.js'
 import type { EstimateResults } from '../memory-estimate/results.js'
+import type { MysqlResults } from '../mysql/results.js'
 import type { NodeResults } from '../node/results.js'
 import type { PostgresResults, StatementCpu } from '../postgres/results.js'
 import type { RecoveryResults } from '../recovery/results.js'
@@ -33,6 +34,7 @@ export function readStored(root: URL) {
     tags: read<Saved<TagResults>>('tags'),
     postgres: read<Saved<PostgresResults>>('postgres'),
     writers: read<Saved<StatementCpu>>('postgres/writers'),
+    mysql: read<Saved<MysqlResults>>('mysql'),
     drill: read<Saved<DrillResults>>('drill'),
     failover: read<Saved<FailoverResults>>('failover'),
     faults: read<Saved<FaultResults>>('faults'),
