@@ -1,0 +1,47 @@
+/** Runs the settings, the grants and the example of docs/mysql.md as they are printed. */
+import { TTLCache } from '@mtaio/core'
+import { followMysql, type MysqlFollower } from '@mtaio/core/mysql'
+import mysql from 'mysql2/promise'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { MYSQL_KINDS, requireMysql, startMysql } from '../../kit/servers/mysql-server.js'
+import { blockWith, evaluate } from '../../repository/docs/printed.js'
+
+interface Example {
+  readonly db: MysqlFollower
+  postsOf(id: number): Promise<unknown>
+}
+
+function printedSettings(): Record<string, string | true> {
+  const lines = blockWith('mysql.md', '[mysqld]').trim().split('\n').slice(1)
+  return Object.fromEntries(lines.map((line) => line.split('=')).map(([name, value]) => [name, value ?? true]))
+}
+
+describe.each(MYSQL_KINDS)('the guide on %s', (kind) => {
+  it.runIf(requireMysql(kind))('invalidates the posts of one author, and all after an unlogged write', async () => {
+    const server = await startMysql(kind, { settings: kind === 'mariadb' ? printedSettings() : {} })
+    await server.query(`create database blog; use blog;
+      create table users (id int primary key);
+      create table posts (id int primary key, author_id int, title text);
+      insert into posts values (1, 7, 'old'), (2, 8, 'other');
+      create user 'follower'@'%';
+      ${blockWith('mysql.md', 'grant replication')}`)
+    const findPosts = vi.fn((id: number) => server.query(`select title from blog.posts where author_id = ${id}`))
+    const code = blockWith('mysql.md', 'followMysql(').replace(/^import .*/gm, '')
+    const names = { TTLCache, followMysql, mysql, findPosts, url: server.url('blog', 'follower') }
+    const { db, postsOf } = await evaluate<Example>(`${code}\nreturn { db, postsOf }`, names)
+    onTestFinished(db.close)
+    expect([await postsOf(7), await postsOf(8)]).toEqual([[{ title: 'old' }], [{ title: 'other' }]])
+
+    await server.query("update blog.posts set title = 'new' where id = 1")
+    await db.sync()
+    expect([await postsOf(7), await postsOf(8)]).toEqual([[{ title: 'new' }], [{ title: 'other' }]])
+    expect(findPosts.mock.calls).toEqual([[7], [8], [7]])
+
+    await server.query("set sql_log_bin = 0; update blog.posts set title = 'restored'")
+    await db.sync()
+    expect(await postsOf(8)).toEqual([{ title: 'other' }])
+    await server.query(blockWith('mysql.md', 'alter table'), 'blog')
+    await db.sync()
+    expect(await postsOf(8)).toEqual([{ title: 'restored' }])
+  })
+})
