@@ -63,6 +63,33 @@ onBothServers(({ kind, server, open }) => {
     await eventually(gone).toEqual([])
   })
 
+  if (kind === 'mariadb') {
+    it('does not take a checkpoint behind a commit for the end of that commit', async () => {
+      const database = await open()
+      const following = await database.follow()
+      await setGlobal(server(), 'max_binlog_size', 4096)
+      const lastEvent = async () => {
+        const [status] = await server().query('show master status')
+        const events = () => server().query(`show binlog events in '${status!.File}'`)
+        await eventually(events).toContainEqual(expect.objectContaining({ Info: status!.File }))
+        return (await events()).at(-1)!.Event_type
+      }
+      // The checkpoint follows a rotation when InnoDB next flushes its log, which may be before the commit is held.
+      for (let attempt = 0, isBehind = false; !isBehind; attempt++) {
+        expect(attempt).toBeLessThan(20)
+        await database.query("insert into visits (note) values (repeat('x', 5000))")
+        const release = await holdCommit(database, `update users set name = 'Ada ${attempt}' where id = 1`)
+        isBehind = (await lastEvent()) === 'Binlog_checkpoint'
+        await following.db.sync()
+        await following.cache.set('name', 'old', { tags: following.db.rows('users', { id: 1 }) })
+        await release()
+        await database.query("insert into visits (note) values ('later')")
+        await following.db.sync()
+        expect(await following.cache.get('name')).toBeUndefined()
+      }
+    })
+  }
+
   describe.each(kind === 'mysql' ? ['without GTIDs', 'with GTIDs'] : ['within a file', 'that rotates the log'])(
     'a commit %s',
     (variant) => {

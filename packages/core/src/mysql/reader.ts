@@ -56,6 +56,8 @@ export class LogReader {
   starts: Position[] = []
   /** Whether MariaDB has begun a file, and has not yet shown that the commits of the previous file are finished. */
   isRotating = false
+  /** Whether MariaDB has written a checkpoint since the latest transaction. */
+  #endsInCheckpoint = false
   /** Whether the events are not those that follow `from`. The reader is of no use then. */
   isLost = false
   /** The start of the transaction that is being read. */
@@ -79,6 +81,14 @@ export class LogReader {
   /** The description of the file has to be read, too: it shows that the server has accepted the place, and that the file is the same. */
   hasReached(end: Position): boolean {
     return this.position.createdAt !== undefined && compare(this.position, end) >= 0
+  }
+
+  /**
+   * Whether a checkpoint may have moved MariaDB's position past unfinished commits. A checkpoint proves only the commits of earlier
+   * files, so those of its own file wait for the next commit.
+   */
+  mayBeOvertaken(): boolean {
+    return this.#endsInCheckpoint && this.starts.at(-1)?.file === this.position.file
   }
 
   /** Forgets what the cursor has passed. */
@@ -129,14 +139,20 @@ export class LogReader {
       else if (BEGINNINGS.has(type)) this.#beginTransaction()
       else if (type === EVENT.TABLE_MAP) this.#takeTableMap(body)
       else if (type === EVENT.QUERY) this.#takeStatement(body)
-      else if (type === EVENT.MARIADB_CHECKPOINT) this.isRotating = readCheckpoint(body) !== this.position.file
+      else if (type === EVENT.MARIADB_CHECKPOINT) this.#takeCheckpoint(body)
       else if (!HARMLESS.has(type)) this.#changeWhole(this.layout.watched, true)
     } catch {
       this.#changeWhole(this.layout.watched, true)
     }
   }
 
+  #takeCheckpoint(body: Bytes): void {
+    this.isRotating = readCheckpoint(body) !== this.position.file
+    this.#endsInCheckpoint = true
+  }
+
   #beginTransaction(): void {
+    this.#endsInCheckpoint = false
     this.isRotating = false
     this.#transaction = this.position
     this.#maps.clear()

@@ -114,7 +114,8 @@ export function explainDenial(error: unknown, { account }: Identity): unknown {
  * Returns a place after all commits that are visible.
  *
  * On MariaDB the commits before that place are visible, too: it moves `binlog_snapshot_position` under the lock under which it
- * commits. There are three exceptions: a rotation moves the position to the new file at once, and see `endOfFile` and `preparedXids`.
+ * commits. There are four exceptions: a rotation and its checkpoint each move the position at once, and see `endOfFile` and
+ * `preparedXids`.
  *
  * @see `trx_group_commit_leader` in MariaDB's `sql/log.cc`
  */

@@ -148,6 +148,8 @@ export class Session {
   async #nextBookmark(from: Bookmark, reader: LogReader): Promise<Bookmark> {
     const { starts, position, changes, isRotating } = reader
     if (isRotating || (await this.#hasUnfinishedXa(reader))) return from
+    // Holding an unsettled place would invalidate all tables at each poll, for as long as the server is idle.
+    if (from.isSettled && reader.mayBeOvertaken()) return from
     const matters = !from.isSettled || !changes.isEmpty
     const finished = starts.length - (matters ? await countUnfinished(this.control, this.server) : 0)
     return finished >= 0 ? { position: starts[finished] ?? position, isSettled: true } : from
