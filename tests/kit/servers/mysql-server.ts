@@ -26,7 +26,14 @@ const SOURCES = {
 } as const
 /** These keep a server small, and spare it the waits for the disk. A killed server still loses no commit. */
 const SMALL: Readonly<Record<MysqlKind, Settings>> = {
-  mysql: { innodb_redo_log_capacity: '32M', innodb_flush_method: 'nosync', mysqlx: 'OFF' },
+  // The collation is MySQL's usual one, which conda-forge's build does not have as its default.
+  mysql: {
+    character_set_server: 'utf8mb4',
+    collation_server: 'utf8mb4_0900_ai_ci',
+    innodb_redo_log_capacity: '32M',
+    innodb_flush_method: 'nosync',
+    mysqlx: 'OFF',
+  },
   mariadb: { innodb_log_file_size: '16M', debug_no_sync: true, character_set_server: 'utf8mb4' },
 }
 const COMMON: Settings = {

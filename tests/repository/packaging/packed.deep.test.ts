@@ -86,10 +86,11 @@ describe.concurrent.each(['import', 'require', 'both'])('by %s, scripts finish t
     it('one closes a cache with changes under way', async () => expect(await resultsOf('close', 1)).toEqual([50]))
   })
 
-  it.runIf(hasRedis && way !== 'both')('one waits for repair()', async () => {
-    const nodes = servers.map(({ port }) => `127.0.0.1:${port}`).join()
-    expect(await printedBy('waits', way, 'repair', nodes, `repair-${way}`)).toBeGreaterThanOrEqual(20)
-  })
+  if (way !== 'both')
+    it.runIf(hasRedis)('one waits for repair()', async () => {
+      const nodes = servers.map(({ port }) => `127.0.0.1:${port}`).join()
+      expect(await printedBy('waits', way, 'repair', nodes, `repair-${way}`)).toBeGreaterThanOrEqual(20)
+    })
 
   it.runIf(hasPostgres)('one waits for followPostgres() and sync(), but not for a timed poll', async () => {
     await postgres!.psql(`create database by_${way}`)
