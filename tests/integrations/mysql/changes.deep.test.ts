@@ -40,6 +40,8 @@ onBothServers(({ kind, server, open }) => {
       [`begin; ${RENAME_ADA}; savepoint posts; delete from posts; rollback to posts; commit`, ['user 1']],
       ['insert into visits values ()', []],
       ['analyze table users', []],
+      ['repair table visits', []],
+      ["create table fields (type enum('text', 'select'))", []],
     ])('%s invalidates %j', async (sql, expected) => {
       const { query, gone, errors } = await openBlog()
       await query(sql)

@@ -137,7 +137,22 @@ onBothServers(({ open }) => {
       const gone = await probeBlog(await database.follow({}, second))
       await database.query("insert into posts values (30, 2, 'New')")
       await earlier.db.sync()
-      expect(await gone()).toEqual(['posts of 2', 'all posts'])
+      // The other follower has no keys for that column.
+      expect(await gone()).toEqual(['posts of 1', 'posts of 2', 'all posts'])
+    })
+
+    it('one invalidates the entries that a closed follower has tagged by a further column', async () => {
+      const database = await open()
+      const [first, second] = await openPair('Redis')
+      const { db } = await database.follow({ tables: { users: ['id'], posts: ['id'] } }, first)
+      const rolledBack = await database.follow({}, second)
+      await probeBlog(rolledBack)
+      await rolledBack.db.close()
+      expect(await first.get('posts of 2')).toBe('posts of 2')
+      await database.query("insert into posts values (30, 2, 'New')")
+      await db.sync()
+      const found = await first.getMany(['posts of 2', 'post 10', 'user 2'])
+      expect([...found.values()]).toEqual([undefined, 'post 10', 'user 2'])
     })
   })
 

@@ -29,6 +29,8 @@ export interface SourceSettings extends Timing {
   /** How long an answer of the database is waited for, ms. */
   readonly timeout: number
   readonly loadLimit: LoadLimit
+  /** Whether the cache may hold entries of other processes. */
+  readonly isShared: boolean
 }
 
 /** Columns, each with a value or a list of values. */
@@ -93,7 +95,7 @@ export async function follow<Tables extends AnyTables, State extends TableState>
     namespace,
     tables,
     dialect,
-    source: sourceOf({ ...timing, tables, timeout, loadLimit }),
+    source: sourceOf({ ...timing, tables, timeout, loadLimit, isShared: !description.isLocal }),
     cursors: description.isLocal ? new LocalCursorStore() : new SharedCursorStore(cache, dialect),
   }
   installGuard(dialect)

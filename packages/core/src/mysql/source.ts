@@ -8,6 +8,7 @@ import { isRefusal, isServerError } from './errors.js'
 import type { MysqlTable } from './layout.js'
 import { identify } from './server.js'
 import { type MysqlPoll, Session } from './session.js'
+import { spellerOf, unknownKey } from './spelling.js'
 
 /** A process that has not polled for this long stops receiving the log, because another one polls for it, ms. */
 const IDLE_TIMEOUT = 10_000
@@ -43,7 +44,7 @@ export class BinlogSource implements Source<MysqlTable> {
       const poll = await this.#session.poll(since)
       this.#cancelIdleTimer = setBackgroundTimer(() => this.#session?.closeLog(), IDLE_TIMEOUT)
       this.#refusal = undefined
-      return poll
+      return this.settings.isShared ? withOtherColumns(poll) : poll
     } catch (cause) {
       this.#disconnect()
       // A connection may have broken while it was idle, so new ones get one try.
@@ -111,6 +112,24 @@ export class BinlogSource implements Source<MysqlTable> {
     this.#probedAt = systemClock.now()
     this.#isProbing = false
   }
+}
+
+/**
+ * A shared cache may hold entries that another version of the application has tagged by other columns, and they outlive its follower.
+ * This follower has no keys for those columns, so a change of a table invalidates all of their readers.
+ */
+function withOtherColumns(poll: MysqlPoll): MysqlPoll {
+  if (poll.changes === null) return poll
+  const changes = { ...poll.changes }
+  for (const { relation, watched } of poll.catalog.values()) {
+    const keys = poll.changes[relation]
+    if (!keys) continue
+    const others = watched.columns.filter(
+      ({ name, type, collation }) => !watched.followed.has(name) && spellerOf(type, collation) !== undefined,
+    )
+    changes[relation] = [...keys, ...others.map(({ name }) => unknownKey(name))]
+  }
+  return { ...poll, changes }
 }
 
 function explain(cause: unknown): Error {

@@ -72,7 +72,7 @@ function nullKey(column: string): string {
 }
 
 /** Each reader of a column has this key. It is invalidated by a row whose value is missing in the log, or has no key. */
-function unknownKey(column: string): string {
+export function unknownKey(column: string): string {
   return `${column} is unknown`
 }
 

@@ -18,12 +18,12 @@ const EXECUTABLE_COMMENT = /\/\*m?!\d*/g
 const LEADING_COMMENTS = /^(?:\s+|\/\*[\s\S]*?\*\/|(?:--|#)[^\n]*)+/
 /** `analyze` needs its `table`, because MariaDB's `ANALYZE UPDATE` does update. */
 const HARMLESS =
-  /^(begin$|(commit|rollback|savepoint|xa (start|end|rollback)|grant|revoke|flush|(analyze|optimize)\s+tables?)\b)/
-const DDL = /^(alter|create|drop|rename|truncate)\b/
+  /^(begin$|(commit|rollback|savepoint|xa (start|end|rollback)|grant|revoke|set password|flush|(analyze|optimize)\s+tables?)\b)/
+const DDL = /^(alter|create|drop|rename|repair|truncate)\b/
 const DML = /^(insert|update|delete|replace|select)\b/
-/** With these words, DDL reaches tables that it does not name: it drops their database, or fills a table by calling a function. */
+/** With these words, DDL reaches tables that it does not name: it drops their database, or fills a table by calling a function. The label `'select'` of an ENUM does not count. */
 const FAR_REACHING =
-  /^(drop|create\s+or\s+replace)\s*([^\w\s]|database\b|schema\b)|^create\s+(or\s+replace\s+)?(temporary\s+)?table\b[\s\S]*\bselect\b/
+  /^(drop|create\s+or\s+replace)\s*([^\w\s]|database\b|schema\b)|^create\s+(or\s+replace\s+)?(temporary\s+)?table\b[\s\S]*\bselect\b(?!'[,)])/
 const NOT_ASCII = /\P{ASCII}/u
 
 /** @param database - the database that the statement's connection was using */
