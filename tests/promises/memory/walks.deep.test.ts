@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { type DistributedCache, migrate } from '../../../packages/distributed/src/index.js'
 import { catchUpKeyOf } from '../../../packages/distributed/src/redis/format/note.js'
+import { FIND_LONGER } from '../../../packages/distributed/src/redis/format/size-script.js'
 import { contentOf } from '../../../packages/distributed/src/redis/server/documents.js'
 import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { logCommands } from '../../kit/clients/command-log.js'
@@ -149,4 +150,20 @@ describe.runIf(requireRedis())('beside values of 500 kB', () => {
     expect(reads.length).toBeLessThan(2 * PAGES.length)
     expect(log.count('GETRANGE') < SESSIONS.length).toBe(hasScript)
   })
+})
+
+it.runIf(requireRedis())('entries() still reads in batches if a server fails while it is asked for sizes', async () => {
+  const line = await FaultProxy.open((await startRedisServer()).port)
+  const log = await logCommands(await startRedisServer())
+  let hasFailed = false
+  line.refuse = ([, script]) => {
+    if (script !== FIND_LONGER.text) return undefined
+    hasFailed = true
+    line.begin({ what: 'cut' })
+    return undefined
+  }
+  const cache = await fill(open([line, log]), 'small')
+  log.commands.length = 0
+  expect([await countOf(cache.entries()), hasFailed]).toEqual([ALL, true])
+  expect(log.count('MGET')).toBeLessThan(ALL / 3)
 })

@@ -69,6 +69,8 @@ async function sizesOf(
       .filter((index) => server === holder || readers[index]!.includes(server))
     const own = indexes.map((index) => keys[index]!)
     const sizes = await server.recordSizes.of(own, call.deadline)
+    // The reads will not ask a server that has just failed, and its unknown sizes would have them go key by key.
+    if (!server.isAvailable) return
     for (let i = 0; i < indexes.length; i++) largest[indexes[i]!] = Math.max(largest[indexes[i]!] ?? 0, sizes[i]!)
   }
   await Promise.all(withFormer.filter(({ isAvailable }) => isAvailable).map(measureOn))
