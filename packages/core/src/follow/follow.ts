@@ -12,12 +12,12 @@ import { Invalidator } from './invalidator.js'
 import { LoadLimit } from './load-limit.js'
 import { type FollowerStats, Poller, type Timing } from './poller.js'
 import type { Dialect, Source, TableState } from './source.js'
-import { type Tables as AnyTables, checkTables, type Table } from './tables.js'
+import { checkTables, type FollowedTables, type Table } from './tables.js'
 import { rowTags, tableTag } from './tags.js'
 import type { ColumnValue } from './values.js'
 
 /** The options that all followers have. Each database documents them in its own type. */
-interface FollowOptions<Tables extends AnyTables = AnyTables> {
+interface FollowOptions<Tables extends FollowedTables = FollowedTables> {
   tables: Tables
   interval?: Duration | undefined
   maxLag?: Duration | undefined
@@ -39,7 +39,7 @@ export type RowFilter<Column extends string = string> = {
 }
 
 /** A follower of a database. Its functions need no `this`. */
-export interface Follower<Tables extends AnyTables = AnyTables> extends AsyncDisposable {
+export interface Follower<Tables extends FollowedTables = FollowedTables> extends AsyncDisposable {
   /**
    * Returns the tags for an entry that is made of the rows with this value in a column, also of those that are yet to get it. With
    * several values or columns, a change of a row that has any of them counts. More than 500 values count as the whole table.
@@ -76,7 +76,7 @@ const MAX_POLL_WAIT = 500
 const MAX_VALUES = 500
 
 /** Starts a follower, and resolves after its first poll. */
-export async function follow<Tables extends AnyTables, State extends TableState>(
+export async function follow<Tables extends FollowedTables, State extends TableState>(
   dialect: Dialect<State>,
   cache: Cache,
   options: FollowOptions<Tables>,

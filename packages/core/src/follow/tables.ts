@@ -5,7 +5,7 @@ import { invalid, isRecord, isText, quoted, valid } from '../checks.js'
  * Tables by name, each with the columns by which `rows` may select. Names are spelled as in the catalog, so case counts: `'User'`,
  * `'billing.plans'`. A name that has a dot in it takes double quotes: `'"v1.users"'`.
  */
-export type Tables = { readonly [table: string]: readonly string[] }
+export type FollowedTables = { readonly [table: string]: readonly string[] }
 
 export interface Table {
   /** The table's name as the application writes it. */
@@ -19,7 +19,7 @@ const NAME_PART = '("(?:[^"\\0]|"")+"|[^".\\0]+)'
 const TABLE_NAME = new RegExp(`^(?:${NAME_PART}\\.)?${NAME_PART}$`)
 
 /** @throws CacheConfigError unless it is a record of at least one table, each with a list of columns */
-export function checkTables(tables: Tables): Table[] {
+export function checkTables(tables: FollowedTables): Table[] {
   const entries = isRecord(tables) ? Object.entries(tables) : []
   valid(entries.length > 0, 'tables', "an object of tables and their columns, such as { users: ['id'] }", tables)
   return entries.map(([name, columns]) => {

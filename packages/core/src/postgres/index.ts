@@ -2,7 +2,7 @@
 
 export type { Follower as PostgresFollower, RowFilter } from '../follow/follow.js'
 export type { FollowerStats as PostgresStats } from '../follow/poller.js'
-export type { Tables as PostgresTables } from '../follow/tables.js'
+export type { FollowedTables as PostgresTables } from '../follow/tables.js'
 export type { ColumnValue } from '../follow/values.js'
 export { PostgresSetupError } from './errors.js'
 export { followPostgres, type PostgresOptions } from './follow.js'

@@ -1,6 +1,6 @@
 /** The SQL for a migration: the schema `mtaio`, and a call for each table. */
 
-import { checkTables, type Tables as PostgresTables, type Table } from '../follow/tables.js'
+import { checkTables, type FollowedTables as PostgresTables, type Table } from '../follow/tables.js'
 import { SCHEMA } from './schema.js'
 
 /**
