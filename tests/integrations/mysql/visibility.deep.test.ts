@@ -88,6 +88,40 @@ onBothServers(({ kind, server, open }) => {
         expect(await following.cache.get('name')).toBeUndefined()
       }
     })
+
+    it.each([
+      ['inside', 500],
+      ['at the end', 0],
+    ])("distrusts the previous file's offset %s of a commit in the new file", async (_, further) => {
+      const database = await open()
+      const following = await database.follow()
+      const written = async () => Number((await server().query('show master status'))[0]!.Position)
+      const reported = async () =>
+        Number((await server().query("show status like 'binlog_snapshot_position'"))[0]!.Value)
+      const reportedFile = () => server().query("show status like 'binlog_snapshot_file'")
+      const change = (name: string, bytes: number) =>
+        `update users set name = '${name}' where id = 1; insert into visits (note) values (repeat('x', ${bytes}))`
+      // A checkpoint corrects the offset within a second, which may be too early for an attempt.
+      for (let attempt = 0, isForced = false; !isForced; attempt++) {
+        expect(attempt).toBeLessThan(50)
+        await server().query('flush binary logs')
+        await following.db.sync()
+        const start = await written()
+        const releaseFirst = await holdCommit(database, change('Eve', 5000))
+        const oldFile = await reportedFile()
+        const rotation = server().query('flush binary logs')
+        await eventually(reportedFile).not.toEqual(oldFile)
+        await Promise.all([releaseFirst(), rotation])
+        const release = await holdCommit(database, change('Ada', 5000 + further + start - (await written())))
+        const end = await written()
+        await following.db.sync()
+        isForced = (await reported()) === end - further
+        await following.cache.set('name', 'Eve', { tags: following.db.rows('users', { id: 1 }) })
+        await release()
+        await following.db.sync()
+        expect(await following.cache.get('name')).toBeUndefined()
+      }
+    })
   }
 
   describe.each(kind === 'mysql' ? ['without GTIDs', 'with GTIDs'] : ['within a file', 'that rotates the log'])(

@@ -56,6 +56,10 @@ export class LogReader {
   starts: Position[] = []
   /** Whether MariaDB has begun a file, and has not yet shown that the commits of the previous file are finished. */
   isRotating = false
+  /** The file of MariaDB's latest checkpoint. All commits of earlier files are finished. */
+  checkpointedFile: string | undefined
+  /** The places of the latest rotations and checkpoints since `from`. Each transaction ends at one of these, or of the `starts`. */
+  #breaks: Position[] = []
   /** Whether MariaDB has written a checkpoint since the latest transaction. */
   #endsInCheckpoint = false
   /** Whether the events are not those that follow `from`. The reader is of no use then. */
@@ -95,6 +99,7 @@ export class LogReader {
   forgetBefore(from: Position): void {
     this.from = from
     this.starts = this.starts.filter((start) => compare(start, from) >= 0)
+    this.#breaks = this.#breaks.filter((place) => compare(place, from) >= 0)
     this.changes.forgetBefore(from)
     this.#xids.forgetBefore(from)
   }
@@ -102,6 +107,12 @@ export class LogReader {
   /** Returns the ids in each `XA COMMIT` since `from`, `null` if they are not all known, or `undefined` if there was none. */
   committedXids(): string[] | null | undefined {
     return this.#xids.of('committed')
+  }
+
+  /** Whether a transaction may have ended at this offset, but in an earlier file. */
+  isEndInEarlierFile({ file, offset }: Position): boolean {
+    const isSameOffset = (place: Position): boolean => place.offset === offset && place.file !== file
+    return this.#breaks.some(isSameOffset) || this.starts.some(isSameOffset)
   }
 
   /** Reads the next event. Never throws. */
@@ -123,7 +134,12 @@ export class LogReader {
 
   #rotate(next: Position): void {
     this.isLost ||= compare(next, this.position) < 0
+    this.#noteBreak()
     this.position = next
+  }
+
+  #noteBreak(): void {
+    if (this.#breaks.push(this.position) > KEPT_STARTS) this.#breaks.shift()
   }
 
   #beginFile(createdAt: number, hasChecksums: boolean): void {
@@ -147,7 +163,9 @@ export class LogReader {
   }
 
   #takeCheckpoint(body: Bytes): void {
-    this.isRotating = readCheckpoint(body) !== this.position.file
+    this.#noteBreak()
+    this.checkpointedFile = readCheckpoint(body)
+    this.isRotating = this.checkpointedFile !== this.position.file
     this.#endsInCheckpoint = true
   }
 

@@ -115,6 +115,7 @@ export class Session {
 
   /** Reads to the end of the log. Returns `undefined` if the place is lost. */
   async #read(from: Bookmark): Promise<Reading | undefined> {
+    const checkpointedFile = this.#stream?.reader.checkpointedFile
     const { end, isCertain } = await this.#endAfter(from.position)
     const stream = compare(from.position, end) <= 0 ? await this.#streamFrom(from.position, end) : undefined
     const isRead = await stream?.readTo(end).catch((error: unknown) => {
@@ -122,7 +123,8 @@ export class Session {
     })
     if (stream && isRead) {
       const { reader } = stream
-      return { reader, next: isCertain ? await this.#nextBookmark(from, reader) : from }
+      const isTrusted = isCertain && !(this.server.isMariaDb && mayBeOldOffset(end, reader, checkpointedFile))
+      return { reader, next: isTrusted ? await this.#nextBookmark(from, reader) : from }
     }
     this.closeLog()
     this.#schemaAsOf = undefined
@@ -203,6 +205,16 @@ export class Session {
     await connection.requestLog(from)
     return this.#stream
   }
+}
+
+/**
+ * Whether MariaDB may have reported an offset of the previous file (see `endOfFile`) that an unfinished commit has since reached in the
+ * new file. Such an offset lies inside of an event, unless both commits happen to end there.
+ *
+ * @param checkpointedFile - as it was known before the server was asked. No offset is old after the new file's own checkpoint
+ */
+function mayBeOldOffset(end: Position, reader: LogReader, checkpointedFile: string | undefined): boolean {
+  return compare(reader.position, end) !== 0 || (checkpointedFile !== end.file && reader.isEndInEarlierFile(end))
 }
 
 /** Before an unsettled place there may be unfinished commits in any table. */
