@@ -3,6 +3,8 @@
  * against one do not run; on CI that is a failure, so that they cannot fall silent.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
+import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { accessSync, constants, mkdtempSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
@@ -14,7 +16,7 @@ import { encodeCommand } from '../clients/encode-command.js'
 
 const NAMES = ['valkey-server', 'redis-server']
 const START_WITHIN_MS = 10_000
-/** Another process can take a free port before the server has bound it. */
+/** Another program can take a free port before the server has bound it. */
 const PORTS_TO_TRY = 3
 /** Nothing is written to disk. */
 export const IN_MEMORY = ['--save', '', '--appendonly', 'no'] as const
@@ -122,20 +124,36 @@ async function startOnPort(path: string, args: readonly string[], port: number):
   return { port, process: server, stop: () => end('SIGTERM'), kill: () => end('SIGKILL') }
 }
 
-/** The system may name a port again before its server has bound it. */
+/** Systems give no port of this range to a listener on port 0, such as a proxy, or to an outgoing connection. */
+const SERVER_PORTS = { from: 12_000, to: 32_000, attempts: 100 }
+/** A client of an earlier test may still be calling one of these ports. */
 const portsGiven = new Set<number>()
 
-/** A port on loopback that was free a moment ago, and that no earlier call has returned. */
+/**
+ * A free port on loopback that no other test takes while the running one lasts. If another test's server or proxy took it first, its
+ * PONG would pass for that of the new server, which would then seem to fail when that test ends.
+ */
 export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const address = server.address()
-  server.close()
-  await once(server, 'close')
-  if (address === null || typeof address === 'string') throw new Error('the probe has no port')
-  if (portsGiven.has(address.port)) return freePort()
-  portsGiven.add(address.port)
-  return address.port
+  for (let attempt = 1; ; attempt++) {
+    const port = randomInt(SERVER_PORTS.from, SERVER_PORTS.to)
+    try {
+      await reserve(port)
+      return port
+    } catch (cause) {
+      if (attempt === SERVER_PORTS.attempts) throw new Error('no port on loopback is free', { cause })
+    }
+  }
+}
+
+/** Holds the UDP port of the same number, which keeps other test processes away and leaves the TCP port to the server. */
+async function reserve(port: number): Promise<void> {
+  if (portsGiven.has(port)) throw new Error(`port ${port} was used before`)
+  portsGiven.add(port)
+  const reservation = createSocket('udp4').unref()
+  await once(reservation.bind(port, '127.0.0.1'), 'listening').finally(() => closeAfterTest(() => reservation.close()))
+  const probe = createServer().listen(port, '127.0.0.1')
+  await once(probe, 'listening')
+  await once(probe.close(), 'close')
 }
 
 function isExecutable(path: string): boolean {

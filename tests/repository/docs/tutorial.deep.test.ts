@@ -2,7 +2,6 @@
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -10,7 +9,7 @@ import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
 import { workspaceAlias } from '../../../scripts/lib/sources.mjs'
-import { findProgram, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { findProgram, freePort, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 import { snippetsOf } from './snippets.js'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -24,14 +23,6 @@ function steps(): { command: string; output: string }[] {
     command: command!,
     output: output!,
   }))
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await once(server.close(), 'close')
-  return port
 }
 
 it.runIf(requireRedis() && findProgram('curl'))('the shop stays current in memory, and then on Redis', async () => {
