@@ -1,8 +1,9 @@
-/** The two cases, apart from a rotation itself, in which MariaDB's position is ahead of what is visible. */
+/** Cases, apart from a rotation itself, in which MariaDB's position is ahead of what is visible. */
 import { TTLCache } from '@mtaio/core'
 import { followMysql } from '@mtaio/core/mysql'
 import mysql from 'mysql2/promise'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { systemClock } from '../../../packages/core/src/clock.js'
 import { requireMysql, startMysql } from '../../kit/servers/mysql-server.js'
 
 const PATIENT = { timeout: 30_000 }
@@ -39,6 +40,27 @@ describe.runIf(requireMysql('mariadb'))('on MariaDB', { timeout: 120_000 }, () =
 
     expect([await survivesSync(1), await survivesSync(2)]).toEqual([false, true])
     await expect.poll(() => survivesSync(1), PATIENT).toBe(true)
+  })
+
+  it('a commit that has read an Aria table is invalidated again for two seconds, even among further ones', async () => {
+    const { query, survivesSync } = await follow()
+    const start = Math.ceil(systemClock.now())
+    const now = vi.spyOn(systemClock, 'now').mockReturnValue(start)
+    onTestFinished(() => now.mockRestore())
+    await query('create table audit (id int) engine = aria; insert into audit values (1)')
+    await query('insert into users (id) values (1)')
+    expect([await survivesSync(1), await survivesSync(1)]).toEqual([false, true])
+
+    const commit = (id: number) => query(`begin; select * from audit; insert into users (id) values (${id}); commit`)
+    await commit(2)
+    expect([await survivesSync(2), await survivesSync(2), await survivesSync(1)]).toEqual([false, false, true])
+    now.mockReturnValue(start + 1999)
+    await commit(3)
+    expect([await survivesSync(2), await survivesSync(2)]).toEqual([false, false])
+    now.mockReturnValue(start + 2000)
+    expect([await survivesSync(2), await survivesSync(2), await survivesSync(3)]).toEqual([false, true, false])
+    now.mockReturnValue(start + 4000)
+    expect([await survivesSync(3), await survivesSync(3)]).toEqual([false, true])
   })
 
   it('the cursor stays before an XA COMMIT while its id is listed as prepared', async () => {

@@ -64,9 +64,9 @@ onBothServers(({ kind, server, open }) => {
   })
 
   if (kind === 'mariadb') {
-    it('does not take a checkpoint behind a commit for the end of that commit', async () => {
+    it.each(['running', 'starting'])('a %s follower takes no checkpoint for the end of a commit', async (state) => {
       const database = await open()
-      const following = await database.follow()
+      const running = state === 'running' ? await database.follow() : undefined
       await setGlobal(server(), 'max_binlog_size', 4096)
       const lastEvent = async () => {
         const [status] = await server().query('show master status')
@@ -80,6 +80,7 @@ onBothServers(({ kind, server, open }) => {
         await database.query("insert into visits (note) values (repeat('x', 5000))")
         const release = await holdCommit(database, `update users set name = 'Ada ${attempt}' where id = 1`)
         isBehind = (await lastEvent()) === 'Binlog_checkpoint'
+        const following = running ?? (await database.follow())
         await following.db.sync()
         await following.cache.set('name', 'old', { tags: following.db.rows('users', { id: 1 }) })
         await release()
@@ -90,38 +91,44 @@ onBothServers(({ kind, server, open }) => {
     })
 
     it.each([
-      ['inside', 500],
-      ['at the end', 0],
-    ])("distrusts the previous file's offset %s of a commit in the new file", async (_, further) => {
-      const database = await open()
-      const following = await database.follow()
-      const written = async () => Number((await server().query('show master status'))[0]!.Position)
-      const reported = async () =>
-        Number((await server().query("show status like 'binlog_snapshot_position'"))[0]!.Value)
-      const reportedFile = () => server().query("show status like 'binlog_snapshot_file'")
-      const change = (name: string, bytes: number) =>
-        `update users set name = '${name}' where id = 1; insert into visits (note) values (repeat('x', ${bytes}))`
-      // A checkpoint corrects the offset within a second, which may be too early for an attempt.
-      for (let attempt = 0, isForced = false; !isForced; attempt++) {
-        expect(attempt).toBeLessThan(50)
-        await server().query('flush binary logs')
-        await following.db.sync()
-        const start = await written()
-        const releaseFirst = await holdCommit(database, change('Eve', 5000))
-        const oldFile = await reportedFile()
-        const rotation = server().query('flush binary logs')
-        await eventually(reportedFile).not.toEqual(oldFile)
-        await Promise.all([releaseFirst(), rotation])
-        const release = await holdCommit(database, change('Ada', 5000 + further + start - (await written())))
-        const end = await written()
-        await following.db.sync()
-        isForced = (await reported()) === end - further
-        await following.cache.set('name', 'Eve', { tags: following.db.rows('users', { id: 1 }) })
-        await release()
-        await following.db.sync()
-        expect(await following.cache.get('name')).toBeUndefined()
-      }
-    })
+      ['running', 'inside', 500],
+      ['running', 'at the end', 0],
+      ['starting', 'at the end', 0],
+    ])(
+      "a %s follower distrusts the previous file's offset %s of a commit in the new file",
+      async (state, _, further) => {
+        const database = await open()
+        const running = state === 'running' ? await database.follow() : undefined
+        const written = async () => Number((await server().query('show master status'))[0]!.Position)
+        const reported = async () =>
+          Number((await server().query("show status like 'binlog_snapshot_position'"))[0]!.Value)
+        const reportedFile = () => server().query("show status like 'binlog_snapshot_file'")
+        const change = (name: string, bytes: number) =>
+          `update users set name = '${name}' where id = 1; insert into visits (note) values (repeat('x', ${bytes}))`
+        // A checkpoint corrects the offset within a second, which may be too early for an attempt.
+        for (let attempt = 0, isForced = false; !isForced; attempt++) {
+          expect(attempt).toBeLessThan(50)
+          await server().query('flush binary logs')
+          await running?.db.sync()
+          const start = await written()
+          const releaseFirst = await holdCommit(database, change('Eve', 5000))
+          const oldFile = await reportedFile()
+          const rotation = server().query('flush binary logs')
+          await eventually(reportedFile).not.toEqual(oldFile)
+          await Promise.all([releaseFirst(), rotation])
+          const release = await holdCommit(database, change('Ada', 5000 + further + start - (await written())))
+          const end = await written()
+          await running?.db.sync()
+          isForced = (await reported()) === end - further
+          // A follower that starts waits for the checkpoint, so the offset can only be checked before.
+          const following = running ?? (await database.follow())
+          await following.cache.set('name', 'Eve', { tags: following.db.rows('users', { id: 1 }) })
+          await release()
+          await following.db.sync()
+          expect(await following.cache.get('name')).toBeUndefined()
+        }
+      },
+    )
   }
 
   describe.each(kind === 'mysql' ? ['without GTIDs', 'with GTIDs'] : ['within a file', 'that rotates the log'])(

@@ -62,6 +62,7 @@ export class LogReader {
   #breaks: Position[] = []
   /** Whether MariaDB has written a checkpoint since the latest transaction. */
   #endsInCheckpoint = false
+  #lastOnePhaseCommit: Position | undefined
   /** Whether the events are not those that follow `from`. The reader is of no use then. */
   isLost = false
   /** The start of the transaction that is being read. */
@@ -88,11 +89,16 @@ export class LogReader {
   }
 
   /**
-   * Whether a checkpoint may have moved MariaDB's position past unfinished commits. A checkpoint proves only the commits of earlier
-   * files, so those of its own file wait for the next commit.
+   * Returns the first transaction that may be unfinished although a checkpoint has moved MariaDB's position past it. A checkpoint
+   * proves only the commits of earlier files, so those of its own file wait for the next commit.
    */
-  mayBeOvertaken(): boolean {
-    return this.#endsInCheckpoint && this.starts.at(-1)?.file === this.position.file
+  firstOvertaken(): Position | undefined {
+    return this.#endsInCheckpoint ? this.starts.find(({ file }) => file === this.position.file) : undefined
+  }
+
+  /** Whether a change since `from` was committed in one phase. Its transaction ends in the statement `COMMIT` instead of an XID. */
+  hasOnePhaseCommit(): boolean {
+    return this.#lastOnePhaseCommit !== undefined && compare(this.#lastOnePhaseCommit, this.from) >= 0
   }
 
   /** Forgets what the cursor has passed. */
@@ -195,7 +201,9 @@ export class LogReader {
   #takeStatement(body: Bytes): void {
     const database = this.layout.fold(readQueryDatabase(body))
     if (body.left > MAX_STATEMENT_BYTES) throw new RangeError('a statement is too long')
-    const { tables, mayAlter, xid } = effectOf(body.text(), database, this.layout.watched)
+    const statement = body.text()
+    if (statement === 'COMMIT' && this.changes.hasAnyOf(this.#transaction)) this.#lastOnePhaseCommit = this.#transaction
+    const { tables, mayAlter, xid } = effectOf(statement, database, this.layout.watched)
     this.#changeWhole(tables, mayAlter)
     if (xid !== undefined) this.#xids.add('committed', this.#transaction, xid === null ? null : [xid])
   }

@@ -114,8 +114,8 @@ export function explainDenial(error: unknown, { account }: Identity): unknown {
  * Returns a place after all commits that are visible.
  *
  * On MariaDB the commits before that place are visible, too: it moves `binlog_snapshot_position` under the lock under which it
- * commits. There are four exceptions: a rotation and its checkpoint each move the position at once, and see `endOfFile` and
- * `preparedXids`.
+ * commits. `Session` handles the exceptions: a rotation, its checkpoint and a one-phase commit each move the position at once, and
+ * `endOfFile` and `preparedXids` describe two more.
  *
  * @see `trx_group_commit_leader` in MariaDB's `sql/log.cc`
  */
@@ -136,7 +136,7 @@ export async function endOfFile(connection: Queryable, { showLog }: Identity): P
  * Returns the ids of the XA transactions that are prepared and not finished. MariaDB moves its position past an `XA COMMIT` before
  * InnoDB commits it, and lists it here until then.
  *
- * @see `binlog_commit_by_xid` in MariaDB's `sql/log.cc`, which logs without an ordered commit
+ * @see `commit_one_phase_2` in MariaDB's `sql/handler.cc` and `binlog_commit_by_xid` in `sql/log.cc`, which log without an ordered commit
  */
 export async function preparedXids(connection: Queryable): Promise<string[]> {
   return (await connection.query('xa recover')).map(([_format, _globalLength, _branchLength, xid = '']) => xid)

@@ -52,6 +52,8 @@ const SETTLING = { attempts: 50, pause: 20 } as const
 const MAX_NEW_FILE_BYTES = 16 * 1024
 /** A file up to this size is read within seconds. */
 const MAX_SEARCHED_BYTES = 128 * 1024 * 1024
+/** How long InnoDB gets to finish a one-phase commit that MariaDB has logged, ms. Even a full-text index usually needs only a few. */
+const ONE_PHASE_WAIT = 2000
 
 /** After any error, a session has to be closed. */
 export class Session {
@@ -60,6 +62,8 @@ export class Session {
   /** The schema knows of all DDL before this place. */
   #schemaAsOf: Position | undefined
   #checkedAt = systemClock.now()
+  /** A place after a one-phase commit, and when the cursor may move there. */
+  #postponed: { readonly next: Bookmark; readonly until: number } | undefined
 
   private constructor(
     private readonly connect: () => Promise<Connection>,
@@ -124,9 +128,11 @@ export class Session {
     if (stream && isRead) {
       const { reader } = stream
       const isTrusted = isCertain && !(this.server.isMariaDb && mayBeOldOffset(end, reader, checkpointedFile))
-      return { reader, next: isTrusted ? await this.#nextBookmark(from, reader) : from }
+      const next = isTrusted ? await this.#nextBookmark(from, reader) : from
+      return { reader, next: this.server.isMariaDb && reader.hasOnePhaseCommit() ? this.#postpone(from, next) : next }
     }
     this.closeLog()
+    this.#postponed = undefined
     this.#schemaAsOf = undefined
     return undefined
   }
@@ -148,13 +154,29 @@ export class Session {
 
   /** Returns the start of the first transaction that may not be visible yet, or else the end of what was read. */
   async #nextBookmark(from: Bookmark, reader: LogReader): Promise<Bookmark> {
-    const { starts, position, changes, isRotating } = reader
+    const { starts, position, changes, isRotating, checkpointedFile = position.file } = reader
     if (isRotating || (await this.#hasUnfinishedXa(reader))) return from
-    // Holding an unsettled place would invalidate all tables at each poll, for as long as the server is idle.
-    if (from.isSettled && reader.mayBeOvertaken()) return from
+    // A follower that has not read the previous file cannot recognize its offsets, so it waits for the new file's checkpoint.
+    if (!from.isSettled && checkpointedFile !== position.file) return from
+    const overtaken = reader.firstOvertaken()
+    if (overtaken !== undefined) return { position: overtaken, isSettled: true }
     const matters = !from.isSettled || !changes.isEmpty
     const finished = starts.length - (matters ? await countUnfinished(this.control, this.server) : 0)
     return finished >= 0 ? { position: starts[finished] ?? position, isSettled: true } : from
+  }
+
+  /**
+   * Lets the cursor move only to a place that was read a while ago. If a transaction has used an engine without two-phase commit, such
+   * as Aria, MariaDB moves its position before InnoDB commits, and the follower's rights do not let it see when that is done.
+   *
+   * @see `commit_one_phase_2` in MariaDB's `sql/handler.cc`
+   */
+  #postpone(from: Bookmark, next: Bookmark): Bookmark {
+    const now = systemClock.now()
+    if (this.#postponed === undefined || compare(this.#postponed.next.position, from.position) <= 0) {
+      this.#postponed = { next, until: now + ONE_PHASE_WAIT }
+    }
+    return now < this.#postponed.until ? from : this.#postponed.next
   }
 
   /**

@@ -42,6 +42,11 @@ export class Changes<Table> {
     return this.#tables.get(table)?.whole === transaction
   }
 
+  /** Whether the latest transaction has changed any table. */
+  hasAnyOf(transaction: Position): boolean {
+    return [...this.#tables.values()].some(({ latest }) => latest === transaction)
+  }
+
   /** Returns the changed keys, `null` for all rows, or `undefined` if the table has not changed. */
   of(table: Table): string[] | null | undefined {
     const changes = this.#tables.get(table)
