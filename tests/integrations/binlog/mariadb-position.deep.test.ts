@@ -1,17 +1,33 @@
 /** Cases, apart from a rotation itself, in which MariaDB's position is ahead of what is visible. */
-import { TTLCache } from '@mtaio/core'
+import { type Cache, TTLCache } from '@mtaio/core'
 import { followMysql } from '@mtaio/core/mysql'
 import mysql from 'mysql2/promise'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { systemClock } from '../../../packages/core/src/clock.js'
-import { requireMysql, startMysql } from '../../kit/servers/mysql-server.js'
+import { Connection } from '../../../packages/core/src/mysql/connection.js'
+import { openCache } from '../../kit/clients/open-cache.js'
+import { type MysqlServer, requireMysql, startMysql } from '../../kit/servers/mysql-server.js'
+import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 
 const PATIENT = { timeout: 30_000 }
+const ARIA_TABLE = 'create table audit (id int) engine = aria; insert into audit values (1)'
+const insertWithAria = (id: number) => `begin; select * from audit; insert into users (id) values (${id}); commit`
 
-async function follow() {
+async function startBlog() {
   const server = await startMysql('mariadb')
   await server.query('create database blog; create table blog.users (id int primary key, bio text)')
-  const cache = new TTLCache()
+  return server
+}
+
+/** Stops the followers' clock. Returns what sets it to so many ms from now. */
+function stopClock() {
+  const start = Math.ceil(systemClock.now())
+  const now = vi.spyOn(systemClock, 'now').mockReturnValue(start)
+  onTestFinished(() => now.mockRestore())
+  return (ms: number) => now.mockReturnValue(start + ms)
+}
+
+async function follow(server: MysqlServer, cache: Cache = new TTLCache()) {
   const connect = () => mysql.createConnection(server.url('blog'))
   // With so long a timeout, a poll that waits for events which never come fails the test.
   const db = await followMysql(cache, { tables: { users: ['id'] }, connect, interval: '1h' })
@@ -26,7 +42,7 @@ async function follow() {
 
 describe.runIf(requireMysql('mariadb'))('on MariaDB', { timeout: 120_000 }, () => {
   it("a poll does not wait for the old file's offset in the new file", async () => {
-    const { query, survivesSync } = await follow()
+    const { query, survivesSync } = await follow(await startBlog())
     const semiSync = 'global rpl_semi_sync_master'
     await query(`set ${semiSync}_wait_point = after_sync, ${semiSync}_timeout = 600000, ${semiSync}_enabled = on`)
     const committed = query("insert into users values (1, repeat('x', 30000))")
@@ -43,28 +59,57 @@ describe.runIf(requireMysql('mariadb'))('on MariaDB', { timeout: 120_000 }, () =
   })
 
   it('a commit that has read an Aria table is invalidated again for two seconds, even among further ones', async () => {
-    const { query, survivesSync } = await follow()
-    const start = Math.ceil(systemClock.now())
-    const now = vi.spyOn(systemClock, 'now').mockReturnValue(start)
-    onTestFinished(() => now.mockRestore())
-    await query('create table audit (id int) engine = aria; insert into audit values (1)')
+    const { query, survivesSync } = await follow(await startBlog())
+    const setClock = stopClock()
+    await query(ARIA_TABLE)
     await query('insert into users (id) values (1)')
     expect([await survivesSync(1), await survivesSync(1)]).toEqual([false, true])
 
-    const commit = (id: number) => query(`begin; select * from audit; insert into users (id) values (${id}); commit`)
-    await commit(2)
+    await query(insertWithAria(2))
     expect([await survivesSync(2), await survivesSync(2), await survivesSync(1)]).toEqual([false, false, true])
-    now.mockReturnValue(start + 1999)
-    await commit(3)
+    setClock(1999)
+    await query(insertWithAria(3))
     expect([await survivesSync(2), await survivesSync(2)]).toEqual([false, false])
-    now.mockReturnValue(start + 2000)
+    setClock(2000)
     expect([await survivesSync(2), await survivesSync(2), await survivesSync(3)]).toEqual([false, true, false])
-    now.mockReturnValue(start + 4000)
+    setClock(4000)
     expect([await survivesSync(3), await survivesSync(3)]).toEqual([false, true])
   })
 
+  it.runIf(requireRedis())('such a commit is forgotten when another follower has seen the log reset', async () => {
+    const [server, redis] = await Promise.all([startBlog(), startRedisServer()])
+    const open = () => follow(server, openCache([redis], { operationTimeout: 20 }))
+    const [first, second] = [await open(), await open()]
+    const setClock = stopClock()
+    await first.query(`${ARIA_TABLE}; flush binary logs; ${insertWithAria(1)}`)
+    expect(await first.survivesSync(1)).toBe(false)
+    setClock(2000)
+    await first.query('reset master')
+    expect(await second.survivesSync(9)).toBe(false)
+    await first.query(insertWithAria(2))
+    expect([await first.survivesSync(2), await second.survivesSync(9)]).toEqual([false, true])
+  })
+
+  it('a follower starts although the position moves back meanwhile', async () => {
+    const server = await startBlog()
+    await server.query("insert into blog.users values (1, repeat('x', 30000))")
+    // The first answers include a checkpoint of 41 bytes, as they do until an overtaken commit finishes.
+    const { query } = Connection.prototype
+    let asked = 0
+    const spy = vi.spyOn(Connection.prototype, 'query').mockImplementation(async function (this: Connection, sql) {
+      const rows = await query.call(this, sql)
+      if (sql.includes('binlog_snapshot')) asked++
+      if (asked === 1) rows.at(-1)![1] = String(Number(rows.at(-1)![1]) + 41)
+      return rows
+    })
+    onTestFinished(() => spy.mockRestore())
+    const { survivesSync } = await follow(server)
+    await server.query('delete from blog.users')
+    expect([await survivesSync(1), await survivesSync(2)]).toEqual([false, true])
+  })
+
   it('the cursor stays before an XA COMMIT while its id is listed as prepared', async () => {
-    const { query, survivesSync } = await follow()
+    const { query, survivesSync } = await follow(await startBlog())
     const prepare = (xid: string, id: number): string =>
       `xa start ${xid}; insert into users (id) values (${id}); xa end ${xid}; xa prepare ${xid}`
     await query(prepare("'forgotten'", 1))

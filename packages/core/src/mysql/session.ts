@@ -90,7 +90,10 @@ export class Session {
     // A new primary may lack commits that are cached, so not even a GTID would be a place to go on from.
     const from = since?.source === source ? bookmarkOf(since.snapshot) : undefined
     const continued = from && (await this.#read(from))
-    const { reader, next } = continued ?? (await this.#findPlace())
+    // MariaDB's position moves back when a commit finishes that a checkpoint has overtaken, so a new place can be lost at once.
+    const reading = continued ?? (await this.#findPlace()) ?? (await this.#findPlace())
+    if (reading === undefined) throw new Error('the server does not send the end of its binary log')
+    const { reader, next } = reading
     const layout = await this.#schema.refresh()
     this.#schemaAsOf = reader.position
     // What the cursor has not passed is read again with the new layout.
@@ -127,6 +130,8 @@ export class Session {
     })
     if (stream && isRead) {
       const { reader } = stream
+      // Another process may have dealt with a reset of the log.
+      if (this.#postponed && compare(this.#postponed.next.position, reader.position) > 0) this.#postponed = undefined
       const isTrusted = isCertain && !(this.server.isMariaDb && mayBeOldOffset(end, reader, checkpointedFile))
       const next = isTrusted ? await this.#nextBookmark(from, reader) : from
       return { reader, next: this.server.isMariaDb && reader.hasOnePhaseCommit() ? this.#postpone(from, next) : next }
@@ -184,22 +189,21 @@ export class Session {
    * reads the current file to find them. If that file is too long, the place stays unsettled. A replica that applies a long
    * `ALTER TABLE` looks like a server with such a commit.
    */
-  async #findPlace(): Promise<Reading> {
+  async #findPlace(): Promise<Reading | undefined> {
     const { end, isCertain } = await this.#endAfter(undefined)
     const startOfFile = { file: end.file, offset: FIRST_OFFSET }
     // Only the first events of a file show whether MariaDB is still rotating.
     if (this.server.isMariaDb) return this.#settle(isCertain && end.offset > MAX_NEW_FILE_BYTES ? end : startOfFile)
     const reading = await this.#settle(end)
-    return reading.next.isSettled || end.offset > MAX_SEARCHED_BYTES ? reading : this.#settle(startOfFile)
+    return reading?.next.isSettled || end.offset > MAX_SEARCHED_BYTES ? reading : this.#settle(startOfFile)
   }
 
-  /** Reads from a place, and waits a while for the commits before it to finish. */
-  async #settle(position: Position): Promise<Reading> {
+  /** Reads from a place, and waits a while for the commits before it to finish. Returns `undefined` if the place is lost. */
+  async #settle(position: Position): Promise<Reading | undefined> {
     const from = { position, isSettled: false }
     for (let attempt = 1; ; attempt++) {
       const reading = await this.#read(from)
-      if (reading === undefined) throw new Error(`the server does not send its binary log from ${position.file}`)
-      if (reading.next.isSettled || attempt === SETTLING.attempts) return reading
+      if (reading === undefined || reading.next.isSettled || attempt === SETTLING.attempts) return reading
       await new Promise<void>((resolve) => setBackgroundTimer(resolve, SETTLING.pause))
     }
   }
