@@ -4,6 +4,7 @@ import { followMysql } from '@mtaio/core/mysql'
 import mysql from 'mysql2/promise'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { systemClock } from '../../../packages/core/src/clock.js'
+import { EVENT } from '../../../packages/core/src/mysql/binlog/events.js'
 import { Connection } from '../../../packages/core/src/mysql/connection.js'
 import { openCache } from '../../kit/clients/open-cache.js'
 import { type MysqlServer, requireMysql, startMysql } from '../../kit/servers/mysql-server.js'
@@ -104,6 +105,26 @@ describe.runIf(requireMysql('mariadb'))('on MariaDB', { timeout: 120_000 }, () =
     })
     onTestFinished(() => spy.mockRestore())
     const { survivesSync } = await follow(server)
+    await server.query('delete from blog.users')
+    expect([await survivesSync(1), await survivesSync(2)]).toEqual([false, true])
+  })
+
+  it('a follower that starts at an old offset inside a row takes its bytes for no event', async () => {
+    const server = await startBlog()
+    // The row ends in the header of an XID that leads far beyond the log. Its checksum and the real XID follow.
+    const header = Buffer.alloc(19)
+    const bytesToEnd = header.length + 4 + 31
+    header.writeUInt8(EVENT.XID, 4)
+    header.writeUInt32LE(bytesToEnd, 9)
+    header.writeUInt32LE(0x7f7f7f7f, 13)
+    await server.query(`insert into blog.users values (1, concat(repeat('x', 30000), x'${header.toString('hex')}'))`)
+    const { query } = Connection.prototype
+    const spy = vi.spyOn(Connection.prototype, 'query').mockImplementation(async function (this: Connection, sql) {
+      const rows = await query.call(this, sql)
+      if (sql.includes('binlog_snapshot')) rows[1]![1] = String(Number(rows[1]![1]) - bytesToEnd)
+      return rows
+    })
+    const { survivesSync } = await follow(server).finally(() => spy.mockRestore())
     await server.query('delete from blog.users')
     expect([await survivesSync(1), await survivesSync(2)]).toEqual([false, true])
   })

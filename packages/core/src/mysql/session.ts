@@ -128,7 +128,7 @@ export class Session {
     const isRead = await stream?.readTo(end).catch((error: unknown) => {
       throw explainDenial(error, this.server)
     })
-    if (stream && isRead) {
+    if (stream && isRead && (await this.#isWritten(stream.reader.position, end))) {
       const { reader } = stream
       // Another process may have dealt with a reset of the log.
       if (this.#postponed && compare(this.#postponed.next.position, reader.position) > 0) this.#postponed = undefined
@@ -140,6 +140,11 @@ export class Session {
     this.#postponed = undefined
     this.#schemaAsOf = undefined
     return undefined
+  }
+
+  /** A follower that has started at an old offset of MariaDB reads the middle of a row as an event, which can lead anywhere. */
+  async #isWritten(position: Position, end: Position): Promise<boolean> {
+    return compare(position, end) <= 0 || compare(position, await endOfFile(this.control, this.server)) <= 0
   }
 
   /** Returns how far to read. Unless that end is certain, it says nothing about which commits are visible. */
