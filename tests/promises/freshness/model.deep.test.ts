@@ -3,22 +3,25 @@
  * the reference's. Only an entry whose own key or marker has vanished may be missing instead.
  */
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Cache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
 import { ReferenceCache } from '../../../packages/core/test-support/reference-cache.js'
-import type { DistributedCacheOptions } from '../../../packages/distributed/src/redis/cache/options.js'
+import { DistributedCache, type DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
+import { UNCERTAINTY } from '../../../packages/distributed/src/redis/server/fence.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
-import { openCache } from '../../kit/clients/open-cache.js'
 import { keysOn } from '../../kit/clients/server-keys.js'
 import { cases } from '../../kit/random-cases.js'
-import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { closeAfterTest, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 import { command, startRedisCluster } from '../../kit/servers/redis-topologies.js'
 
 const PATHS = [[], ['n'], ['n', 'm'], ['other']]
 const KEYS = ['a:1', 'a:2', 'b:1', 'b:2', 'c']
 const TAGS = ['x', 'y', 'z']
 const STEPS = 250
+/** The margin of the fence in ms, and half as much again for the clients' estimates of the servers' time. */
+const MARGIN = 1.5 * UNCERTAINTY
 
 type Server = { readonly port: number }
 
@@ -39,6 +42,8 @@ class Run {
   readonly #reference = new ReferenceCache(new ManualClock())
   readonly #clients
   readonly #places: Place[] = PATHS.flatMap((path) => KEYS.map((key) => ({ path, key, mayBeLost: false })))
+  /** The last invalidation of each tag, by namespace and tag, and whether a server has lost it with its marker. */
+  readonly #invalidations = new Map<string, { readonly at: number; isLost: boolean }>()
   readonly #root: string
   #values = 0
 
@@ -49,7 +54,9 @@ class Run {
   ) {
     this.#random = seededRandom(seed)
     this.#root = `seed${seed}.`
-    this.#clients = [0, 1, 2].map(() => openCache(servers, { namespace: this.#root, operationTimeout: 30, ...options }))
+    this.#clients = [0, 1, 2].map(() =>
+      openClient(servers, { namespace: this.#root, operationTimeout: 30, ...options }),
+    )
   }
 
   async play() {
@@ -76,8 +83,8 @@ class Run {
       if (place.finishLoad === undefined) place.mayBeLost = false
       return
     }
-    if (kind < 45) return this.#both(place, `deleteByTag ${tag}`, (cache) => cache.deleteByTag(tag))
-    if (kind < 47) return this.#both(place, `expireByTag ${tag}`, (cache) => cache.expireByTag(tag))
+    if (kind < 45) return this.#invalidate(place, 'deleteByTag', tag)
+    if (kind < 47) return this.#invalidate(place, 'expireByTag', tag)
     if (kind < 48) return this.#both(place, 'deleteByPrefix', (cache) => cache.deleteByPrefix(key[0]!))
     if (kind < 49) return this.#both(place, 'clear', (cache) => cache.clear())
     await this.#acceptLoss(place)
@@ -102,11 +109,30 @@ class Run {
     if (name === 'get' && expected !== undefined) this.counts.hits++
   }
 
+  async #invalidate(place: Place, method: 'deleteByTag' | 'expireByTag', tag: string) {
+    await this.#both(place, `${method} ${tag}`, (cache) => cache[method](tag))
+    this.#invalidations.set(`${pathOf(place)}:${tag}`, { at: performance.now(), isLost: false })
+  }
+
+  /**
+   * A load may read from the replica that has lost an invalidation. The other replica can then order the two only by their times, and
+   * refuses a load within its margin, as `invalidation/lost-marker.deep.test.ts` shows. A later load must be stored. The times come
+   * from the servers, so no clock can be injected.
+   */
+  async #outwaitLostInvalidations(place: Place, tags: string[]) {
+    if ((this.options.replicationFactor ?? 1) === 1) return
+    for (const tag of tags) {
+      const last = this.#invalidations.get(`${pathOf(place)}:${tag}`)
+      if (last?.isLost) await sleep(Math.max(0, last.at + MARGIN - performance.now()))
+    }
+  }
+
   /** Starts a load that stays under way while other calls are made. */
   async #beginLoad(place: Place, value: number, tags: string[]) {
     await this.#acceptLoss(place)
     const reference = within(this.#reference, place)
     if (await reference.has(place.key)) return
+    await this.#outwaitLostInvalidations(place, tags)
     this.log.push(`/${place.path.join('/')} ${place.key} begins to load ${value} ${tags}`)
     const ends = await Promise.all(
       [reference, within(this.#pick(this.#clients), place)].map(
@@ -136,8 +162,10 @@ class Run {
     await command(server, 'DEL', key)
     const name = key.slice(this.#root.length).replace(/\{\w+\}/, '')
     const [, kind, path = '', rest] = /^(?:#\/\/(\w+))?((?:\/\w+)*):?(.*)$/.exec(name)!
+    const invalidation = kind === 'tag' && this.#invalidations.get(`${path}:${rest}`)
+    if (invalidation) invalidation.isLost = true
     for (const place of this.#places) {
-      const own = place.path.map((each) => `/${each}`).join('')
+      const own = pathOf(place)
       if (kind === 'space' || kind === 'spare') place.mayBeLost ||= `${own}/`.startsWith(`${path}/`)
       else if (own !== path) continue
       else if (kind === undefined) place.mayBeLost ||= place.key === rest
@@ -169,6 +197,19 @@ class Run {
   }
 }
 
+/** The servers get fixed ids, so that a seed places its keys alike in every run, whatever the ports are. */
+function openClient(servers: readonly Server[], options: Partial<DistributedCacheOptions>) {
+  const nodes = servers.map(({ port }, i) => ({ id: `server${i}`, host: '127.0.0.1', port }))
+  const client = new DistributedCache<unknown>({ nodes, ...options })
+  closeAfterTest(() => client[Symbol.asyncDispose]())
+  return client
+}
+
+/** The namespace as the keys on the servers spell it. */
+function pathOf({ path }: Place): string {
+  return path.map((each) => `/${each}`).join('')
+}
+
 function within(cache: Cache, { path }: Place): Cache {
   return path.reduce((outer, name) => outer.namespace(name), cache)
 }
@@ -179,7 +220,7 @@ describe.runIf(requireRedis())('while keys vanish, several clients answer as the
   it.each([
     ['on one server', 30, async () => [await startRedisServer()], {}],
     ['on one server, with near caches', 10, async () => [await startRedisServer()], { nearCache: true }],
-    ['on three servers with two copies', 30, threeServers, {}],
+    ['on three servers with two copies', 30, threeServers, { replicationFactor: 2 }],
     ['on a Redis Cluster', 4, async () => (await startRedisCluster({ replicas: false })).masters, {}],
   ])('%s', async (_, count, start, options) => {
     const servers = await start()
