@@ -7,7 +7,19 @@ export function openCache(
   nodes: readonly { readonly port: number }[],
   options: Omit<DistributedCacheOptions, 'nodes'> = {},
 ): DistributedCache<unknown> {
-  const cache = new DistributedCache<unknown>({ nodes: nodes.map(({ port }) => ['127.0.0.1', port]), ...options })
+  return open({ nodes: nodes.map(({ port }) => ['127.0.0.1', port]), ...options })
+}
+
+/** Names the nodes by their order, so that each key has the same replicas in every run, whatever the ports are. */
+export function openCacheWithFixedIds(
+  nodes: readonly { readonly port: number }[],
+  options: Omit<DistributedCacheOptions, 'nodes'> = {},
+): DistributedCache<unknown> {
+  return open({ nodes: nodes.map(({ port }, i) => ({ id: `server${i}`, host: '127.0.0.1', port })), ...options })
+}
+
+function open(options: DistributedCacheOptions): DistributedCache<unknown> {
+  const cache = new DistributedCache<unknown>(options)
   closeAfterTest(() => cache[Symbol.asyncDispose]())
   return cache
 }

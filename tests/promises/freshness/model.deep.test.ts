@@ -8,12 +8,13 @@ import type { Cache } from '@mtaio/core'
 import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
 import { ReferenceCache } from '../../../packages/core/test-support/reference-cache.js'
-import { DistributedCache, type DistributedCacheOptions } from '../../../packages/distributed/src/index.js'
+import type { DistributedCacheOptions } from '../../../packages/distributed/src/redis/cache/options.js'
 import { UNCERTAINTY } from '../../../packages/distributed/src/redis/server/fence.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
+import { openCacheWithFixedIds } from '../../kit/clients/open-cache.js'
 import { keysOn } from '../../kit/clients/server-keys.js'
 import { cases } from '../../kit/random-cases.js'
-import { closeAfterTest, requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
+import { requireRedis, startRedisServer } from '../../kit/servers/redis-server.js'
 import { command, startRedisCluster } from '../../kit/servers/redis-topologies.js'
 
 const PATHS = [[], ['n'], ['n', 'm'], ['other']]
@@ -55,7 +56,7 @@ class Run {
     this.#random = seededRandom(seed)
     this.#root = `seed${seed}.`
     this.#clients = [0, 1, 2].map(() =>
-      openClient(servers, { namespace: this.#root, operationTimeout: 30, ...options }),
+      openCacheWithFixedIds(servers, { namespace: this.#root, operationTimeout: 30, ...options }),
     )
   }
 
@@ -116,8 +117,8 @@ class Run {
 
   /**
    * A load may read from the replica that has lost an invalidation. The other replica can then order the two only by their times, and
-   * refuses a load within its margin, as `invalidation/lost-marker.deep.test.ts` shows. A later load must be stored. The times come
-   * from the servers, so no clock can be injected.
+   * may refuse a load within its margin. A later load must be stored. The times come from the servers, so no clock can be injected.
+   * `invalidation/lost-marker.deep.test.ts` has the loads that do not wait.
    */
   async #outwaitLostInvalidations(place: Place, tags: string[]) {
     if ((this.options.replicationFactor ?? 1) === 1) return
@@ -195,14 +196,6 @@ class Run {
   #pick<Item>(items: readonly Item[]): Item {
     return items[this.#random(items.length)]!
   }
-}
-
-/** The servers get fixed ids, so that a seed places its keys alike in every run, whatever the ports are. */
-function openClient(servers: readonly Server[], options: Partial<DistributedCacheOptions>) {
-  const nodes = servers.map(({ port }, i) => ({ id: `server${i}`, host: '127.0.0.1', port }))
-  const client = new DistributedCache<unknown>({ nodes, ...options })
-  closeAfterTest(() => client[Symbol.asyncDispose]())
-  return client
 }
 
 /** The namespace as the keys on the servers spell it. */

@@ -1,22 +1,28 @@
 /** Loads just after one of two replicas has lost the marker of a tag, and an invalidation with it. */
 import { describe, expect, it, vi } from 'vitest'
-import { openCache } from '../../../kit/clients/open-cache.js'
+import { openCacheWithFixedIds } from '../../../kit/clients/open-cache.js'
+import { FaultProxy } from '../../../kit/faults/fault-proxy.js'
 import { requireRedis, startRedisServer } from '../../../kit/servers/redis-server.js'
 import { command } from '../../../kit/servers/redis-topologies.js'
 
-// The hash tag makes a client read both keys from the same replica.
+// The hash tag makes a client read all these keys from the same replica.
 const FIRST = '{user}first'
-const SECOND = '{user}second'
+const LATER = Array.from({ length: 8 }, (_, i) => `{user}${i}`)
 const TAGGED = { tags: ['t'] }
 
-async function openPair(loser: number) {
+/** Either server may be the one that loses the marker, and the one whose answers reach the loader last. */
+const ROLES = [0, 1].flatMap((loser) => [0, 1].map((slower) => ({ loser, slower })))
+
+async function openPair({ loser, slower }: (typeof ROLES)[number]) {
   const servers = await Promise.all([startRedisServer(), startRedisServer()])
-  const writer = openCache(servers, { operationTimeout: 60 })
-  const loader = openCache(servers, { operationTimeout: 60 })
+  const proxies = await Promise.all(servers.map(({ port }) => FaultProxy.open(port)))
+  proxies[slower]!.delay = 5
+  const writer = openCacheWithFixedIds(servers, { operationTimeout: 60 })
+  const loader = openCacheWithFixedIds(proxies, { operationTimeout: 60 })
   await Promise.all([writer.start(), loader.start()])
   await writer.set('bystander', 'kept', { tags: ['other'] })
   // A read that finds a tombstone does not ask the second replica.
-  await writer.deleteMany([FIRST, SECOND])
+  await writer.deleteMany([FIRST, ...LATER])
   const invalidateAndLose = async () => {
     await writer.deleteByTag('t')
     expect(await command(servers[loser]!, 'DEL', 'mtaio#//tag:t')).toBe(1)
@@ -24,20 +30,20 @@ async function openPair(loser: number) {
   return { writer, loader, invalidateAndLose }
 }
 
-describe.runIf(requireRedis()).each([0, 1])('where server %i has lost an invalidation', (loser) => {
+describe.runIf(requireRedis()).each(ROLES)('server $loser has lost an invalidation, and $slower is slower', (roles) => {
   it('a load that began before it does not stay', async () => {
-    const { writer, loader, invalidateAndLose } = await openPair(loser)
+    const { writer, loader, invalidateAndLose } = await openPair(roles)
     expect(await loader.getOrSet(FIRST, () => invalidateAndLose().then(() => 'old'), TAGGED)).toBe('old')
     // The replica that has accepted the value drops it in the background.
     await vi.waitFor(async () => expect(await writer.get(FIRST)).toBeUndefined(), { timeout: 30_000 })
     expect(await writer.get('bystander')).toBe('kept')
   })
 
-  it("a client's second load after it is stored", async () => {
-    const { writer, loader, invalidateAndLose } = await openPair(loser)
+  it('the loads that a client begins after it are stored, except perhaps the first', async () => {
+    const { writer, loader, invalidateAndLose } = await openPair(roles)
     await invalidateAndLose()
-    for (const key of [FIRST, SECOND]) expect(await loader.getOrSet(key, () => 'new', TAGGED)).toBe('new')
-    expect(await writer.with({ consistency: 'all' }).get(SECOND)).toBe('new')
+    for (const key of [FIRST, ...LATER]) expect(await loader.getOrSet(key, () => 'new', TAGGED)).toBe('new')
+    for (const key of LATER) expect(await writer.with({ consistency: 'all' }).get(key)).toBe('new')
     expect(await writer.get('bystander')).toBe('kept')
   })
 })

@@ -31,6 +31,7 @@ import { isTombstone } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import {
   areSiblings,
+  compareVersions,
   type Derivation,
   isDerivedFrom,
   NO_VERSION,
@@ -100,6 +101,7 @@ const MAX_VERSIONS = 5
 /** A call with less time than this may end before a silent server counts as slow, ms. */
 const SHORT_CALL = 600
 const NO_SERVERS: readonly Replica[] = []
+const NO_VERSIONS: readonly Version[] = []
 const NO_ERRORS: ReadonlyMap<string, CacheError> = new Map()
 
 export function replicate(replicas: ReplicaSet, request: WriteRequest, call: Call): Promise<WriteResult> {
@@ -139,6 +141,8 @@ class QuorumWrite implements WriteHandler {
   #state: 'open' | 'settled' | 'replaced' = 'open'
   /** Whether a loaded value is sent again with another version. */
   #hasSuccessor = false
+  /** For a loaded value: the versions of its earlier attempts. */
+  #earlier = NO_VERSIONS
 
   constructor(
     private readonly replicas: ReplicaSet,
@@ -173,11 +177,13 @@ class QuorumWrite implements WriteHandler {
   }
 
   onOutcome(replica: Replica, outcome: WriteOutcome): void {
+    if (outcome.kind === 'newer' && this.#isEarlierAttempt(outcome.version))
+      return this.#replaceEarlierAttempt(replica, outcome.version)
     this.#answered(replica)
     if (outcome.kind === 'done') this.#isImmortal ||= outcome.isImmortal === true
     else if (outcome.kind === 'missing') this.#missed()
     else if (!this.#countsAsStored(replica, outcome)) return this.#refused(replica, outcome)
-    if (this.#state === 'replaced') return void this.#takeBack(replica)
+    if (this.#state === 'replaced') return this.#takeBack(replica)
     if (!this.#stored.includes(replica)) this.#stored.push(replica)
     if (this.#state !== 'open') return
     if (this.request.isOrdered && this.#stored.length === 1) this.#sendUpTo(this.#owners.length)
@@ -189,7 +195,7 @@ class QuorumWrite implements WriteHandler {
     this.#answered(replica)
     this.#mayHaveRun ||= mayHaveRun
     // The replica may have stored the record all the same.
-    if (this.#state === 'replaced') return void this.#takeBack(replica)
+    if (this.#state === 'replaced') return this.#takeBack(replica)
     if (this.#state === 'settled') return this.#queueFor(replica, error)
     this.#errors = new Map(this.#errors).set(replica.id, error)
     this.#sendNext()
@@ -256,18 +262,29 @@ class QuorumWrite implements WriteHandler {
     this.#hasSuccessor = request.kind === 'fill' && outcome.kind === 'older' && !isLast
     // Any target may have stored the value in an earlier round.
     const asked = request.isOrdered && this.#rounds === 0 ? this.#targets.slice(0, this.#next) : this.#targets
-    const removals: Promise<void>[] = []
-    for (const each of asked) {
-      const removal = each !== replica && !this.#pending.includes(each) ? this.#takeBack(each) : undefined
-      if (removal !== undefined && this.#stored.includes(each)) removals.push(removal)
-    }
+    for (const each of asked) if (each !== replica && !this.#pending.includes(each)) this.#takeBack(each)
     if (outcome.kind !== 'older' || !this.#hasSuccessor)
       return this.#end(outcome.kind === 'newer' ? 'changed' : 'invalidated')
-    const next = successorOf(outcome.version, replicas.deps.random(), request.derivation ?? 'fill')
-    if (removals.length === 0) return this.#again(next)
-    // A replica that still had this attempt would take it for another client's change, and refuse the next one.
-    const halfway = (replicas.deps.clock.now() + this.deadline) / 2
-    void replicas.timers.until(halfway, Promise.all(removals), undefined).then(() => this.#again(next))
+    this.#again(successorOf(outcome.version, replicas.deps.random(), request.derivation ?? 'fill'))
+  }
+
+  #isEarlierAttempt(version: Version): boolean {
+    return this.#earlier.some((earlier) => compareVersions(earlier, version) === 0)
+  }
+
+  /**
+   * A replica that still has an earlier attempt takes it for another client's change, and refuses this one. So the earlier attempt is
+   * removed, and this one is sent again. The replica stays pending meanwhile, under the same deadline.
+   */
+  #replaceEarlierAttempt(replica: Replica, earlier: Version): void {
+    replica.write({
+      ...this.#handlerOf(removalOf(this.replicas, this.write.key, earlier, NO_VERSION)),
+      onOutcome: () => {
+        if (this.#state !== 'replaced') return this.#sendTo(replica)
+        this.#answered(replica)
+        this.#takeBack(replica)
+      },
+    })
   }
 
   #again(version: Version, passed = this.#passed): void {
@@ -275,6 +292,7 @@ class QuorumWrite implements WriteHandler {
       const next = new QuorumWrite(this.replicas, this.request, this.call, this.resolve, this.reject, version)
       next.#attempt = this.#attempt + 1
       next.#passed = passed
+      if (this.#hasSuccessor) next.#earlier = [...this.#earlier, this.version]
       next.#isImmortal = this.#isImmortal
       next.start()
     } catch (error) {
@@ -288,19 +306,18 @@ class QuorumWrite implements WriteHandler {
   }
 
   /** Removes a loaded value that must not be there. */
-  #takeBack(replica: Replica): Promise<void> | undefined {
+  #takeBack(replica: Replica): void {
     const { replicas, request, version } = this
-    if (request.kind !== 'fill') return undefined
+    if (request.kind !== 'fill') return
     const { key } = this.write
     // Any other record stays.
-    const removal = replica.storeOrQueue(() => removalOf(replicas, key, version, NO_VERSION))
+    void replica.storeOrQueue(() => removalOf(replicas, key, version, NO_VERSION))
     // A deletion that is newer than before would refuse the next version, too.
-    if (this.#hasSuccessor) return removal
+    if (this.#hasSuccessor) return
     // The tombstone that the value has replaced comes back, because older values may still be on their way. Its version is newer, so that
     // read repairs under way do not bring the loaded value again.
     const expected = request.isNew ? this.write.expected! : NO_VERSION
     void replica.store(() => deletionOf(replicas, key, successorOf(expected, 0), expected))
-    return removal
   }
 
   #sendNext(): void {
@@ -308,7 +325,12 @@ class QuorumWrite implements WriteHandler {
     if (replica === undefined) return
     this.#next++
     this.#pending.push(replica)
-    replica.write(this.#standIns.includes(replica) ? this.#handlerFor(replica) : this)
+    this.#sendTo(replica)
+  }
+
+  #sendTo(replica: Replica): void {
+    const isStandIn = this.#standIns.includes(replica)
+    replica.write(isStandIn ? this.#handlerOf(this.replicas.standIns.prepare(replica, this.write)) : this)
   }
 
   /** Once all owners are down, their stand-ins come next. */
@@ -327,9 +349,9 @@ class QuorumWrite implements WriteHandler {
     return this.#targets[this.#next]
   }
 
-  #handlerFor(standIn: Replica): WriteHandler {
+  #handlerOf(write: Write): WriteHandler {
     return {
-      write: this.replicas.standIns.prepare(standIn, this.write),
+      write,
       deadline: this.deadline,
       onOutcome: (replica, outcome) => this.onOutcome(replica, outcome),
       onWriteError: (replica, error, mayHaveRun) => this.onWriteError(replica, error, mayHaveRun),
