@@ -1,7 +1,7 @@
 /** Whatever is not known to be safe goes to the database, and says why. */
 import { describe, expect, it, vi } from 'vitest'
 import { takeClock } from '#kit/faults/take-clock.js'
-import { findPostgres18, requirePostgres18, startPostgres } from '#kit/servers/postgres-server.js'
+import { findPostgresMajor, requirePostgresMajor, startPostgres } from '#kit/servers/postgres-server.js'
 import { BLOG, BLOG_TABLES, eventually, HAS_POSTGRES, openDatabase, usePostgres } from '../postgres/database.js'
 import { NAME, NOT_ANALYSED, openCached, pg } from './cached-pool.js'
 
@@ -72,21 +72,22 @@ const OUTCOMES: Record<string, string> = {
   "select repeat('ö', 100000) from users": 'its result is larger than maxResultSize',
 }
 
-describe.runIf(HAS_POSTGRES && requirePostgres18())('the verdict', () => {
-  it.each(['the default PostgreSQL', 'PostgreSQL 18'])(
-    'on each kind of statement is as expected on %s',
-    async (name) => {
-      const server = name.endsWith('18') ? await startPostgres({ programs: findPostgres18() }) : postgres.server()
-      const database = await openDatabase(server, SCHEMA, TABLES)
-      const { warm, errors } = await openCached(database)
-      const outcomes = []
-      for (const text of Object.keys(OUTCOMES)) outcomes.push([text.slice(0, 100), await warm(text)])
-      expect(outcomes).toEqual(Object.entries(OUTCOMES).map(([text, outcome]) => [text.slice(0, 100), outcome]))
-      expect(await warm('select * from events where at > $1', ['today'])).toBe(PRESENT)
-      expect(await warm('select * from users where name = $1', ['x'.repeat(100_001)])).toBe('its values are too long')
-      expect(errors).toEqual([])
-    },
-  )
+describe.runIf(HAS_POSTGRES && requirePostgresMajor(14) && requirePostgresMajor(18))('the verdict', () => {
+  it.each([
+    ['PostgreSQL 14', findPostgresMajor(14)],
+    ['the default PostgreSQL', undefined],
+    ['PostgreSQL 18', findPostgresMajor(18)],
+  ])('on each kind of statement is as expected on %s', async (_name, programs) => {
+    const server = programs ? await startPostgres({ programs }) : postgres.server()
+    const database = await openDatabase(server, SCHEMA, TABLES)
+    const { warm, errors } = await openCached(database)
+    const outcomes = []
+    for (const text of Object.keys(OUTCOMES)) outcomes.push([text.slice(0, 100), await warm(text)])
+    expect(outcomes).toEqual(Object.entries(OUTCOMES).map(([text, outcome]) => [text.slice(0, 100), outcome]))
+    expect(await warm('select * from events where at > $1', ['today'])).toBe(PRESENT)
+    expect(await warm('select * from users where name = $1', ['x'.repeat(100_001)])).toBe('its values are too long')
+    expect(errors).toEqual([])
+  })
 })
 
 describe.runIf(HAS_POSTGRES)('the database gets', () => {

@@ -9,7 +9,12 @@
 import { type Cache, TTLCache } from '@mtaio/core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { cases } from '#kit/random-cases.js'
-import { findPostgres18, type PostgresServer, requirePostgres18, startPostgres } from '#kit/servers/postgres-server.js'
+import {
+  findPostgresMajor,
+  type PostgresServer,
+  requirePostgresMajor,
+  startPostgres,
+} from '#kit/servers/postgres-server.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
 import { type Database, HAS_POSTGRES, openDatabase } from '../postgres/database.js'
@@ -35,7 +40,7 @@ const SEED = Number(process.env.MTAIO_SEED ?? 1)
 const CYCLES = cases(1)
 const SERVERS = [
   { name: 'PostgreSQL', isInstalled: HAS_POSTGRES, programs: undefined },
-  { name: 'PostgreSQL 18', isInstalled: requirePostgres18(), programs: findPostgres18() },
+  { name: 'PostgreSQL 18', isInstalled: requirePostgresMajor(18), programs: findPostgresMajor(18) },
 ]
 const CACHE_KINDS = KINDS.includes('Redis') ? [...KINDS, 'a near cache'] : KINDS
 const SESSIONS = ROLES.flatMap((role) => SCHEMAS.map((schema) => ({ role, schema })))

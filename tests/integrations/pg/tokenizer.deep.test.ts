@@ -6,7 +6,12 @@
 import { postgresSetup } from '@mtaio/core/postgres'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { cases } from '#kit/random-cases.js'
-import { findPostgres18, type PostgresServer, requirePostgres18, startPostgres } from '#kit/servers/postgres-server.js'
+import {
+  findPostgresMajor,
+  type PostgresServer,
+  requirePostgresMajor,
+  startPostgres,
+} from '#kit/servers/postgres-server.js'
 import { type Statement, statementOf } from '../../../packages/core/src/pg/shape.js'
 import { verdictOn } from '../../../packages/core/src/pg/verdict.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
@@ -17,7 +22,7 @@ import { drawTexts, SCHEMA } from './mutated-texts.js'
 const SEED = Number(process.env.MTAIO_SEED ?? 1)
 const SERVERS = [
   { name: 'PostgreSQL', isInstalled: HAS_POSTGRES, programs: undefined },
-  { name: 'PostgreSQL 18', isInstalled: requirePostgres18(), programs: findPostgres18() },
+  { name: 'PostgreSQL 18', isInstalled: requirePostgresMajor(18), programs: findPostgresMajor(18) },
 ]
 
 /** Draws texts, and returns those that the tokenizer accepts. Even a small share of the cases has enough for each check. */

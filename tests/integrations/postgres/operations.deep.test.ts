@@ -1,7 +1,7 @@
 /** What a DBA asks of the triggers: whose code they run, how much work they do, and what dumps, restores and replication do to them. */
 import { postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it } from 'vitest'
-import { findPostgres18, requirePostgres18, startPostgres } from '#kit/servers/postgres-server.js'
+import { findPostgresMajor, requirePostgresMajor, startPostgres } from '#kit/servers/postgres-server.js'
 import {
   ALL_FOLLOWED,
   ALL_POSTS,
@@ -209,10 +209,10 @@ describe.runIf(HAS_POSTGRES)('with logical replication', () => {
     expect([warnings, await subscriber.value("select to_regnamespace('mtaio')")]).toEqual([[], null])
   })
 
-  it.runIf(requirePostgres18())(
+  it.runIf(requirePostgresMajor(18))(
     'a publication for all tables gets a warning, and a subscriber after version 15 finds pruned rows by the index',
     async () => {
-      const { source, subscriber, warnings } = await replicate('all tables', findPostgres18())
+      const { source, subscriber, warnings } = await replicate('all tables', findPostgresMajor(18))
       const hint = expect.stringMatching(/^Publish a list .* without mtaio.*PostgreSQL 16 or later.*on each subscriber/)
       expect(warnings).toMatchObject([{ severity: 'WARNING', hint }])
       await subscriber.query(postgresSetup(TABLES))

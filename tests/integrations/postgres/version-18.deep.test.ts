@@ -1,15 +1,15 @@
 /** What only PostgreSQL 18 has. */
 import { postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it } from 'vitest'
-import { findPostgres18, requirePostgres18, startPostgres } from '#kit/servers/postgres-server.js'
+import { findPostgresMajor, requirePostgresMajor, startPostgres } from '#kit/servers/postgres-server.js'
 import { BLOG, BLOG_TABLES, BY_SYNC, openDatabase, probeBlog, SCHEMA_1 } from './database.js'
 
 const GENERATED = `create table things (id integer, twice integer generated always as (2 * id),
   thrice integer generated always as (3 * id) stored);`
 
-describe.runIf(requirePostgres18())('on PostgreSQL 18', () => {
+describe.runIf(requirePostgresMajor(18))('on PostgreSQL 18', () => {
   it('a virtual generated column is refused, with the SQL of 1.1.0 too, and a stored one is followed', async () => {
-    const server = await startPostgres({ programs: findPostgres18() })
+    const server = await startPostgres({ programs: findPostgresMajor(18) })
     const database = await openDatabase(server, `${BLOG} ${GENERATED} ${SCHEMA_1}`, {})
     await database.query("select mtaio.follow('things', array['twice'])")
     const virtual = { things: ['twice'] }

@@ -12,8 +12,8 @@ import { closeAfterTest, findProgram, freePort } from './redis-server.js'
 
 /** Debian keeps the server's programs off the PATH, in a folder for each major version. */
 const DEBIAN_FOLDER = '/usr/lib/postgresql'
-/** Where `.ci/install postgresql-18` puts the build of conda-forge. */
-const CONDA_FOLDER_18 = '/opt/mtaio/postgresql-18/bin'
+/** Where `.ci/install` puts the builds of conda-forge. */
+const CONDA_FOLDER = '/opt/mtaio'
 const START_WITHIN_MS = 60_000
 const SUPERUSER = 'postgres'
 
@@ -34,7 +34,7 @@ export interface PostgresServerOptions {
   readonly settings?: Readonly<Record<string, string>>
   /** Makes the server a streaming standby of this one. `select pg_promote()` promotes it. */
   readonly standbyOf?: PostgresServer
-  /** The folder with the server's programs, such as that of `findPostgres18`. @defaultValue that of `findPostgres` */
+  /** The folder with the server's programs, such as that of `findPostgresMajor`. @defaultValue that of `findPostgres` */
   readonly programs?: string | undefined
 }
 
@@ -63,17 +63,19 @@ export function requirePostgres(): boolean {
   return false
 }
 
-/** Returns the folder with the programs of PostgreSQL 18: `MTAIO_POSTGRES_18_BIN`, else Debian's, else that of `.ci/install`. */
-export function findPostgres18(): string | undefined {
-  const folders = [join(DEBIAN_FOLDER, '18', 'bin'), CONDA_FOLDER_18]
-  // biome-ignore lint/suspicious/noUndeclaredEnvVars: no build reads this variable
-  return process.env.MTAIO_POSTGRES_18_BIN || folders.find((folder) => existsSync(join(folder, 'initdb')))
+/** The oldest major that mtaio supports, and the newest. */
+type Major = 14 | 18
+
+/** Returns the folder with the programs of one major: a variable such as `MTAIO_POSTGRES_18_BIN`, else Debian's, else that of `.ci/install`. */
+export function findPostgresMajor(major: Major): string | undefined {
+  const folders = [`${DEBIAN_FOLDER}/${major}/bin`, `${CONDA_FOLDER}/postgresql-${major}/bin`]
+  return process.env[`MTAIO_POSTGRES_${major}_BIN`] || folders.find((folder) => existsSync(join(folder, 'initdb')))
 }
 
-/** The same as `requirePostgres` for tests that need PostgreSQL 18. */
-export function requirePostgres18(): boolean {
-  if (findPostgres18() !== undefined) return true
-  const text = 'PostgreSQL 18 is not installed: run `.ci/install postgresql-18`, or set MTAIO_POSTGRES_18_BIN'
+/** The same as `requirePostgres` for tests that need one major. */
+export function requirePostgresMajor(major: Major): boolean {
+  if (findPostgresMajor(major) !== undefined) return true
+  const text = `PostgreSQL ${major} is not installed: run \`.ci/install postgresql-${major}\`, or set MTAIO_POSTGRES_${major}_BIN`
   if (process.env.CI) throw new Error(text)
   console.warn(`NOT RUN: ${text}`)
   return false
