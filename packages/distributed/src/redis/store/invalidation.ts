@@ -189,9 +189,9 @@ function datedNow(replicas: ReplicaSet, space: KeySpace): Dated {
   return { change, deferred: replicas.formats.current.invalidations.defer(space, change.limit) }
 }
 
-/** @param queued - decides which reads wait for it */
+/** @param queued - decides which reads wait for it, and which writes it stands for */
 function missedTag({ id, marker }: MarkerTarget, queued: Dated, send: MissedWrite['send']): MissedWrite {
-  return { id, ...queued.deferred.blockedReads(() => marker), send }
+  return { id, coversUpTo: queued.change.limit, ...queued.deferred.blockedReads(() => marker), send }
 }
 
 async function sendTag(
@@ -222,7 +222,7 @@ function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progre
       const rest = deferred.writeAfterMarker(CLEAR)
       return rest && replica.store(rest)
     }
-    replica.missedWrites.add({ id: space.clearSignal, concerns, send })
+    replica.missedWrites.add({ id: space.clearSignal, coversUpTo: version, concerns, send })
   }
 }
 

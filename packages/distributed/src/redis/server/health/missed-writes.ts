@@ -14,6 +14,8 @@ export interface MissedWrite {
   /** Of two writes with one id, the newer version is kept, or else the later write. If the id is a record's key, reads of that key wait. */
   readonly id: string
   readonly version?: Version | undefined
+  /** For an invalidation that has failed and so has no `version`: it stands for the writes with its id up to this version. */
+  readonly coversUpTo?: (() => Version) | undefined
   /** The namespace whose entries it removes, if the id is not the key of an entry or of a signal. */
   readonly space?: KeySpace | undefined
   /** Reads that need this marker wait for the write. */
@@ -105,7 +107,9 @@ export class MissedWrites {
 
   add(write: MissedWrite): void {
     const present = this.#writes.get(write.id)
-    if (present?.version && write.version && compareVersions(present.version, write.version) > 0) return
+    // A write is queued when its error arrives, which may be after that of a newer write.
+    const covered = present?.version ?? present?.coversUpTo?.()
+    if (covered && write.version && compareVersions(covered, write.version) > 0) return
     // The copy counts as a new write, so it is sent again if the present one is under way already.
     if (present?.isDatedWhenSent && !write.isDatedWhenSent) return this.add({ ...present })
     if (present !== undefined) this.remove(present)
