@@ -5,6 +5,7 @@
 import { Buffer } from 'node:buffer'
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
+import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { type Cache, TTLCache } from '@mtaio/core'
 import { SessionStore } from '@mtaio/core/express-session'
@@ -17,11 +18,16 @@ import { CacheNode } from '@mtaio/distributed/node'
 import { MemoryStore as LimitStore } from 'express-rate-limit'
 import session from 'express-session'
 import { Keyv } from 'keyv'
-import { Agent, cacheStores, interceptors, Request, Response, request, caches as undiciCaches } from 'undici'
+import undici8, { Request, Response, caches as undiciCaches } from 'undici'
 import { createStorage, prefixStorage } from 'unstorage'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
 type Calls = Record<string, (store: any) => unknown>
+
+// Node 20 gets older majors of these libraries than Node 24. Core's own tests have the ones that the root lacks.
+const requireOfCore = createRequire(new URL('../../../packages/core/package.json', import.meta.url))
+const KEYVS: Record<string, typeof Keyv> = { 5: Keyv, 6: requireOfCore('keyv6').Keyv }
+const UNDICIS: Record<string, typeof undici8> = { 7: requireOfCore('undici'), 8: undici8 }
 
 const node = new CacheNode({ port: 0 })
 const caches: Record<string, Cache> = { TTLCache: new TTLCache() }
@@ -69,9 +75,9 @@ const VALUES = {
 }
 const TTLS = [0, undefined, null, Number.NaN, Number.POSITIVE_INFINITY, -1, 1e6, 10 * far]
 
-for (const namespace of ['', 'a:b/ü']) {
+for (const [major, namespace] of Object.keys(KEYVS).flatMap((major) => ['', 'a:b/ü'].map((name) => [major, name]))) {
   const open = (cache?: Cache) => {
-    const keyv = new Keyv({ ...(cache && { store: new KeyvStore(cache) }), ...(namespace && { namespace }) })
+    const keyv = new KEYVS[major]({ ...(cache && { store: new KeyvStore(cache) }), ...(namespace && { namespace }) })
     return keyv.on('error', () => {})
   }
   const sorted = async (keyv: any) => {
@@ -79,7 +85,7 @@ for (const namespace of ['', 'a:b/ü']) {
     for await (const entry of keyv.iterator(keyv.namespace)) entries.push(entry)
     return entries.sort(([a], [b]) => (a < b ? -1 : 1))
   }
-  answersAlike(`Keyv${namespace && ' with a namespace'}`, open, {
+  answersAlike(`Keyv ${major}${namespace && ' with a namespace'}`, open, {
     ...Object.fromEntries(
       KEYS.map((key) => [`key ${JSON.stringify(key)}`, async (keyv) => [await keyv.set(key, 1), await keyv.get(key)]]),
     ),
@@ -304,7 +310,7 @@ const RESPONSES: Record<string, (response: ServerResponse, run: number, request:
 }
 
 /** Returns a client with a server of its own. */
-function client(cache?: Cache) {
+function client({ Agent, cacheStores, interceptors, request }: typeof undici8, cache?: Cache) {
   const runs: Record<string, number> = {}
   const server = createServer((request, response) => {
     const path = request.url!
@@ -330,7 +336,7 @@ function client(cache?: Cache) {
 const twice =
   (path: string, init = {}) =>
   async (get: any) => [await get(path, init).catch((error: any) => error.code), await get(path, init), await get(path)]
-answersAlike('undici', client, {
+const REQUESTS: Calls = {
   ...Object.fromEntries(Object.keys(RESPONSES).map((path) => [path, twice(path)])),
   'a query': twice('/plain?a=ü&b'),
   variants: async (get) => {
@@ -348,4 +354,7 @@ answersAlike('undici', client, {
   'only-if-cached': twice('/plain?cached', { headers: { 'cache-control': 'only-if-cached' } }),
   authorization: twice('/plain?secret', { headers: { authorization: 'a' } }),
   ...Object.fromEntries(['POST', 'PUT', 'PATCH', 'DELETE'].map((method) => [method, twice('/plain', { method })])),
-})
+}
+for (const [major, undici] of Object.entries(UNDICIS)) {
+  answersAlike(`undici ${major}`, (cache) => client(undici, cache), REQUESTS)
+}

@@ -34,8 +34,9 @@ const compilations = {
       strict: true,
       target: ts.ScriptTarget.ES2022,
       lib: ['lib.es2023.d.ts', 'lib.esnext.disposable.d.ts'],
-      module: ts.ModuleKind.Node16,
-      moduleResolution: ts.ModuleResolutionKind.Node16,
+      // NestJS has only ES modules, which `node16` does not let CommonJS import.
+      module: ts.ModuleKind.NodeNext,
+      moduleResolution: ts.ModuleResolutionKind.NodeNext,
       types: ['node'],
       skipLibCheck: true,
       experimentalDecorators: true,

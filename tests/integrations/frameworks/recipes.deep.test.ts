@@ -189,7 +189,7 @@ describe.each(KINDS)('over %s', (kind) => {
     const recipes = await twice('GraphQL Yoga')
     const stored = vi.spyOn(recipes[0].cache, 'set')
     const servers = recipes.map(({ cache }) =>
-      createYoga({ schema, plugins: [useResponseCache({ session: () => null, cache, ttl: 60_000 })] }),
+      createYoga({ schema, logging: 'warn', plugins: [useResponseCache({ session: () => null, cache, ttl: 60_000 })] }),
     )
     const send = async (server: number, query: string) => {
       const request = {
