@@ -8,7 +8,7 @@ import { memoizedTable } from '../local/memoized-results.js'
 import { estimateSummary, estimateTable } from '../memory-estimate/results.js'
 import { mysqlTable } from '../mysql/results.js'
 import { nodeTable } from '../node/results.js'
-import { queryParagraphs } from '../postgres/queries/results.js'
+import { callTable, memorySummary, shopTable } from '../postgres/queries/results.js'
 import { backlogTable, followerSummary, stalenessTable, statementCpuTable, writerTable } from '../postgres/results.js'
 import { recoveryTable } from '../recovery/results.js'
 import { chartOf } from '../redis/chart.js'
@@ -58,7 +58,7 @@ function performanceBlocks(stored: Stored): Blocks {
     'one-server': [oneServerTable(stored)],
     'entry-size': [entrySizeTable(redis.entrySizes)],
     staleness: [stalenessTable(postgres.staleness), followerSummary(postgres)],
-    queries: queryParagraphs(stored.queries),
+    queries: [shopTable(stored.queries.shop)],
     start: [startTable(stored.start, stored.start.environment.versions.Node)],
   }
 }
@@ -83,6 +83,8 @@ function detailBlocks(stored: Stored): Blocks {
     'statement-cpu': [statementCpuTable(writers)],
     'commit-rate': [writerTable(postgres.writers)],
     backlog: [backlogTable(postgres.backlogs)],
+    'query-calls': [callTable(stored.queries.calls)],
+    'query-memory': [memorySummary(stored.queries.memory)],
     mysql: [mysqlTable(stored.mysql)],
     drill: [drillTable(stored.drill)],
     failover: [

@@ -63,10 +63,6 @@ export type CallName = keyof typeof CALL_TITLES
 /** The most time that a call should take, relative to plain pg. */
 const TARGETS: Partial<Record<CallName, number>> = { memory: 0.25, bypass: 1.15, bypassInText: 1.15 }
 
-export function queryParagraphs({ shop, calls, memory }: QueryResults): string[] {
-  return [shopTable(shop), callTable(calls), memorySummary(memory)]
-}
-
 export function shopTable({ seconds, requests, contenders }: ShopResults): string {
   const rows = Object.entries(contenders).map(([name, figures]) => [
     name,
