@@ -1,22 +1,25 @@
 /** A server's error for one invalidation arrives after a second one has failed and was queued. The test decides when. */
+import type { Cache } from '@mtaio/core'
+import type { DistributedCache } from '@mtaio/distributed'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { describe, expect, it, vi } from 'vitest'
 import { storeOf } from '#kit/clients/cache-files.js'
 import { openCache } from '#kit/clients/open-cache.js'
 import { startNodes } from '#kit/servers/started-nodes.js'
 import { timeOf } from '../../../packages/distributed/src/redis/format/version.js'
-import type { WriteHandler } from '../../../packages/distributed/src/redis/server/replica.js'
+import type { Replica, WriteHandler } from '../../../packages/distributed/src/redis/server/replica.js'
 import type { RedisStore } from '../../../packages/distributed/src/redis/store/redis-store.js'
 
 const RESET = new CacheConnectionError('The connection was reset', { code: 'ECONNRESET' })
 const KEYS = Array.from({ length: 40 }, (_, index) => `key ${index}`)
 const ENTRIES = KEYS.map((key) => [key, 'stored'] as const)
 
-const replicasOf = (cache) => (storeOf(cache) as RedisStore).replicas
-const countIn = async (cache, name) => [...(await cache.namespace(name).getMany(KEYS)).values()].filter(Boolean).length
+const replicasOf = (cache: DistributedCache) => (storeOf(cache) as RedisStore).replicas
+const countIn = async (cache: Cache, name: string) =>
+  [...(await cache.namespace(name).getMany(KEYS)).values()].filter(Boolean).length
 
 /** Each client has its own estimate of the servers' time. */
-async function passVersionsOf(earlier, later) {
+async function passVersionsOf(earlier: DistributedCache, later: DistributedCache) {
   const time = timeOf(replicasOf(earlier).time.nextVersion())
   await expect.poll(() => replicasOf(later).time.now(), { timeout: 20_000 }).toBeGreaterThan(time + 2)
 }
@@ -31,7 +34,7 @@ describe.each([
     const options = { inheritTags, replicationFactor: 1, operationTimeout: 60 }
     const [writer, reader] = [openCache(nodes, options), openCache(nodes, options)]
     await Promise.all([writer.start(), reader.start()])
-    const invalidate = (cache) => {
+    const invalidate = (cache: Cache) => {
       const pages = cache.namespace('pages')
       return call === 'clear' ? pages.clear() : pages.deleteByTag('tag')
     }
@@ -41,7 +44,8 @@ describe.each([
     let isUp = true
     Object.defineProperty(silent, 'isUp', { get: () => isUp, set: () => undefined })
     const unanswered: WriteHandler[] = []
-    const failOn = (server) => (handler) => setImmediate(() => handler.onWriteError(server, RESET, false))
+    const failOn = (server: Replica) => (handler: WriteHandler) =>
+      setImmediate(() => handler.onWriteError(server, RESET, false))
     vi.spyOn(silent, 'write')
       .mockImplementation(failOn(silent))
       .mockImplementationOnce((handler) => {
