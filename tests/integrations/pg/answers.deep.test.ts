@@ -125,6 +125,35 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s', (name) => {
     expect(sent.filter((text) => !text.includes('current_schemas'))).toEqual([TITLE, NAME, 'begin', 'commit'])
   })
 
+  it("'drain' comes after the queries that were called before its listener", async () => {
+    const database = await postgres.open()
+    const { Client, settle } = await openCached(database, { driver })
+    const client = new Client({ connectionString: database.url })
+    await client.connect()
+    await settle(() => client.query(NAME))
+    // The next read has to ask for its session first, and pg's queue is empty after that query.
+    await client.query('reset all')
+    const reads = [client.query(NAME), client.query(TITLE, [10])]
+    const ended = new Promise((resolve) => client.on('drain', () => resolve(client.end())))
+    expect((await Promise.all(reads)).map(({ rowCount }) => rowCount)).toEqual([1, 1])
+    await ended
+  })
+
+  it('a miss parses each row as it comes, so a result that is too large is not held twice', async () => {
+    const text = "select repeat('x', 100) from users, generate_series(1, $1::integer)"
+    const options = { maxResultSize: '10kb' }
+    const { connect, settle, outcomeOf } = await openCached(await postgres.open(), { driver, options })
+    const client = await connect()
+    await settle(() => client.query(text, [1]))
+    let [received, parsed, mostUnparsed] = [0, 0, 0]
+    client.connection.on('dataRow', ({ fields: [cell] }: any) => {
+      if (cell.startsWith('x')) mostUnparsed = Math.max(mostUnparsed, ++received - parsed)
+    })
+    const types = { getTypeParser: () => () => ++parsed }
+    const run = async () => expect((await client.query({ text, values: [500], types })).rowCount).toBe(1000)
+    expect([await outcomeOf(run), mostUnparsed]).toEqual(['its result is larger than maxResultSize', 0])
+  })
+
   it('a closed client rejects a query that it has cached', async () => {
     const database = await postgres.open()
     const { Client, settle } = await openCached(database, { driver })

@@ -1,15 +1,17 @@
 /** Whatever is not known to be safe goes to the database, and says why. */
+import { randomUUID } from 'node:crypto'
 import { describe, expect, it, vi } from 'vitest'
 import { takeClock } from '#kit/faults/take-clock.js'
 import { findPostgresMajor, requirePostgresMajor, startPostgres } from '#kit/servers/postgres-server.js'
 import { BLOG, BLOG_TABLES, eventually, HAS_POSTGRES, openDatabase, usePostgres } from '../postgres/database.js'
-import { NAME, NOT_ANALYSED, openCached, pg } from './cached-pool.js'
+import { NAME, NOT_ANALYSED, openCached, pg, RENAME } from './cached-pool.js'
 
 const postgres = usePostgres()
 
 const SCHEMA = `${BLOG}
   create table orders (id integer);
-  create table secrets (id integer); alter table secrets enable row level security;
+  create table carts (id integer);
+  create table secrets (id integer); alter table secrets enable row level security, force row level security;
   create table events (id integer, at timestamptz, note text) partition by range (id);
   create table events_low partition of events for values from (0) to (10);
   create table notes (id integer); create table old_notes () inherits (notes);
@@ -20,7 +22,8 @@ const SCHEMA = `${BLOG}
   create sequence numbers;
   create type mood as enum ('glad');
   create domain positive as integer check (value > 0);
-  create extension citext;
+  create extension citext; create extension unaccent; create extension pg_trgm; create extension hstore;
+  create extension isn;
   create function order_count(users) returns bigint immutable language sql as 'select count(*) from orders';
   create function is_like(text, text) returns boolean immutable language sql as 'select true';
   create operator === (function = is_like, leftarg = text, rightarg = text);`
@@ -40,9 +43,14 @@ const OUTCOMES: Record<string, string> = {
     'hit',
   "select id from posts where to_tsvector('english', title) @@ plainto_tsquery('notes')": 'hit',
   'select string_agg(name, \';\') as ":relid 1259 x" from users where id in (1, 2, 3, 4)': 'hit',
+  "select * from events where note = 'buy-now' and at < '2030-01-01'": 'hit',
+  "select json_build_object('at', at) from events where note = any ('{Buy now,Today}') limit 5": 'hit',
+  "select unaccent(name), unaccent('unaccent', name), similarity(name, 'ada'), name <-> 'ada' from users": 'hit',
+  'select id::money::numeric from users': 'hit',
 
   'select * from users where exists (select from orders where false)': 'orders is not followed',
   'select * from ordered_titles': 'orders is not followed',
+  'select * from users, orders, carts, old_notes': 'carts, old_notes, orders are not followed',
   'select * from old_notes': 'old_notes is not followed',
   'select relname from pg_class': 'pg_class is not followed',
   'select 1': 'it reads no table',
@@ -55,6 +63,10 @@ const OUTCOMES: Record<string, string> = {
   "select current_setting('application_name') from users": 'it calls current_setting()',
   'select users.order_count from users': 'it calls order_count()',
   "select * from users where name === 'x'": 'it calls is_like()',
+  "select * from users where name % 'ada'": 'it calls similarity_op()',
+  "select * from users where 'ada' <% name": 'it calls word_similarity_op()',
+  'select isn_weak() from users': 'it calls isn_weak()',
+  "select populate_record(events, hstore('at', note)) from events": 'it calls populate_record()',
   'select id::positive from users': 'it has an expression of the kind COERCETODOMAIN',
   'select * from users tablesample system (50)': 'it has an expression of the kind TABLESAMPLECLAUSE',
   'select current_date from users': 'it reads a value such as current_date',
@@ -64,6 +76,8 @@ const OUTCOMES: Record<string, string> = {
   'select note::tstzrange from events': 'it casts text to tstzrange',
   "select * from events where at > 'Now'": PRESENT,
   "select * from events where at = any ('{yesterday}')": PRESENT,
+  "select * from events where at <@ '[today,)'::tstzrange": PRESENT,
+  "select '(1,now,x)'::events from users": PRESENT,
   'select * from users; select 1': UNUSUAL,
   "select * from users where name = E'\\\\'": UNUSUAL,
   'select $$x$$ from users': UNUSUAL,
@@ -85,9 +99,24 @@ describe.runIf(HAS_POSTGRES && requirePostgresMajor(14) && requirePostgresMajor(
     for (const text of Object.keys(OUTCOMES)) outcomes.push([text.slice(0, 100), await warm(text)])
     expect(outcomes).toEqual(Object.entries(OUTCOMES).map(([text, outcome]) => [text.slice(0, 100), outcome]))
     expect(await warm('select * from events where at > $1', ['today'])).toBe(PRESENT)
+    expect(await warm('select * from events where at = any ($1)', [['today']])).toBe(PRESENT)
+    expect(await warm('select * from events where note = $1', ['Buy now'])).toBe('hit')
     expect(await warm('select * from users where name = $1', ['x'.repeat(100_001)])).toBe('its values are too long')
     expect(errors).toEqual([])
   })
+})
+
+it.runIf(HAS_POSTGRES)('PostgreSQL reads no word beside a hyphen as the present', async () => {
+  const database = await postgres.open(`${BLOG}
+    create function moves(value text) returns boolean language plpgsql as $$
+    begin return value::timestamptz between now() - interval '3 days' and now() + interval '3 days';
+    exception when others then return false; end $$`)
+  const pieces = ['', ' ', 'at', 't', 'z', 'utc', '05', '05:30', '10:00', '2020-01-01', 'jan', '-', '+', '.']
+  const values = ['now', 'today'].flatMap((word) =>
+    pieces.flatMap((a) => pieces.flatMap((b) => [`${a}-${word}${b}`, `${a}${word}-${b}`, `${a} ${b}-${word}`])),
+  )
+  const moving = 'select array(select value from unnest($1::text[]) value where moves(value))'
+  expect(await database.value(moving, [[...values, 'today 10:00']])).toEqual(['today 10:00'])
 })
 
 describe.runIf(HAS_POSTGRES)('the database gets', () => {
@@ -193,22 +222,39 @@ describe.runIf(HAS_POSTGRES)('the analysis', () => {
     ]).toEqual([false, '2'])
   })
 
-  it('is limited in rate, and the reasons in number', async () => {
-    const many = Array.from({ length: 110 }, (_, index) => `create view v${index} as select * from t${index}`)
-    const database = await postgres.open(
-      `${BLOG} ${many.map((view, index) => `create table t${index} (); ${view};`).join('')}`,
-    )
+  it('is shared by texts that differ in the UUIDs of their aliases, and so is the result', async () => {
+    const database = await postgres.open()
+    const { db, settle, value } = await openCached(database)
+    const read = (alias = randomUUID().replaceAll('-', '_')) =>
+      value(
+        `select "${alias}"."name" from "posts" left join "users" "${alias}" on author_id = "${alias}"."id" order by 1`,
+      )
+    expect([await settle(read), await read()]).toEqual(['hit', 'Ada'])
+    await database.query(RENAME)
+    await db.sync()
+    expect(await read()).toBe('Augusta')
+  })
+
+  it('stops for shapes that never come again, and goes on for the others', async () => {
+    const database = await postgres.open()
     const query = vi.fn(database.query)
-    const { pool, warm, getStats, outcomeOf } = await openCached(database, { follower: { interval: '1h', query } })
+    const { pool, warm, sent } = await openCached(database, { follower: { interval: '1h', query } })
+    takeClock({ isFrozen: true })
+    query.mockClear()
+    for (let index = 0; index < 200; index++) await warm(`select 1 as c${index}`)
+    sent.length = 0
+    for (let index = 0; index < 100; index++) await pool.query(`select 1 as once${index}`)
+    expect([sent.length, await warm(NAME), query.mock.calls.length]).toEqual([100, 'hit', 201])
+  })
+
+  it('is limited in rate', async () => {
+    const database = await postgres.open()
+    const query = vi.fn(database.query)
+    const { pool, warm, outcomeOf } = await openCached(database, { follower: { interval: '1h', query } })
     const skip = takeClock({ isFrozen: true })
     query.mockClear()
-    for (const index of many.keys()) await pool.query(`select * from v${index}`)
-    for (const index of many.keys()) await warm(`select * from v${index}`)
-    expect(Object.keys(getStats().reasons)).toHaveLength(101)
-    expect(getStats().reasons['other reasons']).toBeGreaterThan(9)
-
     const flood = async () => {
-      for (let index = 0; index < 450; index++) await pool.query(`select 1 as c${index}`)
+      for (let index = 0; index < 560; index++) await pool.query(`select 1 as c${index}`)
       return query.mock.calls.length
     }
     await eventually(flood).toBe(500)

@@ -2,7 +2,13 @@
 import { postgresSetup } from '@mtaio/core/postgres'
 import { describe, expect, it, vi } from 'vitest'
 import { takeClock } from '#kit/faults/take-clock.js'
-import { requirePgBouncer, startPgBouncer, startPostgres } from '#kit/servers/postgres-server.js'
+import {
+  findPostgresMajor,
+  requirePgBouncer,
+  requirePostgresMajor,
+  startPgBouncer,
+  startPostgres,
+} from '#kit/servers/postgres-server.js'
 import {
   BLOG,
   BLOG_TABLES,
@@ -178,6 +184,98 @@ describe.runIf(HAS_POSTGRES)('a session', () => {
   })
 })
 
+describe.runIf(HAS_POSTGRES)('a table with row security', () => {
+  const SECURED = `${BLOG} alter table users enable row level security;
+    create policy only_grace on users using (id = 2);
+    create view names as select name from users;`
+  const COUNT = 'select count(*)::integer from users'
+  const HAS_POLICY = 'users has row security'
+
+  it('is cached for its owner, until FORCE', async () => {
+    const database = await postgres.open(SECURED)
+    const { db, warm, value } = await openCached(database)
+    expect([await warm(COUNT), await warm('select * from names'), await value(COUNT)]).toEqual(['hit', 'hit', 2])
+    await database.query('alter table users force row level security')
+    await db.sync()
+    expect([await value(COUNT), await warm(COUNT), await warm('select * from names')]).toEqual([
+      1,
+      HAS_POLICY,
+      HAS_POLICY,
+    ])
+  })
+
+  it('is cached for another role while that has BYPASSRLS', async () => {
+    const database = await postgres.open(SECURED)
+    const { role, connectionString } = await addRole(database, (role) => `grant select on users to ${role}`)
+    const { db, warm, value } = await openCached(database, { pool: { connectionString } })
+    for (const [attribute, outcome, count] of [
+      ['bypassrls', 'hit', 2],
+      ['nobypassrls', HAS_POLICY, 1],
+    ]) {
+      await database.asSuperuser(`alter role ${role} ${attribute}`)
+      await db.sync()
+      expect([await value(COUNT), await warm(COUNT), await value(COUNT)]).toEqual([count, outcome, count])
+    }
+  })
+
+  it('is not cached through a view to whose owner a policy applies', async () => {
+    const database = await postgres.open(SECURED)
+    await addRole(
+      database,
+      (role) => `grant select on users to ${role}; alter view names owner to ${role}; grant select on names to app`,
+    )
+    const { warm, value } = await openCached(database)
+    expect([await warm('select * from names'), await value('select * from names')]).toEqual([HAS_POLICY, 'Grace'])
+  })
+
+  it('follows SET ROLE in both directions', async () => {
+    const database = await postgres.open(SECURED)
+    const { role } = await addRole(database, (role) => `grant select on users to ${role}; grant ${role} to app`)
+    const { pool, warm, value } = await openCached(database)
+    for (const change of [`set role ${role}`, `select set_config('role', '${role}', false)`]) {
+      expect([await value(COUNT), await warm(COUNT)]).toEqual([2, 'hit'])
+      await pool.query(change)
+      expect([await value(COUNT), await warm(COUNT), await value(COUNT)]).toEqual([1, HAS_POLICY, 1])
+      await pool.query('reset role')
+    }
+  })
+})
+
+describe.runIf(requirePostgresMajor(18))('a search with pgvector', () => {
+  it('equals that of the database after each change of its settings, and of its index', async () => {
+    const server = await startPostgres({ programs: findPostgresMajor(18) })
+    await server.psql('create extension vector', 'template1')
+    const database = await openDatabase(
+      server,
+      `create table items as select id, array[sin(id), cos(id * 7), id % 13]::vector(3) as at from generate_series(1, 2000) id;
+       analyze items`,
+      { items: [] },
+    )
+    const { db, pool, warm, value } = await openCached(database)
+    const search = "select count(*)::integer from (select from items order by at <-> '[0,0,0]' limit 100) nearest"
+    const counts: number[] = []
+    const count = async () => {
+      counts.push(await value(search))
+      expect([await warm(search), await value(search)]).toEqual(['hit', counts.at(-1)])
+    }
+    await count()
+    await database.query('create index on items using hnsw (at vector_l2_ops)')
+    await db.sync()
+    await count()
+    for (const setting of ['hnsw.ef_search = 200', 'hnsw.iterative_scan = strict_order', 'enable_indexscan = off']) {
+      await pool.query(`reset all; set ${setting}`)
+      await count()
+    }
+    await pool.query('reset all')
+    await count()
+    await server.psql("load 'vector'; \n alter system set hnsw.ef_search = 70; select pg_reload_conf()")
+    await eventually(() => database.value('show hnsw.ef_search')).toBe('70')
+    await db.sync()
+    await count()
+    expect(counts).toEqual([100, 40, 100, 100, 100, 40, 70])
+  })
+})
+
 describe.runIf(HAS_POSTGRES)('DDL', () => {
   const VIEW = 'create view first as select name from users where id = 1;'
 
@@ -193,6 +291,46 @@ describe.runIf(HAS_POSTGRES)('DDL', () => {
     expect(await value('select * from first')).toBe('Sketch')
     await database.query('create or replace view first as select name from users where id = 2')
     await eventually(() => value('select * from first')).toBe('Grace')
+  })
+
+  it.each([
+    {
+      change: `alter text search configuration a rename to c; alter text search configuration b rename to a`,
+      schema: `create text search configuration a (copy = english); create text search configuration b (copy = simple)`,
+      text: "select to_tsvector('a', title)::text from posts where id = 10",
+      after: "'notes':1",
+    },
+    {
+      change: 'alter domain amount add check (value > 1)',
+      schema: 'create domain amount as integer',
+      text: "select '{1}'::amount[]::text from users",
+      after: '23514',
+    },
+    {
+      change: 'alter table posts drop constraint posts_pkey',
+      schema: '',
+      text: 'select title from posts group by id',
+      after: '42803',
+    },
+    {
+      change: 'revoke execute on function md5(text) from public',
+      schema: '',
+      text: 'select md5(name) from users',
+      after: '42501',
+    },
+    {
+      change: 'alter function md5(text) rename to md6',
+      schema: '',
+      text: 'select md5(name) from users',
+      after: '42883',
+    },
+  ])('shows after sync(): $change', async ({ change, schema, text, after }) => {
+    const database = await postgres.open(BLOG + schema)
+    const { db, warm, value } = await openCached(database)
+    expect(await warm(text)).toBe('hit')
+    await database.asSuperuser(change)
+    await db.sync()
+    expect(await value(text).catch(({ code }) => code)).toBe(after)
   })
 
   it('that hides a table and is undone leaves no result of the other table', async () => {

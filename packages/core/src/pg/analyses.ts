@@ -14,20 +14,32 @@ import type { Definitions, DefinitionsPoller } from './definitions.js'
 import type { Problems } from './problems.js'
 import { analyse, INSUFFICIENT_PRIVILEGE } from './setup-checks.js'
 import type { Statement } from './shape.js'
-import { type ShapeVerdict, unknown, verdictOn } from './verdict.js'
+import { always, type ShapeVerdict, unknown, type VerdictByRole, verdictsOn } from './verdict.js'
 
 const MAX_VERDICTS = 10_000
 const MAX_WAITING = 100
 /** A token bucket limits the rate. Its size lets an application have all its queries analysed when it starts. */
 const MAX_BURST = 500
 const ANALYSES_PER_SECOND = 5
+/**
+ * After this many analyses, a shape is analysed only when it comes again. An analysis costs several queries, and some
+ * programs never send the same shape twice.
+ */
+const ANALYSES_AT_FIRST_SIGHT = 200
 /** An analysis can fail for a lock, or for one bad value in the sample. It is repeated after this time, ms. */
 const RETRY_AFTER = 10_000
 
 const NOT_ANALYSED = unknown('it is not analysed yet')
 
+/** The parts of a session that decide the verdict on a shape. */
+export interface Reader {
+  /** The schemas in which names are looked up, as the text of an array. */
+  readonly path: string
+  readonly role: string
+}
+
 interface Remembered {
-  verdict: ShapeVerdict
+  verdictFor: VerdictByRole
   expiresAt: number
 }
 
@@ -36,6 +48,7 @@ export class Analyses {
   /** The end of the last analysis. It never rejects. */
   #queue: Promise<void> = Promise.resolve()
   #waiting = 0
+  #started = 0
   #bucket = { tokens: MAX_BURST, at: systemClock.now() }
 
   constructor(
@@ -44,29 +57,29 @@ export class Analyses {
     private readonly problems: Problems,
   ) {}
 
-  /**
-   * Returns the verdict on a shape, or `undefined` if `request` would start an analysis.
-   *
-   * @param path - the schemas of the session, which decide what the names in the statement mean
-   */
-  known(definitions: Definitions, { shape }: Statement, path: string): ShapeVerdict | undefined {
+  /** Returns the verdict on a shape, or `undefined` if `request` would start an analysis. */
+  known(definitions: Definitions, { shape, isRepeated }: Statement, { path, role }: Reader): ShapeVerdict | undefined {
     const [verdicts, key] = [this.#verdictsOf(definitions), shape + path]
     const remembered = verdicts.get(key)
     // Setting a verdict again keeps it among the recent ones.
     if (remembered !== undefined) verdicts.set(key, remembered, 1)
     const expiresAt = remembered?.expiresAt ?? LONG_AGO
-    if (expiresAt === FOREVER || expiresAt > systemClock.now()) return remembered!.verdict
-    return this.#waiting < MAX_WAITING && this.#tokens() >= 1 ? undefined : (remembered?.verdict ?? NOT_ANALYSED)
+    if (expiresAt === FOREVER || expiresAt > systemClock.now()) return remembered!.verdictFor(role)
+    const isWorthIt = isRepeated || this.#started < ANALYSES_AT_FIRST_SIGHT
+    if (isWorthIt && this.#waiting < MAX_WAITING && this.#tokens() >= 1) return undefined
+    return remembered?.verdictFor(role) ?? NOT_ANALYSED
   }
 
   /** Returns the verdict on a shape as far as it is known, and starts its analysis if that is due. */
-  request(definitions: Definitions, statement: Statement, path: string): ShapeVerdict {
-    const known = this.known(definitions, statement, path)
+  request(definitions: Definitions, statement: Statement, reader: Reader): ShapeVerdict {
+    const known = this.known(definitions, statement, reader)
     if (known !== undefined) return known
-    const remembered: Remembered = { verdict: NOT_ANALYSED, expiresAt: FOREVER }
+    const { path } = reader
+    const remembered: Remembered = { verdictFor: always(NOT_ANALYSED), expiresAt: FOREVER }
     this.#verdictsOf(definitions).set(statement.shape + path, remembered, 1)
     this.#bucket = { tokens: this.#tokens() - 1, at: systemClock.now() }
     this.#waiting++
+    this.#started++
     const work = async (): Promise<void> => {
       Object.assign(remembered, await this.#analyse(definitions, statement, path))
       this.#waiting--
@@ -77,11 +90,11 @@ export class Analyses {
   }
 
   async #analyse(definitions: Definitions, { sample }: Statement, path: string): Promise<Remembered> {
-    if (this.poller.current() !== definitions) return { verdict: NOT_ANALYSED, expiresAt: LONG_AGO }
+    if (this.poller.current() !== definitions) return { verdictFor: always(NOT_ANALYSED), expiresAt: LONG_AGO }
     // The follower reports a database that does not answer.
     const answer = await analyse(this.queries, sample, path).catch(() => undefined)
     if (answer !== undefined && !('failure' in answer)) {
-      return { verdict: verdictOn(answer, definitions.tagsByOid), expiresAt: FOREVER }
+      return { verdictFor: verdictsOn(answer, definitions.tagsByOid), expiresAt: FOREVER }
     }
     if (answer?.failure.code === INSUFFICIENT_PRIVILEGE) {
       const text = `a query is not cached, because the follower cannot analyse it (${answer.failure.message})`
@@ -91,7 +104,7 @@ export class Analyses {
     const reason = answer
       ? `its analysis has failed with SQLSTATE ${answer.failure.code}`
       : 'its analysis got no answer'
-    return { verdict: unknown(reason), expiresAt: systemClock.now() + RETRY_AFTER }
+    return { verdictFor: always(unknown(reason)), expiresAt: systemClock.now() + RETRY_AFTER }
   }
 
   #tokens(): number {

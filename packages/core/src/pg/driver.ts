@@ -22,7 +22,8 @@ interface Driver {
 interface PgClient {
   /** Emits the server's messages. It remembers the text of each named statement that the server has parsed. */
   readonly connection: {
-    on(event: string, listener: (message: { status?: string }) => void): unknown
+    on<Message>(event: string, listener: (message: Message) => void): unknown
+    off<Message>(event: string, listener: (message: Message) => void): unknown
     readonly parsedStatements: Readonly<Record<string, string>>
   }
   /** Whether no query runs. `_pulseQueryQueue` starts a waiting query in the same turn in which this becomes true. */
@@ -39,6 +40,7 @@ interface PgClient {
   query(...args: readonly unknown[]): unknown
   end(...args: readonly unknown[]): unknown
   listenerCount(event: string): number
+  on(event: 'newListener', listener: (event: unknown) => void): unknown
 }
 
 /** `Query` fills its result by these calls, in this order. */
@@ -85,6 +87,14 @@ export interface TextResult {
   readonly rows: readonly (readonly (string | null)[])[]
 }
 
+/** The answer of a query that the server has completed. */
+export interface Recorded {
+  /** It has settled: with pg's `Result`, or with the error of a type parser. */
+  readonly answer: Promise<unknown>
+  /** `undefined` if the result is too large. */
+  readonly text: TextResult | undefined
+}
+
 /** Gets the calls of one client. */
 export interface Handler {
   query(args: readonly unknown[]): unknown
@@ -120,6 +130,12 @@ export function checkDriver(pg: PgModule): Driver {
 export function clientClassOf(driver: Driver, handlerOf: (connection: Connection) => Handler): PgModule['Client'] {
   return class Client extends driver.Client {
     readonly #handler = handlerOf(new Connection(driver, this, (args) => super.query(...args)))
+
+    constructor(config?: unknown) {
+      super(config)
+      // 'drain' says that pg has no query left, so pg must get those that were called before the listener came.
+      this.on('newListener', (event) => event === 'drain' && this.#handler.sendWaiting())
+    }
 
     override query(...args: readonly unknown[]): unknown {
       return this.#handler.query(args)
@@ -183,7 +199,7 @@ export class Connection {
     readonly send: (args: readonly unknown[]) => unknown,
   ) {
     // pg adds its listeners when it connects, so this one runs before any caller can send its next query.
-    client.connection.on('readyForQuery', ({ status }) => {
+    client.connection.on('readyForQuery', ({ status }: { status: string }) => {
       this.#status = status
     })
   }
@@ -225,14 +241,54 @@ export class Connection {
     }
   }
 
-  /**
-   * Runs a query, and parses nothing. The query loses its name, because a prepared statement keeps the meaning that its values had
-   * under the settings of its first call.
-   */
-  async sendAsText(select: Select): Promise<TextResult> {
-    const { fields, rows } = (await this.send([{ ...select, ...AS_TEXT, name: undefined }])) as PgResult
+  /** Runs a query, and returns its rows as the server has sent them. */
+  async sendAsText(select: Select): Promise<TextResult['rows']> {
+    const { fields, rows } = (await this.send([{ ...select, ...AS_TEXT }])) as PgResult
     this.#Field ??= fields[0]?.constructor as never
-    return { fields: fields.map((field) => FIELD_MEMBERS.map((member) => field[member])), rows }
+    return rows
+  }
+
+  /**
+   * Lets pg answer a query, and keeps the text of the rows beside that, up to `maxSize` characters. So a large result is
+   * never held twice. The connection must be idle.
+   *
+   * The query loses its name, because a prepared statement keeps the meaning that its values had under the settings of
+   * its first call.
+   *
+   * @throws the error of the server or of the connection
+   */
+  async sendAndRecord(select: Select, maxSize: number): Promise<Recorded> {
+    let fields: TextResult['fields'] = []
+    const rows: TextResult['rows'][number][] = []
+    let leastSize = 0
+    let isComplete = false
+    const listeners = Object.entries<(message: never) => void>({
+      rowDescription(message: Pick<PgResult, 'fields'>) {
+        fields = membersOf(message.fields)
+      },
+      dataRow({ fields: cells }: { fields: readonly (string | null)[] }) {
+        if (leastSize > maxSize) return
+        for (const cell of cells) leastSize += (cell?.length ?? 0) + 1
+        if (++leastSize <= maxSize) rows.push(cells)
+      },
+      commandComplete() {
+        isComplete = true
+      },
+      // The commit comes after `commandComplete`, and can fail.
+      errorMessage() {
+        isComplete = false
+      },
+    })
+    for (const [event, listener] of listeners) this.client.connection.on(event, listener)
+    try {
+      const answer = this.send([{ ...select, name: undefined }]) as Promise<unknown>
+      await answer.catch((error: unknown) => {
+        if (!isComplete) throw error
+      })
+      return { answer, text: isComplete && leastSize <= maxSize ? { fields, rows } : undefined }
+    } finally {
+      for (const [event, listener] of listeners) this.client.connection.off(event, listener)
+    }
   }
 
   /** Returns the `Result` that pg would have made for this caller. @throws what a type parser throws */
@@ -258,6 +314,10 @@ export class Connection {
 export function isConnectionFailure(error: unknown): boolean {
   const { severity, code } = Object(error)
   return severity === undefined || /^(08|57P)/.test(code)
+}
+
+function membersOf(fields: PgResult['fields']): TextResult['fields'] {
+  return fields.map((field) => FIELD_MEMBERS.map((member) => field[member]))
 }
 
 function copyOf(parameter: Parameter): Parameter {

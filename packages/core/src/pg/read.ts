@@ -8,7 +8,7 @@ import { AsyncResource } from 'node:async_hooks'
 import { scheduler } from 'node:timers/promises'
 import { systemClock } from '../async/clock.js'
 import type { Definitions } from './definitions.js'
-import type { Connection, Select, TextResult } from './driver.js'
+import type { Connection, Select } from './driver.js'
 import { CACHE_HAS_FAILED, CACHE_IS_LATE, type Lookup, type Results } from './results.js'
 import { CONNECTION_IS_BUSY, type Knowledge, type Session } from './session.js'
 import { MAX_TEXT_LENGTH, namesPresent, type Shapes, type Statement } from './shape.js'
@@ -89,10 +89,14 @@ export class Read {
 
     const valuesLength = select.values.reduce((sum, value) => sum + (value?.length ?? 0), 0)
     if (valuesLength > MAX_TEXT_LENGTH) return 'its values are too long'
-    const isPresent = (value: unknown): boolean => typeof value === 'string' && namesPresent(value)
-    if (statement.namesPresent || select.values.some(isPresent)) return "a value may name the present, such as 'now'"
+    if (verdict.takesTime && this.#namesPresent()) return "a value may name the present, such as 'now'"
     if (!connection.isPrepared(select)) return 'it is not prepared on its connection yet'
     return this.#readCacheable(definitions, [definitions.tag, ...verdict.tags])
+  }
+
+  #namesPresent(): boolean {
+    const { statement, select } = this
+    return statement.namesPresent || select.values.some((value) => typeof value === 'string' && namesPresent(value))
   }
 
   /** If the connection fails while the session is asked for, the caller gets that error, as it would from pg. */
@@ -125,9 +129,12 @@ export class Read {
       return CONNECTION_IS_BUSY
     }
     unsent.delete(this)
-    if (lookup.kind === 'hit') stats.hits++
-    const text = lookup.kind === 'hit' ? Promise.resolve(lookup.result) : this.#load(lookup, definitions, tags)
-    this.#resolve(text.then((result) => connection.parse(result, this.select)))
+    if (lookup.kind === 'hit') {
+      stats.hits++
+      this.#resolve(Promise.resolve(lookup.result).then((result) => connection.parse(result, this.select)))
+    } else {
+      this.#resolve(this.#load(lookup, definitions, tags))
+    }
     return undefined
   }
 
@@ -150,19 +157,20 @@ export class Read {
   }
 
   /** Asks the database after a miss. The caller does not wait for the cache to store the result. */
-  async #load(miss: Lookup & { kind: 'miss' }, definitions: Definitions, tags: readonly string[]): Promise<TextResult> {
-    const { stats } = this.shared
+  async #load(miss: Lookup & { kind: 'miss' }, definitions: Definitions, tags: readonly string[]): Promise<unknown> {
+    const { stats, results } = this.shared
     const { connection, session } = this.line
-    const result = await connection.sendAsText(this.#selectNow()).catch((error: unknown) => {
+    const sent = connection.sendAndRecord(this.#selectNow(), results.options.maxResultSize)
+    const { answer, text } = await sent.catch((error: unknown) => {
       miss.fill(undefined)
       stats.countBypass(QUERY_HAS_FAILED)
       throw error
     })
     // The server applies reloaded settings just before a query, so the result may not be that of the session in the key.
     const refusal = session.isUnchanged(definitions) ? this.shared.definitions.whyNotStored(tags) : CONNECTION_IS_BUSY
-    if (miss.fill(refusal === undefined ? result : undefined)) stats.misses++
+    if (miss.fill(refusal === undefined ? text : undefined)) stats.misses++
     else stats.countBypass(refusal ?? 'its result is larger than maxResultSize')
-    return result
+    return answer
   }
 
   /** pg counts its `query_timeout` from the call, so the query gets what is left of that. A late cache must not use it up. */

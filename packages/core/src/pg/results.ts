@@ -145,13 +145,8 @@ function lookupOf(stored: string): Lookup {
   return { kind: 'hit', result: { fields, rows } }
 }
 
-/** Returns `undefined` for a result that is too large. It is measured first, so that a huge result is never copied into JSON. */
+/** Returns `undefined` for a result that is too large. A huge one never gets here, so it is not copied into JSON. */
 function textOf({ fields, rows }: TextResult, maxSize: number): string | undefined {
-  let leastSize = 0
-  for (const row of rows) {
-    for (const cell of row) leastSize += (cell?.length ?? 0) + 1
-    if (++leastSize > maxSize) return undefined
-  }
   const text = JSON.stringify([fields, rows])
   return Buffer.byteLength(text) > maxSize ? undefined : text
 }

@@ -15,6 +15,8 @@ import { type Refusal, unknown } from './verdict.js'
 const WRITES = new Set<string | undefined>(['INSERT', 'UPDATE', 'DELETE', 'MERGE'])
 /** Whether such a statement only reads is left to its analysis. */
 const SELECTS = new Set<string | undefined>(['SELECT', 'WITH', '('])
+/** A statement that this misses changes the role all the same. The new role then only gets its hits later. */
+const SETS_ROLE = /^\s*((re)?set\s+(session\s+)?(role|authorization)|discard)\b/i
 
 export class Router implements Handler {
   readonly #line: Line
@@ -37,7 +39,10 @@ export class Router implements Handler {
       const error = new CacheConfigError(`the client of cacheQueries is for reads: send ${word} through the plain pool`)
       return this.#line.connection.refuse(call, error)
     }
-    if (!SELECTS.has(word)) return this.#leaveToPg(args)
+    if (!SELECTS.has(word)) {
+      if (SETS_ROLE.test(call.text ?? '')) this.#line.session.forgetRole()
+      return this.#leaveToPg(args)
+    }
     const read = this.#readOf(call, call.text!)
     if (!(read instanceof Read)) {
       this.shared.stats.countBypass(read.reason)

@@ -6,7 +6,7 @@
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { systemClock } from '../async/clock.js'
-import type { Analyses } from './analyses.js'
+import type { Analyses, Reader } from './analyses.js'
 import type { Definitions, DefinitionsPoller } from './definitions.js'
 import { digestOf } from './digest.js'
 import { type Connection, isConnectionFailure } from './driver.js'
@@ -22,10 +22,8 @@ export interface Knowledge {
   readonly analyses: Analyses
 }
 
-interface SessionState {
+interface SessionState extends Reader {
   readonly digest: string
-  /** The schemas in which names are looked up, as the text of an array. */
-  readonly path: string
   /** Why nothing is cached on this connection, if that is so. */
   readonly refusal: Refusal | undefined
 }
@@ -72,6 +70,11 @@ export class Session {
     this.#changes++
   }
 
+  /** Makes the next read ask for the state even if it would be refused, because row security may spare the new role. */
+  forgetRole(): void {
+    this.#latest = undefined
+  }
+
   /** Whether nothing can have changed the session since it was asked. After DDL, a pure statement may have become an impure one. */
   isUnchanged(definitions: Definitions): boolean {
     return this.#latest?.changes === this.#changes && this.#latest.definitions === definitions
@@ -83,8 +86,7 @@ export class Session {
    */
   knownRefusal(definitions: Definitions, statement: Statement): Refusal | undefined {
     if (this.#latest === undefined) return undefined
-    const { refusal, path } = this.#latest
-    const verdict = refusal ?? this.database.analyses.known(definitions, statement, path)
+    const verdict = this.#latest.refusal ?? this.database.analyses.known(definitions, statement, this.#latest)
     if (verdict === undefined || verdict.kind === 'cacheable') return undefined
     // Another path could lead to a table that is followed. It would hardly make an impure statement pure.
     const isWorthAsking =
@@ -100,10 +102,9 @@ export class Session {
    */
   async verdictOn(definitions: Definitions, statement: Statement, timeout: number | undefined): Promise<ShapeVerdict> {
     if (!this.isUnchanged(definitions) || this.#age() > MAX_AGE) await this.#ask(definitions, timeout)
-    const { refusal, path } = this.#latest!
-    if (refusal !== undefined) return refusal
+    if (this.#latest?.refusal !== undefined) return this.#latest.refusal
     return this.isUnchanged(definitions)
-      ? this.database.analyses.request(definitions, statement, path)
+      ? this.database.analyses.request(definitions, statement, this.#latest!)
       : unknown(CONNECTION_IS_BUSY)
   }
 
@@ -112,10 +113,10 @@ export class Session {
     const state = await this.connection
       .sendAsText({ text: ASK, values: [definitions.role], query_timeout: timeout })
       .then(
-        ({ rows: [row] }) => this.#stateOf(row as string[], definitions),
+        ([row]) => this.#stateOf(row as string[], definitions),
         (error: unknown) => {
           if (isConnectionFailure(error)) throw error
-          return { digest: '', path: '', refusal: unknown('its session is not known') }
+          return { digest: '', path: '', role: '', refusal: unknown('its session is not known') }
         },
       )
     this.#latest = { ...state, definitions, changes, askedAt: systemClock.now() }
@@ -126,6 +127,7 @@ export class Session {
     return {
       digest: digestOf(JSON.stringify(row)),
       path: row[1]!,
+      role: row[3]!,
       refusal: reason === undefined ? undefined : unknown(reason),
     }
   }

@@ -55,12 +55,47 @@ describe('statementOf', () => {
   })
 })
 
+describe('a UUID in a text', () => {
+  const [A, B, C] = ['a', 'b', 'c'].map((digit) => `${digit}0000000_0000_4000_8000_000000000000`) as string[]
+  const pair = (template: string) => [A, B].map((uuid) => of(template.replaceAll('U', uuid!)))
+
+  it.each([
+    'select "t"."id" from "t" left join "tags" "U" on "U"."id" = 1 where "U"."name" = $1',
+    'select "U"."id" FROM "shop"."t" AS "U"',
+    `select 1 from "t" "U" join "t" "${C}" on "U"."id" = "${C}"."id"`,
+  ])('does not count as the alias of a table: %s', (template) => {
+    const [one, other] = pair(template)
+    expect([one!.shape, one!.digest, one!.sample]).toEqual([other!.shape, other!.digest, other!.sample])
+  })
+
+  it.each([
+    'select "U" from "t" "U"',
+    'select cast("U".* as text) from "t" "U"',
+    'select 1 is distinct  from "n" "U" from "t"',
+    'select "n" "U" from "t"',
+    'select * from "U"."t"',
+    'select "t"."U"."n" from "t" "U"',
+    'select U.id from "t" "U"',
+    'select "x""U"."id" from "t" "U"',
+    'select "mtaio alias 0"."id" from "t" "U"',
+    `select 'U' from "t" "${C}"`,
+  ])('counts if it may be something else: %s', (template) => {
+    const [one, other] = pair(template)
+    expect(one!.digest).not.toBe(other!.digest)
+  })
+
+  it('keeps two aliases apart', () => {
+    const from = `from "t" "${A}" join "t" "${B}" on "${A}"."id" < "${B}"."id" where`
+    expect(of(`${from} "${A}"."id" = 1`).digest).not.toBe(of(`${from} "${B}"."id" = 1`).digest)
+  })
+})
+
 describe('namesPresent', () => {
   it.each(['now', ' NOW ', 'tomorrow 10:00', '[yesterday,)', '{n\\ow}', '("to"day)'])('is true for %j', (value) => {
     expect(namesPresent(value)).toBe(true)
   })
 
-  it.each(['snow', 'nowhere', '2020-01-01', 'epoch'])('is false for %j', (value) => {
+  it.each(['snow', 'nowhere', '2020-01-01', 'epoch', 'buy-now', 'today-only'])('is false for %j', (value) => {
     expect(namesPresent(value)).toBe(false)
   })
 })
@@ -72,5 +107,11 @@ describe('Shapes', () => {
     expect(first).toEqual(of('select 1'))
     expect(shapes.of('select 1')).toBe(first)
     expect([shapes.of('select $$'), shapes.of('select $$')]).toEqual([undefined, undefined])
+  })
+
+  it('knows whether a shape has come before, with any values', () => {
+    const shapes = new Shapes()
+    const texts = ['select 1', 'select 2', 'select 1', 'select 1 as n', 'select 1 as n']
+    expect(texts.map((text) => shapes.of(text)!.isRepeated)).toEqual([false, true, true, false, true])
   })
 })

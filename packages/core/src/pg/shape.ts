@@ -4,6 +4,7 @@
  */
 
 import { RecentMap } from '../collections/recent-map.js'
+import { withNumberedAliases } from './aliases.js'
 import { digestOf } from './digest.js'
 import { type Tokens, tokensOf, type Value } from './tokens.js'
 
@@ -11,9 +12,14 @@ export const MAX_TEXT_LENGTH = 100_000
 /** How many characters of recent texts are remembered. Each text counts `ENTRY_LENGTH` more, for its hashes. */
 const MAX_REMEMBERED_LENGTH = 4_000_000
 const ENTRY_LENGTH = 300
+const MAX_SEEN_SHAPES = 10_000
 
-/** @see "Special Date/Time Inputs" in PostgreSQL's manual */
-const PRESENT = /(?<![a-z])(now|today|tomorrow|yesterday)(?![a-z])/i
+/**
+ * Next to a hyphen, as in the slug `buy-now`, PostgreSQL reads such a word as a part of a date or of a zone's name.
+ *
+ * @see "Special Date/Time Inputs" in PostgreSQL's manual, and `ParseDateTime` in `src/backend/utils/adt/datetime.c`
+ */
+const PRESENT = /(?<![a-z-])(now|today|tomorrow|yesterday)(?![a-z-])/i
 /** The keyword IN and its parenthesis. After a dot, `in` is the name of a function. */
 const OPENS_LIST = /in(?<![\w$\x80-\uffff]in)(?<!\.[ \t\n\r]*in)[ \t\n\r]*\([ \t\n\r]*$/i
 const SEPARATES_ITEMS = /^[ \t\n\r]*,[ \t\n\r]*$/
@@ -27,25 +33,36 @@ const OPENS_PRECISION = /float[ \t\n\r]*\([ \t\n\r]*$/i
 export class Shapes {
   /** `false` stands for a text that is refused. */
   readonly #known = new RecentMap<Statement | false>(MAX_REMEMBERED_LENGTH)
+  readonly #seenShapes = new RecentMap<true>(MAX_SEEN_SHAPES)
 
+  /** Call this once per query, because a second call counts as a repetition. */
   of(text: string): Statement | undefined {
     const statement = this.#known.get(text) ?? statementOf(text) ?? false
     // Setting a known text again keeps it among the recent ones.
     this.#known.set(text, statement, text.length + ENTRY_LENGTH)
-    return statement || undefined
+    if (statement === false) return undefined
+    if (!statement.isRepeated) {
+      statement.isRepeated = this.#seenShapes.get(statement.shape) === true
+      this.#seenShapes.set(statement.shape, true, 1)
+    }
+    return statement
   }
 }
 
 /** Returns `undefined` for a text that `tokensOf` refuses. */
 export function statementOf(text: string): Statement | undefined {
   const tokens = tokensOf(text)
-  return tokens && new Statement(text, tokens)
+  if (tokens === undefined) return undefined
+  const renamed = withNumberedAliases(tokens)
+  return new Statement(renamed === tokens ? text : joined(renamed, (value) => value.text), renamed)
 }
 
 /** A statement that is refused needs only its shape, so the rest is found when it is asked for. Tokens take too much memory to keep. */
 export class Statement {
   /** A hash of the shape. */
   readonly shape: string
+  /** Whether an earlier query had this shape. */
+  isRepeated = false
   readonly #text: string
   #content: { readonly digest: string; readonly namesPresent: boolean } | undefined
 

@@ -13,7 +13,7 @@ export interface QueryStats {
 }
 
 /** Reasons name tables and functions, so there can be many. Those beyond this number are counted together. */
-const MAX_REASONS = 100
+const MAX_REASONS = 1000
 const OTHER_REASONS = 'other reasons'
 
 export class Stats {

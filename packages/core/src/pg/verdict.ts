@@ -13,11 +13,21 @@ export interface Analysis {
   readonly hasSystemColumn: boolean
   /** `root` is the oid of the table itself, or of the table that it is a partition of. */
   readonly relations: readonly { readonly name: string; readonly root: string; readonly hasRowSecurity: boolean }[]
+  /** If a relation has row security, the roles to which no policy applies. The SQL of release 1.6 does not say. */
+  readonly exemptRoles?: readonly string[]
   /** The built-in types of all values. */
   readonly types: readonly string[]
-  /** The types that text is turned into while the statement runs, with `pg_type.typcategory`. */
-  readonly casts: readonly { readonly name: string; readonly category: string }[]
+  /** The types that text is turned into while the statement runs. */
+  readonly casts: readonly Type[]
+  /** The types of its constants and parameters, or of their elements. The SQL of release 1.6 does not say. */
+  readonly inputs?: readonly Type[]
   readonly calls: readonly FunctionCall[]
+}
+
+interface Type {
+  readonly name: string
+  /** `pg_type.typcategory` */
+  readonly category: string
 }
 
 interface FunctionCall {
@@ -35,8 +45,18 @@ interface FunctionCall {
  * - `impure`: the statement may change its session.
  * - `unknown`: the statement is treated as impure for now.
  */
-export type ShapeVerdict = { readonly kind: 'cacheable'; readonly tags: readonly string[] } | Refusal
+export type ShapeVerdict = Cacheable | Refusal
 export type Refusal = { readonly kind: 'pure' | 'impure' | 'unknown'; readonly reason: string }
+
+interface Cacheable {
+  readonly kind: 'cacheable'
+  readonly tags: readonly string[]
+  /** Whether PostgreSQL may read one of the statement's values as a time, and so `'now'` as the present. */
+  readonly takesTime: boolean
+}
+
+/** Returns the verdict on one shape for a session's role. */
+export type VerdictByRole = (role: string) => ShapeVerdict
 
 /** The nodes that only compute. PostgreSQL 14 has shorter names for some of them. @see `src/include/nodes/primnodes.h` */
 const NODES = new Set(
@@ -56,60 +76,94 @@ const STEADY_FUNCTIONS = [
   /^(date_trunc|date_part|extract|generate_series|date|time|timestamp|timestamptz|timestamptz_(pl|mi)_interval)$/,
   /^(date|timestamp|timestamptz)_(eq|ne|lt|le|gt|ge)_(date|timestamp|timestamptz)$/,
   /^(to_tsvector|(plain|phrase|websearch_)?to_tsquery|ts_match_t[tq]|ts_headline)$/,
+  // The casts between money and numbers depend on `lc_monetary`. Prisma reads each money column through one.
+  /^(numeric|money)$/,
 ]
+/** The same for the extensions that PostgreSQL ships. `unaccent` depends on a dictionary of text search. */
+const STEADY_EXTENSION_FUNCTIONS = ['unaccent']
+/**
+ * The functions of those extensions that are marked as immutable, but are not. `isn_weak` reads and changes the session
+ * before PostgreSQL 18, and hstore's `populate_record` turns stored text into any type.
+ */
+const MISLABELLED_FUNCTIONS = ['isn_weak', 'populate_record']
 
 /** Types such as `regclass` look up names of objects that `mtaio.definitions` does not cover. It covers those of text search. */
 const NAMES_OBJECT = /^_?(reg(?!config|dictionary)|aclitem)/
 
 /** Text may become a string, a number, a boolean or an enum. As a time, it may be `'now'`. */
 const STEADY_CATEGORIES = ['S', 'N', 'B', 'E']
-const STEADY_TYPES = ['uuid', 'json', 'jsonb', 'interval', 'inet']
+const STEADY_TYPES = ['uuid', 'json', 'jsonb', 'interval', 'inet', 'unknown']
 
 export function unknown(reason: string): Refusal {
   return { kind: 'unknown', reason }
 }
 
 /** @param tagsByOid - the tags of each followed table */
-export function verdictOn(analysis: Analysis, tagsByOid: ReadonlyMap<string, readonly string[]>): ShapeVerdict {
+export function verdictsOn(analysis: Analysis, tagsByOid: ReadonlyMap<string, readonly string[]>): VerdictByRole {
+  const verdict = verdictWithoutPolicies(analysis, tagsByOid)
+  const secured = analysis.relations.find(({ hasRowSecurity }) => hasRowSecurity)
+  if (secured === undefined || verdict.kind === 'impure') return always(verdict)
+  // The parse tree does not show what a policy reads and calls.
+  return onlyFor(analysis.exemptRoles ?? [], verdict, { kind: 'impure', reason: `${secured.name} has row security` })
+}
+
+export function always(verdict: ShapeVerdict): VerdictByRole {
+  return () => verdict
+}
+
+function onlyFor(roles: readonly string[], verdict: ShapeVerdict, otherwise: Refusal): VerdictByRole {
+  return (role) => (roles.includes(role) ? verdict : otherwise)
+}
+
+function verdictWithoutPolicies(analysis: Analysis, tagsByOid: ReadonlyMap<string, readonly string[]>): ShapeVerdict {
   const sideEffect = possibleSideEffectOf(analysis)
   if (sideEffect !== undefined) return { kind: 'impure', reason: sideEffect }
   const hiddenInput = hiddenInputOf(analysis)
   if (hiddenInput !== undefined) return { kind: 'pure', reason: hiddenInput }
-  const { relations } = analysis
-  const unfollowed = relations.find(({ root }) => !tagsByOid.has(root))
-  if (unfollowed !== undefined) return { kind: 'pure', reason: `${unfollowed.name} is not followed` }
+  const { relations, inputs } = analysis
+  // With all names at once, one run of the application shows which tables to follow.
+  const unfollowed = relations.filter(({ root }) => !tagsByOid.has(root)).map(({ name }) => name)
+  if (unfollowed.length > 0) {
+    return { kind: 'pure', reason: `${unfollowed.join(', ')} ${unfollowed.length > 1 ? 'are' : 'is'} not followed` }
+  }
   // A health check such as `select 1` asks whether the server is there.
   if (relations.length === 0) return { kind: 'pure', reason: 'it reads no table' }
-  return { kind: 'cacheable', tags: [...new Set(relations.flatMap(({ root }) => tagsByOid.get(root)!))] }
+  const tags = [...new Set(relations.flatMap(({ root }) => tagsByOid.get(root)!))]
+  return { kind: 'cacheable', tags, takesTime: inputs?.every(isSteadyType) !== true }
 }
 
 /** Returns why the statement may do more than read, if it may. */
-function possibleSideEffectOf({ writes, calls, nodes, relations }: Analysis): string | undefined {
+function possibleSideEffectOf({ writes, calls, nodes }: Analysis): string | undefined {
   if (writes) return 'it writes or locks rows'
   const call = calls.find((each) => !onlyReads(each))
   if (call !== undefined) return `it calls ${call.name}()`
   const node = nodes.find((name) => !NODES.has(name) && name !== SQL_VALUE)
-  if (node !== undefined) return `it has an expression of the kind ${node}`
-  // The parse tree does not show what a policy reads and calls.
-  const secured = relations.find(({ hasRowSecurity }) => hasRowSecurity)
-  return secured && `${secured.name} has row security`
+  return node && `it has an expression of the kind ${node}`
 }
 
-/** Users mark functions as immutable that are not, so that an index accepts them. Only the label of compiled code is believed. */
-function onlyReads({ name, volatility, isBuiltIn, isCompiled }: FunctionCall): boolean {
-  return isBuiltIn ? volatility !== 'v' || name === 'random' : isCompiled && volatility === 'i'
+function onlyReads(call: FunctionCall): boolean {
+  return call.isBuiltIn ? call.volatility !== 'v' || call.name === 'random' : isSteadyCall(call)
 }
 
 /** Returns why the result may change although no table does, if it may. */
 function hiddenInputOf({ calls, nodes, hasSystemColumn, types, casts }: Analysis): string | undefined {
-  const call = calls.find(
-    ({ name, volatility }) => volatility !== 'i' && !STEADY_FUNCTIONS.some((each) => each.test(name)),
-  )
+  const call = calls.find((each) => !isSteadyCall(each))
   if (call !== undefined) return `it calls ${call.name}()`
   if (nodes.includes(SQL_VALUE)) return 'it reads a value such as current_date'
   if (hasSystemColumn) return 'it reads a system column'
   const type = types.find((name) => NAMES_OBJECT.test(name))
   if (type !== undefined) return `it has a value of the type ${type}`
-  const cast = casts.find(({ name, category }) => !STEADY_CATEGORIES.includes(category) && !STEADY_TYPES.includes(name))
+  const cast = casts.find((each) => !isSteadyType(each))
   return cast && `it casts text to ${cast.name}`
+}
+
+function isSteadyCall({ name, volatility, isBuiltIn, isCompiled }: FunctionCall): boolean {
+  if (isBuiltIn) return volatility === 'i' || STEADY_FUNCTIONS.some((each) => each.test(name))
+  // Users mark functions as immutable that are not, so that an index accepts them. So only compiled code is believed.
+  if (!isCompiled || MISLABELLED_FUNCTIONS.includes(name)) return false
+  return volatility === 'i' || (volatility === 's' && STEADY_EXTENSION_FUNCTIONS.includes(name))
+}
+
+function isSteadyType({ name, category }: Type): boolean {
+  return STEADY_CATEGORIES.includes(category) || STEADY_TYPES.includes(name)
 }

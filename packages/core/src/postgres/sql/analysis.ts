@@ -68,6 +68,7 @@ const READS = `
     relations oid[] := '{}';
     added oid[];
     called oid[];
+    exempt oid[];
   begin
     begin
       tree := mtaio.parse_tree(statement, path);
@@ -96,6 +97,17 @@ const READS = `
       called := called || array(select castfunc from pg_cast where oid >= ${FIRST_USER_OID} and casttarget = 'json'::regtype);
     end if;
 
+    -- The roles to which no policy applies. A view reads with the rights of its owner, who has to be one of them, too.
+    if exists (select from pg_class where oid = any (relations) and relrowsecurity) then
+      exempt := array(
+        select oid from pg_roles where rolsuper or rolbypassrls or not exists (
+          select from pg_class where oid = any (relations) and relrowsecurity
+            and (relforcerowsecurity or not pg_has_role(pg_roles.oid, relowner, 'usage'))));
+      if exists (select from pg_class where oid = any (relations) and relkind = 'v' and relowner <> all (exempt)) then
+        exempt := null;
+      end if;
+    end if;
+
     return jsonb_build_object(
       'nodes', array(select distinct hit[1] from regexp_matches(tree, '[{]([A-Z_]+)', 'g') hit),
       'writes', tree ~ 'commandType [02-9]|hasForUpdate true',
@@ -104,6 +116,7 @@ const READS = `
         select jsonb_build_object(
           'name', relname, 'root', coalesce(pg_partition_root(oid)::oid, oid)::text, 'hasRowSecurity', relrowsecurity)
         from pg_class where oid = any (relations) and relkind <> 'v' order by relname),
+      'exemptRoles', array(select rolname from pg_roles where oid = any (exempt)),
       -- The built-in types of all values.
       'types', array(
         select typname from pg_type
@@ -114,6 +127,12 @@ const READS = `
         select jsonb_build_object('name', typname, 'category', typcategory) from pg_type
         where oid = any (array(
           select hit[1]::oid from regexp_matches(tree, 'resulttype ([0-9]+) .resultcollid [0-9]+ .coerceformat', 'g') hit))),
+      -- The types of constants and parameters, and for an array the type of its elements.
+      'inputs', array(
+        select jsonb_build_object('name', typname, 'category', typcategory) from pg_type
+        where oid = any (array(
+          select case when typcategory = 'A' and typelem <> 0 then typelem else oid end from pg_type
+          where oid = any (array(select hit[2]::oid from regexp_matches(tree, '(const|param)type ([0-9]+) ', 'g') hit))))),
       'calls', array(
         select jsonb_build_object('name', proname, 'volatility', provolatile, 'isBuiltIn', pg_proc.oid < ${FIRST_USER_OID},
           'isCompiled', prokind = 'f' and lanname in ('c', 'internal'))
@@ -136,23 +155,33 @@ const DEFINITIONS = `
     return (
       select concat(count(*), ' ', sum(hashtextextended(version, 0))) from (
         -- TRUNCATE and REFRESH change the xmin of a table, so its columns count instead.
-        select (oid, relname, relnamespace, relowner, relacl, relkind, relrowsecurity, relispartition, reloptions,
-          case when relkind = 'v' then xmin end)::text
+        select (oid, relname, relnamespace, relowner, relacl, relkind, relrowsecurity, relforcerowsecurity, relispartition,
+          reloptions, case when relkind = 'v' then xmin end)::text
         from pg_class where oid = any (relations)
         union all select xmin::text from pg_attribute where attrelid = any (relations) and attnum > 0
         union all select xmin::text from pg_rewrite where ev_class = any (relations)
-        union all select xmin::text from pg_proc where oid >= ${FIRST_USER_OID} and pronamespace <> all (temporary)
+        -- A built-in function has the xmin 1 until it is changed, as by REVOKE.
+        union all select xmin::text from pg_proc where xmin <> '1'::xid and pronamespace <> all (temporary)
         union all select xmin::text from pg_type where oid >= ${FIRST_USER_OID} and typnamespace <> all (temporary)
         union all select xmin::text from pg_namespace where oid <> all (temporary)
         union all select xmin::text from pg_operator where oid >= ${FIRST_USER_OID}
         union all select xmin::text from pg_cast where oid >= ${FIRST_USER_OID}
         union all select xmin::text from pg_collation where oid >= ${FIRST_USER_OID}
+        union all select xmin::text from pg_opclass where oid >= ${FIRST_USER_OID}
         union all select xmin::text from pg_enum
+        -- The check of a domain runs on the values of a query, and GROUP BY may rely on a primary key.
+        union all select xmin::text from pg_constraint
+          where oid >= ${FIRST_USER_OID} and (contypid <> 0 or contype = 'p') and connamespace <> all (temporary)
+        -- The index of an extension may be approximate, and find other rows than a scan does.
+        union all select indexrelid::text from pg_index join pg_class on pg_class.oid = indexrelid
+          where indisvalid and relam >= ${FIRST_USER_OID} and relpersistence <> 't'
+            and exists (select from pg_am where oid >= ${FIRST_USER_OID})
+        union all select xmin::text from pg_ts_config
         union all select xmin::text from pg_ts_config_map
         union all select xmin::text from pg_ts_dict
         union all select xmin::text from pg_auth_members
         union all select (datdba, datacl)::text from pg_database where datname = current_database()
-        union all select (oid, rolname, rolsuper, rolinherit)::text from pg_roles
+        union all select (oid, rolname, rolsuper, rolinherit, rolbypassrls)::text from pg_roles
       ) versions (version));
   end $$;`
 
