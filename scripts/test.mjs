@@ -9,13 +9,17 @@
  *
  * All end with the line `N passed, N failed, N skipped`; each check counts as one, like each test.
  */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { cpuReport } from './lib/cpu-time.mjs'
 import { whatIsMissing } from './lib/programs.mjs'
-import { build, install, isInstalled, run } from './lib/run.mjs'
+import { build, install, isInstalled, root, run } from './lib/run.mjs'
 import { filesOfDeepRun } from './lib/test-files.mjs'
 import { runTests } from './lib/tests.mjs'
 
 const TYPESCRIPT_7 = 'scripts/typescript-7/node_modules/typescript-7/bin/tsc'
+const DEAREST_SHOWN = 20
 
 const { values, positionals: filters } = parseArgs({
   options: { deep: { type: 'boolean' }, all: { type: 'boolean' }, part: { type: 'string' } },
@@ -31,11 +35,14 @@ if (part !== undefined && !(values.all && /^(checks|\d+\/\d+)$/.test(part))) {
 const began = performance.now()
 const total = { passed: 0, failed: 0, skipped: 0 }
 const failures = []
+/** The CPU time of each check and test file, in seconds. */
+const cpuTimes = new Map()
 
 if (isInstalled() || (await check('install', install))) {
   if (isDeep) await runDeepTests()
   else await Promise.all([filters.length === 0 && quickChecks(), tests()])
 }
+if (process.platform === 'linux') reportCpuTimes()
 for (const failure of failures) console.log(`\n${failure}`)
 for (const line of whatIsMissing({ isDeep })) console.log(`\nNOT RUN: ${line}`)
 console.log(`\nafter ${seconds(began)}:\n${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`)
@@ -82,7 +89,8 @@ function typesOfEverything() {
 
 async function check(name, work) {
   const began = performance.now()
-  const { ok, output } = await work()
+  const { ok, output, cpuTime } = await work()
+  cpuTimes.set(name, cpuTime)
   add(ok ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 })
   if (!ok) failures.push(`--- ${name} ---\n${output.trim()}`)
   console.log(`${ok ? 'ok  ' : 'FAIL'} ${name} (${seconds(began)})`)
@@ -92,7 +100,21 @@ async function check(name, work) {
 async function tests() {
   const files = values.deep && filters.length === 0 ? filesOfDeepRun() : filters
   // A filter may name a deep test.
-  add(await runTests(files, { isDeep: isDeep || filters.some((filter) => filter.includes('deep')), shard: part }))
+  const results = await runTests(files, {
+    isDeep: isDeep || filters.some((each) => each.includes('deep')),
+    shard: part,
+  })
+  add(results)
+  for (const [path, cpuTime] of results.cpuTimes) cpuTimes.set(path, cpuTime)
+}
+
+function reportCpuTimes() {
+  const { user, system } = process.cpuUsage()
+  const lines = cpuReport(cpuTimes.set('the runner, with the transforms of Vite', (user + system) / 1e6))
+  const path = `node_modules/.cache/cpu-time-${isDeep ? 'deep' : 'quick'}.txt`
+  mkdirSync(dirname(join(root, path)), { recursive: true })
+  writeFileSync(join(root, path), `${lines.join('\n')}\n`)
+  if (isDeep) console.log(`\nCPU time, in full in ${path}:\n${lines.slice(0, 1 + DEAREST_SHOWN).join('\n')}`)
 }
 
 function add({ passed, failed, skipped = 0 }) {

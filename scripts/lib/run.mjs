@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { commandLine } from './command-line.mjs'
+import { cpuTimeOf } from './cpu-time.mjs'
 
 /** The checkout. */
 export const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -56,6 +57,8 @@ export function become(command, args) {
 }
 
 const running = new Set()
+/** Node does not tell the CPU time of a child that has ended, so that time is read this often while it runs, ms. */
+const CPU_TIME_INTERVAL = 500
 
 /**
  * Runs a command to its end.
@@ -63,7 +66,7 @@ const running = new Set()
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ env?: Record<string, string> }} [options] more variables for its environment
- * @returns {Promise<{ ok: boolean, output: string }>} a program that the system cannot start has failed
+ * @returns {Promise<{ ok: boolean, output: string, cpuTime: number }>} a program that the system cannot start has failed
  * @throws Error as `commandLine` does
  */
 export function run(command, args, { env = {} } = {}) {
@@ -78,9 +81,14 @@ export function run(command, args, { env = {} } = {}) {
     running.add(child)
     const pieces = []
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (piece) => pieces.push(piece))
+    let cpuTime = 0
+    const timer = setInterval(() => {
+      cpuTime = Math.max(cpuTime, cpuTimeOf(child.pid))
+    }, CPU_TIME_INTERVAL)
     const settle = (ok) => {
+      clearInterval(timer)
       running.delete(child)
-      resolve({ ok, output: Buffer.concat(pieces).toString('utf8') })
+      resolve({ ok, output: Buffer.concat(pieces).toString('utf8'), cpuTime })
     }
     child.once('error', (error) => {
       pieces.push(Buffer.from(`${error.message}\n`))
