@@ -8,6 +8,7 @@ export const COMMITS = {
   '1.3.0': 'a823e90',
   '1.4.0': '2120577',
   '1.5.0': '1c5b10c',
+  '1.6.0': 'd787e32',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS

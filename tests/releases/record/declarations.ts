@@ -1,12 +1,13 @@
 /** Builds the declarations of a release, and has API Extractor write one report for each package. */
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import ts from 'typescript'
 import { entryPointsOf, readPackages } from '../../../scripts/lib/packages.mjs'
 import { checkOut } from '../old-build.js'
 import type { RecordedApi } from '../recorded.js'
+import { renameClashingTypeParameters } from './type-parameters.js'
 
 /** Run through npx: it is needed once per release, and brings a compiler of its own. */
 const API_EXTRACTOR = '@microsoft/api-extractor@7.61.0'
@@ -33,6 +34,10 @@ function writeReports(checkout: string, reports: string): Declarations {
     const { folder, manifest } = each
     console.log(`${manifest.name} …`)
     execFileSync('npm', ['run', 'build'], { cwd: folder, stdio: 'pipe', encoding: 'utf8' })
+    for (const name of readdirSync(join(folder, 'dist')).filter((file) => file.endsWith('.d.ts'))) {
+      const path = join(folder, 'dist', name)
+      writeFileSync(path, renameClashingTypeParameters(readFileSync(path, 'utf8')))
+    }
 
     // API Extractor takes one entry point, so each one becomes a namespace of a file that exports them all.
     let all = ''
