@@ -18,7 +18,7 @@ const CHECKS: OptionChecks<Record<string, any>> = {
   namespace: (value, name) =>
     valid(typeof value === 'string' && /^[^:]+$/.test(value), name, "a non-empty string without ':'", value),
   key: checkFunction,
-  keyThis: checkFunction,
+  keyThis: (value, name) => value === null || checkFunction(value, name),
   tags: checkFunction,
   when: checkFunction,
   unless: checkFunction,

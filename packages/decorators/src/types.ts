@@ -36,11 +36,12 @@ export interface CallOptions<T = any, A extends any[] = any[], S = any, I = any>
   /** Returns what identifies a call, such as `(user) => user.id`; it replaces the arguments in the key. @defaultValue all arguments */
   key?: ((this: I, ...args: AndMore<A>) => unknown) | undefined
   /**
-   * Returns what identifies the instance, such as its tenant. The result becomes part of the key.
+   * Returns what identifies the instance, such as its tenant. The result becomes part of the key. `null` says that
+   * instances are meant to share results.
    *
-   * @defaultValue nothing: instances share results
+   * @defaultValue instances share results; without `key`, a second instance causes a warning
    */
-  keyThis?: ((this: I, self: S) => unknown) | undefined
+  keyThis?: ((this: I, self: S) => unknown) | null | undefined
   /** Returns the tags of the result, by which `cache.deleteByTag` finds it. */
   tags?: ((this: I, ...args: AndMore<A>) => readonly string[]) | undefined
   /**

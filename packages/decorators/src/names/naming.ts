@@ -40,6 +40,8 @@ export interface Prefix {
   readonly fingerprint: string | undefined
   /** Whether no decorated override and no other decorator comes before this member. Then no call is part of another one. */
   readonly isOutermost: boolean
+  /** Holds the first instance that has used these keys. `SharingWarning` keeps it here, which spares each hit two lookups. */
+  firstInstance: WeakSet<object> | undefined
 }
 
 export class Naming {
@@ -71,7 +73,17 @@ export class Naming {
     const fingerprint = this.fingerprintOf(cache, named, [])
     const { member } = this.#subject
     const isOutermost = member === undefined || !this.hasMemberBefore(self, (other) => other.member === member)
-    const prefix = { calledOn, declarations, namespace, text: `${namespace}:`, named, fingerprint, isOutermost }
+    const text = `${namespace}:`
+    const prefix = {
+      calledOn,
+      declarations,
+      namespace,
+      text,
+      named,
+      fingerprint,
+      isOutermost,
+      firstInstance: undefined,
+    }
     // Where no class is known to declare the function, its owner is looked for in each `self`.
     if (self === undefined || this.#owner !== undefined) this.#prefixes.set(cache, prefix)
     return prefix

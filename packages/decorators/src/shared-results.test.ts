@@ -1,0 +1,185 @@
+/** Instances share the results of a method, and a warning says so unless an option shows that their author knows. */
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import { TTLCache } from '@mtaio/core'
+import { CacheConfigError } from '@mtaio/exceptions'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { conventions } from '../test-support/compile.js'
+import * as decorators from './index.js'
+
+const { withCache } = decorators
+let warnings: string[]
+let classes = 0
+
+beforeEach(() => {
+  warnings = []
+  vi.spyOn(process, 'emitWarning').mockImplementation((text) => void warnings.push(String(text)))
+})
+afterEach(() => void vi.restoreAllMocks())
+
+describe.each(conventions)('$name', ({ run, isLegacy }) => {
+  /**
+   * Runs `calls` with `ada` and `bob`, two instances of `Session`, which has these members. The class gets a new name each
+   * time, because a process emits each warning once.
+   */
+  function play(members: string, calls = 'return [await ada.me(), await bob.me()]'): Promise<unknown> {
+    const program = `
+      class Session {
+        constructor(user) { this.user = user }
+        ${members}
+      }
+      const [ada, bob] = [new Session('Ada'), new Session('Bob')]
+      return (async () => { ${calls} })()`
+    const names = { ...decorators, TTLCache, cache: new TTLCache() }
+    return run(program.replaceAll('Session', `Session${++classes}`), names)
+  }
+  const me = (parameters = 'cache'): string => `@withCache(${parameters}) async me() { return this.user }`
+
+  it('a second instance gets the result of the first, and causes one warning', async () => {
+    const calls = `return [await ada.me(), await bob.me(), await bob.me(), await new Session('Cy').me()]`
+    expect(await play(me(), calls)).toEqual(['Ada', 'Ada', 'Ada', 'Ada'])
+    expect(warnings).toEqual([
+      `instances of Session${classes} share the results of me(): ` +
+        'pass `keyThis` to tell them apart, or `keyThis: null` if sharing is meant',
+    ])
+  })
+
+  it.each<[string, string, string?]>([
+    ['with a namespace', me(`cache, { namespace: 'me' }`)],
+    ['with a `when` that returns a promise', me('cache, { when: async () => true }')],
+    ['with a new handle of one namespace on each call', me(`() => cache.namespace('sessions')`)],
+    ['at the same time', me(), 'return Promise.all([ada.me(), bob.me()])'],
+    [
+      'of a getter',
+      '@withCache(cache) get me() { return Promise.resolve(this.user) }',
+      'return [await ada.me, await bob.me]',
+    ],
+    [
+      'with an object as its argument',
+      '@withCache(cache) async me(query) { return this.user }',
+      'return [await ada.me({ a: 1 }), await bob.me({ a: 1 })]',
+    ],
+    [
+      'with a string as its argument',
+      '@withCache(cache) async me(id) { return this.user }',
+      `return [await ada.me('7'), await bob.me('7')]`,
+    ],
+    [
+      'after a subclass has called in between',
+      me(),
+      `class Admin extends Session {}
+       const first = await ada.me()
+       await new Admin('Root').me()
+       return [first, await bob.me()]`,
+    ],
+    [
+      'after the first instance has used another cache',
+      me('(self) => self.cache ?? cache'),
+      `const first = await ada.me()
+       ada.cache = new TTLCache()
+       await ada.me()
+       return [first, await bob.me()]`,
+    ],
+    [
+      'of a wrapped function that is used as a method',
+      '',
+      `Session.prototype.me = withCache(cache)(async function me() { return this.user })
+       return [await ada.me(), await bob.me()]`,
+    ],
+  ])('a second instance causes a warning %s', async (_, members, calls) => {
+    expect(await play(members, calls)).toEqual(['Ada', 'Ada'])
+    expect(warnings).toEqual([expect.stringContaining('share the results of me()')])
+  })
+
+  it.skipIf(isLegacy)('a second instance causes a warning for a private method', async () => {
+    const members = `@withCache(cache, { namespace: 'me' }) async #me() { return this.user }
+      me() { return this.#me() }`
+    expect(await play(members)).toEqual(['Ada', 'Ada'])
+    expect(warnings).toEqual([expect.stringContaining('`keyThis: null`')])
+  })
+
+  it.each<[string, string, string?]>([
+    ['`keyThis`', me('cache, { keyThis: (self) => self.user }')],
+    ['`key`', me('cache, { key() { return this.user } }')],
+    ['a cache per instance', `cache = new TTLCache(); ${me('(self) => self.cache')}`],
+    ['a namespace per instance', me('(self) => cache.namespace(self.user)')],
+    ['an instance that `when` keeps from the cache', me(`cache, { when() { return this.user === 'Ada' } }`)],
+    ['a subclass', me(), `class Admin extends Session {}; return [await ada.me(), await new Admin('Bob').me()]`],
+    [
+      'a subclass in a namespace',
+      me(`cache, { namespace: 'me' }`),
+      `class Admin extends Session {}; return [await ada.me(), await new Admin('Bob').me()]`,
+    ],
+    [
+      'a static method',
+      `static user = 'Ada'; @withCache(cache) static async me() { return this.user }`,
+      `class Admin extends Session { static user = 'Bob' }; return [await Session.me(), await Admin.me()]`,
+    ],
+    [
+      'instances that only write',
+      `${me(`cache, { namespace: 'me' }`)}
+       @cacheEvict(cache, { namespace: 'me' }) async logOut() { return this.user }`,
+      `await ada.me(); await cachedMethod(bob, 'me').invalidate(); return [await ada.logOut(), await bob.logOut()]`,
+    ],
+    [
+      'a function that ignores its `this`',
+      '',
+      `ada.find = bob.find = withCache(cache)(async (user) => user)
+       return [await ada.find('Ada'), await bob.find('Bob')]`,
+    ],
+  ])('there is no warning for %s', async (_, members, calls) => {
+    expect(await play(members, calls)).toEqual(['Ada', 'Bob'])
+    expect(warnings).toEqual([])
+  })
+
+  it('one instance causes no warning, also behind a proxy, or if its method is called without it', async () => {
+    const calls =
+      'const proxy = new Proxy(ada, {}), { me } = ada; return [await proxy.me(), await proxy.me(), await me()]'
+    expect(await play(me(), calls)).toEqual(['Ada', 'Ada', 'Ada'])
+    expect(warnings).toEqual([])
+  })
+
+  it('`keyThis: null` shares results without a warning, and changes no key', async () => {
+    const members = `
+      @withCache(cache, { namespace: 'user', keyThis: null }) async find(id) { return this.user }
+      @cachePut(cache, { namespace: 'user', keyThis: null, key: (id) => id }) async save(id) { return 'saved' }
+      @cacheEvict(cache, { namespace: 'user', keyThis: null }) async remove(id) {}`
+    const calls = `
+      const seen = [await ada.find('7'), await bob.find('7'), await ada.find({ id: 7 }), await bob.find({ id: 7 })]
+      await bob.remove({ id: 7 })
+      await bob.save('7')
+      return [seen, [...cache.sync.entries()]]`
+    expect(await play(members, calls)).toEqual([['Ada', 'Ada', 'Ada', 'Ada'], [['user:7', 'saved']]])
+    expect(warnings).toEqual([])
+  })
+})
+
+it('`keyThis` is a function or null', () => {
+  expect(() => withCache(new TTLCache(), { keyThis: false as never })).toThrow(CacheConfigError)
+})
+
+it('the first instance is not kept alive, and the second causes a warning after it is gone', async () => {
+  setFlagsFromString('--expose-gc')
+  const collectGarbage: () => void = runInNewContext('gc')
+  class Visit {
+    async me(): Promise<string> {
+      return 'Ada'
+    }
+  }
+  const descriptor = Object.getOwnPropertyDescriptor(Visit.prototype, 'me') as PropertyDescriptor
+  withCache(new TTLCache())(Visit.prototype, 'me', descriptor)
+  Object.defineProperty(Visit.prototype, 'me', descriptor)
+  const visit = async (): Promise<WeakRef<Visit>> => {
+    const instance = new Visit()
+    await instance.me()
+    await instance.me()
+    return new WeakRef(instance)
+  }
+  const first = await visit()
+  await nextTurn()
+  collectGarbage()
+  expect([first.deref(), warnings]).toEqual([undefined, []])
+  await visit()
+  expect(warnings).toHaveLength(1)
+})
