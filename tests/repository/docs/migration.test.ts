@@ -1,10 +1,11 @@
 /** The tables of docs/migration.md: each row has a test here of what it says about our side. */
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { dump, memoryLimit, restore, TTLCache, type TTLCacheOptions } from '@mtaio/core'
+import { type Cache, dump, memoryLimit, restore, TTLCache, type TTLCacheOptions } from '@mtaio/core'
 import * as otel from '@mtaio/core/otel'
 import * as prometheus from '@mtaio/core/prometheus'
 import { ManualClock } from '@mtaio/core/testing'
+import { type WithCacheOptions, withCache } from '@mtaio/decorators'
 import { CacheNode, DistributedCache } from '@mtaio/distributed'
 import {
   CacheClosedError,
@@ -13,7 +14,7 @@ import {
   CacheKeyError,
   CacheTimeoutError,
 } from '@mtaio/exceptions'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 
 const page = readFileSync(new URL('../../../docs/migration.md', import.meta.url), 'utf8')
 
@@ -72,6 +73,8 @@ async function keysAreStrings() {
   const { sync } = cacheOf()
   expect(() => sync.set(1 as unknown as string, 1)).toThrow(CacheKeyError)
   expect(() => sync.get({} as unknown as string)).toThrow(CacheKeyError)
+  expect(() => sync.has('')).toThrow(CacheKeyError)
+  expect(() => sync.get('')).toThrow(CacheKeyError)
 }
 
 async function sweepsWithoutReads() {
@@ -141,6 +144,12 @@ async function failuresAreThrown() {
   expect(await cache.getOrSet('a', () => 1)).toBe(1)
 }
 
+/** A memoized function that returns how often it has run. */
+function counterIn(cache: Cache, options: WithCacheOptions = {}) {
+  let runs = 0
+  return withCache(cache, options)(async (_first: unknown, _second?: unknown) => ++runs)
+}
+
 const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unknown>>>>> = {
   'lru-cache': {
     max: async () => {
@@ -198,10 +207,18 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
         ['a', 1, 'capacity', undefined],
         ['b', 2, 'expired', undefined],
       ])
-      const { sync: all } = cacheOf({ evictionReasons: ['deleted'], onEvicted: (...args) => void reported.push(args) })
+      const evictionReasons = ['deleted', 'replaced', 'cleared'] as const
+      const { sync: all } = cacheOf({ evictionReasons, onEvicted: (...args) => void reported.push(args) })
       all.set('d', 4)
+      all.set('d', 5)
       all.delete('d')
-      expect(reported.at(-1)).toEqual(['d', 4, 'deleted'])
+      all.set('e', 6)
+      all.clear()
+      expect(reported.slice(2)).toEqual([
+        ['d', 4, 'replaced'],
+        ['d', 5, 'deleted'],
+        ['e', 6, 'cleared'],
+      ])
     },
     'noDisposeOnSet, noUpdateTTL': async () => {
       const { clock, sync } = cacheOf({ defaultTtl: 10 })
@@ -290,6 +307,60 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       expect(() => sync.get('a')).toThrow(CacheClosedError)
     },
     'keys of numbers': keysAreStrings,
+  },
+  'p-memoize and memoizee': {
+    '@pMemoizeDecorator(), memoizee/methods': async () => {
+      const usersSeen = async (keyThis: WithCacheOptions['keyThis']): Promise<unknown[]> => {
+        const me = withCache(cacheOf().cache, { keyThis })(async function (this: { user: string }) {
+          return this.user
+        })
+        return [await me.call({ user: 'Ada' }), await me.call({ user: 'Bob' })]
+      }
+      expect(await usersSeen(null)).toEqual(['Ada', 'Ada'])
+      expect(await usersSeen((self) => self.user)).toEqual(['Ada', 'Bob'])
+    },
+    'a synchronous function': async () => {
+      const { cache, sync } = cacheOf<number>()
+      const fibonacci = (n: number): number =>
+        sync.getOrSet(`${n}`, () => (n < 2 ? n : fibonacci(n - 1) + fibonacci(n - 2)))
+      expect(fibonacci(50)).toBe(12_586_269_025)
+      expect(withCache(cache)(() => 1)()).toBeInstanceOf(Promise)
+    },
+    'objects count by identity': async () => {
+      const count = counterIn(cacheOf().cache)
+      expect([await count({ id: 7 }), await count({ id: 7 }), await count({ id: 7 }, 'more')]).toEqual([1, 1, 2])
+    },
+    'cacheKey, normalizer': async () => {
+      const count = counterIn(cacheOf().cache, { key: (_first, second) => second })
+      expect([await count('a', 1), await count('b', 1), await count('a', 2)]).toEqual([1, 1, 2])
+    },
+    'a result of undefined is kept': async () => {
+      const identity = vi.fn(async (result: unknown) => result)
+      const memoized = withCache(cacheOf().cache, { key: (result) => String(result) })(identity)
+      for (const result of [undefined, undefined, null, null]) await memoized(result)
+      expect(identity.mock.calls.flat()).toEqual([undefined, undefined, null])
+    },
+    'maxAge (ms), max': async () => {
+      const { cache, clock } = cacheOf({ maxSize: 1 })
+      const count = counterIn(cache, { ttl: 2 })
+      expect([await count('a'), await count('b'), await count('a')]).toEqual([1, 2, 3])
+      clock.advance(1000)
+      expect(await count('a')).toBe(3)
+      clock.advance(2000)
+      expect(await count('a')).toBe(4)
+    },
+    'fn.delete(id)': async () => {
+      const count = counterIn(cacheOf().cache)
+      expect([await count('a'), await count('b'), await count.invalidate('a')]).toEqual([1, 2, true])
+      expect([await count('a'), await count('b')]).toEqual([3, 2])
+    },
+    'pMemoizeClear(fn), fn.clear()': async () => {
+      const { cache } = cacheOf()
+      const [cleared, kept] = [counterIn(cache.namespace('cleared')), counterIn(cache.namespace('kept'))]
+      await Promise.all([cleared('a'), kept('a')])
+      await cache.namespace('cleared').clear()
+      expect([await cleared('a'), await kept('a')]).toEqual([2, 1])
+    },
   },
   Keyv: {
     'ttl (ms)': lifeIsLimitedInSeconds,
