@@ -19,6 +19,7 @@ import {
   openDatabase,
   openPool,
   SQL_1_2,
+  SQL_1_6,
   usePostgres,
 } from '../postgres/database.js'
 import { NAME, openCached, RENAME } from './cached-pool.js'
@@ -226,6 +227,19 @@ describe.runIf(HAS_POSTGRES)('a table with row security', () => {
     )
     const { warm, value } = await openCached(database)
     expect([await warm('select * from names'), await value('select * from names')]).toEqual([HAS_POLICY, 'Grace'])
+  })
+
+  it('is not cached with the SQL of 1.6, which may run before and after the new one', async () => {
+    const database = await postgres.open(SECURED + SQL_1_6, {})
+    const { db, warm, value, errors } = await openCached(database, { follower: { ...BY_SYNC, tables: BLOG_TABLES } })
+    const title = 'select title from posts where id = 10'
+    for (const [round, sql] of ['', postgresSetup(BLOG_TABLES), SQL_1_6].entries()) {
+      await database.query(`${sql} update posts set title = '${round}'`)
+      await db.sync()
+      const outcomes = [await value(title), await warm(title), await warm(COUNT)]
+      expect(outcomes).toEqual([String(round), 'hit', round === 1 ? 'hit' : HAS_POLICY])
+    }
+    expect(errors).toEqual([])
   })
 
   it('follows SET ROLE in both directions', async () => {

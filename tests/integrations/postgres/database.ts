@@ -25,6 +25,9 @@ export const SCHEMA_1 = readFileSync(new URL('../../releases/1.1.0/postgres.sql'
 /** The SQL of release 1.2.0 for `BLOG_TABLES`. */
 export const SQL_1_2 = readFileSync(new URL('../../releases/1.2.0/postgres.sql', import.meta.url), 'utf8')
 
+/** The SQL of release 1.6.0 for `BLOG_TABLES`, which is the first with the functions for cached queries. */
+export const SQL_1_6 = readFileSync(new URL('../../releases/1.6.0/postgres.sql', import.meta.url), 'utf8')
+
 /** For tests in which only `sync()` polls. */
 export const BY_SYNC = { interval: '1h' }
 
