@@ -2,6 +2,7 @@
 import { AsyncLocalStorage, createHook } from 'node:async_hooks'
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
+import { runWithCore } from '../../test-support/core-process.js'
 import { aroundTransaction, TTLCache } from '../index.js'
 
 describe.runIf(Number.parseInt(process.versions.node, 10) >= 24)('from Node 24 on', () => {
@@ -37,5 +38,26 @@ describe.runIf(Number.parseInt(process.versions.node, 10) >= 24)('from Node 24 o
     await setImmediate()
     hook.disable()
     expect([...open.values()]).not.toContain('mtaio')
+  })
+
+  it('synchronous loads nest 800 levels deep, and leave their keys free after an overflow', async () => {
+    // A process of its own has the default stack, and no frames of the test runner.
+    const { stdout } = await runWithCore(`
+      const { sync } = new TTLCache()
+      const level = (n) => sync.getOrSet('k' + n, () => (n === 0 ? 0 : 1 + level(n - 1)))
+      console.log(level(800))
+      try { level(100_000) } catch (error) { console.log(error.name) }
+      for (let n = 801; n <= 100_000; n++) level(n)
+      console.log(level(100_000))`)
+    expect(stdout.split('\n')).toEqual(['800', 'RangeError', '100000', ''])
+  })
+
+  it('the error of a synchronous load names the caller, also from two calls below the load function', async () => {
+    const { stdout } = await runWithCore(`
+      const fail = () => { throw new Error('failed') }
+      const query = () => fail()
+      const theCaller = () => new TTLCache().sync.getOrSet('k', () => query())
+      try { theCaller() } catch (error) { console.log(error.stack) }`)
+    expect(stdout).toContain('theCaller')
   })
 })

@@ -20,6 +20,8 @@ import type {
 /** The methods of `AsyncLocalStorage` that scopes use. */
 export interface Storage {
   run<R>(scope: Scope, call: () => R): R
+  /** Does what `run` does in less time, but with two more frames on the stack. */
+  runFast?<R>(scope: Scope, call: () => R): R
   getStore(): Scope | undefined
   disable(): void
 }
@@ -69,6 +71,8 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
 
   override run<R>(scope: Scope | undefined, call: () => R): R {
     if (!scope || this.#open === 0) return call()
+    // A synchronous load needs the stack for its recursion, and the ten frames of an error's trace should reach its caller.
+    if (this.#storage?.runFast && !scope.load?.run?.isSync) return this.#storage.runFast(scope, call)
     return this.#storage ? this.#storage.run(scope, call) : super.run(scope, call)
   }
 
