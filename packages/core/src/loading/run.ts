@@ -1,10 +1,10 @@
 /** One call of a load function: the context that it gets, and how its value is stored. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { currentHeartbeat } from '#runtime'
-import { type MaybePromise, started } from '../async/maybe-promise.js'
-import { type LoadScope, type NamespaceName, type Parts, type ScopedRun, scopes } from '../async/scope.js'
+import type { MaybePromise } from '../async/maybe-promise.js'
+import { type LoadScope, type NamespaceName, type Parts, type Scope, type ScopedRun, scopes } from '../async/scope.js'
 import type { Duration, LoadContext, SetOptions } from '../cache.js'
-import { quoted, tagsOf } from '../input/checks.js'
+import { isPromise, quoted, tagsOf } from '../input/checks.js'
 import { parseDurationOrZero } from '../input/duration.js'
 import type { Fence } from '../isolation/fences.js'
 import { type GivenSetOptions, mergeSetOptions, ttlOf } from '../options/options.js'
@@ -108,12 +108,21 @@ export class Run<T, Found> implements Storing, ScopedRun {
   /** Calls the load function in a scope of its own, which lasts until `leaveScope`. */
   call<R>(load: (context: LoadContext<T>) => MaybePromise<R>): MaybePromise<R> {
     const context = new Context<T>(this)
+    return scopes.run(this.#openScope(), () => {
+      const loading = load(context)
+      // This repeats `started`. V8 needs 40 kB of stack to compile a function at its first call, and an overflow at this
+      // point would leave the promise of the load function unhandled.
+      return isPromise(loading) ? Promise.resolve(loading) : loading
+    })
+  }
+
+  #openScope(): Scope {
     const { current } = scopes
     if (!this.isBackground) this.outer = current?.load
-    this.scope.run = this
+    // If the stack overflows in `open`, `leaveScope` must find no scope to close.
     scopes.open?.(this)
-    const scope = { load: this.scope, transaction: current?.transaction, check: current?.check }
-    return scopes.run(scope, () => started(load(context)))
+    this.scope.run = this
+    return { load: this.scope, transaction: current?.transaction, check: current?.check }
   }
 
   addTags(tags: Iterable<string> | undefined): void {

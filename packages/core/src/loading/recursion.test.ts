@@ -1,0 +1,179 @@
+/** Load functions that call the cache again, to a depth that no stack holds. */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { setImmediate } from 'node:timers/promises'
+import { describe, expect, it } from 'vitest'
+import { runWithCore } from '../../test-support/core-process.js'
+import type { GetOrSetOptions, LoadContext } from '../cache.js'
+import { aroundTransaction, TTLCache } from '../index.js'
+import { ManualClock } from '../testing/manual-clock.js'
+
+/** The stack holds fewer than 500 levels. */
+const DEPTH = 1000
+
+type Step = (cache: TTLCache<number>, key: string, load: () => Promise<number>) => Promise<number>
+
+const withOptions =
+  (options: GetOrSetOptions): Step =>
+  (cache, key, load) =>
+    cache.getOrSet(key, load, options)
+const plain = withOptions({})
+
+/** Loads the keys from `depth` down to 0, each inside the load of the one before. Each level adds 1 to what `bottom` returns. */
+function descend(cache: TTLCache<number>, depth: number, bottom: () => number | Promise<number>, step = plain) {
+  const level = (n: number): Promise<number> =>
+    step(cache, `${n}`, async () => (n === 0 ? bottom() : 1 + (await level(n - 1))))
+  return level(depth)
+}
+
+describe('a recursion of asynchronous loads', () => {
+  it('answers at 10,000 levels, and stores each of them', async () => {
+    const cache = new TTLCache<number>()
+    expect(await descend(cache, 10_000, () => 0)).toBe(10_000)
+    expect(cache.getStats()).toMatchObject({ loads: 10_001, sets: 10_001 })
+  })
+
+  it.each<[string, Step]>([
+    ['with a TTL and tags', withOptions({ ttl: 60, tags: ['a'] })],
+    ['with timeouts and a signal', withOptions({ timeout: 60, softTimeout: 60, signal: new AbortController().signal })],
+    ['with `force`', withOptions({ force: true })],
+    ['in namespaces', (cache, key, load) => cache.namespace<number>(`n${+key % 3}`).getOrSet(key, load)],
+    ['in a new cache at each level', (_cache, key, load) => new TTLCache<number>().getOrSet(key, load)],
+    [
+      'through getOrSetMany',
+      async (cache, key, load) => (await cache.getOrSetMany([key], async () => ({ [key]: await load() }))).get(key)!,
+    ],
+  ])('answers %s', async (_name, step) => {
+    expect(await descend(new TTLCache(), DEPTH, () => 0, step)).toBe(DEPTH)
+  })
+
+  it('shares a load that has not begun yet', async () => {
+    const cache = new TTLCache<number>()
+    let calls = 0
+    const level = (n: number): Promise<number> =>
+      cache.getOrSet(`${n}`, async () => {
+        calls++
+        return n === 0 ? 0 : 1 + Math.max(...(await Promise.all([level(n - 1), level(n - 1)])))
+      })
+    expect(await level(DEPTH)).toBe(DEPTH)
+    expect(calls).toBe(DEPTH + 1)
+  })
+
+  it('passes on the error of the innermost load, and leaves the keys free', async () => {
+    const cache = new TTLCache<number>()
+    await expect(descend(cache, DEPTH, () => JSON.parse('{'))).rejects.toThrow(SyntaxError)
+    expect(await descend(cache, DEPTH, () => 0)).toBe(DEPTH)
+  })
+
+  it('does not store a key that was deleted before its load began', async () => {
+    const cache = new TTLCache<number>()
+    const deleting: Step = (_cache, key, load) => {
+      const loading = cache.getOrSet(key, load)
+      cache.sync.delete(key)
+      return loading
+    }
+    expect(await descend(cache, DEPTH, () => 0, deleting)).toBe(DEPTH)
+    expect(cache.size).toBe(0)
+  })
+
+  it('is aborted down to the innermost load', async () => {
+    const cache = new TTLCache<number>()
+    const controller = new AbortController()
+    let innermost: AbortSignal | undefined
+    const level = (n: number, signal: AbortSignal): Promise<number> => {
+      const load = (context: LoadContext<number>): Promise<number> => {
+        if (n > 0) return level(n - 1, context.signal)
+        innermost = context.signal
+        return new Promise(() => controller.abort(new Error('left')))
+      }
+      return cache.getOrSet(`${n}`, load, { signal })
+    }
+    await expect(level(DEPTH, controller.signal)).rejects.toThrow('left')
+    await setImmediate()
+    expect(innermost?.aborted).toBe(true)
+  })
+
+  // This comes before the tests that make the process follow scopes, so that Node 20 runs it without `AsyncLocalStorage`.
+  it.each([63, 64, 65, DEPTH])('is an error if it returns to its first key after %i levels', async (depth) => {
+    const clock = new ManualClock()
+    const cache = new TTLCache<number>({ clock })
+    const failure = descend(cache, depth, () => cache.getOrSet(`${depth}`, () => 0)).catch((error: unknown) => error)
+    await setImmediate()
+    clock.advance(1000)
+    expect(await failure).toMatchObject({ code: 'CYCLE' })
+    expect(await descend(cache, depth, () => 0)).toBe(depth)
+  })
+
+  it('is an error if a long cycle of forced loads would never end', async () => {
+    const cache = new TTLCache<number>()
+    const ring = (): Promise<number> => descend(cache, DEPTH, ring, withOptions({ force: true }))
+    await expect(ring()).rejects.toMatchObject({ code: 'CYCLE' })
+  })
+
+  it("stays in its caller's `AsyncLocalStorage`", async () => {
+    const requests = new AsyncLocalStorage<number>()
+    const request = (id: number) => requests.run(id, () => descend(new TTLCache(), DEPTH, () => requests.getStore()!))
+    expect(await Promise.all([request(1), request(2)])).toEqual([DEPTH + 1, DEPTH + 2])
+    requests.disable()
+  })
+
+  it('inherits the tags of the innermost load', async () => {
+    const cache = new TTLCache<number>({ inheritTags: true })
+    await descend(cache, DEPTH, () => cache.getOrSet('part', () => 0, { tags: ['inner'] }))
+    await cache.set('bystander', 1)
+    expect(cache.size).toBe(DEPTH + 3)
+    await cache.deleteByTag('inner')
+    expect(cache.size).toBe(1)
+  })
+
+  it('stays in its database transaction, and so stores nothing', async () => {
+    const cache = new TTLCache<number>()
+    expect(await aroundTransaction(cache, () => descend(cache, DEPTH, () => 0))).toBe(DEPTH)
+    expect(cache.size).toBe(0)
+  })
+})
+
+// Each program has a process of its own, because a function that V8 has not compiled yet needs far more stack.
+describe('an overflow of the stack', () => {
+  const report = `
+    let unanswered = 0
+    let overflows = 0
+    for (const call of calls) {
+      unanswered++
+      Promise.resolve(call).catch((error) => (overflows += error instanceof RangeError)).then(() => unanswered--)
+    }
+    await new Promise(setImmediate)
+    let stuck = calls.length
+    for (const key of calls.keys()) cache.getOrSet('k' + key, () => 1).then(() => stuck--)
+    await new Promise(setImmediate)
+    console.log(JSON.stringify({ hasOverflowed: overflows > 0, unanswered, stuck }))`
+  const expectNothingStuck = async (program: string): Promise<void> => {
+    const { code, stdout } = await runWithCore(`const cache = new TTLCache()\n${program}\n${report}`)
+    expect(code).toBe(0)
+    expect(JSON.parse(stdout)).toEqual({ hasOverflowed: true, unanswered: 0, stuck: 0 })
+  }
+
+  it('at any step of a miss answers the caller, and leaves no key stuck', async () => {
+    // After the overflow, each level on the way back makes one call, with a little more room than the one before.
+    await expectNothingStuck(`
+      const loads = [() => 1, async () => 1, () => { throw new Error('failed') }]
+      for (const load of loads) await cache.getOrSet('warm', load, { force: true }).catch(() => {})
+      const calls = Array(3000).fill(undefined)
+      let next = 0
+      function dive() {
+        try { dive() } catch {}
+        for (let kind = 0; kind < 3 && next < calls.length; kind++) {
+          const at = next++
+          try { calls[at] = cache.getOrSet('k' + at, loads[kind]) } catch {}
+        }
+      }
+      dive()`)
+  })
+
+  it('in load functions that need much stack themselves leaves no key stuck, and no rejection unhandled', async () => {
+    await expectNothingStuck(`
+      const calls = []
+      const below = (frames, call) => (frames === 0 ? call() : [below(frames - 1, call)][0])
+      const level = (n) => (calls[n] = cache.getOrSet('k' + n, async () => await below(200, () => level(n + 1))))
+      level(0)`)
+  })
+})
