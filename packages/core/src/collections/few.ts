@@ -49,6 +49,13 @@ export class FewByKey<V> {
     return membersOf(this.#get(key))
   }
 
+  /** Returns how many members a key has beside this one. O(1) */
+  countOthers(key: string, member: V): number {
+    const few = this.#get(key)
+    const count = few instanceof Set ? few.size : few === undefined ? 0 : 1
+    return hasMember(few, member) ? count - 1 : count
+  }
+
   all(): V[] {
     return [this.#first, ...this.#others.values()].flatMap(membersOf)
   }

@@ -8,6 +8,7 @@
 import { invalid, numberOf } from './checks.js'
 import { FOREVER } from './duration.js'
 import { typeTagOf } from './realms.js'
+import { WEIGH_TAGS } from './weigher.js'
 
 /** An amount of memory: bytes, or a string with a unit of 1,024: `'512kb'`, `'64 MB'`, `'1.5GiB'`. */
 export type Bytes = number | string
@@ -16,13 +17,15 @@ const PREFIXES = ['', 'k', 'm', 'g', 't']
 const AMOUNT = /^(\d+(?:\.\d+)?(?:e\+?\d+)?|\.\d+(?:e\+?\d+)?)\s*([kmgt]?)(?:i?b?|bytes?)$/i
 
 /**
- * Returns the options that limit a `TTLCache` to about so much memory, keys and the cache's own columns included. Each write
- * then estimates its value's size, which takes a microsecond for a small object.
+ * Returns the options that limit a `TTLCache` to about so much memory, keys, tags and the cache's own columns included. Each
+ * write then estimates its value's size, which takes a microsecond for a small object. The estimate cannot see behind a promise,
+ * so store the awaited value.
  *
  * @throws CacheConfigError unless an amount above 0
  */
 export function memoryLimit(limit: Bytes): { maxWeight: number; weigher: (value: unknown, key: string) => number } {
-  return { maxWeight: parseBytes(limit, 'memoryLimit'), weigher: (value, key) => sizeOf(key, value) }
+  const weigher = Object.assign((value: unknown, key: string) => sizeOf(key, value), { [WEIGH_TAGS]: sizeOfTags })
+  return { maxWeight: parseBytes(limit, 'memoryLimit'), weigher }
 }
 
 /** @throws CacheConfigError that names the option, unless an amount above 0 */
@@ -44,6 +47,12 @@ export function parseAmount(text: string, base: 1000 | 1024): number | undefined
 
 /** What an entry takes beside key and value: its columns, its place in the index and in the policy. */
 const ENTRY = 80
+/** What an entry with tags takes for their array and the object that holds the array. */
+const TAG_LIST = 72
+/** What each tag takes: a word in that array, and a place in a hash table of the index, which is about half full. */
+const TAG = 52
+/** What the `Set` of a tag's entries takes. A tag with one entry needs none. */
+const TAG_SET = 200
 /** Nodes that are looked at, roughly; how deep, and how many children of one. */
 const ALLOWANCE = 200
 const DEEPEST = 16
@@ -57,6 +66,19 @@ export function sizeOf(key: string, value: unknown): number {
   const total = Math.round(ENTRY + sizeOfLeaf(key)! + (sizeOfLeaf(value) ?? sizeOfTree(value as object)))
   // A class may say of its `byteLength` what it likes.
   return total > ENTRY && total < 1e15 ? total : ENTRY
+}
+
+/**
+ * Returns the bytes that its tags add to an entry, estimated. The entries with a tag share the cost of its text and its `Set`.
+ * The first entry does not pay that for all, because the tag may outlast that entry.
+ */
+function sizeOfTags(tags: readonly string[], countOthers: (tag: string) => number): number {
+  let total = TAG_LIST
+  for (const tag of tags) {
+    const others = countOthers(tag)
+    total += TAG + (sizeOfLeaf(tag)! + (others > 0 ? TAG_SET : 0)) / (others + 1)
+  }
+  return Math.round(total)
 }
 
 /** What a value takes beside the word that refers to it; `undefined` for an object. */

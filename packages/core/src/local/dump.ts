@@ -93,8 +93,9 @@ export function restore<T>(cache: LocalCacheLike<T>, from: CacheDump<T>): number
       slidingMs: sliding === undefined ? undefined : 1000 * checkWeight(sliding, `sliding of ${name}`) || 1,
       tags: tags === undefined || tags === null ? undefined : tagsOf(tags),
       fingerprint: fingerprint === undefined ? undefined : checkText(fingerprint, `fingerprint of ${name}`),
+      weight: weight === undefined ? undefined : checkWeight(weight, `weight of ${name}`),
     }
-    const weighed = weight === undefined ? view.weigh(key, value) : checkWeight(weight, `weight of ${name}`)
+    const weighed = options.weight ?? view.weigh(key, value)
     return { view, left, checked: { key, value, options, weight: weighed } }
   })
   return prepared.filter(({ view, left, checked }) => left > 0 && addRestored(view, checked, left)).length

@@ -28,7 +28,8 @@ class EncodingCache<T> extends TTLCache<T> {
     const { weigher } = options
     const weighBoth = (value: T, key: string): number =>
       weigher!(value, key) + (bytes.get(value as object)?.payload.length ?? 0)
-    super({ ...options, weigher: weigher && weighBoth })
+    // The weigher of `memoryLimit` counts tags through a property, which the wrapper needs too.
+    super({ ...options, weigher: weigher && Object.assign(weighBoth, weigher) })
     this.#codec = codec
     this.#bytes = bytes
   }

@@ -186,5 +186,7 @@ const ENTRY_BYTES = 100
 
 function byMemory(bytes: number): { maxWeight: number; weigher: (entry: NearEntry<unknown>, key: string) => number } {
   const { maxWeight, weigher } = memoryLimit(bytes)
-  return { maxWeight, weigher: ({ value }, key) => ENTRY_BYTES + weigher(value, key) }
+  const weighEntry = ({ value }: NearEntry<unknown>, key: string): number => ENTRY_BYTES + weigher(value, key)
+  // The weigher counts tags through a property, which the wrapper needs too.
+  return { maxWeight, weigher: Object.assign(weighEntry, weigher) }
 }

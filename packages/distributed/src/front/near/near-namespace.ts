@@ -186,6 +186,6 @@ export class NearNamespace<T> {
     const validUntil = this.near.date() + ttl
     const entry = { value, expiresAt, staleFor, sliding, fingerprint, loadedTtl, period, validUntil }
     const forOutages = Math.min(options.serveStaleOnOutage, expiresAt + staleFor - now - ttl)
-    local.put(key, entry, ttl, local.weigh(key, entry), tags, forOutages)
+    local.put(key, entry, ttl, local.weigh(key, entry) + local.weighTags(key, tags), tags, forOutages)
   }
 }
