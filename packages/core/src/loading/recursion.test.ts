@@ -7,7 +7,7 @@ import type { GetOrSetOptions, LoadContext } from '../cache.js'
 import { aroundTransaction, TTLCache } from '../index.js'
 import { ManualClock } from '../testing/manual-clock.js'
 
-/** The stack holds fewer than 500 levels. */
+/** Far more levels than Node's stack holds. */
 const DEPTH = 1000
 
 type Step = (cache: TTLCache<number>, key: string, load: () => Promise<number>) => Promise<number>
