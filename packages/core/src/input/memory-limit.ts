@@ -53,6 +53,8 @@ const TAG_LIST = 72
 const TAG = 52
 /** What the `Set` of a tag's entries takes. A tag with one entry needs none. */
 const TAG_SET = 200
+/** What a tag with one entry takes instead. Such tags come and go, and their table keeps the places of deleted ones. */
+const OWN_TAG = 30
 /** Nodes that are looked at, roughly; how deep, and how many children of one. */
 const ALLOWANCE = 200
 const DEEPEST = 16
@@ -76,7 +78,7 @@ function sizeOfTags(tags: readonly string[], countOthers: (tag: string) => numbe
   let total = TAG_LIST
   for (const tag of tags) {
     const others = countOthers(tag)
-    total += TAG + (sizeOfLeaf(tag)! + (others > 0 ? TAG_SET : 0)) / (others + 1)
+    total += TAG + (sizeOfLeaf(tag)! + (others > 0 ? TAG_SET : OWN_TAG)) / (others + 1)
   }
   return Math.round(total)
 }
