@@ -113,6 +113,41 @@ onBothServers(({ kind, server, open }) => {
     }
   })
 
+  it('the first such login pauses for one second, also after a refusal and an outage, and the next one for two', async () => {
+    const database = await open()
+    const proxy = await FaultProxy.open(server().port)
+    const loginWith = (more: ConnectionOptions) => () => mysql.createConnection(loginAt(proxy, database, more))
+    const connect = vi.fn(loginWith({}))
+    const { db } = await database.follow({ connect })
+    const skip = takeClock({ isFrozen: true })
+    const expectPause = async (ms: number) => {
+      await expect(db.sync()).rejects.toThrow(/broken off the login/)
+      const logins = connect.mock.calls.length
+      skip(ms - 1)
+      await expect(db.sync()).rejects.toThrow(/broken off the login/)
+      expect(connect).toHaveBeenCalledTimes(logins)
+    }
+
+    // The second round shows that a poll which succeeds starts the count anew.
+    for (const pauses of [[1000], [1000, 2000]]) {
+      connect.mockImplementation(loginWith({ database: 'mysql' }))
+      proxy.reset()
+      await expect(db.sync()).rejects.toThrow(/Access denied/)
+      connect.mockRejectedValue(Object.assign(new Error('the server is down'), { code: 'ECONNREFUSED' }))
+      skip(20_000)
+      await eventually(async () => (await failureOf(db.sync())).message).toMatch(/is down/)
+
+      connect.mockImplementation(loginWith({ ssl: { rejectUnauthorized: true } }))
+      for (const [index, pause] of pauses.entries()) {
+        if (index > 0) skip(1)
+        await expectPause(pause)
+      }
+      connect.mockImplementation(loginWith({}))
+      skip(1)
+      await db.sync()
+    }
+  })
+
   it('a connection that is lost during a login is tried again at once, with each driver', async () => {
     const { secure, ca, database } = await openWithTls()
     const proxy = await FaultProxy.open(secure.port)

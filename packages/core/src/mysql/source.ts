@@ -12,11 +12,8 @@ import { spellerOf, unknownKey } from './spelling.js'
 
 /** A process that has not polled for this long stops receiving the log, because another one polls for it, ms. */
 const IDLE_TIMEOUT = 10_000
-/**
- * The shortest and longest pause after the server has refused a poll, ms. Each rejected login may add a line to the
- * server's error log.
- */
-const BACKOFF = { least: 0, most: 5000 } as const
+/** The longest pause after the server has refused a poll, ms. Each rejected login may add a line to the server's error log. */
+const MAX_REFUSAL_PAUSE = 5000
 /**
  * The pauses after a login that the driver has broken off, ms. After 100 of those in a row (`max_connect_errors`), a server blocks the
  * application's whole host.
@@ -31,6 +28,8 @@ export class BinlogSource implements Source<MysqlTable> {
   #isProbing = false
   /** The latest of a run of refusals, which polls repeat until `retryAt` without asking the server. */
   #refusal: { error: Error; firstAt: number; retryAt: number } | undefined
+  /** How many logins the driver has broken off since the last poll that succeeded. */
+  #abandonedLogins = 0
   #cancelIdleTimer: CancelTimer | undefined
   #isClosed = false
 
@@ -55,6 +54,7 @@ export class BinlogSource implements Source<MysqlTable> {
       const poll = await this.#session.poll(since)
       this.#cancelIdleTimer = setBackgroundTimer(() => this.#session?.closeLog(), IDLE_TIMEOUT)
       this.#refusal = undefined
+      this.#abandonedLogins = 0
       return this.settings.isShared ? withOtherColumns(poll) : poll
     } catch (cause) {
       this.#disconnect()
@@ -86,14 +86,18 @@ export class BinlogSource implements Source<MysqlTable> {
   }
 
   /**
-   * Sets the time of the next attempt after a refusal. Within its limits, each pause is as long as the refusals have
-   * lasted so far, so the pauses double.
+   * Sets the time of the next attempt after a refusal. The pauses double, up to their limit. After a server's refusal,
+   * the pause is as long as the refusals have lasted so far. Logins that were broken off are counted instead, as the
+   * server counts them, so an outage before them does not lengthen their pauses.
    */
   #backOff(error: Error): void {
     const now = systemClock.now()
     const firstAt = this.#refusal?.firstAt ?? now
-    const { least, most } = isAbandonedLogin(error.cause) ? ABANDONED_LOGIN_BACKOFF : BACKOFF
-    this.#refusal = { error, firstAt, retryAt: now + Math.min(Math.max(now - firstAt, least), most) }
+    const { least, most } = ABANDONED_LOGIN_BACKOFF
+    const pause = isAbandonedLogin(error.cause)
+      ? Math.min(least * 2 ** this.#abandonedLogins++, most)
+      : Math.min(now - firstAt, MAX_REFUSAL_PAUSE)
+    this.#refusal = { error, firstAt, retryAt: now + pause }
   }
 
   /**
