@@ -3,13 +3,14 @@
  * deleted or replaced, and gives a damaged file up. Only a file that is ours is ever replaced with an empty one.
  */
 
+import type { BigIntStats } from 'node:fs'
 import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
 import { fs } from '../../builtins.js'
 import { runInMicrotask } from '../../event-loop.js'
 import { Database } from './database.js'
 import { asCacheError, discardedError, fileError, lostLogError } from './errors.js'
-import { createFile, identityOf, inodeOf, LOG_SUFFIXES, sizeOf } from './file-system.js'
+import { createFile, identityOf, inodeOf, LOG_SUFFIXES, sizeOf, statOf } from './file-system.js'
 import type { Limits } from './limits.js'
 import { closeGuarded, GUARD_SUFFIX, guarded } from './log-guard.js'
 import {
@@ -46,6 +47,10 @@ export class CacheFile {
   realPath: string
   #open: OpenFile | undefined
   #refusal: { readonly error: CacheError; readonly stamp: string } | undefined
+  /** An error can pass `failure` twice, and the path may lead to a healthy file by then. */
+  readonly #judged = new WeakSet<CacheError>()
+  /** Of the file that the last attempt to open has found. */
+  #triedInode: number | undefined
   /** A file that the next opening replaces with an empty one. */
   #discarded: { readonly identity: string | undefined; readonly cause: CacheError } | undefined
   /** Since when others have been using the file without a log. */
@@ -72,7 +77,7 @@ export class CacheFile {
   /** @throws what `failure` has to be given */
   database(): Database {
     if (this.#open !== undefined) return this.#open.database
-    if (this.#refusal?.stamp === stampOf(this.path)) throw this.#refusal.error
+    if (this.#refusal?.stamp === stampOf(lookAt(this.path))) throw this.#refusal.error
     this.#refusal = undefined
     this.onOpening()
     return this.#openNow()
@@ -81,12 +86,15 @@ export class CacheFile {
   /** Returns the error for callers, and stops using a file that must not be written to. */
   failure(cause: unknown): CacheError {
     const error = asCacheError(this.path, cause)
-    if (LASTING_PROBLEMS.includes(error.code) && error !== this.#refusal?.error) {
-      // A file that was truncated reads as damaged, and `close` replaces it.
-      const isStillAtPath = !this.hasMoved && sizeOf(this.path) > 0
-      this.close()
-      if (isStillAtPath) this.#refusal = { error, stamp: stampOf(this.path) }
-    }
+    if (!LASTING_PROBLEMS.includes(error.code) || this.#judged.has(error)) return error
+    this.#judged.add(error)
+    const inode = this.#open?.inode ?? this.#triedInode
+    // A file that was truncated reads as damaged, and `close` replaces it.
+    const isTruncated = sizeOf(this.path) === 0
+    this.close()
+    // Another process may replace the file at any moment, so the same look has to identify it and to give the stamp.
+    const stats = lookAt(this.path)
+    if (!isTruncated && Number(stats?.ino) === inode) this.#refusal = { error, stamp: stampOf(stats) }
     return error
   }
 
@@ -167,6 +175,7 @@ export class CacheFile {
     }
     const realPath = fs().realpathSync(path)
     this.realPath = realPath
+    this.#triedInode = inodeOf(realPath)
     checkFile(path, realPath)
     return guarded(realPath, (found, claimLogs) => {
       const cause = this.#causeToStartAnew({ path, realPath, inode: found })
@@ -213,12 +222,16 @@ export class CacheFile {
   }
 }
 
-/** Differs once the file was changed or replaced. */
-function stampOf(path: string): string {
+/** Returns `undefined` if the path leads to no file, for whatever reason. */
+function lookAt(path: string): BigIntStats | undefined {
   try {
-    const { ino, size, ctimeNs } = fs().statSync(path, { bigint: true })
-    return `${ino} ${size} ${ctimeNs}`
+    return statOf(path)
   } catch {
-    return 'missing'
+    return undefined
   }
+}
+
+/** Differs once the file was changed or replaced. */
+function stampOf(stats: BigIntStats | undefined): string {
+  return stats === undefined ? 'missing' : `${stats.ino} ${stats.size} ${stats.ctimeNs}`
 }

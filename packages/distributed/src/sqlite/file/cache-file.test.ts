@@ -1,0 +1,88 @@
+// @vitest-environment-options { "needsSqlite": true }
+/** A file that reads as damaged is refused, but the healthy file that takes its place is not. */
+import fs from 'node:fs'
+import { ManualClock } from '@mtaio/core/testing'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { numbered, openFile, passSeconds, tempPath } from '#kit/clients/cache-files.js'
+import { Housekeeping } from '../housekeeping/housekeeping.js'
+import { checkSqliteOptions } from '../options.js'
+import { CacheFile } from './cache-file.js'
+import { fileError } from './errors.js'
+
+async function writeFile(path: string, entries = 1): Promise<void> {
+  const cache = openFile(path)
+  await cache.setMany(numbered('old', entries).map((key) => [key, key] as const))
+  await cache.close()
+}
+
+function fileAt(path: string): CacheFile {
+  const file = new CacheFile(checkSqliteOptions({ path }), new ManualClock(), vi.fn(), vi.fn())
+  onTestFinished(() => file.close())
+  return file
+}
+
+it("starts empty if the file is truncated between the sweep's check and its read", async () => {
+  const [path, clock] = [tempPath(), new ManualClock()]
+  await writeFile(path, 2000)
+  const cache = openFile(path, { clock })
+  await cache.start()
+  // The sweep asks for the time after all checks of the file, and before its first read.
+  const sweeps = vi.spyOn(Housekeeping.prototype, 'findChores')
+  onTestFinished(() => sweeps.mockRestore())
+  const now = clock.now.bind(clock)
+  let isTruncated = false
+  clock.now = () => {
+    if (sweeps.mock.calls.length > 0 && !isTruncated) {
+      fs.truncateSync(path)
+      isTruncated = true
+    }
+    return now()
+  }
+  await passSeconds(clock, 1)
+  expect(cache.errors).toContainEqual(expect.objectContaining({ code: 'FILE_DAMAGED' }))
+
+  expect(await cache.get('old1')).toBeUndefined()
+  await cache.set('new', 1)
+  expect(await openFile(path).get('new')).toBe(1)
+})
+
+it.each(['truncated', 'damaged'])(
+  'uses the file that replaces a %s one, at whichever step of judging the error that happens',
+  async (state) => {
+    const healthy = tempPath()
+    await writeFile(healthy)
+    const { statSync } = fs
+    const stats = vi.spyOn(fs, 'statSync')
+    onTestFinished(() => stats.mockRestore())
+    for (let step = 1, isReplaced = true; isReplaced; step++) {
+      const path = tempPath()
+      for (const copy of [path, `${path}.new`]) fs.copyFileSync(healthy, copy)
+      const file = fileAt(path)
+      file.database()
+      if (state === 'truncated') fs.truncateSync(path)
+
+      let looks = 0
+      stats.mockImplementation((looked, options) => {
+        const result = statSync(looked, options)
+        if (looked === path && ++looks === step) fs.renameSync(`${path}.new`, path)
+        return result
+      })
+      file.failure(fileError(path, 'FILE_DAMAGED'))
+      stats.mockImplementation(statSync)
+      isReplaced = looks >= step
+      if (isReplaced || state === 'truncated') expect(() => file.database(), `step ${step}`).not.toThrow()
+      else expect(() => file.database()).toThrow(expect.objectContaining({ code: 'FILE_DAMAGED' }))
+    }
+  },
+)
+
+it('uses the file that replaces an unreadable one between the attempt to open it and the judging', async () => {
+  const path = tempPath()
+  fs.writeFileSync(path, 'This is no database.'.repeat(10))
+  await writeFile(`${path}.new`)
+  const file = fileAt(path)
+  const cause = await (async () => file.database())().catch((error: unknown) => error)
+  fs.renameSync(`${path}.new`, path)
+  expect(file.failure(cause).code).toBe('FILE_DAMAGED')
+  expect(() => file.database()).not.toThrow()
+})
