@@ -1,6 +1,7 @@
 /** Bugs that simulated histories have found, each as the few calls that show it. */
 import type { Cache, GetOrSetOptions } from '@mtaio/core'
 import { cachePut } from '@mtaio/decorators'
+import { CacheConnectionError } from '@mtaio/exceptions'
 import { describe, expect, it } from 'vitest'
 import { APPLY } from '../../packages/distributed/src/redis/format/scripts.js'
 import type { Command } from '../../packages/distributed/src/redis/transport/reply.js'
@@ -27,12 +28,15 @@ class Cluster {
   )
   readonly network = new SimulatedNetwork(this.time, this.#random, this.#nodes, undefined)
 
+  /** @param used - the nodes that clients have */
+  constructor(private readonly used = NODES) {}
+
   node(id: string): SimulatedNode {
     return this.#nodes.get(id)!
   }
 
   client(name: string, settings: Settings = {}, skew = 0): SimulatedClient {
-    return new SimulatedClient(name, settings, NODES, this.time, this.network, this.#random, skew)
+    return new SimulatedClient(name, settings, this.used, this.time, this.network, this.#random, skew)
   }
 
   /** A client that has the first node only. */
@@ -465,4 +469,70 @@ it('of two refreshes of an absent key that cross on its replicas, the later one 
     await cluster.run(Promise.all([first, second]))
     expect(await cluster.run(earlier.with({ consistency: 'all' }).get(key))).toBe('later')
   }
+})
+
+describe('a queued change', () => {
+  const KEYS = Array.from({ length: 20 }, (_, index) => `k${index}`)
+  const entriesOf = (value: string) => KEYS.map((key) => [key, value] as const)
+  const countIn = async (cluster: Cluster, cache: Cache<string>) =>
+    [...(await cluster.run(cache.getMany(KEYS))).values()].filter(Boolean).length
+
+  /** Servers with bystanders. A command without an answer fails at its deadline. */
+  async function setUp(servers = 2) {
+    const cluster = new Cluster(NODES.slice(0, servers))
+    cluster.network.conditions = { ...cluster.network.conditions, hasLateErrors: true }
+    const { cache } = cluster.client('c')
+    await cluster.run(cache.namespace('bystanders').setMany(entriesOf('idle')))
+    const expectOnlyBystanders = async () => {
+      cluster.network.heal()
+      // The second server stays away, because its tombstones would repair the first one.
+      cluster.node('n2:1').goDown()
+      await cluster.sleep(10_000)
+      const reader = cluster.client('reader').cache
+      expect([await countIn(cluster, reader), await countIn(cluster, reader.namespace('bystanders'))]).toEqual([0, 20])
+    }
+    return { cluster, cache, expectOnlyBystanders }
+  }
+
+  it('is not replaced by an earlier set whose error arrives late', async () => {
+    const { cluster, cache, expectOnlyBystanders } = await setUp()
+    cluster.network.cut('c', 'n1:1', 'back')
+    await cluster.run(cache.with({ timeout: 10 }).setMany(entriesOf('deleted')))
+    cluster.network.cut('c', 'n1:1', 'both')
+    cluster.node('n2:1').goDown()
+    await expect(cluster.run(cache.with({ timeout: 1 }).deleteMany(KEYS))).rejects.toThrow(CacheConnectionError)
+    await cluster.sleep(10_000)
+    await expectOnlyBystanders()
+  })
+
+  it('is not replaced by an earlier deleteByPrefix whose error arrives late', async () => {
+    const { cluster, cache, expectOnlyBystanders } = await setUp(1)
+    cluster.network.cut('c', 'n1:1', 'both')
+    const earlier = cache
+      .with({ timeout: 10 })
+      .deleteByPrefix('k')
+      .catch(() => 'failed')
+    await cluster.sleep(2000)
+    const other = cluster.client('other').cache
+    for (const key of KEYS) await cluster.run(other.set(key, 'deleted'))
+    await cluster.sleep(2000)
+    await expect(cluster.run(cache.with({ timeout: 1 }).deleteByPrefix('k'))).rejects.toThrow(CacheConnectionError)
+    expect(await cluster.run(earlier)).toBe('failed')
+    await expectOnlyBystanders()
+  })
+
+  it('is not replaced by taking back a loaded value', async () => {
+    const { cluster, cache, expectOnlyBystanders } = await setUp()
+    await cluster.run(cache.setMany(entriesOf('deleted')))
+    cluster.node('n1:1').goDown()
+    await cluster.run(cache.deleteMany(KEYS))
+    const other = cluster.client('other').cache
+    const load = async () => {
+      await other.deleteByTag('tag')
+      return 'outdated'
+    }
+    for (const key of KEYS) await cluster.run(cache.getOrSet(key, load, { tags: ['tag'] }))
+    await cluster.sleep(1000)
+    await expectOnlyBystanders()
+  })
 })

@@ -25,6 +25,8 @@ export interface NetworkConditions {
   loss: number
   /** Answers that are lost, half of them with their connection, which the client notices at once. @defaultValue 0 */
   lostAnswers?: number
+  /** Whether a command without an answer fails only at its deadline. @defaultValue false */
+  hasLateErrors?: boolean
   /** Commands that arrive a second time, later. */
   repetition: number
   /** Messages that take long, and how long at most, ms. */
@@ -154,7 +156,7 @@ export class SimulatedNetwork {
     this.counts.commands++
     const fail = (error: CacheError, mayHaveRun: boolean) => process.run(() => handler.onError(error, mayHaveRun))
     // As over sockets: a silent connection is given up in time for another attempt.
-    const limit = once ? deadline : time.now + (deadline - time.now) / 4
+    const limit = once || conditions.hasLateErrors ? deadline : time.now + (deadline - time.now) / 4
     let cancelLate: CancelTimer | undefined
     const tooLate = () => {
       cancelLate ??= time.schedule(() => {

@@ -155,9 +155,10 @@ export class Replica extends RemoteServer {
 
   /** Adds a write that holds no value to the missed writes, which are delivered once the server can take them. */
   queue(make: () => Write, onArrived?: () => void): void {
-    const { key, envelope } = make()
+    const { key, envelope, expected } = make()
     this.missedWrites.add({
       id: key,
+      lane: expected === undefined ? undefined : 'conditional',
       version: copyVersion(envelope, VERSION_AT),
       send: () => this.store(make),
       onArrived,

@@ -26,7 +26,7 @@ export function queueDeletion(replicas: ReplicaSet, space: KeySpace, name: strin
     const key = space.keyOf(name)
     const change = new FailedChange(replicas)
     for (const replica of replicas.routing.routeOf(name).owners) {
-      replica.missedWrites.add({ id: key, send: () => change.deleteOn(replica, key) })
+      replica.missedWrites.add({ id: key, lane: 'failed', send: () => change.deleteOn(replica, key) })
     }
   }
 }

@@ -166,6 +166,7 @@ function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix
   }
   replica.missedWrites.add({
     id: `${space.prefixLog}:${prefix}`,
+    beganAt,
     space,
     concerns: (key) => key.startsWith(start),
     send,

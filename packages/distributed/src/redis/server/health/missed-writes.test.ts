@@ -62,6 +62,26 @@ describe('hints', () => {
     expect(arrived).toEqual(['newer 1', 'older 0', 'same 1', 'unknown 1'])
   })
 
+  it('keep one in each lane of a key, and hold back its reads while any is left', async () => {
+    for (const last of ['failed', 'conditional', undefined] as const) {
+      const { missedWrites, sent, add, deliver } = setUp()
+      for (const lane of ['failed', 'conditional', undefined] as const) {
+        add('key', { lane })
+        add('key', { lane }, lane === last ? errorWith('ECONNRESET') : undefined)
+      }
+      await deliver()
+      expect([sent.length, missedWrites.size, missedWrites.concern('key', [])]).toEqual([3, 1, true])
+    }
+  })
+
+  it('keep the walk that began later', async () => {
+    const { add, deliver } = setUp()
+    const arrived: string[] = []
+    for (const beganAt of [1, 3, 2]) add('prefix', { beganAt, onArrived: () => arrived.push(`began at ${beganAt}`) })
+    await deliver()
+    expect(arrived).toEqual(['began at 3'])
+  })
+
   it('keep one that is dated when sent, and repeat it for a later one that comes while it is under way', async () => {
     const { missedWrites, sent, add, deliver } = setUp()
     const send = vi.fn(async () => undefined)

@@ -10,12 +10,25 @@ import type { KeySpace } from '../../format/keys.js'
 import { compareVersions, type Version } from '../../format/version.js'
 import { concernsCommand, isTransient } from '../../transport/errors.js'
 
+/**
+ * The writes to a record's key that cannot be compared with the others by a version:
+ *
+ * - `'failed'`: a deletion that has reached no server. It gets its version when it is sent, and spares some values that are older
+ *   than a later write.
+ * - `'conditional'`: it removes only the record of its own version, as when a loaded value is taken back.
+ */
+const LANES = ['failed', 'conditional'] as const
+
 export interface MissedWrite {
-  /** Of two writes with one id, the newer version is kept, or else the later write. If the id is a record's key, reads of that key wait. */
+  /** `add` says which of two writes with one id is kept. If the id is a record's key, reads of that key wait. */
   readonly id: string
+  /** Writes in different lanes never replace each other. Most writes need none. */
+  readonly lane?: (typeof LANES)[number] | undefined
   readonly version?: Version | undefined
   /** For an invalidation that has failed and so has no `version`: it stands for the writes with its id up to this version. */
   readonly coversUpTo?: (() => Version) | undefined
+  /** For a walk, which spares what was stored after its call began: that time, ms on the machine's monotonic clock. */
+  readonly beganAt?: number | undefined
   /** The namespace whose entries it removes, if the id is not the key of an entry or of a signal. */
   readonly space?: KeySpace | undefined
   /** Reads that need this marker wait for the write. */
@@ -57,6 +70,7 @@ export class MissedWrites {
   failure: CacheError | undefined
   /** Grows with each step of a delivery in which nothing has failed so far. */
   progress = 0
+  /** By `placeOf`. */
   readonly #writes = new Map<string, MissedWrite>()
   /** How many writes each marker has. */
   readonly #markers = new Map<string, number>()
@@ -102,18 +116,24 @@ export class MissedWrites {
     if (this.#markers.size > 0 && markers.some((marker) => this.#markers.has(marker))) return true
     if (key === undefined) return false
     for (const write of this.#wide) if (write.concerns!(key)) return true
-    return this.#writes.has(key)
+    return this.#writes.has(key) || LANES.some((lane) => this.#writes.has(placeOf({ id: key, lane })))
   }
 
+  /**
+   * Queues a write. It may replace a queued one only if it removes all that the other would. The order of arrival does not show that,
+   * because a write is queued when its error arrives, which may be after that of a newer write. So of two writes with one id:
+   *
+   * 1. Both stay if their lanes differ.
+   * 2. The queued one stays if it is newer by `version`, `coversUpTo` or `beganAt`, or if only it is dated when sent.
+   * 3. Otherwise the new one stays. So a write that has neither `version` nor `beganAt` must cover all until the moment of this call.
+   */
   add(write: MissedWrite): void {
-    const present = this.#writes.get(write.id)
-    // A write is queued when its error arrives, which may be after that of a newer write.
-    const covered = present?.version ?? present?.coversUpTo?.()
-    if (covered && write.version && compareVersions(covered, write.version) > 0) return
+    const present = this.#writes.get(placeOf(write))
+    if (present !== undefined && isNewer(present, write)) return
     // The copy counts as a new write, so it is sent again if the present one is under way already.
     if (present?.isDatedWhenSent && !write.isDatedWhenSent) return this.add({ ...present })
     if (present !== undefined) this.remove(present)
-    this.#writes.set(write.id, write)
+    this.#writes.set(placeOf(write), write)
     if (write.marker !== undefined) this.#markers.set(write.marker, (this.#markers.get(write.marker) ?? 0) + 1)
     if (write.concerns !== undefined) this.#wide.add(write)
     if (write.isLast) this.#lastCount++
@@ -190,7 +210,7 @@ export class MissedWrites {
   }
 
   async #send(write: MissedWrite): Promise<CacheError | undefined> {
-    if (this.#writes.get(write.id) !== write) return undefined
+    if (this.#writes.get(placeOf(write)) !== write) return undefined
     // A write that comes too early is sent all the same, for the parts that are gone. It stays, and is sent again at the end.
     const isEarly = write.isLast && this.hasEarlierWrites
     if (isEarly && this.#arrivedEarly.has(write)) return undefined
@@ -199,14 +219,14 @@ export class MissedWrites {
     if (error !== undefined && !concernsCommand(error)) return error
     if (write.isUnfinished && error === undefined) return undefined
     if (isEarly) return void this.#arrivedEarly.add(write)
-    if (this.#writes.get(write.id) === write) this.remove(write)
+    if (this.#writes.get(placeOf(write)) === write) this.remove(write)
     if (error === undefined) write.onArrived?.()
     return undefined
   }
 
   /** @param write - one that is in the queue */
   remove(write: MissedWrite): void {
-    this.#writes.delete(write.id)
+    this.#writes.delete(placeOf(write))
     this.#wide.delete(write)
     if (write.isLast) this.#lastCount--
     if (write.marker === undefined) return
@@ -214,6 +234,17 @@ export class MissedWrites {
     if (left === 0) this.#markers.delete(write.marker)
     else this.#markers.set(write.marker, left)
   }
+}
+
+/** The queue holds one write in each place. */
+function placeOf({ id, lane }: Pick<MissedWrite, 'id' | 'lane'>): string {
+  return lane === undefined ? id : `${lane} ${id}`
+}
+
+function isNewer(present: MissedWrite, write: MissedWrite): boolean {
+  if (present.beganAt !== undefined && write.beganAt !== undefined) return present.beganAt > write.beganAt
+  const covered = present.version ?? present.coversUpTo?.()
+  return covered !== undefined && write.version !== undefined && compareVersions(covered, write.version) > 0
 }
 
 function isOfOneKey({ marker, concerns }: MissedWrite): boolean {
