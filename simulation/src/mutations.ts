@@ -179,6 +179,17 @@ export const MUTATIONS: readonly Mutation[] = [
     },
   },
   {
+    name: 'let a late error win',
+    says: 'a write whose error arrives late replaces a queued deletion',
+    scenario: 'late errors: two servers',
+    client: ({ set }) => {
+      for (const { missedWrites } of set.all) {
+        const add = missedWrites.add.bind(missedWrites)
+        missedWrites.add = (write) => add({ ...write, lane: undefined })
+      }
+    },
+  },
+  {
     name: 'leave no note',
     says: 'only the writer knows what a node has missed',
     scenario: 'days: independent servers',

@@ -24,6 +24,8 @@ export type Promised = 'regular' | 'converging'
  * - `'snapshot'`: as calm, and fewer nodes than a write quorum restart from a snapshot.
  * - `'shards'`: as a storm, and shards of a Redis Cluster are down. An entry whose tag is there is a miss.
  * - `'one-node'`: one node at a time is down, cut off or slow, and there is one client.
+ * - `'late errors'`: one node takes commands and falls silent, and soon the others are down. The errors of its commands come as late as
+ *   their deadlines allow, and so after those of later calls. There is one client.
  * - `'anything'`: all of it.
  */
 export type Faults =
@@ -38,6 +40,7 @@ export type Faults =
   | 'snapshot'
   | 'shards'
   | 'one-node'
+  | 'late errors'
   | 'anything'
 
 export interface Scenario {
@@ -116,6 +119,7 @@ const HOT = {
 }
 const REFRESHES = { force: 45, get: 40, getOrSet: 8, set: 4, delete: 3 }
 const RACE = { force: 45, getOrSet: 3, set: 4, delete: 2, touch: 2 }
+const REMOVALS = { get: 5, set: 40, delete: 30, deleteByTag: 4, deleteByPrefix: 4, clear: 2, getOrSet: 5 }
 const MAJORITY = { replicationFactor: 3, readQuorum: 2, quorum: 'strict' } as const
 
 export const SCENARIOS: readonly Scenario[] = [
@@ -152,6 +156,8 @@ export const SCENARIOS: readonly Scenario[] = [
   { ...scenario(1, 'slots, full', 1, {}, 'calm'), operations: TAGS, isSlotted: true, isFull: true },
   { ...scenario(1, 'format 1, majority', 3, MAJORITY, 'storm'), hasFormat1: true },
   { ...scenario(1, 'format 1, one server', 1, {}, 'storm'), hasFormat1: true },
+
+  { ...scenario(3, 'late errors: two servers', 2, {}, 'late errors'), operations: REMOVALS },
 
   originals(2, 'one server, refusals', 1, 'refusals'),
   originals(2, 'one server, stalls', 1, 'stalls'),
@@ -235,6 +241,11 @@ export const LOCK_SCENARIOS: readonly Scenario[] = [
 /** Such a history draws its own calls and faults: see `days/plan.ts`. */
 export function lastsDays({ name }: Scenario): boolean {
   return name.startsWith('days: ')
+}
+
+/** Under these faults, the default quorums keep their guarantees only for the client that has made a change. */
+export function hasOneClient({ faults }: Scenario): boolean {
+  return faults === 'one-node' || faults === 'late errors'
 }
 
 type Store = Scenario['store']

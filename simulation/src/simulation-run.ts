@@ -32,7 +32,7 @@ import { overtakenCalls, repeatedIncrements } from './rules/once-in-order.js'
 import { staleReads } from './rules/stale-reads.js'
 import { broken, type Violation } from './rules/violation.js'
 import type { Run, RunOptions } from './run.js'
-import type { Scenario } from './scenarios.js'
+import { hasOneClient, type Scenario } from './scenarios.js'
 import { SeededRandom } from './seeded-random.js'
 import { Trace } from './trace.js'
 import { VirtualTime } from './virtual-time.js'
@@ -69,7 +69,7 @@ export class SimulationRun implements Run, Members {
     const random = new SeededRandom(seed)
     this.trace = options.isTraced ? new Trace(() => time.now) : undefined
     this.recorder = new HistoryRecorder(() => time.now, this.trace)
-    const isAlone = scenario.faults === 'one-node' || scenario.store === 'memory' || scenario.store === 'reference'
+    const isAlone = hasOneClient(scenario) || scenario.store === 'memory' || scenario.store === 'reference'
     const clients = isAlone ? 1 : 2 + random.integer(2)
     this.#profile = drawProfile(random, scenario)
     this.#workload = drawWorkload(random, this.#profile, clients)
@@ -77,7 +77,8 @@ export class SimulationRun implements Run, Members {
     this.deployment = this.#deploy(random)
     for (let place = 0; place < clients; place++) this.#start(place)
     if (scenario.hasOriginals) time.schedule(() => this.#storeBystanders(), 0)
-    this.#plan(this.deployment.drawFaults(clients, this.#workload.span, this.#profile.namespaces))
+    const turnTimes = this.#workload.turns.map(({ at }) => at)
+    this.#plan(this.deployment.drawFaults(clients, this.#workload.span, this.#profile.namespaces, turnTimes))
   }
 
   get calls(): number {

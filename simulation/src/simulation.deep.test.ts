@@ -19,6 +19,7 @@ const FIRST_SEEDS: Record<string, number> = {
   'store loads with late tags': 7,
   'read before hints': 14,
   'forget what nodes missed': 14,
+  'let a late error win': 13,
   'leave no note': 3,
   'forget stand-ins': 1357,
   'take silence for success': 8,

@@ -113,6 +113,11 @@ function drawCalls(random: SeededRandom, scenario: Scenario): Profile {
   const plain = plainProfile(scenario, operations, keys)
   if (isHot) return drawHotKey(random, plain)
   if (scenario.isRace) return drawRace(random, plain)
+  // The error of a patient call comes after that of a later call with less time.
+  if (faults === 'late errors') {
+    const shares = { ...plain.shares, unawaited: 0.8 }
+    return { ...plain, views: ['patient', 'timeout'], keys: KEYS, burst: 4, paces: [1000], shares }
+  }
   if (faults !== 'stalls') return plain
   return { ...plain, views: [undefined, 'patient'], sessionTimeout: random.pick([2, TIMEOUTS.patient]) }
 }

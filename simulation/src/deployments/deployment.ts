@@ -53,8 +53,9 @@ export interface Deployment {
   /**
    * @param span - when the last call is made, ms
    * @param namespaces - those of the calls
+   * @param turnTimes - when clients make their calls, ms
    */
-  drawFaults(clients: number, span: number, namespaces: readonly string[]): Fault[]
+  drawFaults(clients: number, span: number, namespaces: readonly string[], turnTimes?: readonly number[]): Fault[]
   /** Ends all faults. */
   heal(): void
   /** Does what an operator does after the faults. */

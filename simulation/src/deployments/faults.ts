@@ -1,7 +1,7 @@
 /** The faults of one history and their times, drawn from its seed within the limits of its scenario. */
 import type { Quorums } from '../../../packages/distributed/src/redis/server/quorums.js'
 import type { TroubleKind } from '../recording/trouble.js'
-import type { Scenario } from '../scenarios.js'
+import { hasOneClient, type Scenario } from '../scenarios.js'
 import type { SeededRandom } from '../seeded-random.js'
 import type { SimulatedClient } from './client.js'
 import type { Effect, Fault, Member, Members } from './deployment.js'
@@ -17,6 +17,8 @@ export interface Targets {
   readonly clients: number
   /** When the last call is made, ms. */
   readonly span: number
+  /** When clients make their calls, ms. */
+  readonly turnTimes: readonly number[]
   /** Those of the calls. */
   readonly namespaces: readonly string[]
 }
@@ -61,11 +63,11 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
       client.skew = skew
     })
   }
-  if (faults !== 'one-node' && random.chance(0.3)) {
+  if (!hasOneClient(scenario) && random.chance(0.3)) {
     const place = random.integer(clients)
     add(at(), `client ${place} dies, and another one starts`, (on) => on.replace(place, 'dies'))
   }
-  if (operations === 'all' && faults !== 'one-node' && !isStormy(faults))
+  if (operations === 'all' && !hasOneClient(scenario) && !isStormy(faults))
     drawn.push(...drawClosing(random, clients, span))
   if (faults === 'outage' || faults === 'overflows') {
     const floods = { share: faults === 'overflows' ? 1 : 0.1, namespaces }
@@ -73,6 +75,7 @@ export function drawFaults(random: SeededRandom, scenario: Scenario, targets: Ta
   }
   if (faults === 'refusals') drawn.push(...drawOutages(random, clients, span, () => drawRefusal(random, nodes)))
   if (faults === 'stalls') drawn.push(...drawOutages(random, clients, span, () => stallOf(nodes)))
+  if (faults === 'late errors') drawn.push(...drawSilenceBeforeOutage(random, targets))
 
   const trouble = (from: number, until: number, canStop: boolean) => {
     const node = random.pick(nodes)
@@ -212,6 +215,37 @@ function drawOutage(random: SeededRandom, { nodes, network, clients }: Targets):
   }
 }
 
+/**
+ * One server takes commands without answering. Then it gets none, and the others go down. It is back first, and so cannot be
+ * repaired from them.
+ *
+ * Both happen just before one of the last turns, because a later change of a key would hide that an earlier one was lost.
+ */
+function drawSilenceBeforeOutage(random: SeededRandom, { nodes, network, turnTimes }: Targets): Fault[] {
+  const silent = random.pick([...nodes.values()])
+  const others = [...nodes.values()].filter((node) => node !== silent)
+  const [first = 0, second = first] = turnTimes.slice(-random.pick([2, 2, 3]))
+  const silentAt = Math.max(0, first - random.between(0, 100))
+  const downAt = Math.max(first, second - random.between(0, 100))
+  const answersAt = downAt + random.between(3000, 8000)
+  const until = answersAt + random.between(0, 3000)
+  const effects: Effect[] = [{ kind: 'outage', until }]
+  const cut = (on: Members, how: Cut | undefined): void => network.cut(on.at(0).name, silent.id, how)
+  const goDown = (on: Members): void => {
+    cut(on, 'both')
+    for (const node of others) node.goDown()
+  }
+  const comeBack = (): void => {
+    for (const node of others) node.comeBack()
+  }
+  return [
+    { at: silentAt, says: `${silent.id} falls silent`, isTrouble: true, effects, apply: (on) => cut(on, 'back') },
+    { at: downAt, says: 'no node can be reached', isTrouble: true, effects, apply: goDown },
+    { at: answersAt, says: `${silent.id} answers again`, isTrouble: false, apply: (on) => cut(on, undefined) },
+    { at: until, says: 'the other nodes are back', isTrouble: false, apply: comeBack },
+  ]
+}
+
 /** All servers are full, or cannot save to disk. */
 function drawRefusal(random: SeededRandom, nodes: readonly SimulatedNode[]): Outage {
   const refusal = random.chance(0.75) ? 'OOM' : 'MISCONF'
@@ -243,6 +277,7 @@ export function drawConditions(random: SeededRandom, { faults, isHot }: Scenario
   const tail = random.chance(0.7) ? random.between(0, 0.4) : 0
   if (faults === 'lost answers')
     return { loss: 0, lostAnswers: random.between(0.03, 0.25), repetition, tail, longest: 30 }
+  if (faults === 'late errors') return { loss: 0, hasLateErrors: true, repetition, tail, longest: 30 }
   // So far away, calls that take a round trip each run out of time.
   if (isHot && faults === 'calm' && random.chance(0.5)) return { loss: 0, repetition, tail: 1, longest: 35 }
   // Otherwise an answer is there before another node is asked in its place.

@@ -86,7 +86,7 @@ export class Servers implements Deployment {
     return client
   }
 
-  drawFaults(clients: number, span: number, namespaces: readonly string[]): Fault[] {
+  drawFaults(clients: number, span: number, namespaces: readonly string[], turnTimes: readonly number[] = []): Fault[] {
     const { scenario } = this
     const quorums = resolveQuorums(this.#nodes.size, scenario.settings)
     return drawFaults(this.random, scenario, {
@@ -95,6 +95,7 @@ export class Servers implements Deployment {
       quorums,
       clients,
       span,
+      turnTimes,
       namespaces,
     })
   }
