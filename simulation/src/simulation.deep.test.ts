@@ -62,6 +62,7 @@ it.each([
   ['the failed changes of a transaction are recorded in its namespace', 13108, 'pages: one server'],
   ['a prefix deletes the value that only an absent server has over a tombstone', 14313, 'days: independent servers'],
   ['two clients that disagree on which server is up do not both get a lock', 3508, 'locks: two servers, storm'],
+  ['a deletion that was never sent does not take a gap for an absent value', 878, 'late errors: two servers'],
 ])('%s', async (_, seed, scenario) => {
   expect((await replay(seed, { scenario })).violations).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
-import { DELETION } from '../format/envelope.js'
+import { DELETION, isGap } from '../format/envelope.js'
 import type { KeySpace } from '../format/keys.js'
 import { compareVersions } from '../format/version.js'
 import { compareCopies } from '../replicas/reads/read.js'
@@ -84,8 +84,13 @@ export function deferRemoval(replicas: ReplicaSet, space: KeySpace, name: string
 }
 
 /** Whether a read has found anything but a tombstone. */
-export function holdsValue({ record, error }: RedisLookup): boolean {
+function holdsValue({ record, error }: RedisLookup): boolean {
   return error !== undefined || record?.isTombstone === false
+}
+
+/** Whether a read has found a value or a gap. A gap stands for a value that another server has, which may be away now. */
+export function mayHoldValue(found: RedisLookup): boolean {
+  return holdsValue(found) || (found.record !== undefined && isGap(found.record.bytes))
 }
 
 /** Returns `false` if another client has deleted the entry first. */

@@ -20,7 +20,7 @@ import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { RedisLookup } from '../server/found.js'
 import { commit } from './commit.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
-import { deferRemoval, holdsValue, removeEntry } from './deletion.js'
+import { deferRemoval, mayHoldValue, removeEntry } from './deletion.js'
 import { replace, touch } from './derived-writes.js'
 import { fill, readForForcedLoad } from './fills.js'
 import { clear, invalidateTags } from './invalidation.js'
@@ -73,7 +73,7 @@ export class RedisNamespace implements StoreNamespace<RedisLookup> {
     // The clean-up of a refused change has no time left, so the deletion is queued instead of sent.
     if (options?.ifPresent && call.deadline <= this.#replicas.deps.clock.now())
       return deferRemoval(this.#replicas, this.space, name)
-    const isWanted = options?.ifPresent ? holdsValue : undefined
+    const isWanted = options?.ifPresent ? mayHoldValue : undefined
     return removeEntry(this.context, this.space, name, callOf(this.#replicas, call), isWanted)
   }
 
