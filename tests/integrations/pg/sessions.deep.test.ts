@@ -242,6 +242,23 @@ describe.runIf(HAS_POSTGRES)('a table with row security', () => {
     expect(errors).toEqual([])
   })
 
+  it.each([
+    ['alter table users no force row level security', 'alter table users force row level security'],
+    ['alter table users disable row level security', 'alter table users enable row level security'],
+    ['alter role app bypassrls', 'alter role app nobypassrls'],
+  ])('is not cached because of a moment without policies: %s', async (lift, restore) => {
+    const database = await postgres.open(`${SECURED} alter table users force row level security`)
+    const query = vi.fn(database.query)
+    const { db, warm, value } = await openCached(database, { follower: { ...BY_SYNC, query } })
+    await database.asSuperuser(lift)
+    query.mockClear()
+    await value(COUNT)
+    await eventually(() => query.mock.settledResults.map(({ type }) => type)).toEqual(['fulfilled'])
+    await database.asSuperuser(restore)
+    await db.sync()
+    expect([await warm(COUNT), await value(COUNT)]).toEqual([HAS_POLICY, 1])
+  })
+
   it('follows SET ROLE in both directions', async () => {
     const database = await postgres.open(SECURED)
     const { role } = await addRole(database, (role) => `grant select on users to ${role}; grant ${role} to app`)
@@ -265,7 +282,7 @@ describe.runIf(requirePostgresMajor(18))('a search with pgvector', () => {
        analyze items`,
       { items: [] },
     )
-    const { db, pool, warm, value } = await openCached(database)
+    const { db, pool, warm, value, outcomeOf } = await openCached(database)
     const search = "select count(*)::integer from (select from items order by at <-> '[0,0,0]' limit 100) nearest"
     const counts: number[] = []
     const count = async () => {
@@ -287,6 +304,9 @@ describe.runIf(requirePostgresMajor(18))('a search with pgvector', () => {
     await db.sync()
     await count()
     expect(counts).toEqual([100, 40, 100, 100, 100, 40, 70])
+    await database.query('reindex table items')
+    await db.sync()
+    expect(await outcomeOf(() => value(search))).not.toBe('hit')
   })
 })
 
@@ -367,6 +387,7 @@ describe.runIf(HAS_POSTGRES)('DDL', () => {
     await warm(NAME)
     await database.query('truncate orders; truncate posts; create temporary table scratch (id integer)')
     await database.query('vacuum analyze orders')
+    await database.query('reindex table concurrently orders')
     await db.sync()
     sent.length = 0
     expect([await outcomeOf(() => value(NAME)), sent.includes(NAME)]).toEqual(['hit', false])

@@ -28,6 +28,8 @@ const ANALYSES_PER_SECOND = 5
 const ANALYSES_AT_FIRST_SIGHT = 200
 /** An analysis can fail for a lock, or for one bad value in the sample. It is repeated after this time, ms. */
 const RETRY_AFTER = 10_000
+/** An analysis that has seen another catalog than the known one is repeated after the next check of the catalog, ms. */
+const RETRY_AFTER_CHANGE = 1000
 
 const NOT_ANALYSED = unknown('it is not analysed yet')
 
@@ -94,6 +96,9 @@ export class Analyses {
     // The follower reports a database that does not answer.
     const answer = await analyse(this.queries, sample, path).catch(() => undefined)
     if (answer !== undefined && !('failure' in answer)) {
+      if (answer.definitions && answer.definitions !== definitions.hash) {
+        return { verdictFor: always(NOT_ANALYSED), expiresAt: systemClock.now() + RETRY_AFTER_CHANGE }
+      }
       return { verdictFor: verdictsOn(answer, definitions.tagsByOid), expiresAt: FOREVER }
     }
     if (answer?.failure.code === INSUFFICIENT_PRIVILEGE) {

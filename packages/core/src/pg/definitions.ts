@@ -17,6 +17,8 @@ import { checkAnalysis, checkFunctions } from './setup-checks.js'
 export interface Definitions {
   /** The tag of all results that were read with this version. */
   readonly tag: string
+  /** What `mtaio.definitions` has returned. */
+  readonly hash: string
   /** The follower's server and database. */
   readonly server: string
   /** The follower's role, under which statements are analysed. */
@@ -138,13 +140,13 @@ export class DefinitionsPoller {
     const tag = `sql:${digestOf(JSON.stringify([answer.server, hash, answer.settings, answer.oids])).slice(0, 16)}`
     const isNew = tag !== this.#latest?.tag
     if (isNew || previous === undefined) await checkAnalysis(queries)
-    if (isNew) this.#replace(tag, answer)
+    if (isNew) this.#replace(tag, hash!, answer)
     this.#answer = { ...answer, hash }
     this.#readAt = began
     this.#isSetUp = true
   }
 
-  #replace(tag: string, { server, role, oids }: Answer): void {
+  #replace(tag: string, hash: string, { server, role, oids }: Answer): void {
     const { cache, settings, tagsOf } = this.follower
     const tagsByOid = new Map<string, readonly string[]>()
     for (const [index, oid] of oids.entries())
@@ -152,7 +154,7 @@ export class DefinitionsPoller {
     // The old version comes back if a new table is dropped again, and its latest results may have been read from that table.
     // The cache reports a failure, and repeats the deletion.
     if (this.#latest !== undefined) cache.deleteByTag(this.#latest.tag).catch(() => undefined)
-    this.#latest = { tag, server, role, tagsByOid }
+    this.#latest = { tag, hash, server, role, tagsByOid }
   }
 
   #failed(error: unknown): void {

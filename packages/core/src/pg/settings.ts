@@ -9,8 +9,15 @@ const NAMES =
   lc_numeric lc_time default_text_search_config standard_conforming_strings transform_null_equals array_nulls xmlbinary xmloption
   quote_all_identifiers gin_fuzzy_search_limit search_path`.split(/\s+/)
 
-/** These choose between an exact search and an approximate index, such as those of pgvector. */
-const PLANNER_NAMES = ['enable_indexscan', 'enable_seqscan']
+/** With these, users steer a search to or from an approximate index, such as those of pgvector, or let it go further. */
+const PLANNER_NAMES = [
+  'enable_indexscan',
+  'enable_seqscan',
+  'enable_bitmapscan',
+  'enable_sort',
+  'random_page_cost',
+  'work_mem',
+]
 
 /**
  * The settings that a server may lack, with their defaults. Those of an extension exist only once the connection has

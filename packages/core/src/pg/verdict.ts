@@ -15,6 +15,8 @@ export interface Analysis {
   readonly relations: readonly { readonly name: string; readonly root: string; readonly hasRowSecurity: boolean }[]
   /** If a relation has row security, the roles to which no policy applies. The SQL of release 1.6 does not say. */
   readonly exemptRoles?: readonly string[]
+  /** With `exemptRoles`, the hash of the catalog for which they hold. */
+  readonly definitions?: string | null
   /** The built-in types of all values. */
   readonly types: readonly string[]
   /** The types that text is turned into while the statement runs. */

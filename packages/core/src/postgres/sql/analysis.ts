@@ -117,6 +117,8 @@ const READS = `
           'name', relname, 'root', coalesce(pg_partition_root(oid)::oid, oid)::text, 'hasRowSecurity', relrowsecurity)
         from pg_class where oid = any (relations) and relkind <> 'v' order by relname),
       'exemptRoles', array(select rolname from pg_roles where oid = any (exempt)),
+      -- A right that a role has for a moment leaves no trace in the hash, so the caller checks that it knows this version.
+      'definitions', case when exempt is not null then mtaio.definitions() end,
       -- The built-in types of all values.
       'types', array(
         select typname from pg_type
@@ -154,9 +156,10 @@ const DEFINITIONS = `
     -- The xmin of a row in the catalog is the transaction that changed it last.
     return (
       select concat(count(*), ' ', sum(hashtextextended(version, 0))) from (
-        -- TRUNCATE and REFRESH change the xmin of a table, so its columns count instead.
+        -- TRUNCATE and REFRESH change the xmin of a table, so its columns count instead. With row security the xmin counts
+        -- all the same, because a result must not outlast a moment in which the policies were off.
         select (oid, relname, relnamespace, relowner, relacl, relkind, relrowsecurity, relforcerowsecurity, relispartition,
-          reloptions, case when relkind = 'v' then xmin end)::text
+          reloptions, case when relkind = 'v' or relrowsecurity then xmin end)::text
         from pg_class where oid = any (relations)
         union all select xmin::text from pg_attribute where attrelid = any (relations) and attnum > 0
         union all select xmin::text from pg_rewrite where ev_class = any (relations)
@@ -170,10 +173,10 @@ const DEFINITIONS = `
         union all select xmin::text from pg_opclass where oid >= ${FIRST_USER_OID}
         union all select xmin::text from pg_enum
         -- The check of a domain runs on the values of a query, and GROUP BY may rely on a primary key.
-        union all select xmin::text from pg_constraint
+        union all select (oid, case when contypid <> 0 then xmin end)::text from pg_constraint
           where oid >= ${FIRST_USER_OID} and (contypid <> 0 or contype = 'p') and connamespace <> all (temporary)
         -- The index of an extension may be approximate, and find other rows than a scan does.
-        union all select indexrelid::text from pg_index join pg_class on pg_class.oid = indexrelid
+        union all select (indexrelid, relfilenode)::text from pg_index join pg_class on pg_class.oid = indexrelid
           where indisvalid and relam >= ${FIRST_USER_OID} and relpersistence <> 't'
             and exists (select from pg_am where oid >= ${FIRST_USER_OID})
         union all select xmin::text from pg_ts_config
