@@ -85,6 +85,17 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
   })
 })
 
+it("another client's last invalidation before a load does not keep out that load if it names the tag at its end", async () => {
+  const nodes = await startNodes(1)
+  const [cache, other] = [openCache(nodes, { operationTimeout: 20 }), openCache(nodes, { operationTimeout: 20 })]
+  await other.deleteByTag('users')
+  const finish = await beginLoad(cache, 'user')
+  // The server refuses the write after any invalidation in the namespace, and the client then judges each marker.
+  await other.deleteByPrefix('post:')
+  await finish('kept', ['users'])
+  expect(await cache.get('user')).toBe('kept')
+})
+
 it('a tag of the entry that a forced load replaces keeps out that load, also after the entry has expired', async () => {
   const clock = new ManualClock()
   const cache = new TTLCache({ clock })

@@ -50,6 +50,18 @@ it('with mustExist it creates nothing, and opens the file once there is one', as
   expect(await cache.get('k')).toBe(1)
 })
 
+it('leaves no connection open if the guard refuses the record of the logs', async () => {
+  const path = tempPath()
+  const guard = openRaw(`${path}-guard`)
+  guard.exec('CREATE TABLE owner (file TEXT, wal TEXT, shm TEXT, CONSTRAINT refused CHECK (0))')
+  guard.close()
+  const cache = openFile(path)
+  await expect(cache.start()).rejects.toThrow('refused')
+  await cache.close()
+  // SQLite removes the logs when the last connection closes.
+  expect([existsSync(path), existsSync(`${path}-wal`)]).toEqual([true, false])
+})
+
 it('caches of different names share a file and nothing else', async () => {
   const path = tempPath()
   const caches = ['app', 'app:', 'app2'].map((namespace) => openFile(path, { namespace }))
@@ -103,6 +115,25 @@ it('of two loads that overlap, the one that began later stays', async () => {
     }
     expect(await caches[0]!.get('k')).toBe(1)
   }
+})
+
+it.each([
+  ['the file', randomBytes(2 ** 20), 'CacheValueError'],
+  ['the codec', { method: () => 1 }, 'CacheSerializationError'],
+])('a background refresh removes the old value if %s refuses the new one', async (_, refused, name) => {
+  const cache = openFile(tempPath(), { maxBytes: 2 ** 20 })
+  const refreshes: Promise<unknown>[] = []
+  const options = {
+    staleWhileRevalidate: '1h',
+    waitUntil: (refresh: Promise<unknown>) => void refreshes.push(refresh),
+  } as const
+  await cache.set('bystander', 'kept')
+  await cache.getOrSet('k', () => 'old', options)
+  await cache.expire('k')
+  expect(await cache.getOrSet('k', () => refused, options)).toBe('old')
+  await Promise.all(refreshes)
+  expect(cache.errors).toMatchObject([{ name }])
+  expect([await cache.getOrSet('k', () => 'new', options), await cache.get('bystander')]).toEqual(['new', 'kept'])
 })
 
 it('writes of one turn share a commit', async () => {

@@ -55,6 +55,24 @@ it('leaves nothing of a namespace that was closed', async () => {
   await cache.close()
 })
 
+it('holds no value once the cache is closed', async () => {
+  setFlagsFromString('--expose-gc')
+  const gc = runInNewContext('gc')
+  const cache = openCache([await startNode()], { nearCache: true, operationTimeout: 20 })
+  await cache.set('k', { name: 'Ada' })
+  await cache.start()
+  const value = new WeakRef((await cache.get('k')) as object)
+  const isHeld = async (): Promise<boolean> => {
+    // A `WeakRef` keeps its target until the end of the turn in which it was used.
+    await new Promise(setImmediate)
+    gc()
+    return value.deref() !== undefined
+  }
+  expect(await isHeld()).toBe(true)
+  await cache.close()
+  expect(await isHeld()).toBe(false)
+})
+
 it('keeps nothing of a namespace that was changed while it was closed', async () => {
   const node = await startNode()
   const [near, other] = [openCache([node], { nearCache: true }), openCache([node])]

@@ -104,9 +104,10 @@ describe('the same requests are read from', () => {
         .join('\n')}`,
     ],
     ['JSON Lines', `starting\n${lines((key, time) => JSON.stringify({ time, req: { url: `/${key}` } }))}{"time":9}\n`],
+    ['JSON Lines with 64-bit IDs', lines((key) => `{"id":9007199254740991${key.charCodeAt(0)}}`), { keyColumn: 'id' }],
     [
-      'JSON Lines with 64-bit IDs',
-      lines((key) => `{"id":9007199254740${key.charCodeAt(0)}000${key.charCodeAt(0)}}`),
+      'JSON Lines with the shortest IDs that round to the same number',
+      lines((key) => `{"id":${{ x: '9007199254740995', y: '9007199254740996', z: '9007199254740997' }[key]}}`),
       { keyColumn: 'id' },
     ],
     ["Twitter's format", `${lines((key) => `0,${key},1,250,4,get,0`)}1,w,1,250,4,set,60\n`],
