@@ -73,6 +73,16 @@ describe.each<[string, () => Promise<Cache<unknown>>]>([
     expect(await cache.get('price')).toBeUndefined()
   })
 
+  it('a forced load that finds nothing removes the old value, also if it was renewed meanwhile', async () => {
+    const cache = await open()
+    await cache.setMany({ price: 'old', name: 'kept' }, { ttl: '1m' })
+    const load = async (): Promise<undefined> => {
+      expect(await cache.touch('price', '1h')).toBe(true)
+    }
+    await cache.getOrSet('price', load, { force: true, allowUndefined: true })
+    expect([await cache.get('price'), await cache.get('name')]).toEqual([undefined, 'kept'])
+  })
+
   it('the value of a forced load is a conflict for a transaction that has read the key during that load', async () => {
     const cache = await open()
     await cache.set('price', 'old')

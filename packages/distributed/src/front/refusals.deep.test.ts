@@ -55,6 +55,14 @@ describe('a name with half of a surrogate pair', () => {
   })
 })
 
+it.each(['', HALF])('touch and add refuse the key %j, and leave the entry of a similar key alone', async (key) => {
+  const cache = openFile(tempPath())
+  await cache.set('\ufffd', 'kept', 60)
+  await expect(cache.touch(key, '1h')).rejects.toThrow(CacheKeyError)
+  await expect(cache.add(key, 1)).rejects.toThrow(CacheKeyError)
+  expect(await cache.ttl('\ufffd')).toBeLessThanOrEqual(60)
+})
+
 describe.each([false, true])("with codec: 'json' and a schema that is asynchronous: %s", (isAsync) => {
   const schemaOf = (accepts: (at: unknown) => boolean) => {
     const check = (value: any) => (accepts(value.at) ? { value } : { issues: [{ message: 'expected a date' }] })

@@ -131,6 +131,15 @@ describe('changes that could not be written', () => {
     expect(await b.namespace('n').get('session')).toBe(1)
   })
 
+  it('cost no other entry when they are exactly as many as the queue holds', async () => {
+    const { a, b, failing } = twoClients()
+    await a.setMany({ first: 1, bystander: 1 })
+    const unlock = await failing(() => [a.deleteMany(['first', ...numbered('absent ', 9999)])])
+    unlock()
+    await a.set('later', 1)
+    expect([await b.get('first'), await b.get('bystander'), a.errors]).toEqual([undefined, 1, []])
+  })
+
   it('are made up for, although another namespace was cleared meanwhile', async () => {
     const { a, b, clock, failing } = twoClients()
     await a.setMany([

@@ -65,3 +65,20 @@ it('is not sent again if the other replica refuses it during the removal', async
   expect(a.waiting).toHaveLength(0)
   expect((await result).kind).toBe('invalidated')
 })
+
+it('waits half of its time for a slow replica, and then queues the write for that replica', async () => {
+  const { replicas, clock } = new ScriptedNodes(['a', 'b'])
+  const slow = replicas.byId('b')!
+  const [a, b] = [scripted(replicas.byId('a')!), scripted(slow)]
+  const space = spaceAt('c', '')
+  const make = (version: Version) => ({ ...storeStep(space.keyOf('k'), entryWith(), version), expected: NO_VERSION })
+  const call = replicas.call()
+  const result = replicate(replicas, { kind: 'fill', space, name: 'k', version: FIRST, make, isNew: true }, call)
+  a.answer(DONE)
+  b.waiting[0]!.onSlow!(slow)
+  await clock.advance((call.deadline - clock.now()) / 2 - 1)
+  expect(slow.missedWrites.size).toBe(0)
+  await clock.advance(1)
+  expect(slow.missedWrites.size).toBe(1)
+  expect((await result).kind).toBe('stored')
+})
