@@ -92,12 +92,15 @@ describe.each(conventions)('$name', ({ run, isLegacy }) => {
     expect(warnings).toEqual([expect.stringContaining('share the results of me()')])
   })
 
-  it.skipIf(isLegacy)('a second instance causes a warning for a private method', async () => {
-    const members = `@withCache(cache, { namespace: 'me' }) async #me() { return this.user }
+  // Legacy decorators cannot decorate a private method.
+  if (!isLegacy) {
+    it('a second instance causes a warning for a private method', async () => {
+      const members = `@withCache(cache, { namespace: 'me' }) async #me() { return this.user }
       me() { return this.#me() }`
-    expect(await play(members)).toEqual(['Ada', 'Ada'])
-    expect(warnings).toEqual([expect.stringContaining('`keyThis: null`')])
-  })
+      expect(await play(members)).toEqual(['Ada', 'Ada'])
+      expect(warnings).toEqual([expect.stringContaining('`keyThis: null`')])
+    })
+  }
 
   it.each<[string, string, string?]>([
     ['`keyThis`', me('cache, { keyThis: (self) => self.user }')],
