@@ -69,6 +69,7 @@ const READS = `
     added oid[];
     called oid[];
     exempt oid[];
+    definitions text;
   begin
     begin
       tree := mtaio.parse_tree(statement, path);
@@ -99,10 +100,13 @@ const READS = `
 
     -- The roles to which no policy applies. A view reads with the rights of its owner, who has to be one of them, too.
     if exists (select from pg_class where oid = any (relations) and relrowsecurity) then
-      exempt := array(
+      -- A right that a role has for a moment leaves no trace in the hash, so the caller checks that it knows this version.
+      -- One statement reads both, because each statement has a snapshot of its own.
+      select mtaio.definitions(), array(
         select oid from pg_roles where rolsuper or rolbypassrls or not exists (
           select from pg_class where oid = any (relations) and relrowsecurity
-            and (relforcerowsecurity or not pg_has_role(pg_roles.oid, relowner, 'usage'))));
+            and (relforcerowsecurity or not pg_has_role(pg_roles.oid, relowner, 'usage'))))
+      into definitions, exempt;
       if exists (select from pg_class where oid = any (relations) and relkind = 'v' and relowner <> all (exempt)) then
         exempt := null;
       end if;
@@ -117,8 +121,7 @@ const READS = `
           'name', relname, 'root', coalesce(pg_partition_root(oid)::oid, oid)::text, 'hasRowSecurity', relrowsecurity)
         from pg_class where oid = any (relations) and relkind <> 'v' order by relname),
       'exemptRoles', array(select rolname from pg_roles where oid = any (exempt)),
-      -- A right that a role has for a moment leaves no trace in the hash, so the caller checks that it knows this version.
-      'definitions', case when exempt is not null then mtaio.definitions() end,
+      'definitions', definitions,
       -- The built-in types of all values.
       'types', array(
         select typname from pg_type
