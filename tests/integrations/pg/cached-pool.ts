@@ -1,7 +1,7 @@
 /** A pool of `cacheQueries` over a test's database, and ways to see how it has answered a query. */
 import { createRequire } from 'node:module'
 import { type Cache, TTLCache } from '@mtaio/core'
-import { type CacheQueriesOptions, cacheQueries } from '@mtaio/core/pg'
+import { type CacheQueriesOptions, cacheQueries, type QueryStats } from '@mtaio/core/pg'
 import type { PostgresOptions } from '@mtaio/core/postgres'
 import { onTestFinished } from 'vitest'
 import { BY_SYNC, type Database, eventually } from '../postgres/database.js'
@@ -46,13 +46,7 @@ export async function openCached(database: Database, setup: Setup = {}) {
   async function outcomeOf(run: () => Promise<unknown>): Promise<string> {
     const before = getStats()
     await run()
-    const after = getStats()
-    const reasons = Object.keys(after.reasons).filter((reason) => after.reasons[reason] !== before.reasons[reason])
-    return [
-      ...(after.hits > before.hits ? ['hit'] : []),
-      ...(after.misses > before.misses ? ['miss'] : []),
-      ...reasons,
-    ].join()
+    return outcomeBetween(before, getStats())
   }
 
   /** Repeats a query until its shape is analysed and its result stored. Returns `'hit'`, or the reason that lasts. */
@@ -93,6 +87,16 @@ export async function openCached(database: Database, setup: Setup = {}) {
       return client
     },
   }
+}
+
+/** Returns `'hit'`, `'miss'` and the reasons of bypasses, as far as their counts have grown. */
+export function outcomeBetween(before: QueryStats, after: QueryStats): string {
+  const reasons = Object.keys(after.reasons).filter((reason) => after.reasons[reason] !== before.reasons[reason])
+  return [
+    ...(after.hits > before.hits ? ['hit'] : []),
+    ...(after.misses > before.misses ? ['miss'] : []),
+    ...reasons,
+  ].join()
 }
 
 export type Cached = Awaited<ReturnType<typeof openCached>>

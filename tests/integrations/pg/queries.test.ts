@@ -3,12 +3,35 @@ import { CacheConfigError } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { BLOG, HAS_POSTGRES, usePostgres } from '../postgres/database.js'
 import { NAME, openCached, RENAME } from './cached-pool.js'
+import { openScoped } from './scoped-pool.js'
 
 const JOIN = 'select title from posts join users on users.id = author_id where name = $1'
 
-describe.runIf(HAS_POSTGRES)('a pool of cacheQueries', () => {
-  const postgres = usePostgres()
+const postgres = usePostgres()
 
+describe.runIf(HAS_POSTGRES)('the pool of cachedDriver', () => {
+  it('caches the SELECTs inside of a scope, and no others', async () => {
+    const database = await postgres.open()
+    const { cached, uncached, sync, warm, read, value, errors } = openScoped(database, { options: { interval: '1h' } })
+    await warm(NAME)
+    await database.query(RENAME)
+    expect([await value(NAME), await cached(() => uncached(() => value(NAME)))]).toEqual(['Augusta', 'Augusta'])
+    await sync()
+    expect([await read(NAME), errors]).toEqual(['Augusta', []])
+    await warm(NAME)
+  })
+
+  it('shows a scope its own write, and the process its write to a named table', async () => {
+    const { cached, warm, read, value, outcomeOf } = openScoped(await postgres.open(), { options: { interval: '1h' } })
+    await warm(NAME)
+    await warm(JOIN, ['Ada'])
+    expect(await cached(() => value(RENAME).then(() => value(NAME)))).toBe('Augusta')
+    const readJoin = async () => expect(await read(JOIN, ['Ada'])).toBeUndefined()
+    expect(await outcomeOf(readJoin)).toBe('this process has just written its table')
+  })
+})
+
+describe.runIf(HAS_POSTGRES)('a pool of cacheQueries', () => {
   it('answers a join from the cache until one of its tables changes', async () => {
     const database = await postgres.open()
     const { db, pool, openPlain, warm, value, outcomeOf, sent, errors } = await openCached(database)

@@ -16,6 +16,7 @@ import { describeCache } from '../interop/description.js'
 import { type Guarded, type GuardHandle, register } from './guard.js'
 import type { Invalidator, InvalidatorDependencies } from './invalidator.js'
 import type { LoadLimit } from './load-limit.js'
+import { Pruner } from './pruner.js'
 import type { Dialect } from './source.js'
 
 /** Counters since the start, and the lag. */
@@ -41,7 +42,6 @@ const CATALOG_INTERVAL = 1000
 /** A `sync` that has waited this long checks whether the cache answers, ms. Most calls end sooner, and cost no extra read. */
 const SYNC_PROBE_DELAY = 100
 const PRUNE_INTERVAL = 10_000
-const PRUNE_ROWS = 10_000
 /**
  * If no process has polled for 6 × `maxLag`, the followed entries of a shared cache are expired for all processes. That
  * protects processes which use the cache without a follower, and so cannot know of the lag. The factor is large enough
@@ -56,7 +56,7 @@ export class Poller implements Guarded {
   /** When the followed entries of a shared cache are expired, if the lag lasts until then. */
   #sharedExpiryAt = FOREVER
   #catalogDueAt = 0
-  #pruneDueAt = 0
+  readonly #pruner: Pruner
   /**
    * The error of the latest failed poll at the start or on the timer, until a poll succeeds. A `sync()` of the
    * application only rejects, and does not set this.
@@ -78,7 +78,10 @@ export class Poller implements Guarded {
     private readonly dependencies: InvalidatorDependencies,
     private readonly timing: Timing,
     readonly loadLimit: LoadLimit,
-  ) {}
+  ) {
+    const { source, namespace } = dependencies
+    this.#pruner = new Pruner(source, PRUNE_INTERVAL, (error) => this.isClosed || namespace.reportError(error))
+  }
 
   /** Resolves after the first poll. If that fails, the failure is reported and followed entries count as stale. */
   async start(): Promise<void> {
@@ -168,7 +171,7 @@ export class Poller implements Guarded {
     await this.#step(began >= this.#catalogDueAt, true)
     // If the lag is still too high, the answer came late. Poll again at once, because stale entries cause loads.
     if (this.#isLagging) await this.#step(false)
-    if (began >= this.#pruneDueAt) void this.#prune()
+    this.#pruner.pruneIfDue()
   }
 
   /**
@@ -223,17 +226,6 @@ export class Poller implements Guarded {
       this.#advanceTo(began)
     } finally {
       this.loadLimit.endPoll()
-    }
-  }
-
-  /** Deletes old rows of the log. Pruning runs beside the polls, which must not wait for it, and never rejects. */
-  async #prune(): Promise<void> {
-    const { source, namespace } = this.dependencies
-    this.#pruneDueAt = systemClock.now() + PRUNE_INTERVAL
-    try {
-      if (((await source.prune?.(PRUNE_ROWS)) ?? 0) >= PRUNE_ROWS) this.#pruneDueAt = 0
-    } catch (error) {
-      if (!this.isClosed) namespace.reportError(error)
     }
   }
 

@@ -10,8 +10,9 @@ import { systemClock } from '../async/clock.js'
 import { RecentMap } from '../collections/recent-map.js'
 import { FOREVER, LONG_AGO } from '../input/duration.js'
 import type { FollowerAccess } from '../postgres/access.js'
-import type { Definitions, DefinitionsPoller } from './definitions.js'
+import type { Definitions } from './catalog-check.js'
 import type { Problems } from './problems.js'
+import type { QueryFollower } from './query-follower.js'
 import { analyse, INSUFFICIENT_PRIVILEGE } from './setup-checks.js'
 import type { Statement } from './shape.js'
 import { always, type ShapeVerdict, unknown, type VerdictByRole, verdictsOn } from './verdict.js'
@@ -55,7 +56,7 @@ export class Analyses {
 
   constructor(
     private readonly queries: FollowerAccess['queries'],
-    private readonly poller: DefinitionsPoller,
+    private readonly follower: QueryFollower,
     private readonly problems: Problems,
   ) {}
 
@@ -92,7 +93,7 @@ export class Analyses {
   }
 
   async #analyse(definitions: Definitions, { sample }: Statement, path: string): Promise<Remembered> {
-    if (this.poller.current() !== definitions) return { verdictFor: always(NOT_ANALYSED), expiresAt: LONG_AGO }
+    if (this.follower.current() !== definitions) return { verdictFor: always(NOT_ANALYSED), expiresAt: LONG_AGO }
     // The follower reports a database that does not answer.
     const answer = await analyse(this.queries, sample, path).catch(() => undefined)
     if (answer !== undefined && !('failure' in answer)) {

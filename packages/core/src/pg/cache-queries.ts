@@ -1,45 +1,21 @@
-/**
- * `cacheQueries`: a client for a second pool, which behaves like a read replica. Whatever is not known to be safe goes to the database.
- *
- * The way of one query:
- *
- * 1. `router.ts` refuses a write, and leaves everything but one plain SELECT outside of a transaction to pg.
- * 2. `tokens.ts` and `shape.ts` find its *shape*, which is its text without its values.
- * 3. `session.ts` knows the role, the schemas and the settings of its connection.
- * 4. `analyses.ts` has PostgreSQL analyse each shape once, in the background. `verdict.ts` decides from that whether it may be cached.
- * 5. `read.ts` looks its result up in `results.ts`, under the tags of its tables, and asks the database on a miss.
- *
- * The follower invalidates those tags. `definitions.ts` notices DDL and changed rights, which outdate all verdicts and results.
- * Only `driver.ts` knows the inside of pg.
- */
+/** `cacheQueries`: a client for a second pool, over a follower of `followPostgres`. `README.md` has the way of a query. */
 import { CacheConfigError } from '@mtaio/exceptions'
-import type { Duration } from '../cache.js'
 import type { Follower } from '../follow/follow.js'
 import type { FollowedTables } from '../follow/tables.js'
-import { checkOptions, type OptionChecks, valid } from '../input/checks.js'
-import { FOREVER, parseDuration, parseWait } from '../input/duration.js'
-import { type Bytes, parseBytes } from '../input/memory-limit.js'
+import { checkOptions } from '../input/checks.js'
 import { namespaceOf } from '../interop/namespaces.js'
 import { accessOf, type FollowerAccess } from '../postgres/access.js'
 import { Analyses } from './analyses.js'
-import { DefinitionsPoller } from './definitions.js'
 import { checkDriver, clientClassOf, type PgModule } from './driver.js'
+import { type CacheQueriesOptions, RESULT_CHECKS, RESULT_DEFAULTS } from './options.js'
 import { Problems } from './problems.js'
-import type { Shared } from './read.js'
+import type { Caller, Shared } from './read.js'
+import { ReadHandler } from './read-handler.js'
 import { Results } from './results.js'
-import { Router } from './router.js'
 import type { Knowledge } from './session.js'
 import { Shapes } from './shape.js'
 import { type QueryStats, Stats } from './stats.js'
-
-export interface CacheQueriesOptions {
-  /** How long a result is kept if none of its tables changes. @defaultValue the cache's `defaultTtl` */
-  ttl?: Duration | undefined
-  /** A larger result is returned, but not stored. @defaultValue '256kb' */
-  maxResultSize?: Bytes | undefined
-  /** How long a query waits for the cache before it goes to the database. @defaultValue '100ms' */
-  timeout?: Duration | undefined
-}
+import { TimedFollower } from './timed-follower.js'
 
 export interface CachedQueries<Client> {
   /** A subclass of pg's `Client`, for the option `Client` of a pool. */
@@ -48,19 +24,8 @@ export interface CachedQueries<Client> {
   getStats(): QueryStats
 }
 
-const DEFAULTS = { ttl: undefined as Duration | undefined, maxResultSize: 256 * 1024, timeout: 100 }
-const CHECKS: OptionChecks<typeof DEFAULTS> = {
-  ttl(value, name) {
-    parseDuration(value, name)
-    return value
-  },
-  maxResultSize: parseBytes,
-  timeout(value, name) {
-    const ms = parseWait(value, name)
-    valid(ms < FOREVER, name, 'finite', value)
-    return ms
-  },
-}
+/** The choice of the pool is all that `cacheQueries` knows of a caller. */
+const ANY_CALLER: Caller = { whyNoHit: () => undefined, noteWrite() {} }
 
 /** All clients of one follower share what they know of its database. */
 const knowledgeByFollower = new WeakMap<FollowerAccess, Knowledge>()
@@ -90,22 +55,25 @@ export function cacheQueries<Tables extends FollowedTables, Pg extends PgModule>
     const text = 'the first argument of cacheQueries must be the awaited result of followPostgres'
     throw new CacheConfigError(`${text}, from the same release of @mtaio/core`)
   }
-  const driver = checkDriver(pg)
-  const checked = checkOptions(options, DEFAULTS, CHECKS, 'cacheQueries')
+  const driver = checkDriver(pg, 'the second argument of cacheQueries')
+  const checked = checkOptions(options, RESULT_DEFAULTS, RESULT_CHECKS, 'cacheQueries')
   const knowledge = knowledgeOf(follower)
   const results = new Results(follower.cache, checked, knowledge.problems)
   const shared: Shared = { ...knowledge, results, shapes: new Shapes(), stats: new Stats() }
-  const Client = clientClassOf(driver, (connection) => new Router(connection, shared))
+  const Client = clientClassOf(
+    driver,
+    (each) => new ReadHandler(each, shared, ANY_CALLER, 'the client of cacheQueries'),
+  )
   return { Client: Client as Pg['Client'], getStats: () => shared.stats.snapshot() }
 }
 
-function knowledgeOf(follower: FollowerAccess): Knowledge {
-  const known = knowledgeByFollower.get(follower)
+function knowledgeOf(access: FollowerAccess): Knowledge {
+  const known = knowledgeByFollower.get(access)
   if (known !== undefined) return known
-  const problems = new Problems(namespaceOf(follower.cache, 'cacheQueries'))
-  const definitions = new DefinitionsPoller(follower, problems)
-  const knowledge = { problems, definitions, analyses: new Analyses(follower.queries, definitions, problems) }
-  knowledgeByFollower.set(follower, knowledge)
-  definitions.start()
+  const problems = new Problems(namespaceOf(access.cache, 'cacheQueries'))
+  const follower = new TimedFollower(access, problems)
+  const knowledge = { problems, follower, analyses: new Analyses(access.queries, follower, problems) }
+  knowledgeByFollower.set(access, knowledge)
+  follower.start()
   return knowledge
 }

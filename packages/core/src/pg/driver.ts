@@ -6,6 +6,7 @@
 import { Buffer } from 'node:buffer'
 import process from 'node:process'
 import { CacheConfigError } from '@mtaio/exceptions'
+import { firstWordOf } from './tokens.js'
 
 /** The module `pg`, however it was imported. */
 export interface PgModule {
@@ -13,15 +14,35 @@ export interface PgModule {
 }
 
 /** The members of the module that are used. `lib/index.js` exports them. */
-interface Driver {
-  readonly Client: new (config?: unknown) => PgClient
+export interface Driver {
+  readonly Client: ClientClass
+  readonly Pool: new (options?: { readonly Client?: unknown }) => PgPool
   readonly Result: new (rowMode: unknown, types: unknown) => PgResult
   readonly utils: { prepareValue(value: unknown): Parameter }
 }
 
-interface PgClient {
+export type ClientClass = new (config?: unknown) => PgClient
+
+interface PgPool {
+  /** The class of the connections that the pool opens. */
+  Client: unknown
+  connect(callback?: (...args: unknown[]) => unknown): unknown
+}
+
+/** What a connection for polls needs of a client. */
+export interface PlainClient {
+  /** Only `destroy` ends a wait for a server that does not answer. */
+  readonly connection: { readonly stream: { destroy(error?: Error): void } }
+  connect(...args: readonly unknown[]): unknown
+  query(...args: readonly unknown[]): unknown
+  end(...args: readonly unknown[]): unknown
+  unref(): void
+  on(event: 'error' | 'newListener', listener: (argument: unknown) => void): unknown
+}
+
+interface PgClient extends PlainClient {
   /** Emits the server's messages. It remembers the text of each named statement that the server has parsed. */
-  readonly connection: {
+  readonly connection: PlainClient['connection'] & {
     on<Message>(event: string, listener: (message: Message) => void): unknown
     off<Message>(event: string, listener: (message: Message) => void): unknown
     readonly parsedStatements: Readonly<Record<string, string>>
@@ -37,10 +58,7 @@ interface PgClient {
   readonly connectionParameters: { readonly query_timeout?: unknown }
   readonly binary?: boolean
   readonly pipeline?: boolean
-  query(...args: readonly unknown[]): unknown
-  end(...args: readonly unknown[]): unknown
   listenerCount(event: string): number
-  on(event: 'newListener', listener: (event: unknown) => void): unknown
 }
 
 /** `Query` fills its result by these calls, in this order. */
@@ -113,21 +131,26 @@ const FIELD_MEMBERS = [
   'dataTypeModifier',
   'format',
 ] as const
+/** Whether such a statement only reads is left to its analysis. */
+const SELECTS = new Set<string | undefined>(['SELECT', 'WITH', '('])
 const AS_TEXT = { rowMode: 'array', types: { getTypeParser: () => (text: string) => text } }
 
-/** @throws CacheConfigError unless it is pg's JavaScript client, in a version that has all these members */
-export function checkDriver(pg: PgModule): Driver {
+/**
+ * @param argument - what the error calls `pg`
+ * @throws CacheConfigError unless it is pg's JavaScript client, in a version that has all these members
+ */
+export function checkDriver(pg: PgModule, argument: string): Driver {
   // With `import * as pg`, `utils` is only in the default export.
   const driver = Object(Object(pg).default ?? pg)
   const isJavaScript = typeof driver.Client?.prototype?._handleReadyForQuery === 'function'
   if (isJavaScript && typeof driver.Result === 'function' && typeof driver.utils?.prepareValue === 'function')
     return driver
-  const text = `the second argument of cacheQueries must be the module pg, in version ${LEAST_VERSION} or later`
+  const text = `${argument} must be the module pg, in version ${LEAST_VERSION} or later`
   throw new CacheConfigError(`${text}, and not pg.native`)
 }
 
 /** Returns a subclass of pg's `Client` that gives its queries to a handler. */
-export function clientClassOf(driver: Driver, handlerOf: (connection: Connection) => Handler): PgModule['Client'] {
+export function clientClassOf(driver: Driver, handlerOf: (connection: Connection) => Handler): ClientClass {
   return class Client extends driver.Client {
     readonly #handler = handlerOf(new Connection(driver, this, (args) => super.query(...args)))
 
@@ -154,13 +177,21 @@ export class QueryCall {
   readonly text: string | undefined
   readonly values: unknown
   readonly callback: unknown
+  /** In upper case. */
+  readonly firstWord: string | undefined
 
-  constructor([first, second, third]: readonly unknown[]) {
+  constructor(readonly args: readonly unknown[]) {
+    const [first, second, third] = args
     this.config = typeof first === 'string' ? { text: first } : Object(first)
     const { text, values, callback } = this.config
     this.text = typeof text === 'string' ? text : undefined
     this.values = (typeof second !== 'function' && second) || values || []
     this.callback = third || (typeof second === 'function' && second) || callback
+    this.firstWord = this.text === undefined ? undefined : firstWordOf(this.text)
+  }
+
+  get isSelect(): boolean {
+    return SELECTS.has(this.firstWord)
   }
 
   /** Returns what `query` returns, and calls the callback if there is one. */
@@ -214,8 +245,19 @@ export class Connection {
     return this.#status === 'I' && readyForQuery === true && _queryable && !_ending
   }
 
+  /** Calls the listener when a statement has ended outside of a transaction, before its caller learns of that. */
+  onTransactionEnd(listener: () => void): void {
+    this.client.connection.on('readyForQuery', () => this.#status === 'I' && listener())
+  }
+
   onSettingChanged(listener: () => void): void {
     this.client.connection.on('parameterStatus', listener)
+  }
+
+  /** Returns the text of a call, which may give only the name of a prepared statement. */
+  textOf({ text, config }: QueryCall): string | undefined {
+    const known = text ?? this.client.connection.parsedStatements[config.name ?? '']
+    return typeof known === 'string' ? known : undefined
   }
 
   /** Whether the server knows a named statement. Until it does, the statement must reach it: later calls may give only the name. */

@@ -1,6 +1,6 @@
 /** Reports the causes that keep queries from being cached. Queries go on working, so each cause is an event only once. */
 
-type Cause = 'setup' | 'catalog' | 'schema' | 'server' | 'role' | 'cache'
+type Cause = 'setup' | 'catalog' | 'schema' | 'server' | 'role' | 'cache' | 'prune'
 
 export class Problems {
   readonly #reported = new Set<Cause>()
@@ -9,6 +9,11 @@ export class Problems {
 
   hasReported(cause: Cause): boolean {
     return this.#reported.has(cause)
+  }
+
+  /** Lets these causes be reported again, after they have ended. */
+  forget(...causes: Cause[]): void {
+    for (const cause of causes) this.#reported.delete(cause)
   }
 
   report(cause: Cause, error: unknown): void {

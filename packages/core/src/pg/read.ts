@@ -7,15 +7,16 @@
 import { AsyncResource } from 'node:async_hooks'
 import { scheduler } from 'node:timers/promises'
 import { systemClock } from '../async/clock.js'
-import type { Definitions } from './definitions.js'
+import type { Definitions } from './catalog-check.js'
 import type { Connection, Select } from './driver.js'
+import { FOLLOWER_IS_LATE } from './query-follower.js'
 import { CACHE_HAS_FAILED, CACHE_IS_LATE, type Lookup, type Results } from './results.js'
 import { CONNECTION_IS_BUSY, type Knowledge, type Session } from './session.js'
 import { MAX_TEXT_LENGTH, namesPresent, type Shapes, type Statement } from './shape.js'
 import type { Stats } from './stats.js'
 import { type ShapeVerdict, unknown } from './verdict.js'
 
-/** What all connections of one `cacheQueries` share. */
+/** What all connections of one `cacheQueries` or `cachedDriver` share. */
 export interface Shared extends Knowledge {
   readonly shapes: Shapes
   readonly results: Results
@@ -30,6 +31,14 @@ export interface Line {
   readonly unsent: Set<Read>
   /** How long its reads have waited for the cache altogether, ms. A read's `timeout` includes the waits of those before it. */
   waitedForCache: number
+}
+
+/** Whoever has sent a statement. */
+export interface Caller {
+  /** Returns why the caller must get the database's own answer, if that is so. It is called in the caller's async context. */
+  whyNoHit(): string | undefined
+  /** Hears that pg gets a statement of the caller that is not known to only read. */
+  noteWrite(): void
 }
 
 const QUERY_HAS_FAILED = 'it has failed'
@@ -49,6 +58,7 @@ export class Read {
     private readonly line: Line,
     private readonly select: Select,
     private readonly statement: Statement,
+    private readonly caller: Caller,
   ) {
     this.answer = new Promise((resolve) => {
       this.#resolve = resolve
@@ -71,7 +81,10 @@ export class Read {
   bypass(reason: string): void {
     if (!this.line.unsent.delete(this)) return
     this.shared.stats.countBypass(reason)
-    if (!this.#isPure) this.line.session.forget()
+    if (!this.#isPure) {
+      this.line.session.forget()
+      this.caller.noteWrite()
+    }
     this.#context.runInAsyncScope(() => this.#resolve(this.line.connection.send([this.#selectNow()])))
   }
 
@@ -79,7 +92,8 @@ export class Read {
   async #tryCache(): Promise<string | undefined> {
     const { connection, session } = this.line
     if (!this.#mayUseConnection()) return CONNECTION_IS_BUSY
-    const definitions = this.shared.definitions.current()
+    const { follower } = this.shared
+    const definitions = follower.current()
     if (typeof definitions === 'string') return definitions
 
     const { select, statement } = this
@@ -91,7 +105,17 @@ export class Read {
     if (valuesLength > MAX_TEXT_LENGTH) return 'its values are too long'
     if (verdict.takesTime && this.#namesPresent()) return "a value may name the present, such as 'now'"
     if (!connection.isPrepared(select)) return 'it is not prepared on its connection yet'
-    return this.#readCacheable(definitions, [definitions.tag, ...verdict.tags])
+
+    // These come last, so that the shapes of a caller without hits are analysed too, and so that it causes no poll.
+    const wait = this.caller.whyNoHit() ?? follower.whyNotRead(verdict.tags, this.#calledAt)
+    const reason = typeof wait === 'object' ? await this.#awaitPoll(wait, definitions) : wait
+    return reason ?? this.#readCacheable(definitions, [definitions.tag, ...verdict.tags])
+  }
+
+  /** Returns why the cache must not be read after the poll, if that is so. */
+  async #awaitPoll(poll: Promise<string | undefined>, definitions: Definitions): Promise<string | undefined> {
+    const reason = await this.#waitFor(poll, () => FOLLOWER_IS_LATE)
+    return reason ?? (this.shared.follower.current() === definitions ? undefined : 'the catalog has just changed')
   }
 
   #namesPresent(): boolean {
@@ -116,10 +140,9 @@ export class Read {
     const { results, stats } = this.shared
     const { connection, session, unsent } = this.line
     if (!this.#mayUseConnection()) return CONNECTION_IS_BUSY
-    const timeLeft = results.options.timeout - this.#waitedForCache()
-    if (!results.isAvailable() || timeLeft <= 0) return CACHE_IS_LATE
+    if (!results.isAvailable() || this.#timeLeft() <= 0) return CACHE_IS_LATE
     const key = results.keyOf(session.digest, this.statement.digest, this.select.values, tags)
-    const lookup = await this.#lookUp(key, tags, timeLeft)
+    const lookup = await this.#waitFor(results.lookUp(key, tags), () => results.timedOut(key))
     if (lookup.kind === 'bypass') return lookup.reason
     // Like an answer of the database, a hit lets the event loop turn. Otherwise a loop of hits would hold up the follower's polls.
     // Fake timers replace `setImmediate`, but not this function.
@@ -138,9 +161,8 @@ export class Read {
     return undefined
   }
 
-  /** Sends the query to the database if the cache does not answer in time. */
-  async #lookUp(key: string, tags: readonly string[], timeLeft: number): Promise<Lookup> {
-    const { results } = this.shared
+  /** Waits for a poll or for the cache, and sends the query to the database if that takes too long. */
+  async #waitFor<T>(outcome: Promise<T>, whyLate: () => string): Promise<T> {
     const began = systemClock.now()
     const endWait = (): void => {
       this.line.waitedForCache += systemClock.now() - began
@@ -148,12 +170,12 @@ export class Read {
     const timer = setTimeout(() => {
       if (!this.line.unsent.has(this)) return
       endWait()
-      this.bypass(results.timedOut(key))
-    }, timeLeft)
-    const lookup = await results.lookUp(key, tags)
+      this.bypass(whyLate())
+    }, this.#timeLeft())
+    const result = await outcome
     clearTimeout(timer)
     if (this.line.unsent.has(this)) endWait()
-    return lookup
+    return result
   }
 
   /** Asks the database after a miss. The caller does not wait for the cache to store the result. */
@@ -167,7 +189,7 @@ export class Read {
       throw error
     })
     // The server applies reloaded settings just before a query, so the result may not be that of the session in the key.
-    const refusal = session.isUnchanged(definitions) ? this.shared.definitions.whyNotStored(tags) : CONNECTION_IS_BUSY
+    const refusal = session.isUnchanged(definitions) ? this.shared.follower.whyNotStored(tags) : CONNECTION_IS_BUSY
     if (miss.fill(refusal === undefined ? text : undefined)) stats.misses++
     else stats.countBypass(refusal ?? 'its result is larger than maxResultSize')
     return answer
@@ -179,6 +201,10 @@ export class Read {
     if (select.query_timeout === undefined) return select
     const used = systemClock.now() - this.#calledAt - this.#waitedForCache()
     return { ...select, query_timeout: Math.max(1, select.query_timeout - used) }
+  }
+
+  #timeLeft(): number {
+    return Math.max(0, this.shared.results.options.timeout - this.#waitedForCache())
   }
 
   #waitedForCache(): number {

@@ -1,24 +1,20 @@
 /**
- * Takes each call of `query` on one connection, and refuses it, leaves it to pg, or makes it a `Read`.
+ * Takes the calls of `query` on one connection, and leaves each to pg, or makes it a `Read`.
  *
- * Statements keep their order. SELECTs take turns, because TypeORM starts several on one connection. Before any other statement is
- * left to pg, the SELECTs that still wait are sent, too.
+ * Statements keep their order. SELECTs take turns, because TypeORM starts several on one connection. Before any other
+ * statement is left to pg, the SELECTs that still wait are sent, too.
  */
-import { CacheConfigError } from '@mtaio/exceptions'
-import { type Connection, type Handler, QueryCall } from './driver.js'
-import { type Line, Read, type Shared } from './read.js'
+import type { Connection, QueryCall } from './driver.js'
+import { type Caller, type Line, Read, type Shared } from './read.js'
 import { CONNECTION_IS_BUSY, Session } from './session.js'
 import { MAX_TEXT_LENGTH, type Statement } from './shape.js'
-import { firstWordOf } from './tokens.js'
 import { type Refusal, unknown } from './verdict.js'
 
-const WRITES = new Set<string | undefined>(['INSERT', 'UPDATE', 'DELETE', 'MERGE'])
-/** Whether such a statement only reads is left to its analysis. */
-const SELECTS = new Set<string | undefined>(['SELECT', 'WITH', '('])
 /** A statement that this misses changes the role all the same. The new role then only gets its hits later. */
 const SETS_ROLE = /^\s*((re)?set\s+(session\s+)?(role|authorization)|discard)\b/i
+const SETTING_OR_NOTHING = /^\s*((set|reset|show)\s|$)/i
 
-export class Router implements Handler {
+export class Router {
   readonly #line: Line
   /** The end of the latest read. It never rejects. */
   #turn: Promise<unknown> | undefined
@@ -32,25 +28,33 @@ export class Router implements Handler {
     this.#line = { connection, session, unsent: new Set(), waitedForCache: 0 }
   }
 
-  query(args: readonly unknown[]): unknown {
-    const call = new QueryCall(args)
-    const word = call.text === undefined ? undefined : firstWordOf(call.text)
-    if (WRITES.has(word)) {
-      const error = new CacheConfigError(`the client of cacheQueries is for reads: send ${word} through the plain pool`)
-      return this.#line.connection.refuse(call, error)
-    }
-    if (!SELECTS.has(word)) {
-      if (SETS_ROLE.test(call.text ?? '')) this.#line.session.forgetRole()
-      return this.#leaveToPg(args)
-    }
-    const read = this.#readOf(call, call.text!)
+  /** Whether no statement runs or waits, and no transaction is open. */
+  get isIdle(): boolean {
+    return this.#line.unsent.size === 0 && this.#line.connection.isIdle
+  }
+
+  /** Answers a call, from the cache if that is safe. Returns what pg's `query` returns. */
+  route(call: QueryCall, caller: Caller): unknown {
+    if (!call.isSelect) return this.#leaveToPg(call, caller)
+    this.shared.follower.noteSelect()
+    const read = this.#readOf(call, caller)
     if (!(read instanceof Read)) {
       this.shared.stats.countBypass(read.reason)
-      return read.kind === 'pure' ? this.#line.connection.send(args) : this.#leaveToPg(args)
+      return read.kind === 'pure' ? this.#line.connection.send(call.args) : this.#leaveToPg(call, caller)
     }
     void read.run(this.#turn)
     this.#turn = read.answer.then(ignore, ignore)
     return call.answerWith(read.answer)
+  }
+
+  /**
+   * Gives pg a call as it is. A SELECT that is known to only read keeps the session's state, so that the next hit needs
+   * no round trip.
+   */
+  pass(call: QueryCall, caller: Caller): unknown {
+    if (!this.#isKnownToOnlyRead(call)) return this.#leaveToPg(call, caller)
+    this.sendWaiting()
+    return this.#line.connection.send(call.args)
   }
 
   sendWaiting(): void {
@@ -58,8 +62,9 @@ export class Router implements Handler {
   }
 
   /** Returns the read of a SELECT, or why pg gets the call as it is. */
-  #readOf(call: QueryCall, text: string): Read | Refusal {
+  #readOf(call: QueryCall, caller: Caller): Read | Refusal {
     const { connection } = this.#line
+    const text = call.text!
     if (connection.isInTransaction) return unknown('it is in a transaction')
     if (text.length > MAX_TEXT_LENGTH) return unknown('its text is too long')
     const statement = this.shared.shapes.of(text)
@@ -69,23 +74,39 @@ export class Router implements Handler {
     if (refusal !== undefined) return refusal
     const select = connection.selectOf(call)
     if (select === undefined) return unknown('it is a cursor, or has an option such as binary')
-    return new Read(this.shared, this.#line, select, statement)
+    return new Read(this.shared, this.#line, select, statement, caller)
   }
 
   /** A statement that is known to be refused needs no `Read`, unless it has to wait for its turn. So it costs hardly more than in pg. */
   #refusalAtOnce(statement: Statement): Refusal | undefined {
-    const { connection, session, unsent } = this.#line
-    const { latest } = this.shared.definitions
-    return latest !== undefined && unsent.size === 0 && connection.isIdle
-      ? session.knownRefusal(latest, statement)
-      : undefined
+    const { latest } = this.shared.follower
+    return latest !== undefined && this.isIdle ? this.#line.session.knownRefusal(latest, statement) : undefined
   }
 
-  #leaveToPg(args: readonly unknown[]): unknown {
-    this.sendWaiting()
-    this.#line.session.forget()
-    return this.#line.connection.send(args)
+  #isKnownToOnlyRead(call: QueryCall): boolean {
+    const { connection, session } = this.#line
+    const { latest } = this.shared.follower
+    // A connection that has never served the cache pays for none of this.
+    if (latest === undefined || !session.wasAsked || connection.isInTransaction) return false
+    if (!call.isSelect || call.text!.length > MAX_TEXT_LENGTH) return false
+    const statement = this.shared.shapes.of(call.text!)
+    return statement !== undefined && session.isKnownToOnlyRead(latest, statement)
   }
+
+  #leaveToPg(call: QueryCall, caller: Caller): unknown {
+    const { connection, session } = this.#line
+    const { text } = call
+    this.sendWaiting()
+    session.forget()
+    if (text !== undefined && SETS_ROLE.test(text)) session.forgetRole()
+    if (text === undefined || !onlySets(text)) caller.noteWrite()
+    return connection.send(call.args)
+  }
+}
+
+/** Whether a text changes no row, but at most its session. Sequelize sends such a text on each new connection. */
+function onlySets(text: string): boolean {
+  return SETTING_OR_NOTHING.test(text) && text.split(';').every((statement) => SETTING_OR_NOTHING.test(statement))
 }
 
 function ignore(): void {}

@@ -7,10 +7,11 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 import { systemClock } from '../async/clock.js'
 import type { Analyses, Reader } from './analyses.js'
-import type { Definitions, DefinitionsPoller } from './definitions.js'
+import type { Definitions } from './catalog-check.js'
 import { digestOf } from './digest.js'
 import { type Connection, isConnectionFailure } from './driver.js'
 import type { Problems } from './problems.js'
+import type { QueryFollower } from './query-follower.js'
 import { SERVER_SQL, SETTINGS_SQL } from './settings.js'
 import type { Statement } from './shape.js'
 import { type Refusal, type ShapeVerdict, unknown } from './verdict.js'
@@ -18,7 +19,7 @@ import { type Refusal, type ShapeVerdict, unknown } from './verdict.js'
 /** What is known of the follower's database. All its connections share that. */
 export interface Knowledge {
   readonly problems: Problems
-  readonly definitions: DefinitionsPoller
+  readonly follower: QueryFollower
   readonly analyses: Analyses
 }
 
@@ -66,6 +67,10 @@ export class Session {
     return this.#latest!.digest
   }
 
+  get wasAsked(): boolean {
+    return this.#latest !== undefined
+  }
+
   forget(): void {
     this.#changes++
   }
@@ -78,6 +83,16 @@ export class Session {
   /** Whether nothing can have changed the session since it was asked. After DDL, a pure statement may have become an impure one. */
   isUnchanged(definitions: Definitions): boolean {
     return this.#latest?.changes === this.#changes && this.#latest.definitions === definitions
+  }
+
+  /**
+   * Whether a statement changes neither rows nor the session. That starts its analysis if need be, and never asks for the
+   * session's state. A forgotten state will do, because another path would hardly make a statement write.
+   */
+  isKnownToOnlyRead(definitions: Definitions, statement: Statement): boolean {
+    const latest = this.#latest!
+    const { kind } = latest.refusal ?? this.database.analyses.request(definitions, statement, latest)
+    return kind === 'cacheable' || kind === 'pure'
   }
 
   /**
@@ -134,7 +149,7 @@ export class Session {
 
   #whyNotServed([server, path, mayCreate, role]: readonly string[], follower: Definitions): string | undefined {
     if (server !== follower.server) {
-      void this.database.definitions.reportIfOtherServer(server!)
+      void this.database.follower.noteOtherServer(server!)
       return 'its connection has another server or database'
     }
     if (/[{,]pg_temp_/.test(path!)) return 'its session has temporary tables'

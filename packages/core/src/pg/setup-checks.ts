@@ -31,8 +31,8 @@ export function analyse(queries: Queries, text: string, path: string): Promise<A
 export async function checkFunctions(queries: Queries, tables: readonly Table[]): Promise<void> {
   const { count, mayCall } = await queries.ask<{ count: number; mayCall: boolean }>(FUNCTIONS, [])
   if (count >= 3 && mayCall) return
-  const text = 'no query is cached, because the follower cannot call the functions that cacheQueries needs'
-  const cure = "Run postgresSetup(tables) again, which is this error's `sql` and what `mtaio postgres sql` prints"
+  const text = 'no query is cached, because the follower cannot call the functions that cached queries need'
+  const cure = 'Put the SQL of `npx mtaio postgres sql TABLE…` or postgresSetup(tables) into a new migration'
   throw new PostgresSetupError(`${text}. ${cure}`, setupOf(tables))
 }
 

@@ -25,7 +25,7 @@ export interface PostgresOptions<Tables extends PostgresTables = PostgresTables>
   maxLag?: Duration | undefined
 }
 
-const POSTGRES: Dialect<TableState> = {
+export const POSTGRES: Dialect<TableState> = {
   name: 'PostgreSQL',
   caller: 'followPostgres',
   serverOption: 'query',

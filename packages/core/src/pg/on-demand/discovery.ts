@@ -1,0 +1,111 @@
+/**
+ * PostgreSQL as the source of `cachedDriver`. It follows the tables whose triggers are in order, and lists them again when
+ * the catalog changes. A check of the catalog shares the round trip of a poll.
+ */
+import { CacheConnectionError } from '@mtaio/exceptions'
+import type { Place, Source } from '../../follow/source.js'
+import type { Table } from '../../follow/tables.js'
+import { type Catalog, catalogOf, type TableState } from '../../postgres/catalog.js'
+import { arrayLiteral, checkPoll, identifiersOf, type Poll, type Queries } from '../../postgres/queries.js'
+import { type CatalogCheck, type CheckAnswer, checkQuery, ifCommitted } from '../catalog-check.js'
+
+interface ListedTable extends Table {
+  /** `null` for a table of the option `tables` that does not exist. */
+  readonly oid: string | null
+}
+
+interface Answer extends CheckAnswer {
+  /** A hash of the listed tables and their triggers, or `null` if nothing was committed since the previous check. */
+  readonly digest: string | null
+  readonly poll: Poll
+}
+
+/** What the latest check has found. */
+export interface Found {
+  readonly answer: Answer
+  readonly digest: string
+  /** Also those with a problem, so that the digest notices their cure. */
+  readonly tables: readonly ListedTable[]
+  /** Only the tables without a problem. */
+  readonly catalog: Catalog
+}
+
+const POLL_AND_CHECK = checkQuery({
+  digest: ifCommitted('mtaio.catalog_digest(array(select to_regclass(unnest($3::text::text[]))))'),
+  poll: "mtaio.poll(nullif($4::text, '')::pg_snapshot, $5::text::text[])",
+})
+
+/** A materialized view has no triggers, so `mtaio.followed_tables` would miss it. */
+const RECORDED_TABLES = `select coalesce(json_agg(json_build_object(
+    'oid', pg_class.oid::text, 'name', name, 'identifier', name, 'columns', '[]'::json) order by name), '[]')::text as answer
+  from pg_class join pg_namespace on pg_namespace.oid = relnamespace, format('%I.%I', nspname, relname) name
+  where case when relkind in ('r', 'p', 'm') and relpersistence <> 't' and nspname not in ('pg_catalog', 'information_schema')
+    and has_schema_privilege(relnamespace, 'usage') then mtaio.recorded(pg_class.oid) is not null end`
+
+const OIDS = 'select to_json(array(select to_regclass(unnest($1::text::text[]))::oid::text))::text as answer'
+
+export class DiscoveringSource implements Source<TableState> {
+  found: Found | undefined
+  /** Makes the next poll check the catalog. */
+  isCheckDue = true
+  /** The check that came with the latest poll. */
+  #answer: Answer | undefined
+  /** The messages of the problems that the tables have now, which have been reported. */
+  #problems = new Set<string>()
+
+  /** @param named - the tables of the option `tables` */
+  constructor(
+    private readonly queries: Queries,
+    private readonly check: CatalogCheck,
+    private readonly named: readonly Table[] | undefined,
+    private readonly report: (problem: Error) => void,
+  ) {}
+
+  async poll(since: Place | undefined, relations: readonly string[]): Promise<Poll> {
+    this.#answer = this.isCheckDue ? await this.#pollAndCheck(since, relations) : undefined
+    const poll = this.#answer?.poll ?? (await this.queries.poll(since?.snapshot, relations))
+    // Results have only the tags of whole tables, so the keys that triggers record for others need no invalidation.
+    const changes = poll.changes && Object.fromEntries(Object.keys(poll.changes).map((relation) => [relation, []]))
+    return { ...poll, changes }
+  }
+
+  async catalogAt({ source }: Poll): Promise<Catalog> {
+    const { found } = this
+    if (this.#answer === undefined && source === found?.answer.poll.source) return found.catalog
+    // The definitions name the server whose readers are served, so they must not outlast a move of the connection.
+    const answer = this.#answer ?? (await this.#pollAndCheck(undefined, []))
+    if (answer.poll.source !== source) {
+      throw new CacheConnectionError('PostgreSQL cannot be polled: its server has changed', { code: 'POSTGRES_QUERY' })
+    }
+    const digest = answer.digest ?? found!.digest
+    const isSame =
+      answer.server === found?.answer.server && answer.hash === found.answer.hash && digest === found.digest
+    // The hashes were taken first, so a change while the tables are listed shows in the next check.
+    this.found = { ...(isSame ? found : await this.#findTables()), answer, digest }
+    this.isCheckDue = false
+    return this.found.catalog
+  }
+
+  async #pollAndCheck(since: Place | undefined, relations: readonly string[]): Promise<Answer> {
+    const values = [identifiersOf(this.found?.tables ?? []), since?.snapshot ?? '', arrayLiteral(relations)]
+    const answer = await this.check.ask<Answer>(POLL_AND_CHECK, values)
+    checkPoll(answer.poll, this.named ?? [])
+    return answer
+  }
+
+  async #findTables(): Promise<Pick<Found, 'tables' | 'catalog'>> {
+    const tables = await this.#listTables()
+    const states = [...catalogOf(tables, tables.length > 0 ? await this.queries.describe(tables) : [])]
+    const problems = states.flatMap(([, { problem }]) => problem ?? [])
+    for (const problem of problems) if (!this.#problems.has(problem.message)) this.report(problem)
+    this.#problems = new Set(problems.map(({ message }) => message))
+    return { tables, catalog: new Map(states.filter(([, { problem }]) => problem === undefined)) }
+  }
+
+  async #listTables(): Promise<readonly ListedTable[]> {
+    const { named, queries } = this
+    if (named === undefined) return queries.ask(RECORDED_TABLES, [])
+    const oids = await queries.ask<readonly (string | null)[]>(OIDS, [identifiersOf(named)])
+    return named.map((table, index) => ({ ...table, oid: oids[index]! }))
+  }
+}

@@ -1,0 +1,33 @@
+/** The client of a second pool, which behaves like a read replica: it refuses writes, and each SELECT may be cached. */
+import { CacheConfigError } from '@mtaio/exceptions'
+import { type Connection, type Handler, QueryCall } from './driver.js'
+import type { Caller, Shared } from './read.js'
+import { Router } from './router.js'
+
+const WRITES = new Set<string | undefined>(['INSERT', 'UPDATE', 'DELETE', 'MERGE'])
+
+export class ReadHandler implements Handler {
+  readonly #router: Router
+
+  /** @param name - what errors call the client */
+  constructor(
+    private readonly connection: Connection,
+    shared: Shared,
+    private readonly caller: Caller,
+    private readonly name: string,
+  ) {
+    this.#router = new Router(connection, shared)
+  }
+
+  query(args: readonly unknown[]): unknown {
+    const call = new QueryCall(args)
+    const word = call.firstWord
+    if (!WRITES.has(word)) return this.#router.route(call, this.caller)
+    const error = new CacheConfigError(`${this.name} is for reads: send ${word} through the plain pool`)
+    return this.connection.refuse(call, error)
+  }
+
+  sendWaiting(): void {
+    this.#router.sendWaiting()
+  }
+}

@@ -1,0 +1,77 @@
+/** A pool of `cachedDriver` over a test's database, and ways to see how it has answered a query. */
+import { TTLCache } from '@mtaio/core'
+import { type CachedDriverOptions, cachedDriver } from '@mtaio/core/pg'
+import { onTestFinished } from 'vitest'
+import { type Database, eventually } from '../postgres/database.js'
+import { outcomeBetween, pg } from './cached-pool.js'
+
+export interface ScopedSetup {
+  readonly options?: CachedDriverOptions
+  /** Options of the pool. By default it has one connection, as the role `app`. */
+  readonly pool?: object
+  readonly module?: any
+}
+
+/** By default a busy machine makes neither a poll nor the cache late. */
+export function openScoped(database: Pick<Database, 'url'>, setup: ScopedSetup = {}) {
+  const { options, module = pg } = setup
+  const cache = options?.cache ?? new TTLCache()
+  const errors: any[] = []
+  cache.on('error', (error) => errors.push(error))
+
+  /** The texts that the pools have sent to the server, and those of the connection for polls. */
+  const [sent, polled]: [string[], string[]] = [[], []]
+  class Client extends module.Client {
+    constructor(config: unknown) {
+      super(config)
+      const texts = new.target === Client ? polled : sent
+      const { connection } = this as any
+      const { query, parse } = connection
+      connection.query = (text: string) => texts.push(text) && query.call(connection, text)
+      connection.parse = (message: any) => texts.push(message.text) && parse.call(connection, message)
+    }
+  }
+  const scoped = cachedDriver<any>(
+    { ...module, Client },
+    { connectionString: database.url, timeout: '30s', ...options, cache },
+  )
+  onTestFinished(() => scoped.close())
+  const { driver, cached, getStats } = scoped
+
+  const openPool = (more?: object) => {
+    const pool = new driver.Pool({ connectionString: database.url, max: 1, idleTimeoutMillis: 0, ...more })
+    // Tests cut connections and stop servers.
+    pool.on('error', () => {})
+    onTestFinished(() => void pool.end())
+    return pool
+  }
+  const pool = openPool(setup.pool)
+
+  /** Runs queries, and returns `'hit'`, `'miss'` or the reasons of their bypasses. */
+  async function outcomeOf(run: () => Promise<unknown>): Promise<string> {
+    const before = getStats()
+    await run()
+    return outcomeBetween(before, getStats())
+  }
+  /** Returns the first column of the first row. It opens no scope. */
+  const value = async (text: string, values?: unknown[]): Promise<any> =>
+    Object.values((await pool.query(text, values)).rows[0] ?? {})[0]
+  /** The same in a scope of its own. */
+  const read = (text: string, values?: unknown[]) => cached(() => value(text, values))
+
+  return {
+    ...scoped,
+    cache,
+    errors,
+    sent,
+    polled,
+    pool,
+    openPool,
+    outcomeOf,
+    value,
+    read,
+    /** Repeats a query, each time in a scope of its own, until it has this outcome. */
+    warm: (text: string, values?: unknown[], outcome = 'hit') =>
+      eventually(() => outcomeOf(() => read(text, values))).toBe(outcome),
+  }
+}
