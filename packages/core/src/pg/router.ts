@@ -52,9 +52,11 @@ export class Router {
    * no round trip.
    */
   pass(call: QueryCall, caller: Caller): unknown {
-    if (!this.#isKnownToOnlyRead(call)) return this.#leaveToPg(call, caller)
     this.sendWaiting()
-    return this.#line.connection.send(call.args)
+    const answer = this.#line.connection.send(call.args)
+    // The text is read while the database works on it, so the caller does not wait for that.
+    if (!this.#isKnownToOnlyRead(call)) this.#noteUnknown(call, caller)
+    return answer
   }
 
   sendWaiting(): void {
@@ -94,13 +96,17 @@ export class Router {
   }
 
   #leaveToPg(call: QueryCall, caller: Caller): unknown {
-    const { connection, session } = this.#line
-    const { text } = call
     this.sendWaiting()
+    this.#noteUnknown(call, caller)
+    return this.#line.connection.send(call.args)
+  }
+
+  /** Notes a statement that may change the session or rows. */
+  #noteUnknown({ text }: QueryCall, caller: Caller): void {
+    const { session } = this.#line
     session.forget()
     if (text !== undefined && SETS_ROLE.test(text)) session.forgetRole()
     if (text === undefined || !onlySets(text)) caller.noteWrite()
-    return connection.send(call.args)
   }
 }
 
