@@ -62,6 +62,7 @@ const GROUPS: Group[] = [
       ['rare-cases', 'Rare cases'],
       ['packages/exceptions', 'Errors'],
       ['postgres-reference', 'PostgreSQL'],
+      ['queries-reference', 'Cached queries'],
       ['adapters', 'Adapters'],
       ['command', 'The mtaio command'],
       ['performance', 'Performance'],

@@ -1,5 +1,5 @@
 /** The tables of the blog, and their migration. */
-import { cacheQueries } from '@mtaio/core/pg'
+import { cachedDriver } from '@mtaio/core/pg'
 import { postgresSetup } from '@mtaio/core/postgres'
 import { drizzle } from 'drizzle-orm/node-postgres'
 import { integer, pgSchema, text } from 'drizzle-orm/pg-core'
@@ -47,18 +47,12 @@ export function openPolls(url) {
   return (text, values) => pool.query(text, values)
 }
 
+/** Returns the blog's only instance of Drizzle. Its SELECTs inside of `cached` are cached without keys or tags. */
 export async function openDatabase(url) {
-  const orm = drizzle(url)
+  const { driver, cached, getStats } = cachedDriver(pg, { connectionString: url })
+  const pool = new driver.Pool({ connectionString: url })
   // Without a listener, a connection that breaks while it is idle ends the process.
-  orm.$client.on('error', console.error)
-  await orm.$client.query(MIGRATION)
-  return orm
-}
-
-/** Returns a second instance of Drizzle, whose SELECTs are cached without keys or tags, and its counts. */
-export function openCachedQueries(url, follower) {
-  const { Client, getStats } = cacheQueries(follower, pg)
-  const pool = new pg.Pool({ connectionString: url, Client })
   pool.on('error', console.error)
-  return { cached: drizzle(pool), getQueryStats: getStats }
+  await pool.query(MIGRATION)
+  return { orm: drizzle(pool), cached, getQueryStats: getStats }
 }

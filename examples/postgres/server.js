@@ -4,7 +4,7 @@ import { withCache } from '@mtaio/decorators'
 import { createCache } from '@mtaio/distributed'
 import { desc, eq } from 'drizzle-orm'
 import express from 'express'
-import { openCachedQueries, openDatabase, openPolls, posts, tables, users } from './database.js'
+import { openDatabase, openPolls, posts, tables, users } from './database.js'
 
 const { DATABASE_URL, CACHE_URL, PORT = '3000' } = process.env
 if (!DATABASE_URL) {
@@ -12,12 +12,11 @@ if (!DATABASE_URL) {
   process.exit(1)
 }
 
-const orm = await openDatabase(DATABASE_URL)
+const { orm, cached, getQueryStats } = await openDatabase(DATABASE_URL)
 const cache = createCache(CACHE_URL, { namespace: 'blog', defaultTtl: '1h', inheritTags: true })
 cache.on('error', console.error)
+// Only the pages with tags by hand need this follower. Cached queries bring their own.
 const db = await followPostgres(cache, { tables, query: openPolls(DATABASE_URL) })
-// Only routes read through `cached`. The loaders below follow the database themselves, so they must use `orm`.
-const { cached, getQueryStats } = openCachedQueries(DATABASE_URL, db)
 
 const findUser = withCache(cache, { namespace: 'user', tags: (id) => db.rows('blog.users', { id }) })(
   async function findUser(id) {
@@ -57,12 +56,14 @@ app.get('/users/:id/profile', async (request, response) => {
 })
 
 app.get('/posts', async (_request, response) => {
-  const newest = await cached
-    .select({ title: posts.title, author: users.name })
-    .from(posts)
-    .innerJoin(users, eq(users.id, posts.authorId))
-    .orderBy(desc(posts.id))
-    .limit(10)
+  const newest = await cached(() =>
+    orm
+      .select({ title: posts.title, author: users.name })
+      .from(posts)
+      .innerJoin(users, eq(users.id, posts.authorId))
+      .orderBy(desc(posts.id))
+      .limit(10),
+  )
   response.json(newest)
 })
 

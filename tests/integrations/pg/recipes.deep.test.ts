@@ -1,15 +1,13 @@
-/** The set-up and the recipes of docs/queries.md, as they are printed, beside a plain instance of each ORM. */
-import { readFileSync } from 'node:fs'
+/** The recipes for ORMs of docs/queries.md and docs/queries-reference.md, as they are printed. */
 import { memoryLimit, TTLCache } from '@mtaio/core'
-import { cacheQueries } from '@mtaio/core/pg'
+import { cacheQueries, type QueryStats } from '@mtaio/core/pg'
 import { followPostgres } from '@mtaio/core/postgres'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { blockWith, evaluate } from '../../repository/docs/printed.js'
-import { eventually, HAS_POSTGRES, openPool, requireFramework, usePostgres } from '../postgres/database.js'
-import { SHOP, SHOP_ORMS } from './shop-orms.js'
-
-const pg = requireFramework('pg')
-const page = readFileSync(new URL('../../../docs/queries.md', import.meta.url), 'utf8')
+import { blockWith, evaluate, lineFor } from '../../repository/docs/printed.js'
+import { eventually, HAS_POSTGRES, openPool, usePostgres } from '../postgres/database.js'
+import { outcomeBetween } from './cached-pool.js'
+import { pg, runSetUp, withoutImports } from './printed-set-up.js'
+import { SHOP, SHOP_ORMS, type ShopOrm } from './shop-orms.js'
 
 /** It changes the answer to every read. */
 const CHANGE = `
@@ -18,61 +16,144 @@ const CHANGE = `
   update prices set amount = amount + 1;
   delete from prices where id = 2`
 
-async function runSetUp(url: string) {
-  const code = blockWith('queries.md', 'cacheQueries(').replace(/^import .*/gm, '')
-  const body = `${code}\nreturn { db, polls, pool, Client, getStats }`
-  const setUp = await evaluate<any>(body, { TTLCache, memoryLimit, cacheQueries, followPostgres, pg, url })
-  onTestFinished(async () => {
-    await setUp.db.close()
-    await Promise.all([setUp.polls.end(), setUp.pool.end()])
-  })
-  return setUp
+/** Several times as many reads as any of the pools has connections. */
+const CROWD = 40
+
+/** The ORMs that take the option `Client` of `cacheQueries`. The others take its pool, by the guide's line. */
+const TAKE_CLIENT = ['Prisma', 'TypeORM', 'Sequelize']
+
+type Read = ShopOrm['reads'][string]
+
+/** Two ways to run a read of one ORM. */
+interface Ways {
+  cached(read: Read): PromiseLike<unknown>
+  plain(read: Read): PromiseLike<unknown>
+  getStats(): QueryStats
 }
 
-function runRecipe(heading: string, names: object): Promise<any> {
-  const section = page.slice(page.indexOf(`\n### ${heading}\n`))
-  return evaluate(`${/```t[^\n]*\n(.*?)\n```/s.exec(section)![1]}\nreturn cached`, names)
+const postgres = usePostgres()
+const openShop = () => postgres.open(SHOP, { products: [], prices: [] })
+
+/** Runs a line that declares an instance of an ORM, and returns the instance. */
+async function instanceOf(shop: ShopOrm, line: string, names: object): Promise<any> {
+  return adopt(shop, await evaluate(`${line.replace(/^const \w+ =/, 'return')}\n`, { ...shop.names, ...names }))
 }
 
-describe.runIf(HAS_POSTGRES)('the recipe for', () => {
-  const postgres = usePostgres()
+function adopt(shop: ShopOrm, orm: any): any {
+  shop.prepare?.(orm)
+  onTestFinished(async () => void (await shop.close?.(orm)))
+  return orm
+}
 
-  it.each(Object.keys(SHOP_ORMS))('%s caches ordinary reads until a write, and refuses to write', async (heading) => {
-    const { url, query, value } = await postgres.open(SHOP, { products: [], prices: [] })
-    const { names, reads, write, close } = await SHOP_ORMS[heading]!()
-    const { db, pool, Client, getStats } = await runSetUp(url)
-    const cached = await runRecipe(heading, { ...names, pg, url, pool, Client })
-    const plain = await runRecipe(heading, { ...names, pg, url, pool: openPool(url), Client: pg.Client })
-    onTestFinished(async () => void (await Promise.all([close?.(cached), close?.(plain)])))
-
-    /** Repeats each read until the cache answers all its queries, compares every answer, and returns the answers. */
-    async function readUntilHits(): Promise<Record<string, unknown>> {
-      const answers: Record<string, unknown> = {}
-      for (const [name, read] of Object.entries(reads)) {
-        answers[name] = await read(plain)
-        const seen: unknown[] = []
-        const outcome = async () => {
-          const before = getStats()
-          seen.push(await read(cached))
-          const { hits, misses, reasons } = getStats()
-          const bypassed = Object.keys(reasons).filter((reason) => reasons[reason] !== before.reasons[reason])
-          return { name, hasHits: hits > before.hits, misses: misses - before.misses, bypassed }
-        }
-        await eventually(outcome).toEqual({ name, hasHits: true, misses: 0, bypassed: [] })
-        for (const answer of seen) expect(answer, name).toStrictEqual(answers[name])
-      }
-      return answers
+/** Repeats each read until the cache answers all its queries, compares every answer, and returns the answers. */
+async function readUntilHits(ways: Ways, reads: ShopOrm['reads']): Promise<Record<string, unknown>> {
+  const answers: Record<string, unknown> = {}
+  for (const [name, read] of Object.entries(reads)) {
+    answers[name] = await ways.plain(read)
+    const seen: unknown[] = []
+    const outcome = async () => {
+      const before = ways.getStats()
+      seen.push(await ways.cached(read))
+      return [name, outcomeBetween(before, ways.getStats())]
     }
+    await eventually(outcome).toEqual([name, 'hit'])
+    for (const answer of seen) expect(answer, name).toStrictEqual(answers[name])
+  }
+  return answers
+}
 
-    const before = await readUntilHits()
-    await query(CHANGE)
-    await db.sync()
-    const after = await readUntilHits()
-    for (const name of Object.keys(reads)) expect(after[name], name).not.toEqual(before[name])
+async function expectHitsUntilChange(ways: Ways, reads: ShopOrm['reads'], change: () => Promise<void>): Promise<void> {
+  const before = await readUntilHits(ways, reads)
+  await change()
+  const after = await readUntilHits(ways, reads)
+  for (const name of Object.keys(reads)) expect(after[name], name).not.toEqual(before[name])
+}
 
-    const refusal: any = await write(cached).then(undefined, (error) => error)
-    // Drizzle wraps the driver's error.
-    expect(String(refusal?.cause ?? refusal)).toContain('send UPDATE through the plain pool')
+/** Lets both kinds of read wait for the same connections. The counts leave out the reads that pg gets as they are. */
+async function expectOnlyCachedReadsCounted(ways: Ways, read: Read): Promise<void> {
+  const counted = ({ hits, misses, bypasses }: QueryStats) => hits + misses + bypasses
+  const crowd = (...kinds: Ways['plain'][]) =>
+    Promise.all(Array.from({ length: CROWD }, () => kinds.map((run) => run(read))).flat())
+  // Sequelize reads the catalog on a new connection, so all connections are opened first.
+  await crowd(ways.plain)
+  const before = ways.getStats()
+  await crowd(ways.cached, ways.plain)
+  await crowd(ways.plain, ways.cached)
+  expect(counted(ways.getStats()) - counted(before)).toBe(2 * CROWD)
+  expect(ways.getStats().hits).toBeGreaterThan(before.hits)
+}
+
+async function expectRefusal(write: PromiseLike<unknown>): Promise<void> {
+  const refusal: any = await write.then(undefined, (error) => error)
+  // Drizzle wraps the driver's error.
+  expect(String(refusal?.cause ?? refusal)).toContain('send UPDATE through the plain pool')
+}
+
+describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
+  let loading: ShopOrm | Promise<ShopOrm> | undefined
+  /** Generating Prisma's client takes seconds, so the tests of an ORM share that. */
+  const loadShop = async (): Promise<ShopOrm> => (loading ??= SHOP_ORMS[name]!())
+
+  async function openWithDriver() {
+    const [shop, database] = await Promise.all([loadShop(), openShop()])
+    const setUp = await runSetUp(database.url)
+    const { cached, getStats } = setUp
+    const names = { ...shop.names, ...setUp, url: database.url }
+    if (name === 'Prisma') {
+      const body = `${blockWith('queries.md', 'cachedPrisma')}\nreturn { readPool, cachedPrisma, prisma }`
+      const { readPool, cachedPrisma, prisma } = await evaluate<any>(body, names)
+      onTestFinished(() => readPool.end())
+      for (const client of [cachedPrisma, prisma]) adopt(shop, client)
+      const ways: Ways = { getStats, cached: (read) => read(cachedPrisma), plain: (read) => read(prisma) }
+      return { shop, database, setUp, ways }
+    }
+    const orm = await instanceOf(shop, lineFor('queries.md', name), names)
+    const ways: Ways = { getStats, cached: (read) => cached(() => read(orm)), plain: (read) => read(orm) }
+    return { shop, database, setUp, ways }
+  }
+
+  it('caches ordinary reads until a write, and no other reads on an exhausted pool', async () => {
+    const { shop, database, setUp, ways } = await openWithDriver()
+    await expectHitsUntilChange(ways, shop.reads, () => database.query(CHANGE).then(setUp.sync))
+    await expectOnlyCachedReadsCounted(ways, shop.reads.count!)
+  })
+
+  it('sees its own write at once', async () => {
+    const { shop, ways } = await openWithDriver()
+    const read = shop.reads['by key']!
+    const { before } = await readUntilHits(ways, { before: read })
+    let after: unknown
+    if (name === 'Prisma') {
+      await expectRefusal(ways.cached(shop.write))
+      await ways.plain(shop.write)
+      after = await ways.cached(read)
+    } else {
+      const stats = ways.getStats()
+      after = await ways.cached((orm) => shop.write(orm).then(() => read(orm)))
+      expect(outcomeBetween(stats, ways.getStats())).toBe('an earlier statement of its scope may have written')
+    }
+    expect(after).not.toEqual(before)
+    expect(await readUntilHits(ways, { after: read })).toStrictEqual({ after })
+  })
+
+  it('caches a read through cacheQueries until a write, and refuses to write there', async () => {
+    const [shop, { url, query, value }] = await Promise.all([loadShop(), openShop()])
+    const code = withoutImports(blockWith('queries-reference.md', 'cacheQueries('))
+    const body = `${code}\nreturn { db, polls, pool, Client, getStats }`
+    const names = { TTLCache, memoryLimit, cacheQueries, followPostgres, pg, url }
+    const { db, polls, pool, Client, getStats } = await evaluate<any>(body, names)
+    onTestFinished(async () => {
+      await db.close()
+      await Promise.all([polls.end(), pool.end()])
+    })
+    const line = lineFor(TAKE_CLIENT.includes(name) ? 'queries-reference.md' : 'queries.md', name)
+    const cached = await instanceOf(shop, line, { pg, url, pool, Client })
+    const plain = await instanceOf(shop, line, { pg, url, pool: openPool(url), Client: pg.Client })
+
+    const ways: Ways = { getStats, cached: (read) => read(cached), plain: (read) => read(plain) }
+    const reads = { 'by key': shop.reads['by key']!, join: shop.reads.join! }
+    await expectHitsUntilChange(ways, reads, () => query(CHANGE).then(() => db.sync()))
+    await expectRefusal(shop.write(cached))
     expect(await value('select name from products where id = 1')).toBe('Lamp XL')
   })
 })

@@ -26,7 +26,10 @@ export interface ShopOrm {
   readonly names: object
   /** Each read takes an instance of the ORM. */
   readonly reads: Record<string, (orm: any) => PromiseLike<unknown>>
+  /** Empties the name of product 1, at least. */
   write(orm: any): PromiseLike<unknown>
+  /** Defines the models, if they belong to an instance. */
+  prepare?(orm: any): void
   close?(orm: any): Promise<unknown>
 }
 
@@ -188,7 +191,7 @@ async function prisma(): Promise<ShopOrm> {
 function knex(): ShopOrm {
   const products = (orm: any) => orm('products').orderBy('products.id')
   return {
-    names: { knex: requireFramework('knex') },
+    names: { createKnex: requireFramework('knex') },
     reads: {
       'by key': (orm) => products(orm).where({ id: 1 }).first(),
       join: (orm) => products(orm).join('prices', 'product_id', 'products.id').orderBy('prices.id'),
@@ -268,7 +271,8 @@ function sequelize(): ShopOrm {
   const order = ['id']
   const find = (options: object) => (orm: any) => orm.models.product.findAll({ order, ...options }).then(valuesOf)
   return {
-    names: { Sequelize, defineModels },
+    names: { Sequelize },
+    prepare: defineModels,
     reads: {
       'by key': async (orm) => valuesOf([await orm.models.product.findByPk(1)]),
       join: find({ include: 'prices', order: ['id', ['prices', 'id', 'ASC']] }),
@@ -293,7 +297,7 @@ function sequelize(): ShopOrm {
   }
 }
 
-/** By the headings of their recipes. */
+/** By their names in the recipes. */
 export const SHOP_ORMS: Record<string, () => ShopOrm | Promise<ShopOrm>> = {
   Drizzle: drizzle,
   Kysely: kysely,

@@ -227,8 +227,10 @@ it.runIf(HAS_POSTGRES)(
   'each recipe follows the address to a promoted standby, while the former primary stays up',
   async () => {
     const primary = await startPostgres()
-    const schema = `${BLOG} create schema billing; create table billing.plans (); create table "User" as table users`
-    const { name } = await openDatabase(primary, schema, { ...BLOG_TABLES, 'billing.plans': [], User: ['id'] })
+    const schema = `${BLOG} create schema billing; create table billing.plans (); create table "User" as table users;
+      create table products (); create table prices ()`
+    const tables = { ...BLOG_TABLES, 'billing.plans': [], User: ['id'], products: [], prices: [] }
+    const { name } = await openDatabase(primary, schema, tables)
     const standby = await startPostgres({ standbyOf: primary })
     // Loads read from the standby throughout, so only the polls have to move.
     const loadUrl = standby.url(name, 'app')
@@ -236,13 +238,12 @@ it.runIf(HAS_POSTGRES)(
     const findUser = async (id: number) => (await loads.query('select * from users where id = $1', [id])).rows
 
     const starts: Record<string, (url: string) => Promise<any>> = {
-      README(url) {
-        // The example's own read would stay on the former primary, so an entry with tags shows whether its follower has moved.
-        const code = `${blockWith('../README.md', 'followPostgres(').replace(/^await cached\..*/m, '')}
-          const getUser = (id) => cache.getOrSet('user', () => findUser(id), { tags: db.table('posts') })`
-        const { drizzle } = requireFramework('drizzle-orm/node-postgres')
-        const names = { TTLCache, memoryLimit, cacheQueries, drizzle, pg: requireFramework('pg'), findUser }
-        return runRecipe(code, { ...names, process: { env: { DATABASE_URL: url } } }, 'getUser')
+      cacheQueries(url) {
+        // The recipe's pool would stay on the former primary, so an entry with tags shows whether its follower has moved.
+        const code = `${blockWith('queries-reference.md', 'cacheQueries(')}
+          const getUser = (id) => cache.getOrSet('user', () => findUser(id), { tags: db.table('products') })`
+        const names = { TTLCache, memoryLimit, cacheQueries, pg: requireFramework('pg'), url, findUser }
+        return runRecipe(code, names, 'getUser')
       },
       guide(url) {
         const env = { PGHOST: '127.0.0.1', PGPORT: new URL(url).port, PGUSER: 'app', PGDATABASE: name }
@@ -286,7 +287,8 @@ it.runIf(HAS_POSTGRES)(
 
     await standby.psql('select pg_promote()')
     for (const { address } of recipes) address.target = standby.port
-    await loads.query(`update users set name = 'Augusta'; update "User" set name = 'Augusta'; delete from posts`)
+    await loads.query(`update users set name = 'Augusta'; update "User" set name = 'Augusta';
+      delete from posts; insert into products default values`)
     for (const recipe of recipes) {
       await eventually(async () => [recipe.title, await nameIn(recipe)]).toEqual([recipe.title, 'Augusta'])
       expect(await recipe.cache.get('bystander')).toBe(true)

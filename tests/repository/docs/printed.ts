@@ -12,6 +12,14 @@ export function blockWith(page: string, text: string): string {
   return block
 }
 
+/** Returns the line of code on a page whose comment begins with `label`. */
+export function lineFor(page: string, label: string): string {
+  const comment = ` // ${label}`
+  return blockWith(page, comment)
+    .split('\n')
+    .find((line) => line.includes(comment))!
+}
+
 /** Returns the rows of the table below a heading. Each cell is the list of its code spans. */
 export function tableBelow(page: string, heading: string): string[][][] {
   const section = read(page)

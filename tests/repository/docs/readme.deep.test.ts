@@ -58,22 +58,31 @@ it('reads what it has written to two embedded nodes', async () => {
   expect(await withNodes({ ...twoNodes!, code: patient }, ({ code }) => run(code))).toEqual(['Hello'])
 })
 
-it.runIf(HAS_POSTGRES)("answers Drizzle's read from the cache until another connection writes its table", async () => {
+it.runIf(HAS_POSTGRES)("answers Drizzle's read from the cache until a write, and ends by itself", async () => {
   const { url } = await postgres.open(undefined, { posts: [] })
   const application = `
     async function printTitleFromCache() {
-      const { hits } = cache.getStats()
+      const { hits } = getStats()
       const titles = new Set()
       // A query goes to the database until its analysis has ended in the background.
-      while (cache.getStats().hits === hits) {
-        const rows = await cached.select().from(posts)
+      while (getStats().hits === hits) {
+        const rows = await cached(() => orm.select().from(posts))
         titles.add(rows.find(({ id }) => id === 10).title)
       }
       console.log(...titles)
     }
     await printTitleFromCache()
-    await newPool({}).query("update posts set title = 'Sketch' where id = 10")
-    await db.sync()
-    await printTitleFromCache()`
-  expect(await run(queries!.setup + queries!.code + application, { DATABASE_URL: url })).toEqual(['Notes', 'Sketch'])
+    const other = new pg.Pool({ connectionString })
+    await other.query("update posts set title = 'Sketch' where id = 10")
+    await other.end()
+    // The README promises 150 ms.
+    await new Promise((resolve) => setTimeout(resolve, 160))
+    await printTitleFromCache()
+    // Node emits this only if nothing keeps the process alive.
+    process.once('beforeExit', () => console.log('ended'))
+  `
+  const code = queries!.code
+    .replace('{ driver, cached }', '{ driver, cached, getStats }')
+    .replace('await pool.end()', `${application}$&`)
+  expect(await run(queries!.setup + code, { DATABASE_URL: url })).toEqual(['Notes', 'Sketch', 'ended'])
 })

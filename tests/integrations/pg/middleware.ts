@@ -1,0 +1,186 @@
+/** The tests of the middleware of docs/queries.md, as it is printed, on real servers. Two files run them on two Nodes. */
+import { once } from 'node:events'
+import { Agent, type ClientRequest, createServer, type IncomingMessage, request, type Server } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { finished } from 'node:stream'
+import { json } from 'node:stream/consumers'
+import { setImmediate as turn } from 'node:timers/promises'
+import express from 'express'
+import fastify from 'fastify'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { gate } from '../../promises/freshness/scopes/fixture.js'
+import { blockWith, evaluate, lineFor } from '../../repository/docs/printed.js'
+import { eventually, HAS_POSTGRES, requireFramework, usePostgres } from '../postgres/database.js'
+import { outcomeBetween } from './cached-pool.js'
+import { runSetUp, withoutImports } from './printed-set-up.js'
+import { SHOP } from './shop-orms.js'
+
+/** The middleware covers the first path only. */
+const [CACHED, PLAIN] = ['/catalog/lamp', '/cart']
+const NAME = 'select name from products where id = 1'
+/** It arrives in several chunks, so its end is an event of the socket. */
+const LARGE_BODY = { padding: 'x'.repeat(90_000) }
+
+interface Application {
+  /** Runs the framework's line of the recipe, with these names. */
+  install(names: object): Promise<unknown>
+  /** Runs before the middleware, as a login check does. */
+  before(): Promise<void>
+  /** Answers both paths. */
+  handle(body: unknown): Promise<object>
+}
+
+const FRAMEWORKS: Record<string, (application: Application) => Promise<Server>> = {
+  async Express({ install, before, handle }) {
+    const app = express()
+    app.use((_request, _response, next) => before().then(next))
+    await install({ app })
+    // The body is parsed inside of the scope, which has to outlast that.
+    app.use(express.json())
+    app.all([CACHED, PLAIN], async (request, response) => void response.json(await handle(request.body)))
+    app.use((_error: unknown, _request: unknown, response: express.Response, _next: unknown) => {
+      response.status(500).json({})
+    })
+    return createServer(app)
+  },
+  async Fastify({ install, before, handle }) {
+    const app = fastify()
+    app.addHook('preHandler', before)
+    app.register(async (plugin) => {
+      await install({ plugin })
+      plugin.all(CACHED, (request) => handle(request.body))
+    })
+    app.all(PLAIN, (request) => handle(request.body))
+    await app.ready()
+    return app.server
+  },
+  async Hono({ install, before, handle }) {
+    const { Hono } = await import(requireFramework.resolve('hono'))
+    const { createAdaptorServer } = await import(requireFramework.resolve('@hono/node-server'))
+    const hono = new Hono()
+    hono.use((_context: unknown, next: () => Promise<void>) => before().then(next))
+    await install({ hono })
+    hono.on(['GET', 'POST'], [CACHED, PLAIN], async (context: any) =>
+      context.json(await handle(context.req.method === 'POST' ? await context.req.json() : undefined)),
+    )
+    hono.onError((_error: unknown, context: any) => context.json({}, 500))
+    return createAdaptorServer({ fetch: hono.fetch, overrideGlobalObjects: false })
+  },
+}
+
+export function describeMiddleware(): void {
+  const postgres = usePostgres()
+
+  /** Starts a server whose cached route has hits. Tests replace the members of `steps` to hold a request, or to fail it. */
+  async function start(framework: string) {
+    const database = await postgres.open(SHOP, { products: [] })
+    const { cached, getStats, pool, sync } = await runSetUp(database.url)
+    const readName = async (): Promise<string> => (await pool.query(NAME)).rows[0].name
+    const steps = { before: async (): Promise<unknown> => undefined, handle: (): Promise<unknown> => turn() }
+    const helper = withoutImports(blockWith('queries.md', 'function cacheUntilSent')).replace(/^.* \/\/ .*/gm, '')
+    const server = await FRAMEWORKS[framework]!({
+      install: (names) => evaluate(`${helper}${lineFor('queries.md', framework)}\n`, { cached, finished, ...names }),
+      before: async () => void (await steps.before()),
+      async handle(body) {
+        await steps.handle()
+        return { name: await readName(), body }
+      },
+    })
+    const sockets = { opened: 0, closed: 0 }
+    server.on('connection', (socket) => {
+      sockets.opened++
+      socket.on('close', () => sockets.closed++)
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const agent = new Agent({ keepAlive: true, maxSockets: 1 })
+    onTestFinished(() => {
+      agent.destroy()
+      server.close()
+    })
+
+    function send(path: string, body?: object, via = agent): ClientRequest {
+      const { port } = server.address() as AddressInfo
+      const post = body && { method: 'POST', headers: { 'content-type': 'application/json' } }
+      return request({ host: '127.0.0.1', port, path, agent: via, ...post }).end(body && JSON.stringify(body))
+    }
+    async function answerTo(sent: ClientRequest): Promise<object> {
+      const [response] = (await once(sent, 'response')) as [IncomingMessage]
+      return { status: response.statusCode, ...((await json(response)) as object) }
+    }
+    /** Returns `''` for a query outside of all scopes, because the counts leave it out. */
+    async function outcomeOf(run: () => Promise<unknown>): Promise<string> {
+      const before = getStats()
+      await run()
+      return outcomeBetween(before, getStats())
+    }
+    const ask = (path: string, body?: object) => answerTo(send(path, body))
+    const expectHit = (body?: object) => eventually(() => outcomeOf(() => ask(CACHED, body))).toBe('hit')
+    await expectHit()
+    return { database, sync, getStats, readName, steps, sockets, send, answerTo, ask, outcomeOf, expectHit }
+  }
+
+  describe.runIf(HAS_POSTGRES).each(Object.keys(FRAMEWORKS))(`%s on Node ${process.versions.node}`, (framework) => {
+    it('caches its routes, with or without a body, and no other request of their socket', async () => {
+      const { database, sync, readName, steps, sockets, ask, outcomeOf, expectHit } = await start(framework)
+      for (const body of [undefined, { id: 1 }, LARGE_BODY]) {
+        await expectHit(body)
+        expect(await outcomeOf(() => ask(PLAIN, body))).toBe('')
+        for (const path of [CACHED, PLAIN]) expect(await ask(path, body)).toEqual({ status: 200, name: 'Lamp', body })
+      }
+
+      await database.query("update products set name = 'Torch'").then(sync)
+      expect(await ask(CACHED)).toEqual({ status: 200, name: 'Torch' })
+
+      steps.handle = () => Promise.reject(new Error('as it must'))
+      const checks: string[] = []
+      steps.before = async () => checks.push(await outcomeOf(readName))
+      for (const path of [CACHED, CACHED, PLAIN]) expect(await ask(path)).toMatchObject({ status: 500 })
+      expect(checks, 'the reads before the middleware').toEqual(['', '', ''])
+      expect(sockets.opened).toBe(1)
+    })
+
+    it('keeps concurrent requests apart on an exhausted pool', async () => {
+      const { getStats, steps, send, answerTo } = await start(framework)
+      const agent = new Agent({ keepAlive: true })
+      onTestFinished(() => agent.destroy())
+      const paths = Array.from({ length: 60 }, (_, n) => (n % 2 === 0 ? CACHED : PLAIN))
+      // All handlers read at once, when the last request has arrived.
+      const all = gate()
+      let arrived = 0
+      steps.handle = async () => (++arrived === paths.length ? all.open() : all.wait())
+      const before = getStats()
+      const answers = await Promise.all(paths.map((path) => answerTo(send(path, { path }, agent))))
+      expect(answers).toEqual(paths.map((path) => ({ status: 200, name: 'Lamp', body: { path } })))
+      const { hits, misses, bypasses, reasons } = getStats()
+      expect(hits + misses + bypasses - (before.hits + before.misses + before.bypasses)).toBe(paths.length / 2)
+      expect(reasons).not.toHaveProperty(['its scope has ended'])
+    })
+
+    it('ends the scope of a request that is aborted before or after its middleware', async () => {
+      const { readName, steps, sockets, send, ask, outcomeOf, expectHit } = await start(framework)
+      const usual = { ...steps }
+      for (const [index, step] of ['before', 'handle'].entries()) {
+        const [aborted, later] = [gate(), gate()]
+        let leftBehind: Promise<string> | undefined
+        if (step === 'before') steps.before = aborted.wait
+        steps.handle = async () => {
+          if (step === 'handle') await aborted.wait()
+          // This read stays in the request's context, as that of a timer does.
+          leftBehind = later.wait().then(() => outcomeOf(readName))
+        }
+
+        const sent = send(CACHED).on('error', () => {})
+        await aborted.reached
+        sent.destroy()
+        await eventually(() => sockets.closed).toBe(index + 1)
+        aborted.open()
+        await later.reached
+        Object.assign(steps, usual)
+        await expectHit()
+        await eventually(() => outcomeOf(() => ask(PLAIN))).toBe('')
+        later.open()
+        expect(await leftBehind, step).toBe('its scope has ended')
+      }
+    })
+  })
+}
