@@ -1,0 +1,123 @@
+import { describe, expect, it, vi } from 'vitest'
+import { MAX_TEXT_LENGTH } from '../shape.js'
+import { ConnectionWrites, OwnWrites } from './own-writes.js'
+
+const TABLES = ['public.users', 'billing.users', 'public.posts', 'public."Order Items"', 'public.bücher']
+
+/** The tag of each table is its name. */
+function open() {
+  const onCatalogChanged = vi.fn()
+  const ownWrites = new OwnWrites(onCatalogChanged)
+  ownWrites.follow(TABLES.map((name) => ({ name, tag: name })))
+  const connection = new ConnectionWrites(ownWrites)
+  return {
+    onCatalogChanged,
+    ownWrites,
+    connection,
+    unpolled: () => TABLES.filter((tag) => ownWrites.hasAnyOf([tag])),
+    /** Runs a statement as a transaction of its own. */
+    run(text: string | undefined): void {
+      connection.clear()
+      connection.add(text)
+      connection.commit()
+    },
+  }
+}
+
+describe('the tables of a write', () => {
+  it.each([
+    ['insert into posts values (1)', ['public.posts']],
+    ['UPDATE "public"."POSTS" SET n = 1', ['public.posts']],
+    ['with gone as (delete from posts returning *) select * from gone', ['public.posts']],
+    ['merge into posts using bücher on true when matched then do nothing', ['public.posts', 'public.bücher']],
+    ['truncate "Order Items"', ['public."Order Items"']],
+    ['copy posts from stdin', ['public.posts']],
+    // The search path is not known.
+    ['delete from users', ['public.users', 'billing.users']],
+    ['update old_posts set posts_count = 1', []],
+    ['select updated_at from posts', []],
+    [undefined, []],
+  ])('%s names %j', (text, tables) => {
+    const { run, unpolled, ownWrites } = open()
+    run(text)
+    expect(unpolled()).toEqual(tables)
+    expect(ownWrites.isEmpty).toBe(tables.length === 0)
+  })
+
+  it('are looked for only at the start of a huge text', () => {
+    const { run, unpolled } = open()
+    run(`insert into posts values ('${' '.repeat(MAX_TEXT_LENGTH)} users')`)
+    expect(unpolled()).toEqual(['public.posts'])
+  })
+
+  it('are those that are followed now', () => {
+    const { run, unpolled, ownWrites } = open()
+    ownWrites.follow([{ name: 'public.posts', tag: 'public.posts' }])
+    run('delete from users using posts')
+    expect(unpolled()).toEqual(['public.posts'])
+  })
+
+  it('concern a read of several tables if one of them is written', () => {
+    const { run, ownWrites } = open()
+    run('delete from posts')
+    expect(ownWrites.hasAnyOf(['public.users', 'public.posts'])).toBe(true)
+  })
+})
+
+describe('a write counts', () => {
+  it('from its commit, even if a poll has run during its transaction', () => {
+    const { connection, ownWrites, unpolled } = open()
+    for (const text of ['begin', 'delete from posts', 'delete from bücher']) connection.add(text)
+    expect(unpolled()).toEqual([])
+    ownWrites.beforePoll()()
+    connection.commit()
+    expect(unpolled()).toEqual(['public.posts', 'public.bücher'])
+  })
+
+  it('until a poll has ended that began after its commit', () => {
+    const { run, ownWrites, unpolled } = open()
+    run('delete from posts using bücher')
+    const endPoll = ownWrites.beforePoll()
+    run('delete from posts')
+    expect(unpolled()).toEqual(['public.posts', 'public.bücher'])
+    endPoll()
+    expect(unpolled()).toEqual(['public.posts'])
+    ownWrites.beforePoll()()
+    expect(ownWrites.isEmpty).toBe(true)
+  })
+
+  it('at each commit until its connection is idle, because it may wait behind another statement', () => {
+    const { connection, ownWrites, unpolled, run } = open()
+    for (const text of ['select 1', 'delete from posts']) connection.add(text)
+    connection.commit()
+    ownWrites.beforePoll()()
+    connection.commit()
+    expect(unpolled()).toEqual(['public.posts'])
+    ownWrites.beforePoll()()
+    run('select 1')
+    expect(unpolled()).toEqual([])
+  })
+})
+
+describe('a check of the catalog', () => {
+  it.each([
+    ['refresh materialized view posts', 1],
+    ['  ALTER TABLE posts ADD n integer', 1],
+    ['select 1; drop table posts', 1],
+    ['drop table sessions', 0],
+    ["update posts set title = 'drop it'", 0],
+  ])('is demanded by %s %i times', (text, times) => {
+    const { run, onCatalogChanged } = open()
+    run(text)
+    run('delete from posts')
+    expect(onCatalogChanged).toHaveBeenCalledTimes(times)
+  })
+
+  it('is demanded when the transaction ends, whatever follows the DDL in it', () => {
+    const { connection, onCatalogChanged } = open()
+    for (const text of ['begin', 'alter table posts add n integer', 'delete from users']) connection.add(text)
+    expect(onCatalogChanged).not.toHaveBeenCalled()
+    connection.commit()
+    expect(onCatalogChanged).toHaveBeenCalledOnce()
+  })
+})
