@@ -1,0 +1,120 @@
+/**
+ * Records commits and reads of counters, and finds the answers that are older than `cachedDriver` allows.
+ *
+ * A commit is timed after its answer, and a read or a `sync()` before its call. A busy machine thus makes an answer seem
+ * younger than it is, and never older.
+ */
+
+/** A row whose `n` only rises. */
+export interface Counter {
+  readonly name: string
+  readonly n: number
+}
+
+interface Commit extends Counter {
+  readonly at: number
+  /** Without a trigger, only a check of the catalog notices that the table can no longer be cached. */
+  readonly isLogged: boolean
+  /** The process whose statement has named the table. */
+  readonly knownTo?: number
+}
+
+interface Reader {
+  readonly process: number
+  readonly way: string
+  readonly mayBeOld: boolean
+}
+
+interface Span {
+  readonly began: number
+  readonly ended: number
+}
+
+/** A read whose answer lacks a commit that came before its call. */
+interface OldAnswer extends Reader, Span {
+  readonly round: string
+  readonly lacks: readonly Commit[]
+  /** When the latest `sync()` of its process was called that had ended before the read. */
+  readonly syncedAt: number
+}
+
+/** The catalog is checked once in this time, ms. */
+const CHECK_INTERVAL = 1000
+
+export class History {
+  /** What a fault is reported with. */
+  round = ''
+  readonly #commits: Commit[] = []
+  readonly #oldAnswers: OldAnswer[] = []
+  readonly #cursorWrites: Span[] = []
+  readonly #syncedAt = new Map<number, number>()
+
+  /** @param bound - how old a hit may be, ms */
+  constructor(private readonly bound: number) {}
+
+  get boundOfDdl(): number {
+    return CHECK_INTERVAL + this.bound
+  }
+
+  commit(counter: Counter, facts: Partial<Pick<Commit, 'isLogged' | 'knownTo'>> = {}): void {
+    this.#commits.push({ ...counter, isLogged: true, ...facts, at: performance.now() })
+  }
+
+  async sync(process: number, sync: () => Promise<void>): Promise<void> {
+    const began = performance.now()
+    await sync()
+    this.#syncedAt.set(process, Math.max(began, this.#syncedAt.get(process) ?? 0))
+  }
+
+  async read(reader: Reader, query: () => Promise<{ rows: Counter[] }>): Promise<void> {
+    const [began, syncedAt] = [performance.now(), this.#syncedAt.get(reader.process) ?? 0]
+    const { rows } = await query()
+    if (rows.length === 0) throw new Error(`a read ${reader.way} has got no rows`)
+    const lacks = this.#commits.filter(
+      ({ name, n, at }) => at < began && rows.some((row) => row.name === name && row.n < n),
+    )
+    if (lacks.length === 0) return
+    this.#oldAnswers.push({ ...reader, began, ended: performance.now(), round: this.round, lacks, syncedAt })
+  }
+
+  async writeCursor<T>(write: () => Promise<T>): Promise<T> {
+    const span = { began: performance.now(), ended: Number.POSITIVE_INFINITY }
+    this.#cursorWrites.push(span)
+    return write().finally(() => (span.ended = performance.now()))
+  }
+
+  countOldAnswers(): { oldAnswers: number; olderThanHalfTheBound: number } {
+    const ages = this.#oldAnswers.flatMap(({ began, lacks: [first] }) => (first!.isLogged ? began - first!.at : []))
+    return { oldAnswers: ages.length, olderThanHalfTheBound: ages.filter((age) => age > this.bound / 2).length }
+  }
+
+  faults(): string[] {
+    return this.#oldAnswers.flatMap((answer) =>
+      answer.lacks.flatMap((commit) => {
+        const rule = this.#ruleBroken(answer, commit)
+        const { round, process, way, began } = answer
+        const lack = `${commit.name} = ${commit.n} of ${(began - commit.at).toFixed(1)} ms before`
+        return rule === undefined ? [] : `${round}: a read of process ${process} ${way} lacks ${lack}, ${rule}`
+      }),
+    )
+  }
+
+  #ruleBroken(answer: OldAnswer, { at, isLogged, knownTo }: Commit): string | undefined {
+    if (!answer.mayBeOld) return 'but must not be old'
+    if (knownTo === answer.process) return 'which is its own write'
+    if (at < answer.syncedAt) return 'which came before sync()'
+    const bound = isLogged ? this.bound + this.#cursorDelay(answer) : this.boundOfDdl
+    return answer.began - at > bound ? `which is more than ${bound.toFixed(1)} ms` : undefined
+  }
+
+  /**
+   * A process that relies on another's poll learns its age from a cursor in the shared cache. That age lacks the time in
+   * which the cursor was on its way there. Returns the longest such time among the cursors that a read may have relied on.
+   */
+  #cursorDelay(read: Span): number {
+    const writes = this.#cursorWrites.filter(
+      ({ began, ended }) => began < read.ended && ended > read.began - this.bound,
+    )
+    return Math.max(0, ...writes.map(({ began, ended }) => Math.min(ended, read.ended) - began))
+  }
+}
