@@ -47,7 +47,10 @@ export interface CachedDriver<Pg extends PgModule> {
   cached<T>(work: () => T): Promise<Awaited<T>>
   /** Runs `work` without the cache, also inside of `cached`. */
   uncached<T>(work: () => T): Promise<Awaited<T>>
-  /** For the option `Client` of a second pool, which refuses writes, and whose SELECTs need no scope to be cached. */
+  /**
+   * For the option `Client` of a second pool, which refuses writes, and whose SELECTs need no scope to be cached. Make that
+   * pool with `driver.Pool`, because pg's own can hide that a query comes from a loader, which must get no hit.
+   */
   readonly ReadClient: Pg['Client']
   /**
    * Makes the later hits of this process show all that was committed before the call. With a shared cache it also waits
