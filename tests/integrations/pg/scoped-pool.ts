@@ -21,10 +21,12 @@ export function openScoped(database: Pick<Database, 'url'>, setup: ScopedSetup =
 
   /** The texts that the pools have sent to the server, and those of the connection for polls. */
   const [sent, polled]: [string[], string[]] = [[], []]
+  let clients = 0
   class Client extends module.Client {
     constructor(config: unknown) {
       super(config)
       const texts = new.target === Client ? polled : sent
+      if (texts === polled) clients++
       const { connection } = this as any
       const { query, parse } = connection
       connection.query = (text: string) => texts.push(text) && query.call(connection, text)
@@ -65,6 +67,8 @@ export function openScoped(database: Pick<Database, 'url'>, setup: ScopedSetup =
     errors,
     sent,
     polled,
+    /** Returns how many connections for polls have been tried. */
+    clients: () => clients,
     pool,
     openPool,
     outcomeOf,

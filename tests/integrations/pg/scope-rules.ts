@@ -1,0 +1,255 @@
+/** Which SELECTs of `cachedDriver` may be hits. Two files run these tests, each on its own version of Node. */
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { CacheConfigError, TTLCache } from '@mtaio/core'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { Gate } from '../adapters/listen.js'
+import { BLOG, eventually, HAS_POSTGRES, requireFramework, usePostgres } from '../postgres/database.js'
+import { NAME, RENAME } from './cached-pool.js'
+import { openScoped } from './scoped-pool.js'
+import { stopClocks } from './stop-clocks.js'
+
+/** What the cache has for `NAME`, and what the database has. */
+const [CACHED, CURRENT] = ['Ada', 'Augusta']
+const SCHEMA = `${BLOG} create table visits (id integer);
+  create function visit() returns void language sql as 'insert into visits values (1)';`
+/** It names no followed table, so only its scope can know of it. */
+const VISIT = 'insert into visits values (1)'
+const LOGIN = 'select name from users where id = 2 and now() is not null'
+
+const nameIn = ({ rows }: any): string => rows[0].name
+
+/** @param moduleName - the name under which a version of pg is installed */
+export function testScopes(moduleName: string): void {
+  const module = requireFramework(moduleName)
+  const postgres = usePostgres()
+
+  /** Leaves an outdated result of `NAME` in the cache, so that each answer tells where it is from. */
+  async function openOutdated() {
+    const database = await postgres.open(SCHEMA)
+    stopClocks()
+    const scoped = openScoped(database, { module })
+    await scoped.warm(NAME)
+    await database.query(RENAME)
+    return { ...scoped, database, name: () => scoped.value(NAME) }
+  }
+
+  describe.runIf(HAS_POSTGRES)('a scope', () => {
+    it('keeps its callers apart from others that wait for an exhausted pool', async () => {
+      const { cached, uncached, openPool } = await openOutdated()
+      const pool = openPool({ max: 2 })
+      const byConnect = (resolve: (name: string) => void) =>
+        pool.connect((_error: unknown, client: any, release: () => void) =>
+          client.query(NAME, (_failure: unknown, result: unknown) => {
+            release()
+            resolve(nameIn(result))
+          }),
+        )
+      const ways = [
+        () => pool.query(NAME).then(nameIn),
+        () => new Promise((resolve) => pool.query(NAME, (_error: unknown, result: unknown) => resolve(nameIn(result)))),
+        () => new Promise(byConnect),
+        async () => {
+          const client = await pool.connect()
+          return nameIn(await client.query(NAME).finally(() => client.release()))
+        },
+      ]
+      const round = () => ways.flatMap((read) => [cached(read), read(), cached(() => uncached(read))])
+      const names = await Promise.all([...round(), ...round(), ...round()])
+      expect(names).toEqual(Array.from({ length: 12 }, () => [CACHED, CURRENT, CURRENT]).flat())
+    })
+
+    it('does not reach the events of a client that has connected inside of it', async () => {
+      const { cached, driver, database } = await openOutdated()
+      const client = new driver.Client(database.url)
+      onTestFinished(() => client.end())
+      const gate = new Gate()
+      const open = cached(() => client.connect().then(() => gate.pass()))
+      await gate.reached
+      const inEvent = new Promise((resolve) => client.once('notification', () => resolve(client.query(NAME))))
+      await client.query('listen news')
+      await database.query('notify news')
+      expect(nameIn(await inEvent)).toBe(CURRENT)
+      const inCallback = new Promise((resolve) => client.query('select 1', () => resolve(client.query(NAME))))
+      expect(nameIn(await inCallback)).toBe(CURRENT)
+      gate.open()
+      await open
+    })
+
+    it('goes on in a callback, and learns of its writes', async () => {
+      const { cached, pool } = await openOutdated()
+      const client = await pool.connect()
+      onTestFinished(() => client.release())
+      const afterSet = (text: string) =>
+        new Promise((resolve) => client.query('set lock_timeout = 0', () => resolve(client.query(text))))
+      expect(nameIn(await cached(() => afterSet(NAME)))).toBe(CACHED)
+      expect(nameIn(await cached(() => afterSet(VISIT).then(() => client.query(NAME))))).toBe(CURRENT)
+    })
+
+    it('covers a query that starts when it is awaited, and passes on results and errors', async () => {
+      const { cached, uncached, name } = await openOutdated()
+      // biome-ignore lint/suspicious/noThenProperty: the query builders of ORMs are such objects
+      const lazy = () => ({ then: (resolve: (name: string) => void) => name().then(resolve) })
+      expect([await cached(lazy), await cached(() => uncached(lazy)), await uncached(() => 1)]).toEqual([
+        CACHED,
+        CURRENT,
+        1,
+      ])
+      const fail = () => {
+        throw new Error('no luck')
+      }
+      for (const run of [cached, uncached]) await expect(run(fail)).rejects.toThrow('no luck')
+      expect(await name()).toBe(CURRENT)
+    })
+
+    it('ends with its work, and a later read gets a reason', async () => {
+      const { cached, name, outcomeOf } = await openOutdated()
+      for (const end of [() => undefined, () => Promise.reject(new Error('no luck'))]) {
+        let late: Promise<string> | undefined
+        const work = () => {
+          late = nextTurn().then(name)
+          return end()
+        }
+        expect(
+          await outcomeOf(() =>
+            cached(work).then(
+              () => late,
+              () => late,
+            ),
+          ),
+        ).toBe('its scope has ended')
+        expect(await late).toBe(CURRENT)
+      }
+    })
+
+    it('can be left and entered again, and outlasts the scopes inside of it', async () => {
+      const { cached, uncached, name } = await openOutdated()
+      const names = await cached(async () => [
+        await cached(name),
+        await uncached(name),
+        await uncached(() => cached(name)),
+        await name(),
+      ])
+      expect(names).toEqual([CACHED, CURRENT, CACHED, CACHED])
+    })
+
+    it('has no hit after a statement that may write, and other scopes keep theirs', async () => {
+      const { cached, name, pool, read } = await openOutdated()
+      const writes = [
+        VISIT,
+        'select visit()',
+        `with v as (${VISIT}) select 1`,
+        `set lock_timeout = 0; ${VISIT}`,
+        'begin; commit',
+      ]
+      // In the later rounds the verdicts on the SELECTs are known.
+      for (const write of [...writes, ...writes, ...writes]) {
+        expect(await cached(async () => [await name(), await pool.query(write).then(name)]), write).toEqual([
+          CACHED,
+          CURRENT,
+        ])
+      }
+      expect(await read(NAME)).toBe(CACHED)
+    })
+
+    it('learns of the writes in the scopes inside of it and around it, and in uncached', async () => {
+      const { cached, uncached, name, value } = await openOutdated()
+      const write = () => value(VISIT)
+      expect(await cached(() => cached(write).then(name))).toBe(CURRENT)
+      expect(await cached(() => write().then(() => cached(name)))).toBe(CURRENT)
+      expect(await cached(() => uncached(write).then(name))).toBe(CURRENT)
+      expect(await cached(() => uncached(() => cached(write)).then(name))).toBe(CURRENT)
+    })
+
+    it('starts afresh in the context of one that has written and ended', async () => {
+      const { cached, read, value } = await openOutdated()
+      const { late } = await cached(async () => {
+        await value(VISIT)
+        return { late: nextTurn().then(() => read(NAME)) }
+      })
+      expect(await late).toBe(CACHED)
+    })
+
+    it('keeps its hits after SET, RESET and SHOW, but shares none between settings', async () => {
+      const { cached, name, pool } = await openOutdated()
+      const after = (text: string) => cached(() => pool.query(text).then(name))
+      for (const text of ['SET lock_timeout TO 0; SET statement_timeout TO 0;', 'reset all', 'show timezone']) {
+        expect(await after(text), text).toBe(CACHED)
+      }
+      expect([await after("set time zone 'Asia/Tokyo'"), await after('reset timezone')]).toEqual([CURRENT, CACHED])
+    })
+
+    it('keeps its hits after a login check in uncached', async () => {
+      const { cached, uncached, name, value } = await openOutdated()
+      await eventually(() => cached(() => uncached(() => value(LOGIN)).then(name))).toBe(CACHED)
+    })
+
+    it('has its later reads analysed after a write', async () => {
+      const { cached, value, read, outcomeOf } = await openOutdated()
+      const titles = 'select title from posts'
+      const afterWrite = () => outcomeOf(() => cached(() => value(VISIT).then(() => value(titles))))
+      await eventually(afterWrite).toBe('an earlier statement of its scope may have written')
+      expect(await outcomeOf(() => read(titles))).toBe('miss')
+    })
+
+    it('has a hit after a SELECT outside without a statement of its own', async () => {
+      const { read, value, sent, getStats } = await openOutdated()
+      const statementsOfRequest = async () => {
+        sent.length = 0
+        expect([await value(LOGIN), await read(NAME)]).toEqual(['Grace', CACHED])
+        return [...sent]
+      }
+      await eventually(statementsOfRequest).toEqual([LOGIN])
+      const { bypasses } = getStats()
+      expect([await statementsOfRequest(), getStats().bypasses]).toEqual([[LOGIN], bypasses])
+    })
+
+    it('notices that a SELECT outside has changed the session', async () => {
+      const { read, value } = await openOutdated()
+      for (const zone of ['Asia/Tokyo', 'Asia/Seoul', 'Asia/Dubai']) {
+        await value("select set_config('timezone', $1, false)", [zone])
+        expect(await read(NAME)).toBe(CURRENT)
+      }
+    })
+  })
+
+  describe.runIf(HAS_POSTGRES)('a loader of mtaio', () => {
+    it('gets no hit, in a scope or around one, also after an await', async () => {
+      const { cached, name, cache, read, outcomeOf } = await openOutdated()
+      for (const each of [cache, new TTLCache()]) {
+        expect(await cached(() => each.getOrSet('inside', () => nextTurn().then(name)))).toBe(CURRENT)
+        expect(await each.getOrSet('around', () => nextTurn().then(() => cached(name)))).toBe(CURRENT)
+      }
+      expect(await outcomeOf(() => cache.getOrSet('reason', () => read(NAME)))).toBe(
+        'it is in the loader of another entry',
+      )
+      expect(await cached(() => cache.getOrSet('before', name).then(name))).toBe(CACHED)
+    })
+
+    it('gets no hit from an exhausted pool, also through ReadClient, and its neighbours do', async () => {
+      const { cached, cache, pool, openPool, ReadClient } = await openOutdated()
+      const reads = openPool({ Client: ReadClient })
+      const ways = [() => cached(() => pool.query(NAME)).then(nameIn), () => reads.query(NAME).then(nameIn)]
+      for (const [way, read] of ways.entries()) {
+        const load = (key: number) => cache.getOrSet(`${way}:${key}`, read)
+        const names = await Promise.all([load(1), read(), load(2), read(), read(), load(3)])
+        expect(names).toEqual([CURRENT, CACHED, CURRENT, CACHED, CACHED, CURRENT])
+      }
+    })
+  })
+
+  describe.runIf(HAS_POSTGRES)('ReadClient', () => {
+    it('needs no scope, refuses writes, and shares the follower and the writes of the process', async () => {
+      const { ReadClient, database, value, sync, polled } = await openOutdated()
+      const reads = new module.Pool({ connectionString: database.url, Client: ReadClient })
+      onTestFinished(() => reads.end())
+      const name = () => reads.query(NAME).then(nameIn)
+      polled.length = 0
+      expect([await name(), polled]).toEqual([CACHED, []])
+      await expect(reads.query(RENAME)).rejects.toThrow(CacheConfigError)
+      await sync()
+      expect(await name()).toBe(CURRENT)
+      await value("update users set name = 'Lovelace' where id = 1")
+      expect(await name()).toBe('Lovelace')
+    })
+  })
+}
