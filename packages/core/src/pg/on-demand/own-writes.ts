@@ -8,8 +8,8 @@
 import { MAX_TEXT_LENGTH } from '../shape.js'
 
 const MAY_WRITE = /\b(insert|update|delete|merge|truncate|copy|refresh|alter|drop)\b/i
-/** These fire no trigger, so only a check of the catalog notices them. */
-const MAY_CHANGE_CATALOG = /(^|;)\s*(refresh|alter|drop)\b/i
+/** These fire no trigger, so only a check of the catalog notices them. A statement may begin after a comment. */
+const MAY_CHANGE_CATALOG = /(^|;|\*\/)[ \t]*(refresh|alter|drop)\b/im
 const WORD = /[\w\x80-\uffff]+/g
 
 /** The writes of the process that no poll has seen yet. */
