@@ -115,7 +115,9 @@ export class Analyses {
 
   #tokens(): number {
     const { tokens, at } = this.#bucket
-    return Math.min(MAX_BURST, tokens + ((systemClock.now() - at) / 1000) * ANALYSES_PER_SECOND)
+    // The clock goes back when a test ends its fake timers.
+    const seconds = Math.max(0, systemClock.now() - at) / 1000
+    return Math.min(MAX_BURST, tokens + seconds * ANALYSES_PER_SECOND)
   }
 
   #verdictsOf(definitions: Definitions): RecentMap<Remembered> {
