@@ -1,5 +1,5 @@
 /** The connection for the polls and analyses of `cachedDriver`. It opens with its first query, and keeps no process alive. */
-import { CacheClosedError, CacheTimeoutError } from '@mtaio/exceptions'
+import { CacheClosedError, CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
 import { type CancelTimer, setBackgroundTimer, systemClock, withTimeout } from '../../async/clock.js'
 import type { PostgresQuery } from '../../postgres/queries.js'
 import { isConnectionFailure, type PlainClient } from '../driver.js'
@@ -57,7 +57,7 @@ export class OwnConnection {
       return await client.query(text, values)
     } catch (error) {
       if (isOpening || isConnectionFailure(error)) void this.#end()
-      throw error
+      throw isOpening ? notOpened(error) : error
     } finally {
       cancelTimeout()
       if (this.isOpen) this.#cancelIdleTimer = setBackgroundTimer(() => void this.#end(), MAX_IDLE)
@@ -82,4 +82,12 @@ export class OwnConnection {
     await Promise.resolve(client.end()).catch(() => undefined)
     cancelTimeout()
   }
+}
+
+/** The application's pool may work meanwhile, so the error says whose address is meant. */
+function notOpened(cause: unknown): CacheConnectionError {
+  // If a host has several addresses and all refuse the connection, Node's error has a code but no message.
+  const { message, code } = Object(cause)
+  const cure = 'Check that the server runs, and the address and the password in the options of cachedDriver'
+  return new CacheConnectionError(`${message || code}. ${cure}`, { code: 'POSTGRES_QUERY', cause })
 }
