@@ -179,6 +179,24 @@ describe.runIf(HAS_POSTGRES)('the followed tables', () => {
     await reach('hit', 'select * from psots')
     expect(errors).toMatchObject([{ message: expect.stringContaining("'psots' does not exist") }])
   })
+
+  it('are listed again if only SELECTs outside of scopes meet a migration', async () => {
+    const database = await postgres.open()
+    const { reach, value, pass, polled } = start(database)
+    await reach('hit')
+    await database.query('create table sessions (id integer); alter table sessions enable row level security')
+    // The analysis of such a table is repeated each second until the catalog has been checked.
+    const statementsOfTenSeconds = async () => {
+      polled.length = 0
+      for (let second = 0; second < 10; second++) {
+        pass(1000)
+        await value('select * from sessions')
+        await database.query('select pg_sleep(0.01)')
+      }
+      return polled.length
+    }
+    await eventually(statementsOfTenSeconds).toBe(0)
+  })
 })
 
 it.runIf(HAS_POSTGRES)('ttl and maxResultSize limit what is kept', async () => {

@@ -98,6 +98,8 @@ export class Analyses {
     const answer = await analyse(this.queries, sample, path).catch(() => undefined)
     if (answer !== undefined && !('failure' in answer)) {
       if (answer.definitions && answer.definitions !== definitions.hash) {
+        // A SELECT outside of a scope asks for no check of the catalog, so its analysis would be repeated for good.
+        this.follower.noteSelect()
         return { verdictFor: always(NOT_ANALYSED), expiresAt: systemClock.now() + RETRY_AFTER_CHANGE }
       }
       return { verdictFor: verdictsOn(answer, definitions.tagsByOid), expiresAt: FOREVER }
