@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { requirePostgres, startPostgres } from '#kit/servers/postgres-server.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { sqliteNode } from '../../../scripts/lib/sqlite-node.mjs'
 
@@ -50,6 +51,14 @@ it.each([
   const { isOk, output } = await run([...args, `--outputFile=${report}`], variables)
   expect(isOk, output).toBe(true)
   expect(JSON.parse(await readFile(report, 'utf8')).numPassedTests).toBeGreaterThan(100)
+})
+
+// It runs by itself, because pg needs globals that Jest's jsdom lacks.
+it.runIf(requirePostgres())('cachedDriver works under the fake timers of Jest', async () => {
+  const variables = { POSTGRES_URL: (await startPostgres()).url() }
+  const { isOk, output } = await run([...JEST, '--testMatch=**/cached-driver.cjs'], variables)
+  expect(isOk, output).toBe(true)
+  expect(output).toContain('"numPassedTests":2')
 })
 
 it('a cache and its server work if node:test has faked the timers before the import', async () => {

@@ -28,7 +28,7 @@ it('the published declarations compile', () => {
   expect(errorsIn(files)).toEqual([])
 })
 
-it("cacheQueries returns a client for pg's pool, however pg is imported", () => {
+it('cacheQueries and cachedDriver keep the types of pg, however pg is imported', () => {
   const project = temporaryFolder()
   const links = {
     '@mtaio': 'packages',
@@ -44,7 +44,7 @@ it("cacheQueries returns a client for pg's pool, however pg is imported", () => 
     'required.cts': "import pg = require('pg')",
   }
   const usage = `
-    import { cacheQueries } from '@mtaio/core/pg'
+    import { cachedDriver, cacheQueries } from '@mtaio/core/pg'
     import type { PostgresFollower } from '@mtaio/core/postgres'
     declare const db: PostgresFollower<{ users: ['id'] }>
     const { Client, getStats } = cacheQueries(db, pg, { ttl: '1h' })
@@ -52,7 +52,18 @@ it("cacheQueries returns a client for pg's pool, however pg is imported", () => 
     export const client: pg.Client = new Client({ connectionString: '' })
     export const hits: number = getStats().hits
     // @ts-expect-error With types that are \`any\`, this comment is an error.
-    new Client().missing`
+    new Client().missing
+
+    const { driver, cached, uncached, ReadClient } = cachedDriver(pg, { connectionString: process.env.URL, tables: ['users'] })
+    export const only: pg.Pool = new driver.Pool({ max: 1 })
+    export const reads: pg.Pool = new driver.Pool({ Client: ReadClient })
+    export const result: Promise<pg.QueryResult<{ id: number }>> = cached(() => only.query<{ id: number }>(''))
+    export const plain: Promise<number> = uncached(() => 1)
+    cachedDriver(pg, { connection: {} as pg.PoolConfig, interval: '1s' })
+    // @ts-expect-error The driver has the types of pg.
+    new driver.Pool().missing
+    // @ts-expect-error A scope has the type of its work.
+    export const wrong: Promise<string> = cached(async () => 1)`
   for (const [name, line] of Object.entries(imports)) writeFileSync(join(project, name), line + usage)
 
   const files = Object.keys(imports).map((name) => join(project, name))

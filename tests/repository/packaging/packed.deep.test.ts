@@ -133,6 +133,18 @@ it.runIf(hasPostgres).each([
   expect(await printedBy('queries', followerWay, queriesWay, postgres!.url(database))).toEqual(expected)
 })
 
+it.runIf(hasPostgres).each([
+  ['import', 'import'],
+  ['require', 'require'],
+  ['require', 'import'],
+])('cachedDriver by %s serves caches by %s, and keeps no script alive', async (driverWay, cacheWay) => {
+  const database = `driver_${driverWay}_${cacheWay}`
+  await postgres!.psql(`create database ${database}`)
+  const seen = ['Ada', 'Grace', 1]
+  const expected = { default: seen, namespace: seen, required: seen }
+  expect(await printedBy('cached-driver', driverWay, cacheWay, postgres!.url(database))).toEqual(expected)
+})
+
 describe('the CommonJS build', () => {
   it('lets each entry be required first, and its exports be replaced or imported by name', async () => {
     const specifiers = packages.flatMap(entryPointsOf)
