@@ -130,7 +130,7 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
     } else {
       const stats = ways.getStats()
       after = await ways.cached((orm) => shop.write(orm).then(() => read(orm)))
-      expect(outcomeBetween(stats, ways.getStats())).toBe('an earlier statement of its scope may have written')
+      expect(outcomeBetween(stats, ways.getStats())).toBe('an earlier statement of its scope is not known to only read')
     }
     expect(after).not.toEqual(before)
     expect(await readUntilHits(ways, { after: read })).toStrictEqual({ after })

@@ -187,7 +187,7 @@ export function testScopes(moduleName: string): void {
       const { cached, value, read, outcomeOf } = await openOutdated()
       const titles = 'select title from posts'
       const afterWrite = () => outcomeOf(() => cached(() => value(VISIT).then(() => value(titles))))
-      await eventually(afterWrite).toBe('an earlier statement of its scope may have written')
+      await eventually(afterWrite).toBe('an earlier statement of its scope is not known to only read')
       expect(await outcomeOf(() => read(titles))).toBe('miss')
     })
 

@@ -16,7 +16,9 @@ class ScopedCaller implements Caller {
   #mayHaveWritten = false
 
   whyNoHit(): string | undefined {
-    return this.#mayHaveWritten ? 'an earlier statement of its scope may have written' : UNSCOPED_CALLER.whyNoHit()
+    return this.#mayHaveWritten
+      ? 'an earlier statement of its scope is not known to only read'
+      : UNSCOPED_CALLER.whyNoHit()
   }
 
   noteWrite(): void {
