@@ -29,6 +29,18 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     return { ...scoped, database, writer, pass, poll }
   }
 
+  it('a write that it has sent before its first poll, and commits after it', async () => {
+    const database = await postgres.open()
+    stopClocks()
+    const { openPool, warm, read } = openScoped(database, { module: requireFramework(moduleName) })
+    const writer = await openPool().connect()
+    onTestFinished(() => writer.release())
+    await writer.query(`begin; ${RENAME}`)
+    await warm(NAME)
+    await writer.query('commit')
+    expect(await read(NAME)).toBe('Augusta')
+  })
+
   it('each kind of write at once, while other tables keep their hits', async () => {
     const { writer, read, warm, outcomeOf, poll } = await open()
     await warm(TITLE)

@@ -229,7 +229,8 @@ describe.runIf(HAS_POSTGRES && requireRedis())('with a shared cache', () => {
     let writes = 0
     // Redis measures the age of a poll, so on a busy machine the second process may have to poll itself.
     await eventually(async () => {
-      for (const { sync } of [first, second]) await sync()
+      // The first process polls last, or it would rely on this poll, which Redis takes for a recent one.
+      for (const { sync } of [second, first]) await sync()
       const name = `name ${++writes}`
       await database.query('update users set name = $1', [name])
       pass(800)

@@ -1,4 +1,5 @@
 /** Which SELECTs of `cachedDriver` may be hits. Two files run these tests, each on its own version of Node. */
+import { connect } from 'node:net'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { CacheConfigError, TTLCache } from '@mtaio/core'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -34,6 +35,23 @@ export function testScopes(moduleName: string): void {
   }
 
   describe.runIf(HAS_POSTGRES)('a scope', () => {
+    it('does not pass to the callbacks of a socket that the option stream has opened in it', async () => {
+      const { cached, openPool } = await openOutdated()
+      const stream = () => {
+        const socket = connect(postgres.server().port, '127.0.0.1')
+        return Object.assign(socket, { connect: () => socket })
+      }
+      const pool = openPool({ stream })
+      const gate = new Gate()
+      const scope = cached(() => pool.query(NAME).then(() => gate.pass()))
+      await gate.reached
+      const client = await pool.connect()
+      const nested = new Promise((resolve) => client.query(NAME, () => resolve(client.query(NAME).then(nameIn))))
+      expect(await nested.finally(() => client.release())).toBe(CURRENT)
+      gate.open()
+      await scope
+    })
+
     it('keeps its callers apart from others that wait for an exhausted pool', async () => {
       const { cached, uncached, openPool } = await openOutdated()
       const pool = openPool({ max: 2 })
@@ -238,6 +256,14 @@ export function testScopes(moduleName: string): void {
   })
 
   describe.runIf(HAS_POSTGRES)('ReadClient', () => {
+    it('gets no hit in uncached, or after a write of its scope', async () => {
+      const { ReadClient, openPool, cached, uncached, value } = await openOutdated()
+      const reads = openPool({ Client: ReadClient })
+      const name = () => reads.query(NAME).then(nameIn)
+      const answers = [await cached(name), await uncached(name), await cached(() => value(VISIT).then(name))]
+      expect(answers).toEqual([CACHED, CURRENT, CURRENT])
+    })
+
     it('needs no scope, refuses writes, and shares the follower and the writes of the process', async () => {
       const { ReadClient, database, value, sync, polled } = await openOutdated()
       const reads = new module.Pool({ connectionString: database.url, Client: ReadClient })

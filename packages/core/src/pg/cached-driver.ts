@@ -22,7 +22,7 @@ import { ReadHandler } from './read-handler.js'
 import { Results } from './results.js'
 import { ScopedHandler } from './scoped-handler.js'
 import { scopedModuleOf } from './scoped-module.js'
-import { Scopes, UNSCOPED_CALLER } from './scopes.js'
+import { Scopes } from './scopes.js'
 import { Shapes } from './shape.js'
 import { type QueryStats, Stats } from './stats.js'
 
@@ -124,7 +124,10 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
   }
   const scopes = new Scopes()
   const Client = clientClassOf(driver, (each) => new ScopedHandler(each, shared, scopes, follower.ownWrites))
-  const ReadClient = clientClassOf(driver, (each) => new ReadHandler(each, shared, UNSCOPED_CALLER, 'ReadClient'))
+  const ReadClient = clientClassOf(
+    driver,
+    (each) => new ReadHandler(each, shared, scopes.callerOfReadClient, 'ReadClient'),
+  )
   return {
     driver: scopedModuleOf(driver, Client, scopes) as PgModule as Pg,
     cached: (work) => scopes.cached(work),

@@ -8,12 +8,17 @@ import { inThisContext, type Scopes } from './scopes.js'
 type Callback = (...args: unknown[]) => unknown
 
 export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes): Driver {
-  class Client extends Base {
+  class ScopedClient extends Base {
     /** All events of a client come in the context in which its socket was opened. */
     override connect(...args: readonly unknown[]): unknown {
       return scopes.outside(() => super.connect(...args))
     }
   }
+
+  // The option `stream` may open the socket in the constructor already, as Google's Cloud SQL connector does.
+  const Client = new Proxy(ScopedClient, {
+    construct: (...args) => scopes.outside(() => Reflect.construct(...args)),
+  })
 
   class Pool extends driver.Pool {
     constructor(options?: { readonly Client?: unknown }) {

@@ -3,7 +3,7 @@ import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { scopes as loads } from '../async/scope.js'
 import type { Caller } from './read.js'
 
-/** A caller that writes nothing that it has to see, or whose statements are never cached. */
+/** A caller that is in no scope. */
 export const UNSCOPED_CALLER: Caller = {
   // The loader's entry would keep a result that is a moment old for all of its TTL.
   whyNoHit: () => (loads.load === undefined ? undefined : 'it is in the loader of another entry'),
@@ -35,6 +35,16 @@ export interface Scope {
 export class Scopes {
   readonly #storage = new AsyncLocalStorage<Scope | undefined>()
 
+  /** The caller of `ReadClient` needs no scope, but one that it is in can still forbid a hit. */
+  readonly callerOfReadClient: Caller = {
+    whyNoHit: () => {
+      const scope = this.current
+      if (scope?.state === 'uncached') return 'it is inside of uncached'
+      return (scope?.state === 'cached' ? scope.caller : UNSCOPED_CALLER).whyNoHit()
+    },
+    noteWrite() {},
+  }
+
   constructor() {
     // Before Node 24, a load is otherwise known only until its first `await`.
     loads.follow?.()
@@ -58,8 +68,7 @@ export class Scopes {
 
   /** The scope around still learns of the writes in `work`. */
   uncached<T>(work: () => T): Promise<Awaited<T>> {
-    const caller = this.current?.caller
-    return this.#run(caller && { state: 'uncached', caller }, work)
+    return this.#run({ state: 'uncached', caller: this.current?.caller ?? new ScopedCaller() }, work)
   }
 
   /** Calls a function outside of all scopes. */
@@ -67,7 +76,7 @@ export class Scopes {
     return this.#storage.run(undefined, call)
   }
 
-  #run<T>(scope: Scope | undefined, work: () => T): Promise<Awaited<T>> {
+  #run<T>(scope: Scope, work: () => T): Promise<Awaited<T>> {
     // Drizzle, Knex and Prisma start a query when it is awaited, so that has to happen inside.
     return this.#storage.run(scope, async (): Promise<Awaited<T>> => await work())
   }

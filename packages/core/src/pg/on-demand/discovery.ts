@@ -80,8 +80,7 @@ export class DiscoveringSource implements Source<TableState> {
     const digest = answer.digest ?? found!.digest
     const isSame =
       answer.server === found?.answer.server && answer.hash === found.answer.hash && digest === found.digest
-    // The hashes were taken first, so a change while the tables are listed shows in the next check.
-    this.found = { ...(isSame ? found : await this.#findTables()), answer, digest }
+    this.found = { ...(isSame ? found : await this.#findTables()), answer }
     this.isCheckDue = false
     return this.found.catalog
   }
@@ -93,13 +92,15 @@ export class DiscoveringSource implements Source<TableState> {
     return answer
   }
 
-  async #findTables(): Promise<Pick<Found, 'tables' | 'catalog'>> {
+  async #findTables(): Promise<Omit<Found, 'answer'>> {
     const tables = await this.#listTables()
+    // The hashes are taken first, so a change while the tables are described shows in the next check.
+    const digest = await this.queries.catalogDigest(tables)
     const states = [...catalogOf(tables, tables.length > 0 ? await this.queries.describe(tables) : [])]
     const problems = states.flatMap(([, { problem }]) => problem ?? [])
     for (const problem of problems) if (!this.#problems.has(problem.message)) this.report(problem)
     this.#problems = new Set(problems.map(({ message }) => message))
-    return { tables, catalog: new Map(states.filter(([, { problem }]) => problem === undefined)) }
+    return { tables, digest, catalog: new Map(states.filter(([, { problem }]) => problem === undefined)) }
   }
 
   async #listTables(): Promise<readonly ListedTable[]> {

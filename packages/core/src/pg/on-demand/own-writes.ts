@@ -20,11 +20,15 @@ export class OwnWrites {
   readonly #unpolled = new Map<string, number>()
   #commits = 0
 
-  /** @param onCatalogChanged - hears of a commit that may have changed a followed table without a trigger */
-  constructor(private readonly onCatalogChanged: () => void) {}
+  /** @param outdatePoll - makes the next hit wait for a new poll and a check of the catalog */
+  constructor(private readonly outdatePoll: () => void) {}
 
   get isEmpty(): boolean {
     return this.#unpolled.size === 0
+  }
+
+  get followsTables(): boolean {
+    return this.#tagsByWord.size > 0
   }
 
   follow(tables: readonly { readonly name: string; readonly tag: string }[]): void {
@@ -37,13 +41,13 @@ export class OwnWrites {
 
   /** Returns the tags of the followed tables whose names are in a text. */
   tagsNamedIn(text: string): string[] {
-    return this.#tagsByWord.size === 0 ? [] : wordsOf(text).flatMap((word) => this.#tagsByWord.get(word) ?? [])
+    return wordsOf(text).flatMap((word) => this.#tagsByWord.get(word) ?? [])
   }
 
-  commit(tags: Iterable<string>, changesCatalog: boolean): void {
+  commit(tags: Iterable<string>, outdatesPoll: boolean): void {
     this.#commits++
     for (const tag of tags) this.#unpolled.set(tag, this.#commits)
-    if (changesCatalog) this.onCatalogChanged()
+    if (outdatesPoll) this.outdatePoll()
   }
 
   hasAnyOf(tags: readonly string[]): boolean {
@@ -63,25 +67,30 @@ export class OwnWrites {
 export class ConnectionWrites {
   readonly #tags = new Set<string>()
   #changesCatalog = false
+  /** Whether a write came before the first poll had found the tables. */
+  #hasEarlyWrite = false
 
   constructor(private readonly ownWrites: OwnWrites) {}
 
   add(text: string | undefined): void {
     const start = text?.slice(0, MAX_TEXT_LENGTH) ?? ''
     if (!MAY_WRITE.test(start)) return
-    const tags = this.ownWrites.tagsNamedIn(start)
+    this.#hasEarlyWrite ||= !this.ownWrites.followsTables
+    const tags = this.ownWrites.followsTables ? this.ownWrites.tagsNamedIn(start) : []
     for (const tag of tags) this.#tags.add(tag)
     this.#changesCatalog ||= tags.length > 0 && MAY_CHANGE_CATALOG.test(start)
   }
 
   /** The writes stay until `clear`, because pg may have queued some of them behind the transaction that has ended. */
   commit(): void {
-    if (this.#tags.size > 0) this.ownWrites.commit(this.#tags, this.#changesCatalog)
+    // Nobody knows which tables an early write has named, so it outdates the latest poll, as a change of the catalog does.
+    const outdatesPoll = this.#changesCatalog || (this.#hasEarlyWrite && this.ownWrites.followsTables)
+    if (this.#tags.size > 0 || outdatesPoll) this.ownWrites.commit(this.#tags, outdatesPoll)
   }
 
   clear(): void {
     if (this.#tags.size > 0) this.#tags.clear()
-    this.#changesCatalog = false
+    this.#changesCatalog = this.#hasEarlyWrite = false
   }
 }
 

@@ -88,6 +88,19 @@ describe('a poll', () => {
     const paused = { isPollDue: false, mayHit: false }
     expectReads([0, paused], [999, paused], [1000, OUTDATED])
   })
+
+  it('that keeps running into its timeout is repeated after longer pauses, until one succeeds', () => {
+    const paused = { isPollDue: false, mayHit: false }
+    for (const pauses of [[1000, 25_000, 50_000, 60_000], [1000]]) {
+      for (const pause of pauses) {
+        const attempt = schedule.begin(true)
+        pass(25_000)
+        schedule.fail(attempt)
+        expectReads([pause - 1, paused], [pause, OUTDATED])
+      }
+      poll()
+    }
+  })
 })
 
 describe('outdate', () => {

@@ -11,8 +11,8 @@ import { CHECK_INTERVAL } from '../query-follower.js'
 const MAX_AGE_IN_INTERVALS = 1.5
 /** A process that relies on the polls of another looks a little later than that one polls, or both would poll at once. */
 const OTHERS_TURN_IN_INTERVALS = 1.25
-/** The pause after a poll has failed, ms. */
-const RETRY_PAUSE = 1000
+/** The shortest and the longest pause after a poll has failed, ms. */
+const RETRY_PAUSE = { least: 1000, most: 60_000 }
 /** Between two readings, the date and the monotonic time may move apart by this many ms. */
 const MAX_CLOCK_STEP = 20
 
@@ -35,6 +35,8 @@ export class Schedule {
   #checkDueAt = LONG_AGO
   /** How long the latest poll took, ms. */
   #duration = 0
+  /** How many polls have failed in a row. */
+  #failures = 0
   #lastReading = { now: LONG_AGO, offset: 0 }
 
   /** @param timeout - how long a read may wait, ms */
@@ -90,6 +92,7 @@ export class Schedule {
   /** @param ageOfOther - if the attempt has relied on another process, how long before it that one's poll began, ms */
   succeed({ began, checksCatalog, expectedEnd, epoch }: Attempt, ageOfOther: number | undefined): void {
     const now = this.now()
+    this.#failures = 0
     if (epoch !== this.#epoch) return
     this.#duration = expectedEnd === FOREVER ? 0 : now - began
     this.#currentAsOf = Math.max(this.#currentAsOf, began - (ageOfOther ?? 0))
@@ -97,11 +100,13 @@ export class Schedule {
     if (checksCatalog) this.#checkDueAt = began + CHECK_INTERVAL
   }
 
-  fail({ epoch }: Attempt): void {
+  fail({ began, epoch }: Attempt): void {
     const now = this.now()
+    // A poll that keeps running into its timeout keeps the database busy, so the pauses after such polls grow.
+    const pause = Math.min(Math.max(this.#failures++ * (now - began), RETRY_PAUSE.least), RETRY_PAUSE.most)
     this.#currentAsOf = LONG_AGO
     // After `sync()` the next try comes at once, because its caller may just have run the migration.
-    if (epoch === this.#epoch) this.#pollDueAt = this.#checkDueAt = now + RETRY_PAUSE
+    if (epoch === this.#epoch) this.#pollDueAt = this.#checkDueAt = now + pause
   }
 
   #oldestFor(calledAt: number): number {
