@@ -8,7 +8,7 @@ import { inThisContext, type Scopes } from './scopes.js'
 type Callback = (...args: unknown[]) => unknown
 
 export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes): Driver {
-  class ScopedClient extends Base {
+  class Client extends Base {
     /** All events of a client come in the context in which its socket was opened. */
     override connect(...args: readonly unknown[]): unknown {
       return scopes.outside(() => super.connect(...args))
@@ -16,14 +16,14 @@ export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes
   }
 
   // The option `stream` may open the socket in the constructor already, as Google's Cloud SQL connector does.
-  const Client = new Proxy(ScopedClient, {
+  const ScopedClient = new Proxy(Client, {
     construct: (...args) => scopes.outside(() => Reflect.construct(...args)),
   })
 
   class Pool extends driver.Pool {
     constructor(options?: { readonly Client?: unknown }) {
       super(options)
-      this.Client = options?.Client ?? Client
+      this.Client = options?.Client ?? ScopedClient
     }
 
     /** The pool calls a waiting caller back in the context of whoever frees a connection. `query` is such a caller. */
@@ -32,5 +32,5 @@ export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes
     }
   }
 
-  return { ...driver, Client, Pool }
+  return { ...driver, Client: ScopedClient, Pool }
 }
