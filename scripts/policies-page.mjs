@@ -1,6 +1,6 @@
 /**
  * `node scripts/policies-page.mjs TRACE…`: replays traces through every policy and writes benchmarks/hit-rates.md and the chart
- * of docs/choosing.md. The traces stay where they are; only what was measured is kept.
+ * of packages/policies/README.md. The traces stay where they are; only what was measured is kept.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'

@@ -64,6 +64,7 @@ const GROUPS: Group[] = [
       ['postgres-reference', 'PostgreSQL'],
       ['queries-reference', 'Cached queries'],
       ['adapters', 'Adapters'],
+      ['examples/recipes', 'Recipes for other libraries'],
       ['command', 'The mtaio command'],
       ['performance', 'Performance'],
       ['glossary', 'Glossary'],
@@ -72,28 +73,39 @@ const GROUPS: Group[] = [
       ['examples/index', 'Examples'],
       ['packages/distributed', '@mtaio/distributed'],
       ['packages/policies', '@mtaio/policies'],
-      ['stored-formats', 'Stored formats, 0.1 and 0.2'],
-    ],
-  ],
-  [
-    'Internals',
-    [
-      ['architecture', 'Architecture'],
-      ['replication', 'The cache on Redis'],
-      ['benchmarks/index', 'Benchmarks'],
       ['writing-a-store', 'Writing a store'],
       ['packages/store', 'What a store has to do'],
+      ['benchmarks/index', 'Benchmarks'],
+      ['older-releases', 'Upgrading from older releases'],
+    ],
+  ],
+]
+
+/** These pages have a sidebar of their own, so that the manual does not lead into them. */
+const FOR_CONTRIBUTORS: Group[] = [
+  [
+    'For contributors',
+    [
+      ['contributing/architecture', 'Architecture'],
+      ['contributing/replication', 'The cache on Redis'],
+      ['contributing/releasing', 'Releasing'],
     ],
   ],
 ]
 
 /** @param docs - the folder of the pages */
-export function sidebarOf(docs: string): DefaultTheme.SidebarItem[] {
-  const placed = new Set(GROUPS.flatMap(([, pages]) => pages.map(([name]) => name)))
-  const written = readdirSync(docs).flatMap((name) => (name.endsWith('.md') ? [name.slice(0, -3)] : []))
+export function sidebarOf(docs: string): DefaultTheme.SidebarMulti {
+  const placed = new Set([...GROUPS, ...FOR_CONTRIBUTORS].flatMap(([, pages]) => pages.map(([name]) => name)))
+  const written = ['', 'contributing/'].flatMap((folder) =>
+    readdirSync(join(docs, folder)).flatMap((name) => (name.endsWith('.md') ? [folder + name.slice(0, -3)] : [])),
+  )
   const lost = written.filter((name) => name !== 'index' && !placed.has(name))
   if (lost.length > 0) throw new Error(`docs/.vitepress/sidebar.ts has no place for ${lost.join(', ')}`)
-  return GROUPS.map(([text, pages]) => ({
+  return { '/': itemsOf(docs, GROUPS), '/contributing/': itemsOf(docs, FOR_CONTRIBUTORS) }
+}
+
+function itemsOf(docs: string, groups: Group[]): DefaultTheme.SidebarItem[] {
+  return groups.map(([text, pages]) => ({
     text,
     items: pages
       .filter(([name]) => existsSync(join(docs, `${name}.md`)))

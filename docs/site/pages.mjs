@@ -18,7 +18,9 @@ for (const name of packages) copy(`packages/${name}/README.md`, `packages/${name
 copy('packages/distributed/src/store/README.md', 'packages/store.md')
 copy('benchmarks/README.md', 'benchmarks/index.md')
 write('examples/index.md', examples())
-for (const name of ['nest', 'orm', 'postgres']) copy(`examples/${name}/README.md`, `examples/${name}.md`)
+for (const name of ['followers', 'nest', 'orm', 'postgres', 'recipes']) {
+  copy(`examples/${name}/README.md`, `examples/${name}.md`)
+}
 await writeApi(root, join(root, 'docs', 'api'), packages)
 
 /** A page of the repository elsewhere on the site, its links kept right. */

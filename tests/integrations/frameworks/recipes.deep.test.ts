@@ -1,4 +1,4 @@
-/** The recipes of docs/adapters.md and docs/frameworks.md with the libraries that they are for, over a local cache and over Redis. */
+/** The recipes of the manual and of examples/recipes with their libraries, over a local cache and over Redis. */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -14,8 +14,8 @@ import { snippetsOf } from '../../repository/docs/snippets.js'
 import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
 
 const require = createRequire(import.meta.url)
-const pages = ['adapters', 'frameworks']
-  .map((name) => readFileSync(new URL(`../../../docs/${name}.md`, import.meta.url), 'utf8'))
+const pages = ['docs/adapters.md', 'examples/recipes/README.md', 'docs/frameworks.md']
+  .map((page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8'))
   .join('')
 const folder = fileURLToPath(new URL('dist/recipes', import.meta.url))
 let redis: DistantRedis | undefined

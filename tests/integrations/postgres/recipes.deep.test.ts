@@ -1,4 +1,4 @@
-/** The recipes of docs/postgres-reference.md, with the drivers and ORMs that they are for. */
+/** The recipes of docs/postgres-reference.md and examples/followers, with the drivers and ORMs that they are for. */
 import { execFile } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -28,7 +28,9 @@ import {
 const { Pool } = requireFramework('pg')
 const postgres = usePostgres()
 const caches = sharedCaches()
-const page = readFileSync(new URL('../../../docs/postgres-reference.md', import.meta.url), 'utf8')
+const pages = ['docs/postgres-reference.md', 'examples/followers/README.md']
+  .map((page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8'))
+  .join('')
 
 /** An ORM, connected. */
 interface Opened {
@@ -121,7 +123,7 @@ function generatePrismaClient(): Promise<any> {
 }
 
 function codeBelow(heading: string): string {
-  const section = page.slice(page.indexOf(`\n### ${heading}\n`))
+  const section = pages.slice(pages.indexOf(`## ${heading}\n`))
   return /```t[^\n]*\n(.*?)\n```/s.exec(section)![1]!
 }
 
@@ -165,7 +167,7 @@ describe.runIf(HAS_POSTGRES && KINDS.includes('Redis'))('a Prisma row with a Dec
     const database = await postgres.open(`create table "Product" as select 1 as id, ${price} as price`, {})
     const { prisma } = (await ORMS.Prisma!(database.url)).names as any
     const { Prisma } = await generatePrismaClient()
-    const [source] = /^const \{ Decimal \}.*?^\}\)/ms.exec(page)!
+    const [source] = /^const \{ Decimal \}.*?^\}\)/ms.exec(pages)!
     const env = { CACHE_URL: `redis://${caches.redis().address}` }
     const patient = (url: string, options = {}) => createCache(url, { ...options, operationTimeout: '20s' })
     const recipe = new Function('Prisma', 'createCache', 'process', `${source}; return cache`)

@@ -1,4 +1,4 @@
-/** Checks the import graph of the packages against the rules of docs/architecture.md. */
+/** Checks the import graph of the packages against the rules of docs/contributing/architecture.md. */
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { circlesOf } from './circles.js'

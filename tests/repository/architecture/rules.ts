@@ -1,5 +1,5 @@
 /**
- * The rules of the architecture over an import graph. Each returns a sentence for each violation. See docs/architecture.md.
+ * The rules of the architecture over an import graph. Each returns a sentence for each violation. See docs/contributing/architecture.md.
  */
 import { circlesOf } from './circles.js'
 import type { Graph, SourceFile } from './import-graph.js'
