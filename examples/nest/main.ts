@@ -45,14 +45,14 @@ class UserService {
   constructor(
     @Inject('CACHE') private readonly cache: Cache,
     @Inject('DATABASE') private readonly database: Database,
-    @Inject('FOLLOWER') private readonly db: Follower,
+    @Inject('FOLLOWER') private readonly follower: Follower,
   ) {}
 
   @withCache((self: UserService) => self.cache, {
     namespace: 'user',
     ttl: '1h',
     tags(id) {
-      return this.db.rows('nest.users', { id })
+      return this.follower.rows('nest.users', { id })
     },
   })
   async find(id: number): Promise<User | null> {
@@ -63,7 +63,7 @@ class UserService {
   async remove(id: number): Promise<void> {
     await this.database.query('delete from nest.users where id = $1::bigint', [id])
     // The row is gone even if the cache is down, so the request must not fail. A later poll then invalidates the entry.
-    await this.db.sync().catch(console.error)
+    await this.follower.sync().catch(console.error)
   }
 }
 

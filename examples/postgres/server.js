@@ -16,20 +16,21 @@ const { orm, cached, getQueryStats } = await openDatabase(DATABASE_URL)
 const cache = createCache(CACHE_URL, { namespace: 'blog', defaultTtl: '1h', inheritTags: true })
 cache.on('error', console.error)
 // Only the pages with tags by hand need this follower. Cached queries bring their own.
-const db = await followPostgres(cache, { tables, query: openPolls(DATABASE_URL) })
+const follower = await followPostgres(cache, { tables, query: openPolls(DATABASE_URL) })
 
-const findUser = withCache(cache, { namespace: 'user', tags: (id) => db.rows('blog.users', { id }) })(
+const findUser = withCache(cache, { namespace: 'user', tags: (id) => follower.rows('blog.users', { id }) })(
   async function findUser(id) {
     const [user = null] = await orm.select().from(users).where(eq(users.id, id))
     return user
   },
 )
 
-const findPostsOf = withCache(cache, { namespace: 'posts-of', tags: (id) => db.rows('blog.posts', { author_id: id }) })(
-  async function findPostsOf(id) {
-    return await orm.select().from(posts).where(eq(posts.authorId, id)).orderBy(posts.id)
-  },
-)
+const findPostsOf = withCache(cache, {
+  namespace: 'posts-of',
+  tags: (id) => follower.rows('blog.posts', { author_id: id }),
+})(async function findPostsOf(id) {
+  return await orm.select().from(posts).where(eq(posts.authorId, id)).orderBy(posts.id)
+})
 
 // It names no tags: it inherits those of its two parts.
 const renderProfile = withCache(cache, { namespace: 'profile' })(async function renderProfile(id) {
@@ -69,7 +70,7 @@ app.get('/posts', async (_request, response) => {
 
 app.get('/stats', (_request, response) => {
   const { hits, loads } = cache.getStats()
-  response.json({ hits, loads, lag: db.getStats().lag, queries: getQueryStats() })
+  response.json({ hits, loads, lag: follower.getStats().lag, queries: getQueryStats() })
 })
 
 const server = app.listen(Number(PORT), '127.0.0.1', () => {

@@ -9,7 +9,7 @@ import { failureOf, openDatabase } from './database.js'
 import { prepareTls } from './tls.js'
 
 interface Example {
-  readonly db: MysqlFollower
+  readonly follower: MysqlFollower
   postsOf(id: number): Promise<unknown>
 }
 
@@ -31,20 +31,20 @@ describe.each(MYSQL_KINDS)('the guide on %s', (kind) => {
     const findPosts = vi.fn((id: number) => server.query(`select title from blog.posts where author_id = ${id}`))
     const code = blockWith('mysql.md', 'followMysql(').replace(/^import .*/gm, '')
     const names = { TTLCache, followMysql, mysql, findPosts, ca, url: server.url('blog', 'follower:secret') }
-    const { db, postsOf } = await evaluate<Example>(`${code}\nreturn { db, postsOf }`, names)
-    onTestFinished(db.close)
+    const { follower, postsOf } = await evaluate<Example>(`${code}\nreturn { follower, postsOf }`, names)
+    onTestFinished(follower.close)
     expect([await postsOf(7), await postsOf(8)]).toEqual([[{ title: 'old' }], [{ title: 'other' }]])
 
     await server.query("update blog.posts set title = 'new' where id = 1")
-    await db.sync()
+    await follower.sync()
     expect([await postsOf(7), await postsOf(8)]).toEqual([[{ title: 'new' }], [{ title: 'other' }]])
     expect(findPosts.mock.calls).toEqual([[7], [8], [7]])
 
     await server.query("set sql_log_bin = 0; update blog.posts set title = 'restored'")
-    await db.sync()
+    await follower.sync()
     expect(await postsOf(8)).toEqual([{ title: 'other' }])
     await server.query(blockWith('mysql.md', 'alter table'), 'blog')
-    await db.sync()
+    await follower.sync()
     expect(await postsOf(8)).toEqual([{ title: 'restored' }])
   })
 

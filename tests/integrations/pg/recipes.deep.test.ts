@@ -139,11 +139,11 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
   it('caches a read through cacheQueries until a write, and refuses to write there', async () => {
     const [shop, { url, query, value }] = await Promise.all([loadShop(), openShop()])
     const code = withoutImports(blockWith('queries-reference.md', 'cacheQueries('))
-    const body = `${code}\nreturn { db, polls, pool, Client, getStats }`
+    const body = `${code}\nreturn { follower, polls, pool, Client, getStats }`
     const names = { TTLCache, memoryLimit, cacheQueries, followPostgres, pg, url }
-    const { db, polls, pool, Client, getStats } = await evaluate<any>(body, names)
+    const { follower, polls, pool, Client, getStats } = await evaluate<any>(body, names)
     onTestFinished(async () => {
-      await db.close()
+      await follower.close()
       await Promise.all([polls.end(), pool.end()])
     })
     const line = lineFor(TAKE_CLIENT.includes(name) ? 'queries-reference.md' : 'queries.md', name)
@@ -152,7 +152,7 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
 
     const ways: Ways = { getStats, cached: (read) => read(cached), plain: (read) => read(plain) }
     const reads = { 'by key': shop.reads['by key']!, join: shop.reads.join! }
-    await expectHitsUntilChange(ways, reads, () => query(CHANGE).then(() => db.sync()))
+    await expectHitsUntilChange(ways, reads, () => query(CHANGE).then(() => follower.sync()))
     await expectRefusal(shop.write(cached))
     expect(await value('select name from products where id = 1')).toBe('Lamp XL')
   })

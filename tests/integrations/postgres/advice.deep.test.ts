@@ -31,22 +31,22 @@ describe.runIf(HAS_POSTGRES && requireRedis())('a write with sync() while Redis 
     const cache = new DistributedCache({ nodes: [`127.0.0.1:${proxy.port}`], operationTimeout: '1s', nearCache })
     onTestFinished(() => cache.close())
     const following = await database.follow({ maxLag: '1s' }, cache)
-    const { db } = following
+    const follower = following.db
     await eventually(() => readName(following, database).then(() => cache.get('name'))).toBe('Ada')
 
     const cut = { what: 'cut' } as const
     proxy.begin(cut)
     const logged: unknown[] = []
-    const names = { db, pool: database, id: 1, name: 'Augusta', console: { error: logged.push.bind(logged) } }
-    await runSnippet('postgres.md', 'db.sync().catch', names)
+    const names = { follower, pool: database, id: 1, name: 'Augusta', console: { error: logged.push.bind(logged) } }
+    await runSnippet('postgres.md', 'follower.sync().catch', names)
     expect(logged).toEqual([expect.any(CacheConnectionError)])
-    await eventually(() => db.getStats().lag).toBeGreaterThan(1)
+    await eventually(() => follower.getStats().lag).toBeGreaterThan(1)
     expect(await readName(following, database)).toBe('Augusta')
 
     proxy.end(cut)
     await eventually(async () => {
       expect(await readName(following, database)).toBe('Augusta')
-      return db.getStats().lag
+      return follower.getStats().lag
     }).toBeLessThan(1)
     expect(await readName(following, database)).toBe('Augusta')
   })
@@ -55,8 +55,8 @@ describe.runIf(HAS_POSTGRES && requireRedis())('a write with sync() while Redis 
 describe.runIf(HAS_POSTGRES)('the alert on the lag', () => {
   it('has its metric, which passes maxLag while polls fail and falls when they succeed', async () => {
     const database = await postgres.open()
-    const { db } = await database.follow({ maxLag: '500ms' })
-    await runSnippet('monitoring.md', 'getStats().lag', { db, Gauge })
+    const { db: follower } = await database.follow({ maxLag: '500ms' })
+    await runSnippet('monitoring.md', 'getStats().lag', { follower, Gauge })
     onTestFinished(() => register.clear())
     const [, metric] = /\| `max\((\w+lag\w+)\) > 5`/.exec(read('monitoring.md'))!
     const lag = async () => Number(new RegExp(`^${metric} (.*)`, 'm').exec(await register.metrics())![1])

@@ -129,11 +129,11 @@ function codeBelow(heading: string): string {
 
 /** Runs code that starts a follower, and returns what it has defined. The follower and its client end with the test. */
 async function runRecipe(code: string, names: Record<string, unknown>, cachedFunction = 'findUser') {
-  const body = `${code.replace(/^import .*/gm, '')}\nreturn { cache, db, polls, findUser: ${cachedFunction} }`
+  const body = `${code.replace(/^import .*/gm, '')}\nreturn { cache, follower, polls, findUser: ${cachedFunction} }`
   const recipe = await evaluate<any>(body, { followPostgres, Pool, ...names })
-  const { db, polls } = recipe
+  const { follower, polls } = recipe
   onTestFinished(async () => {
-    await db.close()
+    await follower.close()
     await (polls.end ?? polls.destroy ?? polls.$disconnect).call(polls)
   })
   return recipe
@@ -147,16 +147,21 @@ describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
     const orm = await ORMS[heading]!(database.url)
     await orm.migrate(postgresSetup(tables))
     const [cache] = await caches.open(kind)
-    const { db, findUser } = await runRecipe(codeBelow(heading), { ...orm.names, url: database.url, cache, tables })
+    const { follower, findUser } = await runRecipe(codeBelow(heading), {
+      ...orm.names,
+      url: database.url,
+      cache,
+      tables,
+    })
     const name = async () => [await findUser(1)].flat()[0].name
 
     expect([await name(), await name(), cache.getStats().loads]).toEqual(['Ada', 'Ada', 1])
     // This read between the write and its commit is what hooks of an ORM get wrong.
-    await orm.rename('Augusta', () => db.sync().then(name))
-    await db.sync()
+    await orm.rename('Augusta', () => follower.sync().then(name))
+    await follower.sync()
     expect(await name()).toBe('Augusta')
     await database.asSuperuser(`update "${table}" set name = 'Alan'`)
-    await db.sync()
+    await follower.sync()
     expect(await name()).toBe('Alan')
   })
 })
@@ -205,15 +210,15 @@ describe.runIf(HAS_POSTGRES)('with a replica that is behind', () => {
     const nameAfterChange = async (heading: string) => {
       const names = { ...drizzle.names, orm, dataSource, DataSource, User, url, cache: new TTLCache(), tables }
       const plain = await runRecipe(codeBelow(heading.replace(' with replicas', '')), names)
-      const { db } = plain
+      const { follower } = plain
       const findUser = heading.endsWith('replicas')
-        ? await evaluate(`${codeBelow(heading)}\nreturn findUser`, { ...names, db })
+        ? await evaluate(`${codeBelow(heading)}\nreturn findUser`, { ...names, follower })
         : plain.findUser
       await findUser(1)
       await database.query('update users set name = $1', [heading])
-      await db.sync()
+      await follower.sync()
       const [{ name }] = [await findUser(1)].flat()
-      await db.close()
+      await follower.close()
       return name
     }
     for (const heading of ['Drizzle with replicas', 'TypeORM with replicas']) {
@@ -243,7 +248,7 @@ it.runIf(HAS_POSTGRES)(
       cacheQueries(url) {
         // The recipe's pool would stay on the former primary, so an entry with tags shows whether its follower has moved.
         const code = `${blockWith('queries-reference.md', 'cacheQueries(')}
-          const getUser = (id) => cache.getOrSet('user', () => findUser(id), { tags: db.table('products') })`
+          const getUser = (id) => cache.getOrSet('user', () => findUser(id), { tags: follower.table('products') })`
         const names = { TTLCache, memoryLimit, cacheQueries, pg: requireFramework('pg'), url, findUser }
         return runRecipe(code, names, 'getUser')
       },
@@ -267,16 +272,16 @@ it.runIf(HAS_POSTGRES)(
       recipes.push({ title, address, ...(await start(`postgres://app@127.0.0.1:${address.port}/${name}`)) })
     }
     const nameIn = async (recipe: any): Promise<string> => {
-      await recipe.db.sync()
+      await recipe.follower.sync()
       return [await recipe.findUser(1)].flat()[0].name
     }
 
     await Promise.all(
       recipes.map(async (recipe) => {
-        const { title, address, cache, db } = recipe
+        const { title, address, cache, follower } = recipe
         await cache.set('bystander', true, Infinity)
         expect(await nameIn(recipe), title).toBe('Ada')
-        const counts = () => ({ resets: db.getStats().resets, loads: cache.getStats().loads })
+        const counts = () => ({ resets: follower.getStats().resets, loads: cache.getStats().loads })
         const endedConnections = () => address.accepted - address.connections
         const [before, ended] = [counts(), endedConnections()]
         await eventually(endedConnections).toBeGreaterThan(ended)
