@@ -78,6 +78,18 @@ describe.runIf(executablePath !== undefined)('the site in a browser', () => {
     await page.locator('h1', { hasText: 'Production checklist' }).waitFor()
   })
 
+  it.each([
+    ['memoize', '/packages/decorators.html'],
+    ['memoizee', '/migration.html'],
+  ])('a search for %s finds %s first', async (word, path) => {
+    await page.goto(`${url}/getting-started.html`)
+    // The box would begin with the results of the last search.
+    await page.evaluate('sessionStorage.clear()')
+    await page.locator('#local-search button').click()
+    await page.locator('.VPLocalSearchBox input').fill(word)
+    expect(await page.locator('.VPLocalSearchBox .result').first().getAttribute('href')).toContain(path)
+  })
+
   it.each(['light', 'dark'] as const)('has no serious accessibility problems, %s', async (colorScheme) => {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
     const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
@@ -110,6 +122,17 @@ describe.runIf(executablePath !== undefined)('the site in a browser', () => {
       const hiddenWidths = await page
         .locator('main table')
         .evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth))
+      expect(new Set(hiddenWidths), path).toEqual(new Set([0]))
+    }
+  })
+
+  it('cuts off no code on a screen of 1280 pixels', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 })
+    for (const path of ['/', '/tutorial.html', '/frameworks.html', '/api/@mtaio/core/postgres.html']) {
+      await page.goto(url + path)
+      const hiddenWidths = await page
+        .locator('.vp-doc pre')
+        .evaluateAll((blocks) => blocks.map((block) => block.scrollWidth - block.clientWidth))
       expect(new Set(hiddenWidths), path).toEqual(new Set([0]))
     }
   })

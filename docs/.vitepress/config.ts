@@ -10,6 +10,8 @@ import { labelCells } from './tables.js'
 const docs = fileURLToPath(new URL('..', import.meta.url))
 /** The pages whose tables need the width that the outline takes. Their outline is a menu above the text. */
 const WIDE_PAGES = ['comparison', 'connecting', 'limits', 'migration', 'options', 'performance']
+/** So many characters of code fit beside the outline on a screen of 1,280 pixels. A page with longer lines is wide, too. */
+const NARROW_CODE = 72
 
 export default defineConfig({
   title: 'mtaio',
@@ -20,13 +22,24 @@ export default defineConfig({
   lastUpdated: false,
   head: [['link', { rel: 'icon', href: 'data:,' }]],
   themeConfig: {
-    search: { provider: 'local' },
+    search: {
+      provider: 'local',
+      options: {
+        miniSearch: {
+          searchOptions: {
+            // These pages repeat the words of the guides, which should come first. The browser gets only this function's text.
+            boostDocument: (id: string) => (/^\/(api|benchmarks|contributing|migration)\b/.test(id) ? 0.5 : 1),
+          },
+        },
+      },
+    },
     outline: [2, 3],
     nav: [
       { text: 'Guide', link: '/getting-started' },
       { text: 'Redis', link: '/connecting' },
       { text: 'Migrate', link: '/migration' },
       { text: 'API', link: '/api/' },
+      { text: 'Contribute', link: '/contributing/architecture' },
     ],
     sidebar: sidebarOf(docs),
   },
@@ -50,12 +63,20 @@ export default defineConfig({
     },
   },
   transformPageData(page) {
-    page.description ||= firstSentenceOf(readFileSync(`${docs}/${page.filePath}`, 'utf8'))
-    if (WIDE_PAGES.includes(page.relativePath.replace(/\.md$/, ''))) {
+    const markdown = readFileSync(`${docs}/${page.filePath}`, 'utf8')
+    page.description ||= firstSentenceOf(markdown)
+    // The long pages of the API need their outline more than the width.
+    const needsWidth = !page.relativePath.startsWith('api/') && hasWideCode(markdown)
+    if (needsWidth || WIDE_PAGES.includes(page.relativePath.replace(/\.md$/, ''))) {
       Object.assign(page.frontmatter, { aside: false, pageClass: 'wide' })
     }
   },
 })
+
+function hasWideCode(markdown: string): boolean {
+  const blocks = markdown.match(/^ *```.*?^ *```$/gms) ?? []
+  return blocks.some((block) => block.split('\n').some((line) => line.length > NARROW_CODE))
+}
 
 /** The description of a page: the first sentence of its text. */
 function firstSentenceOf(markdown: string): string {
