@@ -10,13 +10,18 @@ const PAGE = new URL('docs/options.md', root)
 const BUILT_IN_TYPES = ['AbortSignal', 'Date', 'URL']
 /** The types that options accept only so that older programs still compile. */
 const DEPRECATED_TYPES = ['DeprecatedNodes', 'NodeTlsOptions']
+const TABLE = /(<!-- options: (\S+) (\w+)(?: without ([\w ]+))? -->\n)[\s\S]*?(<!-- end -->)/g
 
-/** Returns the page with the table of each `<!-- options: FILE INTERFACE -->` up to date. */
+/**
+ * Returns the page with the table of each `<!-- options: FILE INTERFACE -->` up to date. `without NAME…` after the
+ * interface leaves out options that another table explains.
+ */
 export function optionsPage(page = readFileSync(PAGE, 'utf8')) {
   const interfaces = new Map()
-  return page.replace(/(<!-- options: (\S+) (\w+) -->\n)[\s\S]*?(<!-- end -->)/g, (_all, start, file, name, end) => {
+  return page.replace(TABLE, (_all, start, file, name, without, end) => {
     interfaces.set(name, interfaceOf(file, name))
-    const rows = interfaces.get(name).members.map((member) => rowOf(member, interfaces))
+    const members = interfaces.get(name).members.filter((member) => !without?.split(' ').includes(member.name.text))
+    const rows = members.map((member) => rowOf(member, interfaces))
     return `${start}\n${align([['option', 'type', 'meaning'], ...rows])}\n\n${end}`
   })
 }

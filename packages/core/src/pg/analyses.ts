@@ -17,6 +17,7 @@ import { analyse, INSUFFICIENT_PRIVILEGE } from './setup-checks.js'
 import type { Statement } from './shape.js'
 import { always, type ShapeVerdict, unknown, type VerdictByRole, verdictsOn } from './verdict.js'
 
+/** Beyond this number, the shapes that were not used lately are forgotten, and analysed again when they return. */
 const MAX_VERDICTS = 10_000
 const MAX_WAITING = 100
 /** A token bucket limits the rate. Its size lets an application have all its queries analysed when it starts. */

@@ -165,8 +165,9 @@ export class Naming {
       )
     }
     const home = homeOf(self, this.#owner) ?? original
-    // Subclasses share no results, even in a namespace of their own, but all members of one class do. What removes all of
-    // a namespace removes theirs, too. No argument is written as `#` and a name.
+    // A subclass must not share the results of its base class, so it adds `:#` and its name to a namespace that a base
+    // class uses. Its keys still begin with the namespace, so removing the whole namespace removes them, too. They
+    // cannot collide with the keys of the base class, because no argument is encoded as `#` and a name.
     if (namespace !== undefined)
       return isUsedAbove(home, namespace) ? `${namespace}:#${label(home, namespace)}` : namespace
     // Symbols may have one description, or none.

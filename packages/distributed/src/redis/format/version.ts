@@ -35,7 +35,7 @@ const STEPS: Readonly<Record<Derivation, { readonly least: number; readonly spre
   // At least 128 renewals in a row stay below a fill.
   renewal: { least: GRID, spread: 2 ** 16 },
   fill: { least: 2 ** 23 + 1, spread: MAX_SPREAD },
-  // The random parts lie on both sides of the step, so they cancel out over many loads.
+  // This step averages `FORCED_LOAD_STEP`, so the steps of many forced loads add up to nearly a multiple of it.
   'forced-load': { least: FORCED_LOAD_STEP - 2 ** 15, spread: 2 ** 16 },
   change: { least: FORCED_LOAD_STEP + 2 ** 25 + 1, spread: MAX_SPREAD },
 }

@@ -43,7 +43,7 @@ export class Readiness {
   readonly #checkingIn = new Set<Replica>()
   /** True from the first regular check-in on. */
   #isLongRunning = false
-  /** The last list of another client that was reported. */
+  /** The differing list of servers that `OTHER_NODES` last reported, so that the same list is not reported again. */
   #otherList: string | undefined
 
   constructor(private readonly replicas: Servers) {

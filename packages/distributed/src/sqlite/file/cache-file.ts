@@ -53,7 +53,7 @@ export class CacheFile {
   #triedInode: number | undefined
   /** A file that the next opening replaces with an empty one. */
   #discarded: { readonly identity: string | undefined; readonly cause: CacheError } | undefined
-  /** Since when others have been using the file without a log. */
+  /** When this process first found that the file's log was deleted while other processes still have it open. */
   #logLostAt: number | undefined
 
   /**

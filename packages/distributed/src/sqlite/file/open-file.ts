@@ -114,7 +114,10 @@ export function replaceWithEmpty(realPath: string): void {
   for (const suffix of LOG_SUFFIXES) fs().rmSync(realPath + suffix, { force: true })
 }
 
-/** SQLite opens the database at once, and its log only with the first statement. So a file that was just moved in gets no wrong log. */
+/**
+ * Opens the file, and fails if another one has been moved to its path meanwhile. SQLite opens the log only with the
+ * first statement, so this check comes before the new file could be paired with the log of the old one.
+ */
 function openExactly({ path, realPath, inode }: Target, isReadOnly: boolean): Connection {
   const connection = loadDriver()(realPath, isReadOnly)
   if (inodeOf(realPath) === inode) return connection

@@ -105,7 +105,7 @@ export class Housekeeping implements WriteHooks {
     const isFirstWrite = this.#storedAtBegin === 0 && database.storedBytes > 0
     if (isFirstWrite) this.#storedAtCheck = 0
     const unchecked = database.storedBytes - this.#storedAtCheck
-    // The limits of a disk that was full must not outlast it.
+    // While the disk counts as full, each commit measures it again, so that the limits rise as soon as it has room.
     if (isFirstWrite || unchecked >= this.#disk.limits.unchecked || this.isOutOfRoom) {
       // A commit that cannot fit in both the log and the file would fill the disk before it fails.
       if (2 * (database.storedBytes - this.#storedAtBegin) > this.#disk.roomBytes)

@@ -336,7 +336,7 @@ export class CatchUp {
 
   async #restore(space: KeySpace, name: string, found?: RedisLookup): Promise<void> {
     const error = await restoreCopies(this.replicas, space, name, this.#call(), found)
-    // A server that refuses copies, such as a full one, must not keep the notes standing.
+    // A lasting refusal, as by a full server, is ignored. Otherwise the catch-up would never end and settle its notes.
     if (isTransient(error)) throw error
   }
 
