@@ -2,7 +2,8 @@
  * `npm test`: the types of the sources, lint and the quick tests, side by side, from a fresh clone on. They run over the
  * sources and need no build. `npm test -- FILTER…` runs only the tests whose paths match.
  *
- * `npm run test:deep`: what that leaves out. The build, the `*.deep.test.ts` files, and all random cases of the other tests.
+ * `npm run test:deep`: what that leaves out. The build, the `*.deep.test.ts` files, and more random cases of the other tests.
+ * It draws a third of the random cases and simulated histories, which the commit chooses. With `MTAIO_CASES=1` it runs them all.
  *
  * `npm run test:all`: both, with each file run once. For parallel jobs, `-- --part checks` runs all but the test files, and
  * `-- --part 2/4` the second quarter of those.
@@ -17,9 +18,11 @@ import { whatIsMissing } from './lib/programs.mjs'
 import { build, install, isInstalled, root, run } from './lib/run.mjs'
 import { filesOfDeepRun } from './lib/test-files.mjs'
 import { runTests } from './lib/tests.mjs'
+import { casesOfThird, commitIn, DEFAULT_SEED, thirdOfDeepRun } from './lib/thirds.mjs'
 
 const TYPESCRIPT_7 = 'scripts/typescript-7/node_modules/typescript-7/bin/tsc'
 const DEAREST_SHOWN = 20
+const HISTORIES = 5000
 
 const { values, positionals: filters } = parseArgs({
   options: { deep: { type: 'boolean' }, all: { type: 'boolean' }, part: { type: 'string' } },
@@ -32,6 +35,7 @@ if (part !== undefined && !(values.all && /^(checks|\d+\/\d+)$/.test(part))) {
   process.exit(2)
 }
 
+const third = isDeep ? thirdOfDeepRun(process.env, commitIn(root)) : undefined
 const began = performance.now()
 const total = { passed: 0, failed: 0, skipped: 0 }
 const failures = []
@@ -45,6 +49,7 @@ if (isInstalled() || (await check('install', install))) {
 if (process.platform === 'linux') reportCpuTimes()
 for (const failure of failures) console.log(`\n${failure}`)
 for (const line of whatIsMissing({ isDeep })) console.log(`\nNOT RUN: ${line}`)
+if (third !== undefined) console.log(`\n${whatWasDrawn()}`)
 console.log(`\nafter ${seconds(began)}:\n${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`)
 process.exitCode = total.failed > 0 ? 1 : 0
 
@@ -58,12 +63,15 @@ function quickChecks() {
 }
 
 async function runDeepTests() {
-  process.env.MTAIO_CASES ??= '1'
+  if (third !== undefined) {
+    process.env.MTAIO_THIRD = String(third)
+    // The end repeats this, but a run that hangs never gets there.
+    console.log(whatWasDrawn())
+  }
   const hasChecks = filters.length === 0 && (part === undefined || part === 'checks')
   const hasTests = part !== 'checks'
   // The simulator needs no build, and takes the cores that the build leaves idle.
-  const simulating =
-    hasChecks && check('5,000 simulated histories', () => run('node', ['simulation/run.mjs', '--seeds', '5000']))
+  const simulating = hasChecks && simulateHistories()
   // Some checks and tests look at the packages as they are published. All of them use this one build.
   const isBuilt = await check('build', () => build('./packages/*'))
   await Promise.all([simulating, isBuilt && hasChecks && checksAfterBuild()])
@@ -71,6 +79,23 @@ async function runDeepTests() {
   // Frameworks are no part of the workspace: working on it does not need them.
   await check('install the frameworks', () => install('--dir', 'tests/integrations/frameworks', '--ignore-workspace'))
   await tests()
+}
+
+function whatWasDrawn() {
+  const { MTAIO_SEED: seed } = process.env
+  const seeds = seed ?? `${DEFAULT_SEED} for fast-check and 1 for the other tests`
+  const variables = `MTAIO_THIRD=${third}${seed === undefined ? '' : ` MTAIO_SEED=${seed}`}`
+  return (
+    `random cases: third ${third} of 3, with the seed ${seeds}\n` +
+    `\`${variables} npm run unit -- FILE\` repeats them, and MTAIO_CASES=1 runs all`
+  )
+}
+
+function simulateHistories() {
+  const { first, count } = third === undefined ? { first: 0, count: HISTORIES } : casesOfThird(HISTORIES, third)
+  return check(`simulated histories ${first + 1} to ${first + count}`, () =>
+    run('node', ['simulation/run.mjs', '--from', String(first + 1), '--seeds', String(count)]),
+  )
 }
 
 async function checksAfterBuild() {

@@ -2,14 +2,18 @@ name: CI
 
 on:
   pull_request:
-  # release.yml runs these jobs for each push to main.
+  # release.yml runs these jobs for each push to main, and nightly.yml each night.
   workflow_call:
+    inputs:
+      cases:
+        description: MTAIO_CASES for the deep tests. Without it, the commit chooses a third of the random cases.
+        type: string
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -78,3 +82,5 @@ jobs:
       # The tests of a full disk mount a small one in a user namespace. Ubuntu forbids that by default, and they would be skipped.
       - run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run --part ${{ matrix.part }}
+        env:
+          MTAIO_CASES: ${{ inputs.cases }}

@@ -1,5 +1,6 @@
 /**
- * Histories that once broke a guarantee, and tests of the checkers. The deep run simulates the first 5,000 seeds beside this file.
+ * Histories that once broke a guarantee, and tests of the checkers. The deep run simulates a third of the first 5,000 seeds
+ * beside this file.
  *
  * @vitest-environment-options { "needsSqlite": true }
  */

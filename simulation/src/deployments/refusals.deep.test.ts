@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
 import { type Command, type Reply, ReplyError } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { plain, RespClient } from '../../../tests/kit/clients/resp-client.js'
+import { drawnCases } from '../../../tests/kit/random-cases.js'
 import { requireRedis, startRedisServer } from '../../../tests/kit/servers/redis-server.js'
 import { simulate } from '../simulate.js'
 import { EPOCH } from './client.js'
@@ -12,7 +13,10 @@ import { executeRefusing } from './refusals.js'
 
 const COMPARED = new Set(['EVALSHA', 'MGET', 'SET', 'DEL'])
 
-async function historiesOf(scenario: string, seeds: number) {
+/** Each run has at least a third of the histories, so that they meet enough refusals. */
+const DRAWN = drawnCases(60, 20)
+
+async function historiesOf(scenario: string) {
   const histories: { command: Command; isFull: boolean }[][] = []
   const listen = (node: SimulatedNode) => {
     const history: (typeof histories)[number] = []
@@ -23,7 +27,8 @@ async function historiesOf(scenario: string, seeds: number) {
       return execute(command)
     }
   }
-  await simulate({ seeds, most: seeds, scenario, mutation: { name: 'listen', says: 'nothing is wrong', node: listen } })
+  const mutation = { name: 'listen', says: 'nothing is wrong', node: listen }
+  await simulate({ from: 1 + DRAWN[0]!, seeds: DRAWN.length, most: DRAWN.length, scenario, mutation })
   return histories
 }
 
@@ -35,7 +40,7 @@ it.runIf(requireRedis()).each(['originals', 'all calls'])(
     const redis = await RespClient.open((await startRedisServer()).port)
     await redis.pipeline([APPLY, INCREMENT].map(({ text }) => ['SCRIPT', 'LOAD', text]))
     let refused = 0
-    for (const history of await historiesOf(`${calls}: one server, refusals`, 60)) {
+    for (const history of await historiesOf(`${calls}: one server, refusals`)) {
       const node = new DirectNode({ now: () => EPOCH, maxMemory: 2 ** 20 })
       const simulated = history.map(({ command, isFull }) =>
         shown(isFull ? executeRefusing(node, command, 'OOM') : node.execute(command)),

@@ -10,7 +10,7 @@ import { DistributedCache } from '@mtaio/distributed'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { fillMemory } from '#kit/faults/server-trouble.js'
-import { cases } from '#kit/random-cases.js'
+import { drawnCases } from '#kit/random-cases.js'
 import { command } from '#kit/servers/redis-topologies.js'
 import { textOf } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { many } from '../adapters/next-server.js'
@@ -283,7 +283,7 @@ describe.runIf(KINDS.includes('Redis'))('in operation', () => {
       ['use-cache', 'tag'],
       ['use-cache', 'path'],
     ])('with %s, by its %s', async (kind, by) => {
-      for (const round of many(cases(3), `${kind}-${by}-`)) {
+      for (const round of drawnCases(3).map((index) => `${kind}-${by}-${index}`)) {
         const pathOf = (name: number) => `/raced/${kind}/${round}/${name}`
         const paths = [pathOf(0)]
         version = 'old'

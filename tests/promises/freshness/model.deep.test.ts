@@ -9,7 +9,7 @@ import { ManualClock } from '@mtaio/core/testing'
 import { describe, expect, it } from 'vitest'
 import { openCacheWithFixedIds } from '#kit/clients/open-cache.js'
 import { keysOn } from '#kit/clients/server-keys.js'
-import { cases } from '#kit/random-cases.js'
+import { drawnCases } from '#kit/random-cases.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startRedisCluster } from '#kit/servers/redis-topologies.js'
 import { ReferenceCache } from '../../../packages/core/test-support/reference-cache.js'
@@ -219,7 +219,7 @@ describe.runIf(requireRedis())('while keys vanish, several clients answer as the
     const servers = await start()
     const first = Number(process.env.MTAIO_SEED ?? 1)
     const total = { hits: 0, lost: 0 }
-    for (let seed = first; seed < first + Math.max(2, cases(count)); seed++) {
+    for (const seed of drawnCases(count, 2).map((index) => first + index)) {
       const run = new Run(seed, servers, options)
       await run.play().catch((cause) => {
         throw new Error(`seed ${seed}: ${cause.message}\n${run.log.join('\n')}`, { cause })

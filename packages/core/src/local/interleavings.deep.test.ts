@@ -5,15 +5,15 @@
 import { createHash } from 'node:crypto'
 import fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { cases } from '#kit/random-cases.js'
+import { drawnRuns } from '#kit/random-cases.js'
 import { actions } from '../../test-support/interleaved-actions.js'
 import { InterleavedCache } from '../../test-support/interleaved-cache.js'
 import { Fence, Fences } from '../isolation/fences.js'
 
-const runs = cases(15_000)
+const runs = drawnRuns(15_000)
 
-/** What breaks, if anything, in `numRuns` interleavings at most; and how many different ones there were. */
-async function explore(numRuns: number) {
+/** What breaks, if anything, in the interleavings that `drawn` names; and how many different ones there were. */
+async function explore(drawn: typeof runs) {
   const different = new Set<string>()
   let broken: readonly string[] = []
   const details = await fc.check(
@@ -24,7 +24,7 @@ async function explore(numRuns: number) {
       broken = run.broken
       return broken.length === 0
     }),
-    { numRuns, endOnFailure: true, timeout: 10_000 },
+    { ...drawn, endOnFailure: true, timeout: 10_000 },
   )
   return { failed: details.failed, broken, details, different: different.size }
 }
@@ -38,7 +38,7 @@ describe('loads and invalidations, interleaved at every await', () => {
     async () => {
       const { failed, broken, details, different } = await explore(runs)
       expect({ failed, broken }, fc.defaultReportMessage(details)).toEqual({ failed: false, broken: [] })
-      expect(different).toBeGreaterThan(runs * 0.9)
+      expect(different).toBeGreaterThan(runs.numRuns * 0.9)
     },
     Number.POSITIVE_INFINITY,
   )
@@ -57,6 +57,6 @@ describe('the law notices a cache', () => {
 
   it.each(Object.keys(faults))('%s', async (name) => {
     faults[name]!()
-    expect((await explore(20_000)).failed).toBe(true)
+    expect((await explore({ numRuns: 20_000 })).failed).toBe(true)
   })
 })

@@ -5,14 +5,14 @@
 import { CacheTransactionError } from '@mtaio/exceptions'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { cases } from '#kit/random-cases.js'
+import { drawnRuns } from '#kit/random-cases.js'
 import { ReferenceCache, ReferenceTransaction } from '../../test-support/reference-cache.js'
 import { type Committed, isSerializable, type Step, type Taken } from '../../test-support/transaction-history.js'
 import type { Cache, Transaction } from '../cache.js'
 import { ManualClock } from '../testing/manual-clock.js'
 import { TTLCache } from './ttl-cache.js'
 
-const runs = cases(15_000)
+const runs = drawnRuns(15_000)
 const KEYS = ['a', 'b', 'c']
 
 const key = fc.constantFrom(...KEYS)
@@ -104,7 +104,7 @@ class Run {
   }
 }
 
-async function explore(numRuns: number, open: () => Cache<number> = () => new TTLCache<number>()) {
+async function explore(drawn: typeof runs, open: () => Cache<number> = () => new TTLCache<number>()) {
   let [committed, conflicts] = [0, 0]
   const details = await fc.check(
     fc.asyncProperty(fc.scheduler(), program, async (scheduler, each) => {
@@ -114,7 +114,7 @@ async function explore(numRuns: number, open: () => Cache<number> = () => new TT
       conflicts += run.conflicts
       return isExplained
     }),
-    { numRuns, endOnFailure: true, timeout: 30_000 },
+    { ...drawn, endOnFailure: true, timeout: 30_000 },
   )
   return { failed: details.failed, details, committed, conflicts }
 }
@@ -125,8 +125,8 @@ describe('transactions, interleaved at every await', () => {
     async () => {
       const { failed, details, committed, conflicts } = await explore(runs)
       expect(failed, fc.defaultReportMessage(details)).toBe(false)
-      expect(conflicts).toBeGreaterThan(runs / 20)
-      expect(committed).toBeGreaterThan(runs)
+      expect(conflicts).toBeGreaterThan(runs.numRuns / 20)
+      expect(committed).toBeGreaterThan(runs.numRuns)
     },
     Number.POSITIVE_INFINITY,
   )
@@ -161,10 +161,10 @@ describe('the law notices a cache', () => {
         return new Type(this)
       }
     }
-    expect((await explore(5000, () => new Faulty(new ManualClock()))).failed).toBe(true)
+    expect((await explore({ numRuns: 5000 }, () => new Faulty(new ManualClock()))).failed).toBe(true)
   })
 
   it('but not the reference cache itself', async () => {
-    expect((await explore(1000, () => new ReferenceCache(new ManualClock()))).failed).toBe(false)
+    expect((await explore({ numRuns: 1000 }, () => new ReferenceCache(new ManualClock()))).failed).toBe(false)
   })
 })
