@@ -12,8 +12,8 @@ import {
   requirePostgresMajor,
   startPostgres,
 } from '#kit/servers/postgres-server.js'
-import { type Statement, statementOf } from '../../../packages/core/src/pg/shape.js'
-import { verdictsOn } from '../../../packages/core/src/pg/verdict.js'
+import { type Statement, statementOf } from '../../../packages/core/src/queries/shape.js'
+import { verdictsOn } from '../../../packages/core/src/queries/verdict.js'
 import { seededRandom } from '../../../packages/policies/src/testing/seeded-random.js'
 import { HAS_POSTGRES } from '../postgres/database.js'
 import { pg } from './cached-pool.js'

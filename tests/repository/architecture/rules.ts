@@ -74,7 +74,14 @@ const DATABASES = ['core/postgres', 'core/mysql']
 /** Modules that are entries of their own, and bridges to packages that the user has installed. */
 const BRIDGES: Readonly<Record<string, readonly string[]>> = {
   'core/telemetry': ['@opentelemetry/api', 'prom-client', 'node:diagnostics_channel', 'node:perf_hooks'],
-  'core/pg': ['node:async_hooks', 'node:buffer', 'node:crypto', 'node:process', 'node:timers', 'node:timers/promises'],
+  'core/queries': [
+    'node:async_hooks',
+    'node:buffer',
+    'node:crypto',
+    'node:process',
+    'node:timers',
+    'node:timers/promises',
+  ],
   'core/adapters': ['express-rate-limit', 'express-session', 'node:buffer', 'node:crypto', 'node:stream', 'node:util'],
 }
 
@@ -112,7 +119,7 @@ export const nevers: Rule = (graph) =>
       if (to === 'distributed/redis/transport' || to === 'distributed/embedded' || packageOf(imported) === undefined)
         return `${from} is pure and must not import ${to}`
     }
-    const isUser = from === to || (from === 'core/pg' && to === 'core/postgres')
+    const isUser = from === to || (from === 'core/queries' && to === 'core/postgres')
     if (DATABASES.includes(to) && !isUser && from.startsWith('core/')) return `only users of ${to} pay for it`
     if (from === 'distributed/sqlite' && to.startsWith('distributed/redis/')) return 'SQLite knows nothing of Redis'
     if (imported === `${DISTRIBUTED}redis/transport/resp-transport.ts`) {
