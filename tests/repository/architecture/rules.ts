@@ -66,7 +66,7 @@ const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 const CLOCK = 'packages/core/src/async/clock.ts'
 /** What may import earlier names: the hot path must not depend on them. */
 const COMPAT_USERS =
-  /^packages\/core\/src\/((local\/)?compat\/|(local\/ttl-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
+  /^packages\/core\/src\/((local\/)?compat\/|(local\/(ttl|public-sync)-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
 
 /** Each is an entry of its own. They share `core/follow`, which knows neither of them. */
 const DATABASES = ['core/postgres', 'core/mysql']
@@ -129,7 +129,7 @@ export const nevers: Rule = (graph) =>
     }
     if (imported === NODE_ONLY) return 'is chosen by the conditions of package.json'
     if (/^packages\/core\/.*\/compat\//.test(imported) && !COMPAT_USERS.test(file.path))
-      return 'only the entries and TTLCache import earlier names'
+      return 'only the entries, TTLCache and its sync import earlier names'
     if (from !== to && `${to}` in BRIDGES && from !== 'distributed/deprecated')
       return `${to} is a bridge that users cross`
     if (roomOf(imported) === 'testing' && packageOf(imported) && roomOf(file.path) !== 'testing') {

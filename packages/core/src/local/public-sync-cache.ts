@@ -1,12 +1,12 @@
 /** What `cache.sync` has for earlier programs: transactions, disposal, and earlier names. */
 import { inspectKey } from '#compat'
-import type { MaybePromise } from '../../async/maybe-promise.js'
-import type { Inspection, SyncCache, SyncTransaction, TransactionOptions } from '../../cache.js'
-import { atOnce, neededFunction } from '../../input/checks.js'
-import type { Fence } from '../../isolation/fences.js'
-import { checkRetries, isConflict, StagedTransaction } from '../../isolation/transaction.js'
-import { localBackend } from '../local-transactions.js'
-import { SyncTTLCache } from '../sync-cache.js'
+import type { MaybePromise } from '../async/maybe-promise.js'
+import type { Inspection, SyncCache, SyncTransaction, TransactionOptions } from '../cache.js'
+import { atOnce, neededFunction } from '../input/checks.js'
+import type { Fence } from '../isolation/fences.js'
+import { checkRetries, isConflict, StagedTransaction } from '../isolation/transaction.js'
+import { localBackend } from './local-transactions.js'
+import { SyncTTLCache } from './sync-cache.js'
 
 /** Its calls return what the promises of other transactions resolve to. */
 class ImmediateTransaction<T> extends StagedTransaction<T, Fence, number> {
