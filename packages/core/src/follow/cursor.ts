@@ -63,21 +63,21 @@ export interface CursorStore {
   advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void>
   /**
    * Reads the stored cursor, and returns it if another process has stored it. A cursor of this process is kept for
-   * `own`.
+   * `takeOwn`.
    */
-  foreign(scope: string): Promise<AgedCursor | undefined>
+  readForeign(scope: string): Promise<AgedCursor | undefined>
   /**
-   * Returns this process's own cursor if the latest call of `foreign` has found it in the cache. A second call returns
+   * Returns this process's own cursor if the latest call of `readForeign` has found it in the cache. A second call returns
    * `undefined`.
    */
-  own(scope: string): OwnCursor | undefined
+  takeOwn(scope: string): OwnCursor | undefined
   /**
    * Records that the cursor of `scope` covers these tables. Each of `tables` identifies a table together with its
    * server.
    */
   announce(scope: string, tables: readonly string[]): Promise<void>
   /** Returns for each table the cursor that was announced last, unless that is the cursor of `scope`. */
-  announced(scope: string, tables: readonly string[]): Promise<(AgedCursor | undefined)[]>
+  readAnnounced(scope: string, tables: readonly string[]): Promise<(AgedCursor | undefined)[]>
   /** Resolves when this process's near cache, if it has one, has dropped all that other processes have invalidated. */
   catchUp(): Promise<void>
   close(): Promise<void>
@@ -91,13 +91,13 @@ export class LocalCursorStore implements CursorStore {
     this.#cursor = await step(this.#cursor)
   }
 
-  async foreign(): Promise<undefined> {}
+  async readForeign(): Promise<undefined> {}
 
-  own(): undefined {}
+  takeOwn(): undefined {}
 
   async announce(): Promise<void> {}
 
-  async announced(): Promise<[]> {
+  async readAnnounced(): Promise<[]> {
     return []
   }
 
@@ -166,7 +166,7 @@ export class SharedCursorStore implements CursorStore {
     await this.#store(scope, await step(undefined), after)
   }
 
-  async foreign(scope: string): Promise<AgedCursor | undefined> {
+  async readForeign(scope: string): Promise<AgedCursor | undefined> {
     this.#own = undefined
     const sighting = await this.#cursors[SIGHT]!(keyOf('cursor', scope), false).catch(ignoreUnreadable)
     const cursor = agedCursorIn(this.dialect, sighting)
@@ -180,7 +180,7 @@ export class SharedCursorStore implements CursorStore {
     return cursor
   }
 
-  own(scope: string): OwnCursor | undefined {
+  takeOwn(scope: string): OwnCursor | undefined {
     const own = this.#own
     this.#own = undefined
     return own?.scope === scope ? own : undefined
@@ -192,7 +192,7 @@ export class SharedCursorStore implements CursorStore {
     await this.#cursors.setMany(pointers, CURSOR_TTL).catch(ignoreFull)
   }
 
-  announced(scope: string, tables: readonly string[]): Promise<(AgedCursor | undefined)[]> {
+  readAnnounced(scope: string, tables: readonly string[]): Promise<(AgedCursor | undefined)[]> {
     const cursorOf = async (table: string): Promise<AgedCursor | undefined> => {
       const key = (await this.#cursors.getEntry(keyOf('table', table)).catch(ignoreUnreadable))?.value
       return isText(key) && key !== keyOf('cursor', scope) ? this.#read(key) : undefined

@@ -87,7 +87,7 @@ export class Invalidator {
       const fingerprints = Object.fromEntries([...this.catalog].map(([table, state]) => [table, state.fingerprint]))
       return { source, snapshot, fingerprints, took: systemClock.now() - began }
     }
-    const own = hasReadCursor ? cursors.own(scope) : undefined
+    const own = hasReadCursor ? cursors.takeOwn(scope) : undefined
     let ownPoll = own && (await this.#pollFrom(own.cursor, scope, comparesCatalog))
     if (ownPoll?.tags.length !== 0 || !(await own!.renew(cursorAt(ownPoll.poll)))) {
       await cursors.advance(scope, async (from) => {
@@ -110,15 +110,15 @@ export class Invalidator {
    * server and catalog, and no altered table is waiting for its invalidation here.
    */
   async cursorOfOther(): Promise<AgedCursor | undefined> {
-    const cursor = await this.#dependencies.cursors.foreign(this.#scope())
+    const cursor = await this.#dependencies.cursors.readForeign(this.#scope())
     return this.#agreesWith(cursor) && this.#altered.size === 0 ? cursor : undefined
   }
 
   /** Expires the entries of the tables that no process has polled within `maxAge` ms. */
   async expireUnpolled(maxAge: number): Promise<void> {
     const { cache, cursors } = this.#dependencies
-    if (((await cursors.foreign(this.#scope()))?.age ?? FOREVER) <= maxAge) return
-    const others = await cursors.announced(this.#scope(), this.#tableScopes())
+    if (((await cursors.readForeign(this.#scope()))?.age ?? FOREVER) <= maxAge) return
+    const others = await cursors.readAnnounced(this.#scope(), this.#tableScopes())
     const unpolled = [...this.catalog.keys()].filter((_, index) => (others[index]?.age ?? FOREVER) > maxAge)
     await cache.expireByTag(allTagsOf(this.#prefix, unpolled))
   }
@@ -157,7 +157,7 @@ export class Invalidator {
     // This set of tables has no usable cursor. A follower with a different set, as in the application's previous
     // release, may have announced a cursor that covers some of the tables.
     const { cursors, source } = this.#dependencies
-    const others = await cursors.announced(scope, this.#tableScopes())
+    const others = await cursors.readAnnounced(scope, this.#tableScopes())
     const polls = new Map<string, Poll>()
     const tags: string[][] = []
     for (const [index, table] of tables.entries()) {

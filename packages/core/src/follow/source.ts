@@ -1,14 +1,14 @@
 /** What a follower needs of a database. The rest of this folder is the same for all databases. */
 
 /** A place in the history of a database. */
-export interface Place {
+export interface LogPosition {
   /** The id of the server and its log. Snapshots with different ids cannot be compared. */
   readonly source: string
   readonly snapshot: string
 }
 
 /** What has changed since a place, and where the next poll begins. */
-export interface Poll extends Place {
+export interface Poll extends LogPosition {
   /**
    * The keys of the changed rows, such as `author_id=7`, for each changed relation, or `null` if any of its rows may
    * have changed. `changes` itself is `null` if the changes are not known.
@@ -36,7 +36,7 @@ export type Catalog<State extends TableState = TableState> = ReadonlyMap<string,
 /** One follower's access to its database. The follower runs one poll at a time. */
 export interface Source<State extends TableState = TableState> {
   /** Returns what has changed in these relations. A poll may be repeated from the same place. */
-  poll(since: Place | undefined, relations: readonly string[]): Promise<Poll>
+  poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll>
   /**
    * Returns the catalog as of a poll of this source.
    *

@@ -29,7 +29,7 @@ export function loadSync<T>(
     const value = atOnce<T>('load', run.call(load))
     atOnce('schema', run.validate(value))
     run.accept(value)
-    if (run.isRefusedBy(fence) && run.mustRemoveOld(fence)) target.delete(key)
+    if (run.leavesNoValue(fence) && run.mustRemoveOld(fence)) target.delete(key)
     return target.fill(key, value, run, fence, undefined)
   } catch (error) {
     const isAbsent = isAbsence(error, key)

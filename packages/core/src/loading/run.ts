@@ -163,10 +163,10 @@ export class Run<T, Found> implements Storing, ScopedRun {
 
   /**
    * Whether the load leaves no new value, so that `mustRemoveOld` has to decide about the old one. That is so if the
-   * value should not be stored, as after `noStore()`, or if a forced load was invalidated. Despite the name, this is
-   * `false` for an ordinary load that only the fence refuses, because such a load leaves the key alone.
+   * value should not be stored, as after `noStore()`, or if a forced load was invalidated. It is `false` for an
+   * ordinary load that only the fence refuses, because such a load leaves the key alone.
    */
-  isRefusedBy(fence: Fence): boolean {
+  leavesNoValue(fence: Fence): boolean {
     return !this.isStored || (this.request.options.force && (this.wasInvalidated ?? !fence.holds(this.tags)))
   }
 

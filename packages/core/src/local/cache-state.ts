@@ -20,7 +20,7 @@ export interface Hooks<T> {
 /** The view of a namespace, as far as events go. */
 interface Listening<T> {
   readonly events: Emitter<CacheEvents<T>>
-  tell(event: 'evict' | 'expire', key: string, value: T): void
+  queueEvent(event: 'evict' | 'expire', key: string, value: T): void
 }
 
 export class CacheState<T> implements SharedByNamespaces {
@@ -78,7 +78,7 @@ export class CacheState<T> implements SharedByNamespaces {
         this.callbacks.push(() => onEvicted(key, value, cause))
       }
       const name = cause === 'capacity' ? 'evict' : cause === 'expired' ? 'expire' : undefined
-      if (name !== undefined) (namespace.view as Listening<T>).tell(name, key, value)
+      if (name !== undefined) (namespace.view as Listening<T>).queueEvent(name, key, value)
     }
     event?.()
     this.callbacks.drain()

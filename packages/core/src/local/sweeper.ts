@@ -57,7 +57,7 @@ export class Sweeper {
     if (delay === FOREVER) return
     // Where callbacks wait for removals, the cache stays until its entries have left. Some Workers lack `WeakRef`; there the
     // timer ends with the request.
-    const isHeld = this.store.removals !== undefined || typeof WeakRef !== 'function'
+    const isHeld = this.store.hasListeners || typeof WeakRef !== 'function'
     const sweep = sweepOf(isHeld ? { deref: () => this } : new WeakRef(this))
     this.#cancel = this.clock.setTimer(sweep, delay)
   }

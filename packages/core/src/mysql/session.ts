@@ -17,7 +17,7 @@
  * visible. A follower *loses its place* if it cannot read the log from its bookmark, as after a purge.
  */
 import { setBackgroundTimer, systemClock } from '../async/clock.js'
-import type { Catalog, Place, Poll } from '../follow/source.js'
+import type { Catalog, LogPosition, Poll } from '../follow/source.js'
 import type { Table } from '../follow/tables.js'
 import { type Bookmark, bookmarkOf, compare, type Position, snapshotOf } from './binlog/position.js'
 import type { Connection } from './connection.js'
@@ -79,7 +79,7 @@ export class Session {
     }
   }
 
-  async poll(since: Place | undefined): Promise<MysqlPoll> {
+  async poll(since: LogPosition | undefined): Promise<MysqlPoll> {
     await this.#recheck()
     const { source } = this.server
     // A cursor of another server is never used, not even by its GTID: a new primary may lack commits that are cached.

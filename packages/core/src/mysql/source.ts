@@ -2,7 +2,7 @@
 import { CacheClosedError, CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
 import { type CancelTimer, setBackgroundTimer, systemClock } from '../async/clock.js'
 import type { SourceSettings } from '../follow/follow.js'
-import type { Catalog, Place, Source } from '../follow/source.js'
+import type { Catalog, LogPosition, Source } from '../follow/source.js'
 import { Connection } from './connection.js'
 import { isAbandonedLogin, isRefusal, isServerError } from './errors.js'
 import type { MysqlTable } from './layout.js'
@@ -42,7 +42,7 @@ export class BinlogSource implements Source<MysqlTable> {
    * @throws CacheClosedError if the follower is closed; CacheConfigError if something has to be corrected; otherwise a
    *   `CacheConnectionError` of code `MYSQL_QUERY`
    */
-  async poll(since: Place | undefined): Promise<MysqlPoll> {
+  async poll(since: LogPosition | undefined): Promise<MysqlPoll> {
     if (this.#isClosed) throw new CacheClosedError('the follower is closed: call followMysql again')
     if (this.#refusal && systemClock.now() < this.#refusal.retryAt) throw this.#refusal.error
     this.#cancelIdleTimer?.()

@@ -1,5 +1,5 @@
 /** PostgreSQL as a follower's source: polls the log of the triggers, and reads the catalog only if it may have changed. */
-import type { Place, Source } from '../follow/source.js'
+import type { LogPosition, Source } from '../follow/source.js'
 import type { Table } from '../follow/tables.js'
 import { type Catalog, catalogOf, type TableState } from './catalog.js'
 import type { Poll, Queries } from './queries.js'
@@ -16,7 +16,7 @@ export class TriggerSource implements Source<TableState> {
     private readonly tables: readonly Table[],
   ) {}
 
-  poll(since: Place | undefined, relations: readonly string[]): Promise<Poll> {
+  poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll> {
     return this.queries.poll(since?.snapshot, relations)
   }
 

@@ -10,7 +10,7 @@ import { systemClock } from '../async/clock.js'
 import { RecentMap } from '../collections/recent-map.js'
 import { FOREVER, LONG_AGO } from '../input/duration.js'
 import type { FollowerAccess } from '../postgres/access.js'
-import type { Definitions } from './catalog-check.js'
+import type { CatalogSnapshot } from './catalog-check.js'
 import type { Problems } from './problems.js'
 import type { QueryFollower } from './query-follower.js'
 import { analyse, INSUFFICIENT_PRIVILEGE } from './setup-checks.js'
@@ -47,7 +47,7 @@ interface Remembered {
 }
 
 export class Analyses {
-  readonly #byDefinitions = new WeakMap<Definitions, RecentMap<Remembered>>()
+  readonly #byCatalog = new WeakMap<CatalogSnapshot, RecentMap<Remembered>>()
   /** The end of the last analysis. It never rejects. */
   #queue: Promise<void> = Promise.resolve()
   #waiting = 0
@@ -61,8 +61,8 @@ export class Analyses {
   ) {}
 
   /** Returns the verdict on a shape, or `undefined` if `request` would start an analysis. */
-  known(definitions: Definitions, { shape, isRepeated }: Statement, { path, role }: Reader): ShapeVerdict | undefined {
-    const [verdicts, key] = [this.#verdictsOf(definitions), shape + path]
+  known(catalog: CatalogSnapshot, { shape, isRepeated }: Statement, { path, role }: Reader): ShapeVerdict | undefined {
+    const [verdicts, key] = [this.#verdictsOf(catalog), shape + path]
     const remembered = verdicts.get(key)
     // Setting a verdict again keeps it among the recent ones.
     if (remembered !== undefined) verdicts.set(key, remembered, 1)
@@ -74,17 +74,17 @@ export class Analyses {
   }
 
   /** Returns the verdict on a shape as far as it is known, and starts its analysis if that is due. */
-  request(definitions: Definitions, statement: Statement, reader: Reader): ShapeVerdict {
-    const known = this.known(definitions, statement, reader)
+  request(catalog: CatalogSnapshot, statement: Statement, reader: Reader): ShapeVerdict {
+    const known = this.known(catalog, statement, reader)
     if (known !== undefined) return known
     const { path } = reader
     const remembered: Remembered = { verdictFor: always(NOT_ANALYSED), expiresAt: FOREVER }
-    this.#verdictsOf(definitions).set(statement.shape + path, remembered, 1)
+    this.#verdictsOf(catalog).set(statement.shape + path, remembered, 1)
     this.#bucket = { tokens: this.#tokens() - 1, at: systemClock.now() }
     this.#waiting++
     this.#started++
     const work = async (): Promise<void> => {
-      Object.assign(remembered, await this.#analyse(definitions, statement, path))
+      Object.assign(remembered, await this.#analyse(catalog, statement, path))
       this.#waiting--
     }
     // An ORM behind the follower's `query` could otherwise use the transaction of the caller.
@@ -92,21 +92,21 @@ export class Analyses {
     return NOT_ANALYSED
   }
 
-  async #analyse(definitions: Definitions, { sample }: Statement, path: string): Promise<Remembered> {
-    if (this.follower.current() !== definitions) return { verdictFor: always(NOT_ANALYSED), expiresAt: LONG_AGO }
+  async #analyse(catalog: CatalogSnapshot, { sample }: Statement, path: string): Promise<Remembered> {
+    if (this.follower.current() !== catalog) return { verdictFor: always(NOT_ANALYSED), expiresAt: LONG_AGO }
     // The follower reports a database that does not answer.
     const answer = await analyse(this.queries, sample, path).catch(() => undefined)
     if (answer !== undefined && !('failure' in answer)) {
-      if (answer.definitions && answer.definitions !== definitions.hash) {
+      if (answer.definitions && answer.definitions !== catalog.hash) {
         // A SELECT outside of a scope asks for no check of the catalog, so its analysis would be repeated for good.
         this.follower.noteSelect()
         return { verdictFor: always(NOT_ANALYSED), expiresAt: systemClock.now() + RETRY_AFTER_CHANGE }
       }
-      return { verdictFor: verdictsOn(answer, definitions.tagsByOid), expiresAt: FOREVER }
+      return { verdictFor: verdictsOn(answer, catalog.tagsByOid), expiresAt: FOREVER }
     }
     if (answer?.failure.code === INSUFFICIENT_PRIVILEGE) {
       const text = `a query is not cached, because the follower cannot analyse it (${answer.failure.message})`
-      const cure = `Grant the role ${definitions.role} usage on each schema that queries name or have in their search_path`
+      const cure = `Grant the role ${catalog.role} usage on each schema that queries name or have in their search_path`
       this.problems.report('schema', new CacheConfigError(`${text}. ${cure}`))
     }
     const reason = answer
@@ -122,8 +122,8 @@ export class Analyses {
     return Math.min(MAX_BURST, tokens + seconds * ANALYSES_PER_SECOND)
   }
 
-  #verdictsOf(definitions: Definitions): RecentMap<Remembered> {
-    if (!this.#byDefinitions.has(definitions)) this.#byDefinitions.set(definitions, new RecentMap(MAX_VERDICTS))
-    return this.#byDefinitions.get(definitions)!
+  #verdictsOf(catalog: CatalogSnapshot): RecentMap<Remembered> {
+    if (!this.#byCatalog.has(catalog)) this.#byCatalog.set(catalog, new RecentMap(MAX_VERDICTS))
+    return this.#byCatalog.get(catalog)!
   }
 }

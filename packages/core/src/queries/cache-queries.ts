@@ -9,10 +9,10 @@ import { Analyses } from './analyses.js'
 import { checkDriver, clientClassOf, type PgModule } from './driver.js'
 import { type CacheQueriesOptions, RESULT_CHECKS, RESULT_DEFAULTS } from './options.js'
 import { Problems } from './problems.js'
-import type { Caller, Shared } from './read.js'
+import type { Caller, QueryCacheState } from './read.js'
 import { ReadHandler } from './read-handler.js'
 import { Results } from './results.js'
-import type { Knowledge } from './session.js'
+import type { DatabaseState } from './session.js'
 import { Shapes } from './shape.js'
 import { type QueryStats, Stats } from './stats.js'
 import { TimedFollower } from './timed-follower.js'
@@ -28,7 +28,7 @@ export interface CachedQueries<Client> {
 const ANY_CALLER: Caller = { whyNoHit: () => undefined, noteWrite() {} }
 
 /** All clients of one follower share what they know of its database. */
-const knowledgeByFollower = new WeakMap<FollowerAccess, Knowledge>()
+const databaseByFollower = new WeakMap<FollowerAccess, DatabaseState>()
 
 /**
  * Returns a client class for a second pool, whose SELECTs are cached without keys or tags. A write shows there after the follower's
@@ -57,23 +57,23 @@ export function cacheQueries<Tables extends FollowedTables, Pg extends PgModule>
   }
   const driver = checkDriver(pg, 'the second argument of cacheQueries')
   const checked = checkOptions(options, RESULT_DEFAULTS, RESULT_CHECKS, 'cacheQueries')
-  const knowledge = knowledgeOf(follower)
-  const results = new Results(follower.cache, checked, knowledge.problems)
-  const shared: Shared = { ...knowledge, results, shapes: new Shapes(), stats: new Stats() }
+  const database = databaseStateOf(follower)
+  const results = new Results(follower.cache, checked, database.problems)
+  const queryCache: QueryCacheState = { ...database, results, shapes: new Shapes(), stats: new Stats() }
   const Client = clientClassOf(
     driver,
-    (each) => new ReadHandler(each, shared, ANY_CALLER, 'the client of cacheQueries'),
+    (each) => new ReadHandler(each, queryCache, ANY_CALLER, 'the client of cacheQueries'),
   )
-  return { Client: Client as Pg['Client'], getStats: () => shared.stats.snapshot() }
+  return { Client: Client as Pg['Client'], getStats: () => queryCache.stats.snapshot() }
 }
 
-function knowledgeOf(access: FollowerAccess): Knowledge {
-  const known = knowledgeByFollower.get(access)
+function databaseStateOf(access: FollowerAccess): DatabaseState {
+  const known = databaseByFollower.get(access)
   if (known !== undefined) return known
   const problems = new Problems(namespaceOf(access.cache, 'cacheQueries'))
   const follower = new TimedFollower(access, problems)
-  const knowledge = { problems, follower, analyses: new Analyses(access.queries, follower, problems) }
-  knowledgeByFollower.set(access, knowledge)
+  const database = { problems, follower, analyses: new Analyses(access.queries, follower, problems) }
+  databaseByFollower.set(access, database)
   follower.start()
-  return knowledge
+  return database
 }

@@ -17,7 +17,7 @@ import { OnDemandFollower } from './on-demand/follower.js'
 import { OwnConnection } from './on-demand/own-connection.js'
 import { type CacheQueriesOptions, parseFiniteWait, RESULT_CHECKS, RESULT_DEFAULTS } from './options.js'
 import { Problems } from './problems.js'
-import type { Shared } from './read.js'
+import type { QueryCacheState } from './read.js'
 import { ReadHandler } from './read-handler.js'
 import { Results } from './results.js'
 import { ScopedHandler } from './scoped-handler.js'
@@ -114,7 +114,7 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
   const problems = new Problems(namespaceOf(cache, 'cachedDriver'))
   const connection = new OwnConnection(() => new driver.Client(config ?? { connectionString }))
   const follower = new OnDemandFollower(connection, cache, checked, problems)
-  const shared: Shared = {
+  const queryCache: QueryCacheState = {
     problems,
     follower,
     analyses: new Analyses(follower.queries, follower, problems),
@@ -123,10 +123,10 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
     stats: new Stats(),
   }
   const scopes = new Scopes()
-  const Client = clientClassOf(driver, (each) => new ScopedHandler(each, shared, scopes, follower.ownWrites))
+  const Client = clientClassOf(driver, (each) => new ScopedHandler(each, queryCache, scopes, follower.ownWrites))
   const ReadClient = clientClassOf(
     driver,
-    (each) => new ReadHandler(each, shared, scopes.callerOfReadClient, 'ReadClient'),
+    (each) => new ReadHandler(each, queryCache, scopes.callerOfReadClient, 'ReadClient'),
   )
   return {
     driver: scopedModuleOf(driver, Client, scopes) as PgModule as Pg,
@@ -134,7 +134,7 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
     uncached: (work) => scopes.uncached(work),
     ReadClient: ReadClient as Pg['Client'],
     sync: () => follower.sync(),
-    getStats: () => shared.stats.snapshot(),
+    getStats: () => queryCache.stats.snapshot(),
     async close() {
       await follower.close()
       if (cache !== checked.cache) await cache.close()

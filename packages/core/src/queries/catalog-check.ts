@@ -12,7 +12,7 @@ import { SERVER_SQL, SETTINGS_SQL } from './settings.js'
 import { checkAnalysis, checkFunctions } from './setup-checks.js'
 
 /** One version of the catalog. A new version is a new object. */
-export interface Definitions {
+export interface CatalogSnapshot {
   /** The tag of all results that were read with this version. */
   readonly tag: string
   /** What `mtaio.definitions` has returned. */
@@ -55,8 +55,8 @@ export function checkQuery(more: Readonly<Record<string, string>>): string {
 }
 
 export class CatalogCheck {
-  /** The latest definitions, however old they are. They outlast a failure, and so do their verdicts. */
-  latest: Definitions | undefined
+  /** The latest version of the catalog, however old it is. It outlasts a failure, and so do its verdicts. */
+  latest: CatalogSnapshot | undefined
   /** Whether the database may have all that cached queries need. */
   isSetUp = true
   /** The answer that was accepted last, unless a check has failed since. */
@@ -80,7 +80,7 @@ export class CatalogCheck {
   }
 
   /** Brings `latest` up to an answer. @throws CacheConfigError if the database cannot analyse statements */
-  async accept(answer: CheckAnswer, tagsByOid: Definitions['tagsByOid']): Promise<void> {
+  async accept(answer: CheckAnswer, tagsByOid: CatalogSnapshot['tagsByOid']): Promise<void> {
     const { server, role, hash, settings } = answer
     const tag = `sql:${digestOf(JSON.stringify([server, hash, settings, [...tagsByOid]])).slice(0, 16)}`
     const isNew = tag !== this.latest?.tag

@@ -1,12 +1,12 @@
 /** What the way of a query needs of a follower. One polls on a timer, and the other when reads come. */
-import type { Definitions } from './catalog-check.js'
+import type { CatalogSnapshot } from './catalog-check.js'
 
 export interface QueryFollower {
-  /** The latest definitions, however old they are. They may send a query to the database, but never to the cache. */
-  readonly latest: Definitions | undefined
-  /** Returns the definitions that hold now, or why nothing may be cached. */
-  current(): Definitions | string
-  /** Hears of each SELECT that might be cached. That keeps the definitions up to date, also if all SELECTs are refused. */
+  /** The latest catalog, however old it is. It may send a query to the database, but never to the cache. */
+  readonly latest: CatalogSnapshot | undefined
+  /** Returns the catalog that holds now, or why nothing may be cached. */
+  current(): CatalogSnapshot | string
+  /** Hears of each SELECT that might be cached. That keeps the catalog up to date, also if all SELECTs are refused. */
   noteSelect(): void
   /**
    * Returns `undefined` if the cache is current enough for a read of these tables, and otherwise why it is not. A promise
@@ -17,7 +17,7 @@ export interface QueryFollower {
   whyNotRead(tags: readonly string[], calledAt: number): Promise<string | undefined> | string | undefined
   /** Returns why a result of these tables must not be stored, if that is so. */
   whyNotStored(tags: readonly string[]): string | undefined
-  /** Hears that a reader has reached another server or database than that of the definitions. Never rejects. */
+  /** Hears that a reader has reached another server or database than that of the catalog. Never rejects. */
   noteOtherServer(server: string): Promise<void>
 }
 

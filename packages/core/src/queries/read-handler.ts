@@ -1,7 +1,7 @@
 /** The client of a second pool, which behaves like a read replica: it refuses writes, and each SELECT may be cached. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type Connection, type Handler, QueryCall } from './driver.js'
-import type { Caller, Shared } from './read.js'
+import type { Caller, QueryCacheState } from './read.js'
 import { Router } from './router.js'
 
 const WRITES = new Set<string | undefined>(['INSERT', 'UPDATE', 'DELETE', 'MERGE'])
@@ -12,11 +12,11 @@ export class ReadHandler implements Handler {
   /** @param name - what errors call the client */
   constructor(
     private readonly connection: Connection,
-    shared: Shared,
+    queryCache: QueryCacheState,
     private readonly caller: Caller,
     private readonly name: string,
   ) {
-    this.#router = new Router(connection, shared)
+    this.#router = new Router(connection, queryCache)
   }
 
   query(args: readonly unknown[]): unknown {

@@ -7,24 +7,24 @@
 import { AsyncResource } from 'node:async_hooks'
 import { scheduler } from 'node:timers/promises'
 import { systemClock } from '../async/clock.js'
-import type { Definitions } from './catalog-check.js'
+import type { CatalogSnapshot } from './catalog-check.js'
 import type { Connection, Select } from './driver.js'
 import { FOLLOWER_IS_LATE } from './query-follower.js'
 import { CACHE_HAS_FAILED, CACHE_IS_LATE, type Lookup, type Results } from './results.js'
-import { CONNECTION_IS_BUSY, type Knowledge, type Session } from './session.js'
+import { CONNECTION_IS_BUSY, type DatabaseState, type Session } from './session.js'
 import { MAX_TEXT_LENGTH, namesPresent, type Shapes, type Statement } from './shape.js'
 import type { Stats } from './stats.js'
 import { type ShapeVerdict, unknown } from './verdict.js'
 
 /** What all connections of one `cacheQueries` or `cachedDriver` share. */
-export interface Shared extends Knowledge {
+export interface QueryCacheState extends DatabaseState {
   readonly shapes: Shapes
   readonly results: Results
   readonly stats: Stats
 }
 
 /** What the reads of one connection share. */
-export interface Line {
+export interface ConnectionState {
   readonly connection: Connection
   readonly session: Session
   /** The reads that pg has not got yet, in the order of their calls. */
@@ -47,15 +47,15 @@ export class Read {
   /** Resolves with pg's `Result`. */
   readonly answer: Promise<unknown>
   #resolve!: (result: unknown) => void
-  #isPure = false
+  #isReadOnly = false
   readonly #calledAt = systemClock.now()
   readonly #waitedBefore: number
   /** Tracers look for the parent of a query in the async context of its caller. */
   readonly #context = new AsyncResource('mtaio')
 
   constructor(
-    private readonly shared: Shared,
-    private readonly line: Line,
+    private readonly queryCache: QueryCacheState,
+    private readonly connectionState: ConnectionState,
     private readonly select: Select,
     private readonly statement: Statement,
     private readonly caller: Caller,
@@ -63,15 +63,15 @@ export class Read {
     this.answer = new Promise((resolve) => {
       this.#resolve = resolve
     })
-    this.#waitedBefore = line.waitedForCache
-    line.unsent.add(this)
+    this.#waitedBefore = connectionState.waitedForCache
+    connectionState.unsent.add(this)
   }
 
   /** Answers the query after the earlier reads of its connection have ended. Never rejects. */
   async run(turn: Promise<unknown> | undefined): Promise<void> {
     await turn
     const reason = await this.#tryCache().catch((error: unknown) => {
-      this.shared.problems.report('cache', error)
+      this.queryCache.problems.report('cache', error)
       return CACHE_HAS_FAILED
     })
     if (reason !== undefined) this.bypass(reason)
@@ -79,26 +79,26 @@ export class Read {
 
   /** Sends the query to the database now, unless it is already being answered. */
   bypass(reason: string): void {
-    if (!this.line.unsent.delete(this)) return
-    this.shared.stats.countBypass(reason)
-    if (!this.#isPure) {
-      this.line.session.forget()
+    if (!this.connectionState.unsent.delete(this)) return
+    this.queryCache.stats.countBypass(reason)
+    if (!this.#isReadOnly) {
+      this.connectionState.session.forget()
       this.caller.noteWrite()
     }
-    this.#context.runInAsyncScope(() => this.#resolve(this.line.connection.send([this.#selectNow()])))
+    this.#context.runInAsyncScope(() => this.#resolve(this.connectionState.connection.send([this.#selectNow()])))
   }
 
   /** Answers the query as a hit or a miss, or returns why it cannot. */
   async #tryCache(): Promise<string | undefined> {
-    const { connection, session } = this.line
+    const { connection, session } = this.connectionState
     if (!this.#mayUseConnection()) return CONNECTION_IS_BUSY
-    const { follower } = this.shared
-    const definitions = follower.current()
-    if (typeof definitions === 'string') return definitions
+    const { follower } = this.queryCache
+    const catalog = follower.current()
+    if (typeof catalog === 'string') return catalog
 
     const { select, statement } = this
-    const verdict = session.knownRefusal(definitions, statement) ?? (await this.#verdict(definitions))
-    this.#isPure = verdict.kind === 'cacheable' || verdict.kind === 'pure'
+    const verdict = session.knownRefusal(catalog, statement) ?? (await this.#verdict(catalog))
+    this.#isReadOnly = verdict.kind === 'cacheable' || verdict.kind === 'read-only'
     if (verdict.kind !== 'cacheable') return verdict.reason
 
     const valuesLength = select.values.reduce((sum, value) => sum + (value?.length ?? 0), 0)
@@ -108,14 +108,14 @@ export class Read {
 
     // These come last, so that the shapes of a caller without hits are analysed too, and so that it causes no poll.
     const wait = this.caller.whyNoHit() ?? follower.whyNotRead(verdict.tags, this.#calledAt)
-    const reason = typeof wait === 'object' ? await this.#awaitPoll(wait, definitions) : wait
-    return reason ?? this.#readCacheable(definitions, [definitions.tag, ...verdict.tags])
+    const reason = typeof wait === 'object' ? await this.#awaitPoll(wait, catalog) : wait
+    return reason ?? this.#readCacheable(catalog, [catalog.tag, ...verdict.tags])
   }
 
   /** Returns why the cache must not be read after the poll, if that is so. */
-  async #awaitPoll(poll: Promise<string | undefined>, definitions: Definitions): Promise<string | undefined> {
+  async #awaitPoll(poll: Promise<string | undefined>, catalog: CatalogSnapshot): Promise<string | undefined> {
     const reason = await this.#waitFor(poll, () => FOLLOWER_IS_LATE)
-    return reason ?? (this.shared.follower.current() === definitions ? undefined : 'the catalog has just changed')
+    return reason ?? (this.queryCache.follower.current() === catalog ? undefined : 'the catalog has just changed')
   }
 
   #namesPresent(): boolean {
@@ -124,21 +124,21 @@ export class Read {
   }
 
   /** If the connection fails while the session is asked for, the caller gets that error, as it would from pg. */
-  async #verdict(definitions: Definitions): Promise<ShapeVerdict> {
+  async #verdict(catalog: CatalogSnapshot): Promise<ShapeVerdict> {
     try {
-      return await this.line.session.verdictOn(definitions, this.statement, this.#selectNow().query_timeout)
+      return await this.connectionState.session.verdictOn(catalog, this.statement, this.#selectNow().query_timeout)
     } catch (error) {
-      if (this.line.unsent.delete(this)) {
-        this.shared.stats.countBypass(QUERY_HAS_FAILED)
+      if (this.connectionState.unsent.delete(this)) {
+        this.queryCache.stats.countBypass(QUERY_HAS_FAILED)
         this.#resolve(Promise.reject(error))
       }
       return unknown(QUERY_HAS_FAILED)
     }
   }
 
-  async #readCacheable(definitions: Definitions, tags: readonly string[]): Promise<string | undefined> {
-    const { results, stats } = this.shared
-    const { connection, session, unsent } = this.line
+  async #readCacheable(catalog: CatalogSnapshot, tags: readonly string[]): Promise<string | undefined> {
+    const { results, stats } = this.queryCache
+    const { connection, session, unsent } = this.connectionState
     if (!this.#mayUseConnection()) return CONNECTION_IS_BUSY
     if (!results.isAvailable() || this.#timeLeft() <= 0) return CACHE_IS_LATE
     const key = results.keyOf(session.digest, this.statement.digest, this.select.values, tags)
@@ -156,7 +156,7 @@ export class Read {
       stats.hits++
       this.#resolve(Promise.resolve(lookup.result).then((result) => connection.parse(result, this.select)))
     } else {
-      this.#resolve(this.#load(lookup, definitions, tags))
+      this.#resolve(this.#load(lookup, catalog, tags))
     }
     return undefined
   }
@@ -165,23 +165,23 @@ export class Read {
   async #waitFor<T>(outcome: Promise<T>, whyLate: () => string): Promise<T> {
     const began = systemClock.now()
     const endWait = (): void => {
-      this.line.waitedForCache += systemClock.now() - began
+      this.connectionState.waitedForCache += systemClock.now() - began
     }
     const timer = setTimeout(() => {
-      if (!this.line.unsent.has(this)) return
+      if (!this.connectionState.unsent.has(this)) return
       endWait()
       this.bypass(whyLate())
     }, this.#timeLeft())
     const result = await outcome
     clearTimeout(timer)
-    if (this.line.unsent.has(this)) endWait()
+    if (this.connectionState.unsent.has(this)) endWait()
     return result
   }
 
   /** Asks the database after a miss. The caller does not wait for the cache to store the result. */
-  async #load(miss: Lookup & { kind: 'miss' }, definitions: Definitions, tags: readonly string[]): Promise<unknown> {
-    const { stats, results } = this.shared
-    const { connection, session } = this.line
+  async #load(miss: Lookup & { kind: 'miss' }, catalog: CatalogSnapshot, tags: readonly string[]): Promise<unknown> {
+    const { stats, results } = this.queryCache
+    const { connection, session } = this.connectionState
     const sent = connection.sendAndRecord(this.#selectNow(), results.options.maxResultSize)
     const { answer, text } = await sent.catch((error: unknown) => {
       miss.fill(undefined)
@@ -189,7 +189,7 @@ export class Read {
       throw error
     })
     // The server applies reloaded settings just before a query, so the result may not be that of the session in the key.
-    const refusal = session.isUnchanged(definitions) ? this.shared.follower.whyNotStored(tags) : CONNECTION_IS_BUSY
+    const refusal = session.isUnchanged(catalog) ? this.queryCache.follower.whyNotStored(tags) : CONNECTION_IS_BUSY
     if (miss.fill(refusal === undefined ? text : undefined)) stats.misses++
     else stats.countBypass(refusal ?? 'its result is larger than maxResultSize')
     return answer
@@ -204,14 +204,14 @@ export class Read {
   }
 
   #timeLeft(): number {
-    return Math.max(0, this.shared.results.options.timeout - this.#waitedForCache())
+    return Math.max(0, this.queryCache.results.options.timeout - this.#waitedForCache())
   }
 
   #waitedForCache(): number {
-    return this.line.waitedForCache - this.#waitedBefore
+    return this.connectionState.waitedForCache - this.#waitedBefore
   }
 
   #mayUseConnection(): boolean {
-    return this.line.unsent.has(this) && this.line.connection.isIdle
+    return this.connectionState.unsent.has(this) && this.connectionState.connection.isIdle
   }
 }

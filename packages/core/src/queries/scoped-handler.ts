@@ -1,7 +1,7 @@
 /** The client of the application's only pool: SELECTs inside of a scope may be cached, and pg gets all else as it is. */
 import { type Connection, type Handler, QueryCall } from './driver.js'
 import { ConnectionWrites, type OwnWrites } from './on-demand/own-writes.js'
-import type { Shared } from './read.js'
+import type { QueryCacheState } from './read.js'
 import { Router } from './router.js'
 import { inThisContext, type Scopes, UNSCOPED_CALLER } from './scopes.js'
 
@@ -11,11 +11,11 @@ export class ScopedHandler implements Handler {
 
   constructor(
     private readonly connection: Connection,
-    private readonly shared: Shared,
+    private readonly queryCache: QueryCacheState,
     private readonly scopes: Scopes,
     ownWrites: OwnWrites,
   ) {
-    this.#router = new Router(connection, shared)
+    this.#router = new Router(connection, queryCache)
     this.#writes = new ConnectionWrites(ownWrites)
     connection.onTransactionEnd(() => this.#writes.commit())
   }
@@ -28,7 +28,7 @@ export class ScopedHandler implements Handler {
     this.#writes.add(this.connection.textOf(call))
     if (scope?.state === 'cached') return this.#router.route(call, scope.caller)
     // That happens after `cached(() => next())` in Express, whose `next` returns before the request is answered.
-    if (scope?.state === 'ended' && call.isSelect) this.shared.stats.countBypass('its scope has ended')
+    if (scope?.state === 'ended' && call.isSelect) this.queryCache.stats.countBypass('its scope has ended')
     return this.#router.pass(call, scope?.caller ?? UNSCOPED_CALLER)
   }
 

@@ -2,12 +2,12 @@
  * The state of one connection on the server: its role, its schemas and its settings. Two sessions that differ in these share no result.
  *
  * The state is asked for, and not read from statements, because any function may call `set_config`. So it is forgotten after each
- * statement that is not known to be pure, and asked for again when a query needs it.
+ * statement that is not known to be read-only, and asked for again when a query needs it.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { systemClock } from '../async/clock.js'
 import type { Analyses, Reader } from './analyses.js'
-import type { Definitions } from './catalog-check.js'
+import type { CatalogSnapshot } from './catalog-check.js'
 import { digestOf } from './digest.js'
 import { type Connection, isConnectionFailure } from './driver.js'
 import type { Problems } from './problems.js'
@@ -17,7 +17,7 @@ import type { Statement } from './shape.js'
 import { type Refusal, type ShapeVerdict, unknown } from './verdict.js'
 
 /** What is known of the follower's database. All its connections share that. */
-export interface Knowledge {
+export interface DatabaseState {
   readonly problems: Problems
   readonly follower: QueryFollower
   readonly analyses: Analyses
@@ -30,7 +30,7 @@ interface SessionState extends Reader {
 }
 
 interface Asked extends SessionState {
-  readonly definitions: Definitions
+  readonly catalog: CatalogSnapshot
   readonly askedAt: number
   /** How many changes the session had had by then. */
   readonly changes: number
@@ -59,7 +59,7 @@ export class Session {
 
   constructor(
     private readonly connection: Connection,
-    private readonly database: Knowledge,
+    private readonly database: DatabaseState,
   ) {}
 
   /** A hash of all that can change an answer. It holds once `verdictOn` has found a statement cacheable. */
@@ -80,32 +80,32 @@ export class Session {
     this.#latest = undefined
   }
 
-  /** Whether nothing can have changed the session since it was asked. After DDL, a pure statement may have become an impure one. */
-  isUnchanged(definitions: Definitions): boolean {
-    return this.#latest?.changes === this.#changes && this.#latest.definitions === definitions
+  /** Whether nothing can have changed the session since it was asked. After DDL, a statement that was read-only may write. */
+  isUnchanged(catalog: CatalogSnapshot): boolean {
+    return this.#latest?.changes === this.#changes && this.#latest.catalog === catalog
   }
 
   /**
    * Whether a statement changes neither rows nor the session. That starts its analysis if need be, and never asks for the
    * session's state. A forgotten state will do, because another path would hardly make a statement write.
    */
-  isKnownToOnlyRead(definitions: Definitions, statement: Statement): boolean {
+  isKnownToOnlyRead(catalog: CatalogSnapshot, statement: Statement): boolean {
     const latest = this.#latest!
-    const { kind } = latest.refusal ?? this.database.analyses.request(definitions, statement, latest)
-    return kind === 'cacheable' || kind === 'pure'
+    const { kind } = latest.refusal ?? this.database.analyses.request(catalog, statement, latest)
+    return kind === 'cacheable' || kind === 'read-only'
   }
 
   /**
    * Returns a refusal that is not worth a round trip for the session's state. It may rest on a state that is forgotten, because an
    * outdated refusal only costs a hit.
    */
-  knownRefusal(definitions: Definitions, statement: Statement): Refusal | undefined {
+  knownRefusal(catalog: CatalogSnapshot, statement: Statement): Refusal | undefined {
     if (this.#latest === undefined) return undefined
-    const verdict = this.#latest.refusal ?? this.database.analyses.known(definitions, statement, this.#latest)
+    const verdict = this.#latest.refusal ?? this.database.analyses.known(catalog, statement, this.#latest)
     if (verdict === undefined || verdict.kind === 'cacheable') return undefined
-    // Another path could lead to a table that is followed. It would hardly make an impure statement pure.
+    // Another path could lead to a table that is followed. It would hardly make a statement that may write read-only.
     const isWorthAsking =
-      verdict.kind !== 'impure' && !this.isUnchanged(definitions) && this.#age() >= PAUSE_AFTER_ASKING
+      verdict.kind !== 'may-write' && !this.isUnchanged(catalog) && this.#age() >= PAUSE_AFTER_ASKING
     return isWorthAsking ? undefined : verdict
   }
 
@@ -115,30 +115,28 @@ export class Session {
    * @param timeout - how long pg waits for that state, ms
    * @throws the error of the connection, which the statement would have met instead
    */
-  async verdictOn(definitions: Definitions, statement: Statement, timeout: number | undefined): Promise<ShapeVerdict> {
-    if (!this.isUnchanged(definitions) || this.#age() > MAX_AGE) await this.#ask(definitions, timeout)
+  async verdictOn(catalog: CatalogSnapshot, statement: Statement, timeout: number | undefined): Promise<ShapeVerdict> {
+    if (!this.isUnchanged(catalog) || this.#age() > MAX_AGE) await this.#ask(catalog, timeout)
     if (this.#latest?.refusal !== undefined) return this.#latest.refusal
-    return this.isUnchanged(definitions)
-      ? this.database.analyses.request(definitions, statement, this.#latest!)
+    return this.isUnchanged(catalog)
+      ? this.database.analyses.request(catalog, statement, this.#latest!)
       : unknown(CONNECTION_IS_BUSY)
   }
 
-  async #ask(definitions: Definitions, timeout: number | undefined): Promise<void> {
+  async #ask(catalog: CatalogSnapshot, timeout: number | undefined): Promise<void> {
     const changes = this.#changes
-    const state = await this.connection
-      .sendAsText({ text: ASK, values: [definitions.role], query_timeout: timeout })
-      .then(
-        ([row]) => this.#stateOf(row as string[], definitions),
-        (error: unknown) => {
-          if (isConnectionFailure(error)) throw error
-          return { digest: '', path: '', role: '', refusal: unknown('its session is not known') }
-        },
-      )
-    this.#latest = { ...state, definitions, changes, askedAt: systemClock.now() }
+    const state = await this.connection.sendAsText({ text: ASK, values: [catalog.role], query_timeout: timeout }).then(
+      ([row]) => this.#stateOf(row as string[], catalog),
+      (error: unknown) => {
+        if (isConnectionFailure(error)) throw error
+        return { digest: '', path: '', role: '', refusal: unknown('its session is not known') }
+      },
+    )
+    this.#latest = { ...state, catalog, changes, askedAt: systemClock.now() }
   }
 
-  #stateOf(row: readonly string[], definitions: Definitions): SessionState {
-    const reason = this.#whyNotServed(row, definitions)
+  #stateOf(row: readonly string[], catalog: CatalogSnapshot): SessionState {
+    const reason = this.#whyNotServed(row, catalog)
     return {
       digest: digestOf(JSON.stringify(row)),
       path: row[1]!,
@@ -147,7 +145,7 @@ export class Session {
     }
   }
 
-  #whyNotServed([server, path, mayCreate, role]: readonly string[], follower: Definitions): string | undefined {
+  #whyNotServed([server, path, mayCreate, role]: readonly string[], follower: CatalogSnapshot): string | undefined {
     if (server !== follower.server) {
       void this.database.follower.noteOtherServer(server!)
       return 'its connection has another server or database'

@@ -5,7 +5,7 @@ import { setBackgroundTimer, systemClock, withTimeout } from '../async/clock.js'
 import { FOREVER, LONG_AGO } from '../input/duration.js'
 import type { FollowerAccess } from '../postgres/access.js'
 import { identifiersOf } from '../postgres/queries.js'
-import { CatalogCheck, checkQuery, type Definitions } from './catalog-check.js'
+import { CatalogCheck, type CatalogSnapshot, checkQuery } from './catalog-check.js'
 import type { Problems } from './problems.js'
 import {
   CHECK_INTERVAL,
@@ -43,11 +43,11 @@ export class TimedFollower implements QueryFollower {
     this.#tick()
   }
 
-  get latest(): Definitions | undefined {
+  get latest(): CatalogSnapshot | undefined {
     return this.#check.latest
   }
 
-  current(): Definitions | string {
+  current(): CatalogSnapshot | string {
     const { poller, settings } = this.follower
     if (poller.isClosed) return FOLLOWER_IS_CLOSED
     if (poller.excessLag() > 0) return FOLLOWER_IS_LATE

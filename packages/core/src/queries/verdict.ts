@@ -43,12 +43,12 @@ interface FunctionCall {
 
 /**
  * - `cacheable`: the result depends only on the tables with these tags, the values and the session.
- * - `pure`: the statement is not cached, but leaves its session as it is.
- * - `impure`: the statement may change its session.
- * - `unknown`: the statement is treated as impure for now.
+ * - `read-only`: the statement is not cached, but leaves rows and its session as they are.
+ * - `may-write`: the statement may change rows or its session.
+ * - `unknown`: the statement is treated as `may-write` for now.
  */
 export type ShapeVerdict = Cacheable | Refusal
-export type Refusal = { readonly kind: 'pure' | 'impure' | 'unknown'; readonly reason: string }
+export type Refusal = { readonly kind: 'read-only' | 'may-write' | 'unknown'; readonly reason: string }
 
 interface Cacheable {
   readonly kind: 'cacheable'
@@ -104,9 +104,9 @@ export function unknown(reason: string): Refusal {
 export function verdictsOn(analysis: Analysis, tagsByOid: ReadonlyMap<string, readonly string[]>): VerdictByRole {
   const verdict = verdictWithoutPolicies(analysis, tagsByOid)
   const secured = analysis.relations.find(({ hasRowSecurity }) => hasRowSecurity)
-  if (secured === undefined || verdict.kind === 'impure') return always(verdict)
+  if (secured === undefined || verdict.kind === 'may-write') return always(verdict)
   // The parse tree does not show what a policy reads and calls.
-  return onlyFor(analysis.exemptRoles ?? [], verdict, { kind: 'impure', reason: `${secured.name} has row security` })
+  return onlyFor(analysis.exemptRoles ?? [], verdict, { kind: 'may-write', reason: `${secured.name} has row security` })
 }
 
 export function always(verdict: ShapeVerdict): VerdictByRole {
@@ -119,17 +119,20 @@ function onlyFor(roles: readonly string[], verdict: ShapeVerdict, otherwise: Ref
 
 function verdictWithoutPolicies(analysis: Analysis, tagsByOid: ReadonlyMap<string, readonly string[]>): ShapeVerdict {
   const sideEffect = possibleSideEffectOf(analysis)
-  if (sideEffect !== undefined) return { kind: 'impure', reason: sideEffect }
+  if (sideEffect !== undefined) return { kind: 'may-write', reason: sideEffect }
   const hiddenInput = hiddenInputOf(analysis)
-  if (hiddenInput !== undefined) return { kind: 'pure', reason: hiddenInput }
+  if (hiddenInput !== undefined) return { kind: 'read-only', reason: hiddenInput }
   const { relations, inputs } = analysis
   // With all names at once, one run of the application shows which tables to follow.
   const unfollowed = relations.filter(({ root }) => !tagsByOid.has(root)).map(({ name }) => name)
   if (unfollowed.length > 0) {
-    return { kind: 'pure', reason: `${unfollowed.join(', ')} ${unfollowed.length > 1 ? 'are' : 'is'} not followed` }
+    return {
+      kind: 'read-only',
+      reason: `${unfollowed.join(', ')} ${unfollowed.length > 1 ? 'are' : 'is'} not followed`,
+    }
   }
   // A health check such as `select 1` asks whether the server is there.
-  if (relations.length === 0) return { kind: 'pure', reason: 'it reads no table' }
+  if (relations.length === 0) return { kind: 'read-only', reason: 'it reads no table' }
   const tags = [...new Set(relations.flatMap(({ root }) => tagsByOid.get(root)!))]
   return { kind: 'cacheable', tags, takesTime: inputs?.every(isSteadyType) !== true }
 }

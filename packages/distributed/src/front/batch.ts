@@ -3,7 +3,7 @@ import { type MaybePromise, quoted } from '@mtaio/core/engine'
 import { CacheBatchError, CacheConnectionError } from '@mtaio/exceptions'
 import type { StoreCall } from '../store/cache-store.js'
 import { isAnswer } from '../store/outcome.js'
-import type { Client } from './client.js'
+import type { ClientState } from './client.js'
 
 /** This many keys of one call are with the store at a time. Each takes a few kilobytes meanwhile. */
 export const WINDOW_SIZE = 2048
@@ -42,7 +42,7 @@ export class Batch<R> {
 
   /** @param call - the limits of the next window */
   constructor(
-    private readonly client: Client,
+    private readonly client: ClientState,
     public call: StoreCall,
   ) {}
 

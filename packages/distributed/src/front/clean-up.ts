@@ -8,7 +8,7 @@
  *
  * | the change                                          | refused                  | unknown                  |
  * | --------------------------------------------------- | ------------------------ | ------------------------ |
- * | `'copy'`: `set`, `expire`, a forced load            | the old value is deleted | the old value is deleted |
+ * | `'outdates-old'`: `set`, `expire`, a forced load    | the old value is deleted | the old value is deleted |
  * | `'deletion'`: `delete`                              | it is tried again        | it is tried again        |
  * | `'commit'`: a transaction, `take`                   | nothing changes          | its keys are deleted     |
  * | `'keeps-old'`: `add`, `increment`, `touch`, a load  | nothing changes          | nothing is deleted       |
@@ -22,10 +22,10 @@ import type { StoreCall, StoreNamespace } from '../store/cache-store.js'
 import { outcomeOf } from '../store/outcome.js'
 
 /**
- * Selects a row of the table above. `'copy'` copies nothing: it marks a change that outdates the old value. Changes of
- * originals have this kind too, and `outdatesOldValue` exempts them.
+ * Selects a row of the table above. Changes of originals have the kind `'outdates-old'` too, and `outdatesOldValue`
+ * exempts them.
  */
-export type ChangeKind = 'copy' | 'deletion' | 'commit' | 'keeps-old'
+export type ChangeKind = 'outdates-old' | 'deletion' | 'commit' | 'keeps-old'
 
 /** Whether the old value has to be deleted after a change has failed with `error`. */
 export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOriginal'>, error: unknown): boolean {
@@ -33,7 +33,7 @@ export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOrig
   if (outcome === 'partial') return false
   if (kind === 'deletion') return true
   if (kind === 'keeps-old' || call.isOriginal) return false
-  return kind === 'copy' || outcome === 'unknown'
+  return kind === 'outdates-old' || outcome === 'unknown'
 }
 
 /**

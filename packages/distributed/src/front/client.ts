@@ -47,7 +47,7 @@ export interface ClientDependencies {
   readonly random?: (() => number) | undefined
 }
 
-export class Client {
+export class ClientState {
   readonly store: CacheStore
   readonly options: CheckedSharedOptions<unknown>
   /** For waits of callers. Unlike the store's clock, this clock also runs while the event loop is blocked. */

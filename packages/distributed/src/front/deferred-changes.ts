@@ -2,7 +2,7 @@
 import type { DeferredCall, Invalidator, ScopedTransaction } from '@mtaio/core/engine'
 import type { StoreCall } from '../store/cache-store.js'
 import { windowsOf } from './batch.js'
-import { HEAD } from './entries.js'
+import { WITHOUT_VALUE } from './entries.js'
 import type { KeyChanges, NewValue } from './key-changes.js'
 import type { NamespaceState } from './namespace-state.js'
 
@@ -71,7 +71,7 @@ export class DeferredChanges<T> implements DeferrableWrites<T> {
   /** A store that does not answer must not fail the transaction. */
   async #isLive(key: string): Promise<boolean> {
     const { entries } = this.state
-    const found = await entries.read(key, HEAD, entries.client.optionalCall({})).catch(() => undefined)
+    const found = await entries.read(key, WITHOUT_VALUE, entries.client.optionalCall({})).catch(() => undefined)
     return found?.entry !== undefined && found.staleSince === undefined
   }
 }

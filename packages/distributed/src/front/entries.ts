@@ -18,14 +18,14 @@ import type {
   StoreNamespace,
 } from '../store/cache-store.js'
 import type { ChangeKind } from './clean-up.js'
-import type { Client } from './client.js'
+import type { ClientState } from './client.js'
 import { type EntryOptions, entryOf } from './lifetime.js'
 import type { NearNamespace } from './near/near-namespace.js'
 import { CallOrder } from './order/call-order.js'
 
-export { HEAD } from './order/round.js'
+export { WITHOUT_VALUE } from './order/round.js'
 /** The options of a read that returns the value, and that no conditional write follows. */
-export const WHOLE: ReadOptions = { withValue: true, purpose: 'look' }
+export const WITH_VALUE: ReadOptions = { withValue: true, purpose: 'look' }
 
 export class Entries<T> {
   readonly store: StoreNamespace
@@ -37,7 +37,7 @@ export class Entries<T> {
   readonly callOrder: CallOrder
 
   constructor(
-    readonly client: Client,
+    readonly client: ClientState,
     readonly names: readonly string[],
     parent?: Entries<unknown>,
   ) {

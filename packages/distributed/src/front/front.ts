@@ -68,9 +68,9 @@ import { CacheKeyError, CacheSerializationError } from '@mtaio/exceptions'
 import { isWellFormed } from '../codec/utf8.js'
 import type { EncodedValue, Lookup, ReadOptions, StoreCall } from '../store/cache-store.js'
 import { Batch, inBatch } from './batch.js'
-import { type CallSettings, Client, type ClientDependencies } from './client.js'
+import { type CallSettings, type ClientDependencies, ClientState } from './client.js'
 import { type DeferrableWrites, DeferredChanges } from './deferred-changes.js'
-import { HEAD, WHOLE } from './entries.js'
+import { WITH_VALUE, WITHOUT_VALUE } from './entries.js'
 import type { NewValue, Seen } from './key-changes.js'
 import type { LoadCall } from './loading/found.js'
 import { toWellFormed, withLateTags } from './names.js'
@@ -106,7 +106,7 @@ const MAX_RETRY_PAUSE = 100
 /** Builds the dependencies of a new cache's root `Front`, and the reporter for the store's events. */
 export function rootOf<T>(dependencies: ClientDependencies): FrontDependencies<T> & { readonly reporter: Reporter<T> } {
   const state: NamespaceState<T> = new NamespaceState<T>(
-    new Client(dependencies, (error) => state.reporter.report(error)),
+    new ClientState(dependencies, (error) => state.reporter.reportError(error)),
   )
   const defaults = dependencies.options.loading as DefaultLoading<T>
   return { state, defaults, settings: {}, schema: undefined, handle: undefined, reporter: state.reporter }
@@ -119,7 +119,7 @@ export function rootOf<T>(dependencies: ClientDependencies): FrontDependencies<T
 export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   readonly #dependencies: FrontDependencies<T>
   readonly #state: NamespaceState<T>
-  readonly #client: Client
+  readonly #client: ClientState
   readonly #settings: CallSettings
   readonly #schema: StandardSchema | undefined
   readonly #near: NearNamespace<T> | undefined
@@ -191,16 +191,16 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
    */
   [Symbol.for('@mtaio/sight')](key: string, isUse: boolean): Promise<object | undefined> {
     const { entries, reads, reporter } = this.#state
-    // If the key has queued calls, a read with `WHOLE` may be answered from them. A read for a change needs the store.
-    const options = entries.callOrder.isBusy(key) ? WHOLE : FOR_CHANGE
+    // If the key has queued calls, a read with `WITH_VALUE` may be answered from them. A read for a change needs the store.
+    const options = entries.callOrder.isBusy(key) ? WITH_VALUE : FOR_CHANGE
     return this.#read(key, options, (found, call) =>
       andThen(reads.valueIn(key, found, isUse, call), (value) => {
-        if (isUse) reporter.count(key, value)
+        if (isUse) reporter.countRead(key, value)
         if (value === undefined) return undefined
         return this.#sightingOf(key, {
           value,
           expiresAt: found.entry!.expiresAt,
-          found: options === WHOLE ? undefined : found,
+          found: options === WITH_VALUE ? undefined : found,
         })
       }),
     )
@@ -231,7 +231,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   getEntry(key: string): Promise<CacheEntry<T> | undefined> {
-    return this.#read(key, WHOLE, async (found, call) => {
+    return this.#read(key, WITH_VALUE, async (found, call) => {
       const value = await this.#parsed(await this.#state.reads.valueIn(key, found, false, call))
       const { expiresAt, tags, staleFor } = found.entry ?? { expiresAt: 0, tags: [] }
       if (value === undefined) return undefined
@@ -243,11 +243,11 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   has(key: string): Promise<boolean> {
-    return this.#read(key, HEAD, ({ entry, staleSince }) => entry !== undefined && staleSince === undefined)
+    return this.#read(key, WITHOUT_VALUE, ({ entry, staleSince }) => entry !== undefined && staleSince === undefined)
   }
 
   ttl(key: string): Promise<number | undefined> {
-    return this.#read(key, HEAD, ({ entry, staleSince }) =>
+    return this.#read(key, WITHOUT_VALUE, ({ entry, staleSince }) =>
       entry === undefined || staleSince !== undefined ? undefined : this.#secondsUntil(entry.expiresAt),
     )
   }
@@ -295,11 +295,11 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   #counted(key: string, stored: T | undefined, fallback: unknown): unknown {
     const { reporter } = this.#state
     if (this.#schema === undefined) {
-      reporter.count(key, stored)
+      reporter.countRead(key, stored)
       return stored === undefined ? fallback : stored
     }
     return andThen(this.#parsed(stored), (value) => {
-      reporter.count(key, value === undefined ? undefined : stored)
+      reporter.countRead(key, value === undefined ? undefined : stored)
       return value === undefined ? fallback : value
     })
   }
@@ -332,8 +332,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       const forHit = optionsInScope(loads, hasHitFirst ? defaults.defaults : defaults.options(load, more))
       const kept = this.#near && loads.nearHit(key, forHit, this.#settings)
       if (kept !== undefined && forHit.schema === undefined) {
-        reporter.count(key, kept.value)
-        if (this.#client.hitListeners) loads.tellHit(key, one, forHit)
+        reporter.countRead(key, kept.value)
+        if (this.#client.hitListeners) loads.callHitListeners(key, one, forHit)
         return Promise.resolve(kept.value)
       }
       const options = hasHitFirst ? optionsInScope(loads, defaults.options(load, more)) : forHit
@@ -565,7 +565,9 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   async *keys(options?: IterationOptions): AsyncIterableIterator<string> {
     const { entries } = this.#state
-    for await (const [key] of this.#iterate(options, HEAD, (each, found) => entries.liveIn(each, found, false)))
+    for await (const [key] of this.#iterate(options, WITHOUT_VALUE, (each, found) =>
+      entries.liveIn(each, found, false),
+    ))
       yield key
   }
 
@@ -579,7 +581,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 
   #entries(options: IterationOptions | undefined): AsyncIterableIterator<[key: string, value: T]> {
     const { reads } = this.#state
-    return this.#iterate(options, WHOLE, async (key, found, call) =>
+    return this.#iterate(options, WITH_VALUE, async (key, found, call) =>
       this.#parsed(await reads.valueIn(key, found, false, call)),
     )
   }

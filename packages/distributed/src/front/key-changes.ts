@@ -101,7 +101,7 @@ export class KeyChanges<T> {
    * because the caller has already replaced them at their source.
    */
   async refuse(keys: readonly string[], call: StoreCall, error: unknown): Promise<never> {
-    if (outdatesOldValue('copy', call, error)) await this.#overwriteMany(keys, undefined, call)
+    if (outdatesOldValue('outdates-old', call, error)) await this.#overwriteMany(keys, undefined, call)
     throw error
   }
 
@@ -196,7 +196,7 @@ export class KeyChanges<T> {
     this.entries.checkKey(key)
     this.#breakLoads(key)
     const value = await this.#update(key, { needsValue: true, cleanUp: 'commit', apply }, call)
-    this.reporter.count(key, value)
+    this.reporter.countRead(key, value)
     if (value !== undefined) this.reporter.deleted(key)
     return value
   }
@@ -205,7 +205,7 @@ export class KeyChanges<T> {
     this.entries.checkKey(key)
     // `false` tells the loads that the entry stays, as a stale one.
     this.fences.breakKey(key, false)
-    return this.#update(key, { needsValue: true, cleanUp: 'copy', apply: (draft) => draft.expire() }, call)
+    return this.#update(key, { needsValue: true, cleanUp: 'outdates-old', apply: (draft) => draft.expire() }, call)
   }
 
   /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */
@@ -256,5 +256,5 @@ function isStorable<T>(next: NewValue<T> | undefined): next is NewValue<T> {
 function overwriteOf<T>(next: NewValue<T> | undefined): Request {
   if (!isStorable(next)) return DELETION
   const { encoded, options } = next
-  return { kind: 'set', cleanUp: 'copy', tags: options.tags, encoded, options }
+  return { kind: 'set', cleanUp: 'outdates-old', tags: options.tags, encoded, options }
 }

@@ -1,6 +1,6 @@
 /** What all handles of one namespace share, and how long that state is kept. */
 import { awaitedRefreshes, closedError } from '@mtaio/core/engine'
-import type { Client } from './client.js'
+import type { ClientState } from './client.js'
 import { Entries } from './entries.js'
 import { KeyChanges } from './key-changes.js'
 import { Loads } from './loading/loads.js'
@@ -23,7 +23,7 @@ export class NamespaceState<T> {
   #users = 0
 
   constructor(
-    client: Client,
+    client: ClientState,
     names: readonly string[] = [],
     private readonly parent?: NamespaceState<unknown>,
   ) {

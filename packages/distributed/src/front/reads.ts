@@ -2,7 +2,7 @@
 import { andThen, type MaybePromise, scopes } from '@mtaio/core/engine'
 import type { Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import type { CallSettings } from './client.js'
-import { type Entries, WHOLE } from './entries.js'
+import { type Entries, WITH_VALUE } from './entries.js'
 import { renewalTime, renewed } from './lifetime.js'
 import type { Keep, NearNamespace } from './near/near-namespace.js'
 import type { Reporter } from './reporter.js'
@@ -29,7 +29,9 @@ export class Reads<T> {
    */
   fetch<R>(key: string, call: StoreCall, isUse: boolean, take: (value: T | undefined) => MaybePromise<R>): Promise<R> {
     const read = (keep?: Keep<T>): Promise<R> =>
-      this.entries.read(key, WHOLE, call).then((found) => andThen(this.valueIn(key, found, isUse, call, keep), take))
+      this.entries
+        .read(key, WITH_VALUE, call)
+        .then((found) => andThen(this.valueIn(key, found, isUse, call, keep), take))
     const near = this.nearFor(call)
     return near === undefined ? read() : (near.read(key, read, ({ value }) => take(value) as R) as Promise<R>)
   }
@@ -75,7 +77,7 @@ export class Reads<T> {
       // If the key has changed, its new entry has a lifetime of its own.
       await client.track(this.entries.touch(key, entry, found, client.optionalCall({ consistency })))
     } catch (error) {
-      this.reporter.degraded(error)
+      this.reporter.countDegraded(error)
     } finally {
       this.#renewing.delete(key)
     }

@@ -1,7 +1,7 @@
 /** The statistics and events of one namespace. */
 import type { CacheEvents } from '@mtaio/core'
 import { Emitter, NO_COUNTS, systemClock, warn } from '@mtaio/core/engine'
-import type { Client } from './client.js'
+import type { ClientState } from './client.js'
 import { hideKeys } from './secret-keys.js'
 
 /** The events of every cache, and any that a store adds. */
@@ -19,7 +19,7 @@ export class Reporter<T> {
   #reported = { text: '', at: 0 }
 
   constructor(
-    private readonly client: Client,
+    private readonly client: ClientState,
     private readonly parent: Reporter<unknown> | undefined,
   ) {
     this.events = new Emitter(parent?.events)
@@ -31,7 +31,7 @@ export class Reporter<T> {
   }
 
   /** Counts a read. */
-  count(key: string, value: T | undefined): void {
+  countRead(key: string, value: T | undefined): void {
     if (value === undefined) {
       this.counts.misses++
       if (this.events.size !== 0) this.events.emit('miss', key)
@@ -53,7 +53,7 @@ export class Reporter<T> {
   }
 
   /** Counts a call that goes on without the store. Keys that fail together, as those of `getOrSetMany` do, report the same error once. */
-  degraded(error: unknown): void {
+  countDegraded(error: unknown): void {
     // Calls that `close` ends are not failures.
     if (this.client.isClosed) return
     this.degradedCalls++
@@ -61,14 +61,14 @@ export class Reporter<T> {
     const now = systemClock.now()
     if (text === String(error) && now < at + DUPLICATE_WINDOW) return
     this.#reported = { text: String(error), at: now }
-    this.report(error)
+    this.reportError(error)
   }
 
   /** Emits an `'error'` event. Without a listener, emits one process warning per kind of error, because outages cause thousands. */
-  report(error: unknown): void {
+  reportError(error: unknown): void {
     if (this.hasSecretKeys) hideKeys(error)
     if (this.events.has('error')) return this.events.emit('error', error)
-    if (this.parent !== undefined) return this.parent.report(error)
+    if (this.parent !== undefined) return this.parent.reportError(error)
     const { code = '', message = String(error) } = error as { code?: string; message?: string }
     warn(
       `cluster ${code}`,

@@ -13,7 +13,7 @@ import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../store/cach
 import { outdatesOldValue } from './clean-up.js'
 import type { CallSettings } from './client.js'
 import type { DeferredChanges } from './deferred-changes.js'
-import { type Entries, HEAD } from './entries.js'
+import { type Entries, WITHOUT_VALUE } from './entries.js'
 import { entryOf, touched } from './lifetime.js'
 import type { NamespaceState } from './namespace-state.js'
 import type { ConditionalRequest, SetRequest } from './order/step.js'
@@ -163,7 +163,9 @@ async function apply<T>(
 /** For keys whose entries would have expired by now. Readers may have renewed a sliding one. @throws CacheTransactionError */
 async function checkRenewed<T>(entries: Entries<T>, keys: readonly string[], call: StoreCall): Promise<void> {
   // A failed read has changed nothing, so it must not look like a commit with an unknown outcome.
-  const found = await Promise.all(keys.map((key) => entries.store.read(key, HEAD, call).catch(() => undefined)))
+  const found = await Promise.all(
+    keys.map((key) => entries.store.read(key, WITHOUT_VALUE, call).catch(() => undefined)),
+  )
   const expired = keys.filter((_, index) => found[index]?.entry === undefined || found[index].staleSince !== undefined)
   if (expired.length > 0) throw conflictError(expired)
 }
@@ -174,7 +176,7 @@ async function report<T>(
   call: StoreCall,
 ): Promise<void> {
   const { reporter } = state
-  for (const key of uses) reporter.count(key, reads.get(key)!.value)
+  for (const key of uses) reporter.countRead(key, reads.get(key)!.value)
   for (const [key, write] of writes) {
     if (write.kind === 'set') reporter.stored(key, write.value)
     if (write.kind === 'delete' && reads.get(key)?.value !== undefined) reporter.deleted(key)

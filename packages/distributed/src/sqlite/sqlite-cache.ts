@@ -30,7 +30,7 @@ export class SqliteCache<T = any> extends SharedCacheBase<T> {
     const { path, mustExist, limits, clock, namespace } = checked
     if (checked.isEnabled) loadDriver()
     const now = epochTimeOf(options.clock)
-    const onError = (error: unknown): void => root.state.reporter.report(error)
+    const onError = (error: unknown): void => root.state.reporter.reportError(error)
     const onEvicted = (count: number): void => {
       root.state.reporter.counts.evictions += count
     }

@@ -3,7 +3,7 @@
  * the catalog changes. A check of the catalog shares the round trip of a poll.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
-import type { Place, Source } from '../../follow/source.js'
+import type { LogPosition, Source } from '../../follow/source.js'
 import type { Table } from '../../follow/tables.js'
 import { type Catalog, catalogOf, type TableState } from '../../postgres/catalog.js'
 import { arrayLiteral, checkPoll, identifiersOf, type Poll, type Queries } from '../../postgres/queries.js'
@@ -61,7 +61,7 @@ export class DiscoveringSource implements Source<TableState> {
     private readonly report: (problem: Error) => void,
   ) {}
 
-  async poll(since: Place | undefined, relations: readonly string[]): Promise<Poll> {
+  async poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll> {
     this.#answer = this.isCheckDue ? await this.#pollAndCheck(since, relations) : undefined
     const poll = this.#answer?.poll ?? (await this.queries.poll(since?.snapshot, relations))
     // Results have only the tags of whole tables, so the keys that triggers record for others need no invalidation.
@@ -72,7 +72,7 @@ export class DiscoveringSource implements Source<TableState> {
   async catalogAt({ source }: Poll): Promise<Catalog> {
     const { found } = this
     if (this.#answer === undefined && source === found?.answer.poll.source) return found.catalog
-    // The definitions name the server whose readers are served, so they must not outlast a move of the connection.
+    // A `CatalogSnapshot` names the server whose readers are served, so it must not outlast a move of the connection.
     const answer = this.#answer ?? (await this.#pollAndCheck(undefined, []))
     if (answer.poll.source !== source) {
       throw new CacheConnectionError('PostgreSQL cannot be polled: its server has changed', { code: 'POSTGRES_QUERY' })
@@ -85,7 +85,7 @@ export class DiscoveringSource implements Source<TableState> {
     return this.found.catalog
   }
 
-  async #pollAndCheck(since: Place | undefined, relations: readonly string[]): Promise<Answer> {
+  async #pollAndCheck(since: LogPosition | undefined, relations: readonly string[]): Promise<Answer> {
     const values = [identifiersOf(this.found?.tables ?? []), since?.snapshot ?? '', arrayLiteral(relations)]
     const answer = await this.check.ask<Answer>(POLL_AND_CHECK, values)
     checkPoll(answer.poll, this.named ?? [])

@@ -16,7 +16,7 @@ import { describeCache } from '../../interop/description.js'
 import { namespaceOf } from '../../interop/namespaces.js'
 import { POSTGRES } from '../../postgres/follow.js'
 import { Queries } from '../../postgres/queries.js'
-import { CatalogCheck, type Definitions } from '../catalog-check.js'
+import { CatalogCheck, type CatalogSnapshot } from '../catalog-check.js'
 import type { Problems } from '../problems.js'
 import { FOLLOWER_IS_CLOSED, FOLLOWER_IS_LATE, NOT_SET_UP, type QueryFollower } from '../query-follower.js'
 import { DiscoveringSource, type Found } from './discovery.js'
@@ -55,7 +55,7 @@ export class OnDemandFollower implements QueryFollower {
   #obstacle: string | undefined = 'the follower is starting'
   /** Polls run one at a time. `ended` never rejects. */
   #running: { readonly attempt: Attempt; readonly ended: Promise<void> } | undefined
-  /** What the definitions were last made of. */
+  /** What the latest `CatalogSnapshot` was made of. */
   #accepted: Found | undefined
   /** The servers that polls have reached. */
   readonly #servers = new Set<string>()
@@ -85,11 +85,11 @@ export class OnDemandFollower implements QueryFollower {
     this.#dependencies = { cache, namespace, tables, dialect: DIALECT, source: this.#source, cursors }
   }
 
-  get latest(): Definitions | undefined {
+  get latest(): CatalogSnapshot | undefined {
     return this.#obstacle === undefined ? this.#check.latest : undefined
   }
 
-  current(): Definitions | string {
+  current(): CatalogSnapshot | string {
     return this.#obstacle ?? this.#check.latest!
   }
 

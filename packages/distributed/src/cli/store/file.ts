@@ -3,7 +3,7 @@
  * remove expired entries before they are explained.
  */
 import { existsSync, realpathSync } from 'node:fs'
-import type { Client } from '../../front/client.js'
+import type { ClientState } from '../../front/client.js'
 import { EMPTY_STORE } from '../../front/empty-store.js'
 import { rootOf } from '../../front/front.js'
 import { stateOf } from '../../front/internals.js'
@@ -25,7 +25,7 @@ const SCAN_PAGE = 1000
 const MAX_NAMESPACES = 10_000
 
 export class OpenFile implements OpenStore {
-  readonly client: Client
+  readonly client: ClientState
   readonly #root: string
   readonly #database: Database
 

@@ -1,5 +1,5 @@
 /** A cache as the commands see it, wherever its entries are. */
-import type { Client } from '../../front/client.js'
+import type { ClientState } from '../../front/client.js'
 
 /**
  * With `'read'` and `'survey'`, nothing that changes the store is sent to it. `'read'` goes on without a node that is slow, and the
@@ -24,7 +24,7 @@ export interface Namespaces {
 }
 
 export interface OpenStore {
-  readonly client: Client
+  readonly client: ClientState
   /** The keys of a namespace and of those within it, in batches. It may name a key twice, and keys without a live entry. */
   scan(names: readonly string[]): AsyncIterable<readonly StoredKey[]>
   /** Splits keys into slices whose values a server can send at once. */

@@ -6,7 +6,7 @@
 import { randomInt } from 'node:crypto'
 import { systemClock } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
-import type { Client } from '../../front/client.js'
+import type { ClientState } from '../../front/client.js'
 import { assemble } from '../../redis/cache/assemble.js'
 import { checkDistributedOptions } from '../../redis/cache/options.js'
 import { KeySpace, nodeListKeyOf, parseKey, unusedKeyBeside } from '../../redis/format/keys.js'
@@ -35,7 +35,7 @@ const SCAN_PAGE = 1000
 const NEARLY_FULL = 0.9
 
 export class OpenRedis implements OpenStore {
-  readonly client: Client
+  readonly client: ClientState
   readonly replicas: ReplicaSet<KeySpaceFormat>
   readonly transport: NetworkTransport
   /** The nodes that a scan or a deletion may have missed, by their ids, each with the first reason. */

@@ -46,7 +46,7 @@ export class Fills<T> {
     } else if (isWanted && encoded !== undefined) {
       const stored = client.track(this.#store(key, value, encoded, storing, found))
       // Only the store can tell whether the callers who have joined the load may have its value.
-      const needsVerdict = found.isShared === true && (storing.tags?.length ?? 0) > 0
+      const needsVerdict = found.mayHaveJoiners === true && (storing.tags?.length ?? 0) > 0
       const waits = client.options.waitsForWrite || needsVerdict || found.releaseLease !== undefined
       // While writes fail, loads do not wait for them. A forced load is a change, and has to know whether the old value is gone.
       if (force || (waits && this.#isStoreReachable)) await stored
@@ -65,7 +65,7 @@ export class Fills<T> {
     if (found === undefined || (lookup === undefined && !isForced)) return entries.near?.drop(key)
     const call = client.optionalCall({})
     const removal: Promise<unknown> = lookup ? this.#removeFound(found, lookup, call) : entries.remove(key, call)
-    found.removal = client.track(removal).catch((error: unknown) => this.reporter.degraded(error))
+    found.removal = client.track(removal).catch((error: unknown) => this.reporter.countDegraded(error))
   }
 
   /** Removes the entry that was found. A forced load also removes it if it was expired meanwhile, which counts as a change. */
@@ -100,7 +100,7 @@ export class Fills<T> {
       const encoded = codec.encode(key, loaded)
       return { value: codec.asRead(key, loaded, encoded) as T, encoded }
     } catch (error) {
-      this.reporter.degraded(error)
+      this.reporter.countDegraded(error)
       return { value: loaded }
     }
   }
@@ -118,7 +118,7 @@ export class Fills<T> {
       const copy = (await entries.client.options.codec.decode(key, encoded)) as T
       if (fence.holds(storing.tags)) keep(copy, entryOf(encoded, optionsOf(storing), entries.now()))
     } catch (error) {
-      this.reporter.degraded(error)
+      this.reporter.countDegraded(error)
     }
   }
 
@@ -136,7 +136,7 @@ export class Fills<T> {
     } catch (error) {
       const isRefused = !(error instanceof CacheConnectionError)
       this.#isStoreReachable = isRefused
-      this.reporter.degraded(error)
+      this.reporter.countDegraded(error)
       if (isRefused && !force) await this.#removeOld(key, found)
     }
   }
@@ -155,5 +155,5 @@ function isSameEntry(a: StoredEntry | undefined, b: StoredEntry | undefined): bo
 
 /** A forced load is a change like `set`: if its write fails, the old value is deleted, at once or from the store's queue. */
 function cleanUpOf<T>({ call }: LoadLookup<T>): ChangeKind {
-  return call.options.force ? 'copy' : 'keeps-old'
+  return call.options.force ? 'outdates-old' : 'keeps-old'
 }

@@ -2,7 +2,7 @@
  * Holds back a forced load that a later call of this client has overtaken. Such a load sends nothing to the store, so other clients
  * read the old value until that later call has replaced it.
  */
-import { type Entries, HEAD } from '../entries.js'
+import { type Entries, WITHOUT_VALUE } from '../entries.js'
 import type { Reporter } from '../reporter.js'
 import type { LoadLookup } from './found.js'
 
@@ -53,6 +53,8 @@ export class ForcedResults<T> {
     const latest = this.#latest.get(key)
     if (latest !== undefined && latest.found !== found) await latest.ended
     if (client.isClosed || !callOrder.isBusy(key)) return
-    await this.entries.read(key, HEAD, client.optionalCall({})).catch((error: unknown) => this.reporter.degraded(error))
+    await this.entries
+      .read(key, WITHOUT_VALUE, client.optionalCall({}))
+      .catch((error: unknown) => this.reporter.countDegraded(error))
   }
 }

@@ -30,7 +30,7 @@ export interface LoadLookup<T> {
   /** Set if the store did not answer: keeps the loaded value in the near cache instead. */
   keepInOutage?: ((value: T, entry: EntryFacts) => void) | undefined
   /** True once another caller has considered joining the load that began with this read. */
-  isShared?: boolean
+  mayHaveJoiners?: boolean
   /** Set while this client holds the key's lease: lets other clients load the key. */
   releaseLease?: (() => void) | undefined
   /** True if the holder of the lease has stored the value, and this client has read it. */

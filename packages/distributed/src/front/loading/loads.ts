@@ -23,8 +23,8 @@ import {
 } from '@mtaio/core/engine'
 import { CacheLoadError } from '@mtaio/exceptions'
 import { windowsOf } from '../batch.js'
-import type { CallSettings, Client } from '../client.js'
-import { type Entries, WHOLE } from '../entries.js'
+import type { CallSettings, ClientState } from '../client.js'
+import { type Entries, WITH_VALUE } from '../entries.js'
 import type { NearEntry } from '../near/near-namespace.js'
 import type { Reads } from '../reads.js'
 import type { Reporter } from '../reporter.js'
@@ -40,7 +40,7 @@ import { ReplacedResults } from './replaced-results.js'
 const MAX_KEYS_AT_ONCE = 10_000
 
 export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
-  readonly shared: Client
+  readonly shared: ClientState
   readonly path: string
   readonly clock: Required<Clock>
   readonly defaultTtl: number
@@ -77,7 +77,7 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
   }
 
   /** Lets `verifyHits` see a hit. */
-  tellHit(key: string, load: Load<T>, options: CheckedLoading): void {
+  callHitListeners(key: string, load: Load<T>, options: CheckedLoading): void {
     for (const listener of this.shared.hitListeners!) listener(this, key, load, options)
   }
 
@@ -125,13 +125,13 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     const { call, lookup, live, hit } = found
     const { load, options, handle } = call
     const hasAnswer = lookup !== undefined || live !== undefined
-    if (hasAnswer && !options.force) this.reporter.count(key, hit)
+    if (hasAnswer && !options.force) this.reporter.countRead(key, hit)
     if (hit !== undefined) {
       if (lookup !== undefined && this.#lookups.isRefreshDue(live!.entry, options)) {
         this.loader.refresh(key, load, options, found, live!.value)
       }
       this.reads.passTags(lookup)
-      if (this.shared.hitListeners) this.tellHit(key, load, options)
+      if (this.shared.hitListeners) this.callHitListeners(key, load, options)
       return hit
     }
     let loaded = this.loader.load(key, load, options, found, handle)
@@ -199,7 +199,7 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
   }
 
   readonly hasChanged = (begun: LoadLookup<T>, found: LoadLookup<T>): boolean => {
-    begun.isShared = true
+    begun.mayHaveJoiners = true
     if (found.lookup === undefined) return false
     // A load that began without the store may be older than any change.
     if (begun.lookup === undefined) return true
@@ -234,11 +234,11 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     reporter.events.emit('loadError', key, cause, seconds)
     if (!isBackground) return
     const text = `the value of '${key}' could not be refreshed; the old one is returned until it expires`
-    reporter.report(new CacheLoadError(text, { key, cause }))
+    reporter.reportError(new CacheLoadError(text, { key, cause }))
   }
 
   reportError(error: unknown): void {
-    this.reporter.report(error)
+    this.reporter.reportError(error)
   }
 
   // What `verifyHits` needs; see `Probe`.
@@ -250,7 +250,7 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
   async liveEntry(key: string): Promise<LiveEntry<T> | undefined> {
     const { entries } = this
     if (this.shared.isClosed) return undefined
-    const entry = entries.liveIn(key, await entries.read(key, WHOLE, this.shared.optionalCall({})))
+    const entry = entries.liveIn(key, await entries.read(key, WITH_VALUE, this.shared.optionalCall({})))
     if (entry === undefined) return undefined
     const { tags, fingerprint, sliding, expiresAt } = entry
     return { value: await entries.decode(key, entry), tags, fingerprint, endsAt: sliding?.limit ?? expiresAt }

@@ -9,7 +9,7 @@ import {
 } from '@mtaio/core/engine'
 import type { Lookup, ReadOptions, StoreCall } from '../../store/cache-store.js'
 import { type CallSettings, OPTIONAL_TIMEOUT_FRACTION } from '../client.js'
-import { type Entries, WHOLE } from '../entries.js'
+import { type Entries, WITH_VALUE } from '../entries.js'
 import { renewalTime } from '../lifetime.js'
 import type { Keep, NearEntry } from '../near/near-namespace.js'
 import type { Reads } from '../reads.js'
@@ -59,7 +59,7 @@ export class Lookups<T> {
     const reading = client.limit(this.#read(key, call, options, client.optionalCall(settings)), settings.signal)
     return reading.catch((error: unknown) => {
       if (settings.signal?.aborted) throw settings.signal.reason
-      this.reporter.degraded(error)
+      this.reporter.countDegraded(error)
       return this.withoutStore(key, call, error)
     })
   }
@@ -78,7 +78,7 @@ export class Lookups<T> {
   /** Like `readAgain`, but goes on without the store if the read fails. */
   findAgain(key: string, call: LoadCall<T>, moreTags?: readonly string[]): Promise<LoadLookup<T>> {
     return this.readAgain(key, call, moreTags).catch((error: unknown) => {
-      this.reporter.degraded(error)
+      this.reporter.countDegraded(error)
       return this.withoutStore(key, call, error)
     })
   }
@@ -87,14 +87,14 @@ export class Lookups<T> {
   beginAgain(key: string, { options, settings }: LoadCall<T>): Promise<Lookup | undefined> {
     const storeCall = this.entries.client.optionalCall({ consistency: settings.consistency })
     const reading = { withValue: true, purpose: 'load', tags: options.tags, isForced: true } as const
-    return this.entries.read(key, reading, storeCall).catch((error: unknown) => void this.reporter.degraded(error))
+    return this.entries.read(key, reading, storeCall).catch((error: unknown) => void this.reporter.countDegraded(error))
   }
 
   /** Asks a store that has not answered `find` again, for the rest of the call's timeout. Returns the stored value of a hit. */
   async retry(key: string, call: LoadCall<T>): Promise<T | undefined> {
     const { client } = this.entries
     const storeCall = { ...client.optionalCall(call.settings, 1 - OPTIONAL_TIMEOUT_FRACTION), isOptional: false }
-    const lookup = await client.limit(this.entries.read(key, WHOLE, storeCall), call.settings.signal)
+    const lookup = await client.limit(this.entries.read(key, WITH_VALUE, storeCall), call.settings.signal)
     const { hit, live } = await this.#foundIn(key, call, lookup, undefined)
     if (hit === undefined) return undefined
     this.reads.passTags(lookup)
@@ -120,7 +120,7 @@ export class Lookups<T> {
     const found: LoadLookup<T> = { key, call, lookup, live: undefined, hit: undefined, stale: undefined }
     const { entry, error } = lookup
     const unreadable = (cause: unknown): LoadLookup<T> => {
-      this.reporter.degraded(cause)
+      this.reporter.countDegraded(cause)
       return found
     }
     if (error !== undefined) return unreadable(error)

@@ -69,7 +69,7 @@ import { Lane } from './lane.js'
 import { LargeBatch } from './large-batch.js'
 import { OpenInvalidations, type Series } from './open-invalidations.js'
 import { PrefixWalk } from './prefix-walk.js'
-import { type EntryAccess, HEAD } from './round.js'
+import { type EntryAccess, WITHOUT_VALUE } from './round.js'
 import { type Caller, type ConditionalRequest, type Request, Step } from './step.js'
 
 /** What the steps of one call have in common. */
@@ -133,7 +133,7 @@ export class CallOrder implements QueueOwner {
    * have ended.
    */
   async beforeReport(key: string, call: StoreCall): Promise<void> {
-    await (this.isBusy(key) ? this.#readInTurn(key, HEAD, call, true) : this.entries.client.whenReady(call))
+    await (this.isBusy(key) ? this.#readInTurn(key, WITHOUT_VALUE, call, true) : this.entries.client.whenReady(call))
   }
 
   /** Resolves when the store is ready, and the earlier changes of the keys with a prefix have ended. */

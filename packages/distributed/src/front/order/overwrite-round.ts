@@ -8,7 +8,7 @@ import { deleteOldValues } from '../clean-up.js'
 import { entryOf } from '../lifetime.js'
 import { Draft } from './draft.js'
 import type { Outcome } from './fold.js'
-import { HEAD, leading, NO_TAGS, Round } from './round.js'
+import { leading, NO_TAGS, Round, WITHOUT_VALUE } from './round.js'
 import type { SetRequest } from './step.js'
 
 const ONE_SUCCESS: Outcome[] = [{ result: undefined }]
@@ -61,7 +61,7 @@ export class OverwriteRound extends Round {
     // `delete` returns whether the key had a live value, but the store may not have this client's tag invalidations
     // yet. So the entry's tags are read first. If that read fails, the entry counts as invalidated.
     const { hasTags } = invalidations
-    const found = hasTags ? await store.read(key, HEAD, this.take([first])).catch(() => undefined) : undefined
+    const found = hasTags ? await store.read(key, WITHOUT_VALUE, this.take([first])).catch(() => undefined) : undefined
     const ahead = this.context.deleteAhead(key)
     if (ahead !== undefined) return this.wait(ahead)
     if (first.request.kind !== 'delete') return

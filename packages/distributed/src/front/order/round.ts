@@ -16,7 +16,7 @@ import { fold, type Outcome, type Plan } from './fold.js'
 import type { OpenInvalidations } from './open-invalidations.js'
 import type { Step } from './step.js'
 
-/** What `CallOrder` needs of `Client`. */
+/** What `CallOrder` needs of `ClientState`. */
 interface ClientAccess {
   readonly store: Pick<CacheStore, 'clock'>
   readonly options: Pick<CheckedSharedOptions<unknown>, 'codec' | 'operationTimeout'>
@@ -61,7 +61,7 @@ export interface RoundQueue {
   limitWait(step: Step): void
 }
 
-export const HEAD = { withValue: false, purpose: 'look' } as const
+export const WITHOUT_VALUE = { withValue: false, purpose: 'look' } as const
 export const NO_TAGS: readonly string[] = []
 
 export abstract class Round implements DraftCodec {

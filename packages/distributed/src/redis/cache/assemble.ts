@@ -29,7 +29,7 @@ export function assemble<T>(
     events: {
       onDown: (node, cause) => root.reporter.events.emit('node-down', node, cause),
       onUp: (node) => root.reporter.events.emit('node-up', node),
-      onError: (error) => root.reporter.report(error),
+      onError: (error) => root.reporter.reportError(error),
     },
   }
   const countsOf = (): Counts[] => [...root.state.withDescendants()].map(({ reporter }) => reporter.counts)
