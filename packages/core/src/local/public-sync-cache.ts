@@ -1,4 +1,4 @@
-/** What `cache.sync` has for earlier programs: transactions, disposal, and earlier names. */
+/** The class of `cache.sync`. To the calls of `SyncTTLCache` it adds transactions, disposal, and earlier names. */
 import { inspectKey } from '#compat'
 import type { MaybePromise } from '../async/maybe-promise.js'
 import type { Inspection, SyncCache, SyncTransaction, TransactionOptions } from '../cache.js'
@@ -19,7 +19,7 @@ class ImmediateTransaction<T> extends StagedTransaction<T, Fence, number> {
   }
 }
 
-export class SyncCacheWithAliases<T> extends SyncTTLCache<T> implements SyncCache<T> {
+export class PublicSyncCache<T> extends SyncTTLCache<T> implements SyncCache<T> {
   deleteByTags(tags: Iterable<string>): void {
     this.deleteByTag(tags)
   }
@@ -32,8 +32,8 @@ export class SyncCacheWithAliases<T> extends SyncTTLCache<T> implements SyncCach
     return inspectKey(this, key)
   }
 
-  override namespace(name: string, options?: object): SyncCacheWithAliases<any> {
-    return super.namespace(name, options) as SyncCacheWithAliases<any>
+  override namespace(name: string, options?: object): PublicSyncCache<any> {
+    return super.namespace(name, options) as PublicSyncCache<any>
   }
 
   transaction(body?: (txn: SyncTransaction<any>) => unknown, options?: TransactionOptions): any {
