@@ -67,8 +67,8 @@ export interface CursorStore {
    */
   readForeign(scope: string): Promise<AgedCursor | undefined>
   /**
-   * Returns this process's own cursor if the latest call of `readForeign` has found it in the cache. A second call returns
-   * `undefined`.
+   * Returns this process's own cursor if the latest call of `readForeign` has found it in the cache. A second call
+   * returns `undefined`.
    */
   takeOwn(scope: string): OwnCursor | undefined
   /**

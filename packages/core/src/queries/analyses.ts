@@ -1,8 +1,8 @@
 /**
  * Remembers the verdict on each shape, and has new shapes analysed in the background. No query waits for an analysis.
  *
- * Analyses use the follower's connection, so they run one at a time, and a poll waits for one at most. Each leaves a few dead rows in
- * the catalog, so their rate is limited, too.
+ * Analyses use the follower's connection, so they run one at a time, and a poll waits for one at most. Each leaves a
+ * few dead rows in the catalog, so their rate is limited, too.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'

@@ -1,4 +1,6 @@
-/** `cacheQueries`: a client for a second pool, over a follower of `followPostgres`. `README.md` has the way of a query. */
+/**
+ * `cacheQueries`: a client for a second pool, over a follower of `followPostgres`. `README.md` has the way of a query.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Follower } from '../follow/follow.js'
 import type { FollowedTables } from '../follow/tables.js'
@@ -31,11 +33,12 @@ const ANY_CALLER: Caller = { whyNoHit: () => undefined, noteWrite() {} }
 const databaseByFollower = new WeakMap<FollowerAccess, DatabaseState>()
 
 /**
- * Returns a client class for a second pool, whose SELECTs are cached without keys or tags. A write shows there after the follower's
- * next poll, or after `db.sync()`. So do not read through it what you write back, or what decides access.
+ * Returns a client class for a second pool, whose SELECTs are cached without keys or tags. A write shows there after
+ * the follower's next poll, or after `db.sync()`. So do not read through it what you write back, or what decides
+ * access.
  *
- * A statement that begins with INSERT, UPDATE, DELETE or MERGE is rejected with a `CacheConfigError`. No other query fails because of
- * the cache. A cause that stops all caching is an `'error'` event of the follower's cache.
+ * A statement that begins with INSERT, UPDATE, DELETE or MERGE is rejected with a `CacheConfigError`. No other query
+ * fails because of the cache. A cause that stops all caching is an `'error'` event of the follower's cache.
  *
  * @experimental
  * @param db - the result of `followPostgres`. Only queries that read nothing but its tables are cached.

@@ -1,6 +1,6 @@
 /**
- * `cachedDriver`: cached queries on the application's only pool, without a follower to set up. A SELECT inside of a scope
- * goes the way that `README.md` describes, and `on-demand/` polls when such reads come.
+ * `cachedDriver`: cached queries on the application's only pool, without a follower to set up. A SELECT inside of a
+ * scope goes the way that `README.md` describes, and `on-demand/` polls when such reads come.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { emitWarning } from '#runtime'
@@ -31,9 +31,17 @@ export interface CachedDriverOptions extends CacheQueriesOptions {
   connectionString?: string | undefined
   /** A config of pg's `Client`, instead of `connectionString`. */
   connection?: object | undefined
-  /** Keeps the results, and emits problems as `'error'` events. @defaultValue 64 MB of memory, for one hour; problems are process warnings */
+  /**
+   * Keeps the results, and emits problems as `'error'` events.
+   *
+   * @defaultValue 64 MB of memory, for one hour; problems are process warnings
+   */
   cache?: Cache | undefined
-  /** The only tables whose results are cached, such as `['posts', 'billing.plans']`. @defaultValue all that have triggers */
+  /**
+   * The only tables whose results are cached, such as `['posts', 'billing.plans']`.
+   *
+   * @defaultValue all that have triggers
+   */
   tables?: readonly string[] | undefined
   /** The least time between polls. A hit shows all that was committed 1.5 intervals before it. @defaultValue '100ms' */
   interval?: Duration | undefined
@@ -48,8 +56,8 @@ export interface CachedDriver<Pg extends PgModule> {
   /** Runs `work` without the cache, also inside of `cached`. */
   uncached<T>(work: () => T): Promise<Awaited<T>>
   /**
-   * For the option `Client` of a second pool, which refuses writes, and whose SELECTs need no scope to be cached. Make that
-   * pool with `driver.Pool`, because pg's own can hide that a query comes from a loader, which must get no hit.
+   * For the option `Client` of a second pool, which refuses writes, and whose SELECTs need no scope to be cached. Make
+   * that pool with `driver.Pool`, because pg's own can hide that a query comes from a loader, which must get no hit.
    */
   readonly ReadClient: Pg['Client']
   /**
@@ -90,8 +98,8 @@ const CHECKS: OptionChecks<typeof DEFAULTS> = {
  * Returns a stand-in for `pg`, whose SELECTs inside of `cached(…)` are cached without keys or tags. A hit may be 150 ms
  * old, so do not read in a scope what you write back, or what decides access.
  *
- * It connects with the first such SELECT. Until the database answers and has the SQL of `postgresSetup`, queries go their
- * usual way, and the cause is reported once. It keeps no process alive.
+ * It connects with the first such SELECT. Until the database answers and has the SQL of `postgresSetup`, queries go
+ * their usual way, and the cause is reported once. It keeps no process alive.
  *
  * @experimental
  * @param pg - the module `pg`, in version 8.16 or later
@@ -142,7 +150,9 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
   }
 }
 
-/** Nobody else can listen to this cache, and without a listener only the first error of a process would be a warning. */
+/**
+ * Nobody else can listen to this cache, and without a listener only the first error of a process would be a warning.
+ */
 function defaultCache(): Cache {
   const cache = new TTLCache({ ...memoryLimit('64mb'), defaultTtl: '1h' })
   cache.on('error', (error) => emitWarning(`cachedDriver: ${Object(error).message}`))

@@ -28,7 +28,9 @@ export interface CatalogSnapshot {
 export interface CheckAnswer {
   readonly server: string
   readonly role: string
-  /** A connection that has only hits does not hear that the server has reloaded its settings, so the follower's count. */
+  /**
+   * A connection that has only hits does not hear that the server has reloaded its settings, so the follower's count.
+   */
   readonly settings: string
   /** Which transactions have ended. Without a commit the catalog cannot change. */
   readonly snapshot: string

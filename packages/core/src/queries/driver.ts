@@ -1,5 +1,6 @@
 /**
- * All that cached queries know of the inside of pg. It was checked against 8.16.0 and 8.23.1, and the tests run on both.
+ * All that cached queries know of the inside of pg. It was checked against 8.16.0 and 8.23.1, and the tests run on
+ * both.
  *
  * @see `lib/client.js`, `lib/query.js`, `lib/result.js` and `lib/utils.js` of pg, and `messages.ts` of pg-protocol
  */
@@ -220,7 +221,10 @@ export class QueryCall {
 export class Connection {
   /** The transaction status of the server's latest ReadyForQuery: `I` outside of a transaction. */
   #status: string | undefined
-  /** pg does not export the class of its fields, so it is taken from a result. A connection always asks for its session first. */
+  /**
+   * pg does not export the class of its fields, so it is taken from a result. A connection always asks for its session
+   * first.
+   */
   #Field: (new (...members: readonly (string | number)[]) => object) | undefined
 
   /** @param send - calls pg's own `query` */
@@ -260,12 +264,17 @@ export class Connection {
     return typeof known === 'string' ? known : undefined
   }
 
-  /** Whether the server knows a named statement. Until it does, the statement must reach it: later calls may give only the name. */
+  /**
+   * Whether the server knows a named statement. Until it does, the statement must reach it: later calls may give only
+   * the name.
+   */
   isPrepared({ name, text }: Select): boolean {
     return !name || this.client.connection.parsedStatements[name] === text
   }
 
-  /** Returns `undefined` for a call that needs more of pg than one result in text form, and for one that pg will refuse. */
+  /**
+   * Returns `undefined` for a call that needs more of pg than one result in text form, and for one that pg will refuse.
+   */
   selectOf({ config, text, values, callback }: QueryCall): Select | undefined {
     const { client } = this
     // A hit emits no 'drain'.
@@ -291,8 +300,8 @@ export class Connection {
   }
 
   /**
-   * Lets pg answer a query, and keeps the text of the rows beside that, up to `maxSize` characters. So a large result is
-   * never held twice. The connection must be idle.
+   * Lets pg answer a query, and keeps the text of the rows beside that, up to `maxSize` characters. So a large result
+   * is never held twice. The connection must be idle.
    *
    * The query loses its name, because a prepared statement keeps the meaning that its values had under the settings of
    * its first call.
@@ -352,7 +361,10 @@ export class Connection {
   }
 }
 
-/** Whether an error is about the connection, and not about its query: a timeout of pg, a lost socket, or a server that ends the session. */
+/**
+ * Whether an error is about the connection, and not about its query: a timeout of pg, a lost socket, or a server that
+ * ends the session.
+ */
 export function isConnectionFailure(error: unknown): boolean {
   const { severity, code } = Object(error)
   return severity === undefined || /^(08|57P)/.test(code)

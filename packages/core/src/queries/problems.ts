@@ -1,4 +1,6 @@
-/** Reports the causes that keep queries from being cached. Queries go on working, so each cause is an event only once. */
+/**
+ * Reports the causes that keep queries from being cached. Queries go on working, so each cause is an event only once.
+ */
 
 type Cause = 'setup' | 'catalog' | 'schema' | 'server' | 'role' | 'cache' | 'prune'
 

@@ -9,8 +9,8 @@ export interface QueryFollower {
   /** Hears of each SELECT that might be cached. That keeps the catalog up to date, also if all SELECTs are refused. */
   noteSelect(): void
   /**
-   * Returns `undefined` if the cache is current enough for a read of these tables, and otherwise why it is not. A promise
-   * means that the read should wait for a poll, and never rejects.
+   * Returns `undefined` if the cache is current enough for a read of these tables, and otherwise why it is not. A
+   * promise means that the read should wait for a poll, and never rejects.
    *
    * @param calledAt - when the query was called, by `systemClock`
    */

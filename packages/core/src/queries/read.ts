@@ -1,8 +1,10 @@
 /**
- * One SELECT, from its call to its answer. It ends in one of three ways: as a hit, as a miss, or by going to the database as it is.
+ * One SELECT, from its call to its answer. It ends in one of three ways: as a hit, as a miss, or by going to the
+ * database as it is.
  *
- * Until then it is *unsent*, and a later statement on its connection can make it go to the database at once (`bypass`). So after each
- * `await` it checks whether it is still unsent. That way it never uses a connection after its caller has given that back to the pool.
+ * Until then it is *unsent*, and a later statement on its connection can make it go to the database at once (`bypass`).
+ * So after each `await` it checks whether it is still unsent. That way it never uses a connection after its caller has
+ * given that back to the pool.
  */
 import { AsyncResource } from 'node:async_hooks'
 import { scheduler } from 'node:timers/promises'
@@ -29,13 +31,19 @@ export interface ConnectionState {
   readonly session: Session
   /** The reads that pg has not got yet, in the order of their calls. */
   readonly unsent: Set<Read>
-  /** How long its reads have waited for the cache altogether, ms. A read's `timeout` includes the waits of those before it. */
+  /**
+   * How long its reads have waited for the cache altogether, ms. A read's `timeout` includes the waits of those before
+   * it.
+   */
   waitedForCache: number
 }
 
 /** Whoever has sent a statement. */
 export interface Caller {
-  /** Returns why the caller must get the database's own answer, if that is so. It is called in the caller's async context. */
+  /**
+   * Returns why the caller must get the database's own answer, if that is so. It is called in the caller's async
+   * context.
+   */
   whyNoHit(): string | undefined
   /** Hears that pg gets a statement of the caller that is not known to only read. */
   noteWrite(): void
@@ -144,8 +152,8 @@ export class Read {
     const key = results.keyOf(session.digest, this.statement.digest, this.select.values, tags)
     const lookup = await this.#waitFor(results.lookUp(key, tags), () => results.timedOut(key))
     if (lookup.kind === 'bypass') return lookup.reason
-    // Like an answer of the database, a hit lets the event loop turn. Otherwise a loop of hits would hold up the follower's polls.
-    // Fake timers replace `setImmediate`, but not this function.
+    // Like an answer of the database, a hit lets the event loop turn. Otherwise a loop of hits would hold up the
+    // follower's polls. Fake timers replace `setImmediate`, but not this function.
     if (lookup.kind === 'hit') await scheduler.yield()
     if (!this.#mayUseConnection()) {
       if (lookup.kind === 'miss') lookup.fill(undefined)
@@ -188,14 +196,18 @@ export class Read {
       stats.countBypass(QUERY_HAS_FAILED)
       throw error
     })
-    // The server applies reloaded settings just before a query, so the result may not be that of the session in the key.
+    // The server applies reloaded settings just before a query, so the result may not be that of the session in the
+    // key.
     const refusal = session.isUnchanged(catalog) ? this.queryCache.follower.whyNotStored(tags) : CONNECTION_IS_BUSY
     if (miss.fill(refusal === undefined ? text : undefined)) stats.misses++
     else stats.countBypass(refusal ?? 'its result is larger than maxResultSize')
     return answer
   }
 
-  /** pg counts its `query_timeout` from the call, so the query gets what is left of that. A late cache must not use it up. */
+  /**
+   * pg counts its `query_timeout` from the call, so the query gets what is left of that. A late cache must not use it
+   * up.
+   */
   #selectNow(): Select {
     const { select } = this
     if (select.query_timeout === undefined) return select

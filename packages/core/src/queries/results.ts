@@ -1,8 +1,8 @@
 /**
  * Keeps results in the cache, and keeps the cache's troubles away from queries.
  *
- * A result is stored as the JSON of its fields and of the text that the server has sent for its rows. So it suits every codec, each
- * caller parses it with its own parsers, and nobody can change it.
+ * A result is stored as the JSON of its fields and of the text that the server has sent for its rows. So it suits every
+ * codec, each caller parses it with its own parsers, and nobody can change it.
  */
 import { Buffer } from 'node:buffer'
 import { CacheClosedError } from '@mtaio/exceptions'
@@ -23,15 +23,17 @@ export interface ResultOptions {
 }
 
 /**
- * After a miss the caller asks the database, and must then call `fill`, also if it has no result. Other callers with the same key wait
- * for that. `fill` returns whether the result is small enough to be stored.
+ * After a miss the caller asks the database, and must then call `fill`, also if it has no result. Other callers with
+ * the same key wait for that. `fill` returns whether the result is small enough to be stored.
  */
 export type Lookup =
   | { readonly kind: 'hit'; readonly result: TextResult }
   | { readonly kind: 'miss'; fill(result: TextResult | undefined): boolean }
   | { readonly kind: 'bypass'; readonly reason: string }
 
-/** The load needs its caller's connection, so it must never run in the background, whatever the cache's defaults are. */
+/**
+ * The load needs its caller's connection, so it must never run in the background, whatever the cache's defaults are.
+ */
 const FOREGROUND = {
   staleWhileRevalidate: 0,
   staleIfError: 0,
@@ -39,7 +41,10 @@ const FOREGROUND = {
   errorTtl: 0,
   singleFlight: 'process',
 } as const
-/** Stands for the form of stored results in their keys. With another number, releases that share a cache miss each other's results. */
+/**
+ * Stands for the form of stored results in their keys. With another number, releases that share a cache miss each
+ * other's results.
+ */
 const RESULT_FORM = 1
 /** What a load returns that has nothing to store. */
 const NO_RESULT = ''
@@ -73,7 +78,10 @@ export class Results {
     return `sql:${digestOf(JSON.stringify([RESULT_FORM, session, statement, texts, tags]))}`
   }
 
-  /** Whether a query may wait for the cache. Once one has waited in vain, none does until the cache has answered a check in time. */
+  /**
+   * Whether a query may wait for the cache. Once one has waited in vain, none does until the cache has answered a check
+   * in time.
+   */
   isAvailable(): boolean {
     if (this.#isLate && systemClock.now() >= this.#nextCheckAt) void runDetached(() => this.#check())
     return !this.#isLate
@@ -100,7 +108,8 @@ export class Results {
         if (stored === undefined) context.noStore()
         return stored ?? NO_RESULT
       }
-      // Outside of the caller's scopes, no load around the query inherits its tags, and `aroundTransaction` does not apply.
+      // Outside of the caller's scopes, no load around the query inherits its tags, and `aroundTransaction` does not
+      // apply.
       runDetached(() => this.cache.getOrSet(key, load, { ...this.#loadingOptions, tags }))
         .then((stored: string) => isDecided || decide(lookupOf(stored)))
         .catch((error: unknown) => {

@@ -81,7 +81,10 @@ export class Router {
     return new Read(this.queryCache, this.#connectionState, select, statement, caller)
   }
 
-  /** A statement that is known to be refused needs no `Read`, unless it has to wait for its turn. So it costs hardly more than in pg. */
+  /**
+   * A statement that is known to be refused needs no `Read`, unless it has to wait for its turn. So it costs hardly
+   * more than in pg.
+   */
   #refusalAtOnce(statement: Statement): Refusal | undefined {
     const { latest } = this.queryCache.follower
     return latest !== undefined && this.isIdle

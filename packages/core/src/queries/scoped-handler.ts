@@ -1,4 +1,6 @@
-/** The client of the application's only pool: SELECTs inside of a scope may be cached, and pg gets all else as it is. */
+/**
+ * The client of the application's only pool: SELECTs inside of a scope may be cached, and pg gets all else as it is.
+ */
 import { type Connection, type Handler, QueryCall } from './driver.js'
 import { ConnectionWrites, type OwnWrites } from './on-demand/own-writes.js'
 import type { QueryCacheState } from './read.js'

@@ -1,6 +1,6 @@
 /**
- * The stand-in for the module `pg`. pg runs callbacks in the async context of whoever has caused them, so its two classes
- * are changed to let no caller into the scope of another.
+ * The stand-in for the module `pg`. pg runs callbacks in the async context of whoever has caused them, so its two
+ * classes are changed to let no caller into the scope of another.
  */
 import type { ClientClass, Driver } from './driver.js'
 import { inThisContext, type Scopes } from './scopes.js'

@@ -1,4 +1,6 @@
-/** With `cachedDriver`, one pool serves the whole application, and only the SELECTs inside of `cached(…)` may be cached. */
+/**
+ * With `cachedDriver`, one pool serves the whole application, and only the SELECTs inside of `cached(…)` may be cached.
+ */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { scopes as loads } from '../async/scope.js'
 import type { Caller } from './read.js'

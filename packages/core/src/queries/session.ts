@@ -1,8 +1,9 @@
 /**
- * The state of one connection on the server: its role, its schemas and its settings. Two sessions that differ in these share no result.
+ * The state of one connection on the server: its role, its schemas and its settings. Two sessions that differ in these
+ * share no result.
  *
- * The state is asked for, and not read from statements, because any function may call `set_config`. So it is forgotten after each
- * statement that is not known to be read-only, and asked for again when a query needs it.
+ * The state is asked for, and not read from statements, because any function may call `set_config`. So it is forgotten
+ * after each statement that is not known to be read-only, and asked for again when a query needs it.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { systemClock } from '../async/clock.js'
@@ -37,8 +38,9 @@ interface Asked extends SessionState {
 }
 
 /**
- * The third column says whether the role may create objects, but cannot act as the follower's role, which is `$1`. Parsing a
- * statement can run code of such objects, such as the check of a domain, and the analysis would run it with the follower's rights.
+ * The third column says whether the role may create objects, but cannot act as the follower's role, which is `$1`.
+ * Parsing a statement can run code of such objects, such as the check of a domain, and the analysis would run it with
+ * the follower's rights.
  */
 const ASK = `select ${SERVER_SQL}, pg_catalog.current_schemas(true),
   not exists (select from pg_catalog.pg_roles where rolname operator(pg_catalog.=) $1 and pg_catalog.pg_has_role(oid, 'member'))
@@ -46,7 +48,10 @@ const ASK = `select ${SERVER_SQL}, pg_catalog.current_schemas(true),
       or exists (select from pg_catalog.pg_namespace where pg_catalog.has_schema_privilege(oid, 'create'))),
   current_user, ${SETTINGS_SQL}`
 
-/** A connection that has only hits is busy for its pool, but the server and firewalls would close it as idle. So it asks again, ms. */
+/**
+ * A connection that has only hits is busy for its pool, but the server and firewalls would close it as idle. So it asks
+ * again, ms.
+ */
 const MAX_AGE = 10_000
 /** For this long after asking, a session does not ask again for the sake of a query that it would refuse, ms. */
 const PAUSE_AFTER_ASKING = 1000
@@ -80,14 +85,17 @@ export class Session {
     this.#latest = undefined
   }
 
-  /** Whether nothing can have changed the session since it was asked. After DDL, a statement that was read-only may write. */
+  /**
+   * Whether nothing can have changed the session since it was asked. After DDL, a statement that was read-only may
+   * write.
+   */
   isUnchanged(catalog: CatalogSnapshot): boolean {
     return this.#latest?.changes === this.#changes && this.#latest.catalog === catalog
   }
 
   /**
-   * Whether a statement changes neither rows nor the session. That starts its analysis if need be, and never asks for the
-   * session's state. A forgotten state will do, because another path would hardly make a statement write.
+   * Whether a statement changes neither rows nor the session. That starts its analysis if need be, and never asks for
+   * the session's state. A forgotten state will do, because another path would hardly make a statement write.
    */
   isKnownToOnlyRead(catalog: CatalogSnapshot, statement: Statement): boolean {
     const latest = this.#latest!
@@ -96,8 +104,8 @@ export class Session {
   }
 
   /**
-   * Returns a refusal that is not worth a round trip for the session's state. It may rest on a state that is forgotten, because an
-   * outdated refusal only costs a hit.
+   * Returns a refusal that is not worth a round trip for the session's state. It may rest on a state that is forgotten,
+   * because an outdated refusal only costs a hit.
    */
   knownRefusal(catalog: CatalogSnapshot, statement: Statement): Refusal | undefined {
     if (this.#latest === undefined) return undefined
@@ -110,7 +118,8 @@ export class Session {
   }
 
   /**
-   * Returns the verdict on a statement in this session, and asks for the session's state first if need be. The connection must be idle.
+   * Returns the verdict on a statement in this session, and asks for the session's state first if need be. The
+   * connection must be idle.
    *
    * @param timeout - how long pg waits for that state, ms
    * @throws the error of the connection, which the statement would have met instead

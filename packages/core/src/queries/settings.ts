@@ -1,4 +1,7 @@
-/** SQL that the follower's connection and the readers' connections both ask. It names its schema, so it suits any `search_path`. */
+/**
+ * SQL that the follower's connection and the readers' connections both ask. It names its schema, so it suits any
+ * `search_path`.
+ */
 
 /** Names the server and the database. A restart, a failover and a database that was made anew all change it. */
 export const SERVER_SQL = `pg_catalog.concat_ws(' ', extract(epoch from pg_catalog.pg_postmaster_start_time()),
@@ -9,7 +12,9 @@ const NAMES =
   lc_numeric lc_time default_text_search_config standard_conforming_strings transform_null_equals array_nulls xmlbinary xmloption
   quote_all_identifiers gin_fuzzy_search_limit search_path`.split(/\s+/)
 
-/** With these, users steer a search to or from an approximate index, such as those of pgvector, or let it go further. */
+/**
+ * With these, users steer a search to or from an approximate index, such as those of pgvector, or let it go further.
+ */
 const PLANNER_NAMES = [
   'enable_indexscan',
   'enable_seqscan',

@@ -8,7 +8,10 @@ import type { Analysis } from './verdict.js'
 
 type Queries = FollowerAccess['queries']
 
-/** What `mtaio.reads` returns for a statement that it cannot parse. `code` is the SQLSTATE, and `message` may hold a value. */
+/**
+ * What `mtaio.reads` returns for a statement that it cannot parse. `code` is the SQLSTATE, and `message` may hold a
+ * value.
+ */
 export interface Failure {
   readonly failure: { readonly code: string; readonly message: string }
 }
@@ -22,7 +25,11 @@ const FUNCTIONS = `select json_build_object('count', count(*), 'mayCall', bool_a
 
 const GRANT_TEMPORARY = `select to_json(format('grant temporary on database %I to %I;', current_database(), current_user))::text as answer`
 
-/** Has PostgreSQL analyse a statement. @param path - the schemas in which its names are looked up, as the text of an array */
+/**
+ * Has PostgreSQL analyse a statement.
+ *
+ * @param path - the schemas in which its names are looked up, as the text of an array
+ */
 export function analyse(queries: Queries, text: string, path: string): Promise<Analysis | Failure> {
   return queries.ask('select mtaio.reads($1::text, $2::text::name[])::text as answer', [text, path])
 }

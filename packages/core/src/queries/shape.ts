@@ -1,6 +1,7 @@
 /**
- * The shape of a statement is its text without its values. Statements of one shape read the same tables and call the same functions,
- * so one analysis serves them all. TypeORM and Sequelize write values into the text, and all ORMs make IN lists of any length.
+ * The shape of a statement is its text without its values. Statements of one shape read the same tables and call the
+ * same functions, so one analysis serves them all. TypeORM and Sequelize write values into the text, and all ORMs make
+ * IN lists of any length.
  */
 
 import { RecentMap } from '../collections/recent-map.js'
@@ -57,7 +58,10 @@ export function statementOf(text: string): Statement | undefined {
   return new Statement(renamed === tokens ? text : joined(renamed, (value) => value.text), renamed)
 }
 
-/** A statement that is refused needs only its shape, so the rest is found when it is asked for. Tokens take too much memory to keep. */
+/**
+ * A statement that is refused needs only its shape, so the rest is found when it is asked for. Tokens take too much
+ * memory to keep.
+ */
 export class Statement {
   /** A hash of the shape. */
   readonly shape: string
@@ -99,7 +103,10 @@ export class Statement {
   }
 }
 
-/** Whether PostgreSQL may read a text as a time that moves, such as `'now'`. Within an array or a range, quotes can split that word. */
+/**
+ * Whether PostgreSQL may read a text as a time that moves, such as `'now'`. Within an array or a range, quotes can
+ * split that word.
+ */
 export function namesPresent(value: string): boolean {
   return PRESENT.test(value) || PRESENT.test(value.replace(/["\\]/g, ''))
 }

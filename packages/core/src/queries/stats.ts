@@ -1,6 +1,9 @@
 /** Counts how each SELECT was answered. */
 
-/** Counts since the start. Each SELECT that might be cached is in one of the first three, and other statements are in none. */
+/**
+ * Counts since the start. Each SELECT that might be cached is in one of the first three, and other statements are in
+ * none.
+ */
 export interface QueryStats {
   /** Queries that the cache has answered. */
   readonly hits: number

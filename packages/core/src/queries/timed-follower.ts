@@ -1,4 +1,7 @@
-/** The follower of `cacheQueries`: that of `followPostgres`, and a check of the catalog once a second and in each `sync()`. */
+/**
+ * The follower of `cacheQueries`: that of `followPostgres`, and a check of the catalog once a second and in each
+ * `sync()`.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
 import { setBackgroundTimer, systemClock, withTimeout } from '../async/clock.js'
@@ -62,7 +65,9 @@ export class TimedFollower implements QueryFollower {
   /** `current` has compared the lag with `maxLag`, and no read waits for a poll. */
   whyNotRead(): undefined {}
 
-  /** The follower lets the cache store nothing of a table whose changes are not recorded. It reports the cure itself. */
+  /**
+   * The follower lets the cache store nothing of a table whose changes are not recorded. It reports the cure itself.
+   */
   whyNotStored(tags: readonly string[]): string | undefined {
     const { poller, settings, tagsOf } = this.follower
     if (poller.isClosed) return FOLLOWER_IS_CLOSED

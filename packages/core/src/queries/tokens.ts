@@ -1,8 +1,10 @@
 /**
- * Splits the text of a statement into its values and the code around them, in linear time. What the code means is left to PostgreSQL.
+ * Splits the text of a statement into its values and the code around them, in linear time. What the code means is left
+ * to PostgreSQL.
  *
- * A text is refused if PostgreSQL might see the end of a token elsewhere. That is so for a backslash in a string, whose meaning depends
- * on a setting, and for dollar quotes, Unicode escapes, numbers such as `0x1F`, and a string that goes on in the next line.
+ * A text is refused if PostgreSQL might see the end of a token elsewhere. That is so for a backslash in a string, whose
+ * meaning depends on a setting, and for dollar quotes, Unicode escapes, numbers such as `0x1F`, and a string that goes
+ * on in the next line.
  *
  * @see `src/backend/parser/scan.l` of PostgreSQL
  */
@@ -14,7 +16,9 @@ export interface Value {
 
 export interface Tokens {
   readonly values: readonly Value[]
-  /** The code before each value, and after the last one. Each comment has become a space, and a final semicolon is gone. */
+  /**
+   * The code before each value, and after the last one. Each comment has become a space, and a final semicolon is gone.
+   */
   readonly code: readonly string[]
 }
 
@@ -22,7 +26,8 @@ export interface Tokens {
 const CODE = /(?:[ \t\n\r+*<>=~!@#%^&|?()[\],:]|"[^"]*"|[a-z_\x80-\uffff][\w$\x80-\uffff]*|-(?!-)|\/(?!\*)|\.(?!\d))+/iy
 const VALUES = [
   ['string', /(?:'[^'\\]*')+/y],
-  // No statement has more than 65,535 parameters. PostgreSQL 15 lets a longer number overflow, and reads `$4294967297` as `$1`.
+  // No statement has more than 65,535 parameters. PostgreSQL 15 lets a longer number overflow, and reads `$4294967297`
+  // as `$1`.
   ['parameter', /\$\d{1,5}/y],
   ['number', /(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?/iy],
 ] as const

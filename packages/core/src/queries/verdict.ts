@@ -60,7 +60,11 @@ interface Cacheable {
 /** Returns the verdict on one shape for a session's role. */
 export type VerdictByRole = (role: string) => ShapeVerdict
 
-/** The nodes that only compute. PostgreSQL 14 has shorter names for some of them. @see `src/include/nodes/primnodes.h` */
+/**
+ * The nodes that only compute. PostgreSQL 14 has shorter names for some of them.
+ *
+ * @see `src/include/nodes/primnodes.h`
+ */
 const NODES = new Set(
   `QUERY RANGETBLENTRY RTE RTEPERMISSIONINFO RANGETBLREF RANGETBLFUNCTION ALIAS FROMEXPR JOINEXPR TARGETENTRY COMMONTABLEEXPR
   SETOPERATIONSTMT SORTGROUPCLAUSE WINDOWCLAUSE GROUPINGSET SUBLINK VAR CONST PARAM OPEXPR BOOLEXPR FUNCEXPR NAMEDARGEXPR AGGREF
@@ -89,7 +93,10 @@ const STEADY_EXTENSION_FUNCTIONS = ['unaccent']
  */
 const MISLABELLED_FUNCTIONS = ['isn_weak', 'populate_record']
 
-/** Types such as `regclass` look up names of objects that `mtaio.definitions` does not cover. It covers those of text search. */
+/**
+ * Types such as `regclass` look up names of objects that `mtaio.definitions` does not cover. It covers those of text
+ * search.
+ */
 const NAMES_OBJECT = /^_?(reg(?!config|dictionary)|aclitem)/
 
 /** Text may become a string, a number, a boolean or an enum. As a time, it may be `'now'`. */

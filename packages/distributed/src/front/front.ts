@@ -191,7 +191,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
    */
   [Symbol.for('@mtaio/sight')](key: string, isUse: boolean): Promise<object | undefined> {
     const { entries, reads, reporter } = this.#state
-    // If the key has queued calls, a read with `WITH_VALUE` may be answered from them. A read for a change needs the store.
+    // If the key has queued calls, a read with `WITH_VALUE` may be answered from them. A read for a change needs the
+    // store.
     const options = entries.callOrder.isBusy(key) ? WITH_VALUE : FOR_CHANGE
     return this.#read(key, options, (found, call) =>
       andThen(reads.valueIn(key, found, isUse, call), (value) => {

@@ -1,6 +1,6 @@
 /**
- * PostgreSQL as the source of `cachedDriver`. It follows the tables whose triggers are in order, and lists them again when
- * the catalog changes. A check of the catalog shares the round trip of a poll.
+ * PostgreSQL as the source of `cachedDriver`. It follows the tables whose triggers are in order, and lists them again
+ * when the catalog changes. A check of the catalog shares the round trip of a poll.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { LogPosition, Source } from '../../follow/source.js'

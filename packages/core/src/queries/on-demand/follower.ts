@@ -1,6 +1,7 @@
 /**
- * The follower of `cachedDriver`. It has no timer: reads ask for polls, so a process without traffic sends nothing, and a
- * frozen one is right when it wakes. `schedule.ts` decides when to poll, and the `Invalidator` of all followers does the work.
+ * The follower of `cachedDriver`. It has no timer: reads ask for polls, so a process without traffic sends nothing, and
+ * a frozen one is right when it wakes. `schedule.ts` decides when to poll, and the `Invalidator` of all followers does
+ * the work.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
@@ -181,7 +182,9 @@ export class OnDemandFollower implements QueryFollower {
     this.#pruner.pruneIfDue()
   }
 
-  /** Of the processes that share a cache, only one has to poll. Returns `undefined` unless another one has just done so. */
+  /**
+   * Of the processes that share a cache, only one has to poll. Returns `undefined` unless another one has just done so.
+   */
   async #ageOfOtherPoll(invalidator: Invalidator): Promise<number | undefined> {
     const cursor = await invalidator.cursorOfOther()
     const age = cursor && cursor.age + cursor.took

@@ -1,4 +1,7 @@
-/** The connection for the polls and analyses of `cachedDriver`. It opens with its first query, and keeps no process alive. */
+/**
+ * The connection for the polls and analyses of `cachedDriver`. It opens with its first query, and keeps no process
+ * alive.
+ */
 import { CacheClosedError, CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
 import { type CancelTimer, setBackgroundTimer, systemClock, withTimeout } from '../../async/clock.js'
 import type { PostgresQuery } from '../../postgres/queries.js'
@@ -6,7 +9,9 @@ import { isConnectionFailure, type PlainClient } from '../driver.js'
 
 /** How long a query may take, with the opening of its connection, ms. */
 export const QUERY_TIMEOUT = 5000
-/** Firewalls forget an idle connection after some minutes, and the next poll would wait in vain. So it ends before, ms. */
+/**
+ * Firewalls forget an idle connection after some minutes, and the next poll would wait in vain. So it ends before, ms.
+ */
 const MAX_IDLE = 60_000
 /** How long the server has to close its side, ms. */
 const END_TIMEOUT = 1000

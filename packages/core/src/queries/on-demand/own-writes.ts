@@ -1,9 +1,9 @@
 /**
- * Lets a process see its own writes, as after POST, redirect and GET. After a commit, reads of the followed tables that its
- * statements have named go to the database until the next poll.
+ * Lets a process see its own writes, as after POST, redirect and GET. After a commit, reads of the followed tables that
+ * its statements have named go to the database until the next poll.
  *
- * This is a courtesy, which looks only at the words of a text. What functions, triggers and cascades write is left to the
- * polls, and a word too many costs only a few hits.
+ * This is a courtesy, which looks only at the words of a text. What functions, triggers and cascades write is left to
+ * the polls, and a word too many costs only a few hits.
  */
 import { MAX_TEXT_LENGTH } from '../shape.js'
 
@@ -83,7 +83,8 @@ export class ConnectionWrites {
 
   /** The writes stay until `clear`, because pg may have queued some of them behind the transaction that has ended. */
   commit(): void {
-    // Nobody knows which tables an early write has named, so it outdates the latest poll, as a change of the catalog does.
+    // Nobody knows which tables an early write has named, so it outdates the latest poll, as a change of the catalog
+    // does.
     const outdatesPoll = this.#changesCatalog || (this.#hasEarlyWrite && this.ownWrites.followsTables)
     if (this.#tags.size > 0 || outdatesPoll) this.ownWrites.commit(this.#tags, outdatesPoll)
   }

@@ -9,7 +9,9 @@ import { FOREVER, LONG_AGO } from '../../input/duration.js'
 import { CHECK_INTERVAL } from '../query-follower.js'
 
 const MAX_AGE_IN_INTERVALS = 1.5
-/** A process that relies on the polls of another looks a little later than that one polls, or both would poll at once. */
+/**
+ * A process that relies on the polls of another looks a little later than that one polls, or both would poll at once.
+ */
 const OTHERS_TURN_IN_INTERVALS = 1.25
 /** The shortest and the longest pause after a poll has failed, ms. */
 const RETRY_PAUSE = { least: 1000, most: 60_000 }
@@ -46,8 +48,8 @@ export class Schedule {
   ) {}
 
   /**
-   * Returns the monotonic time, and outdates all polls if that time cannot be trusted. It stands still while a machine is
-   * suspended, and goes back when a test ends its fake timers.
+   * Returns the monotonic time, and outdates all polls if that time cannot be trusted. It stands still while a machine
+   * is suspended, and goes back when a test ends its fake timers.
    */
   now(): number {
     const now = systemClock.now()
@@ -77,7 +79,9 @@ export class Schedule {
     return this.#currentAsOf >= this.#oldestFor(calledAt)
   }
 
-  /** A poll that began too early is of no use to a read, and may hang. One that will end too late only costs it time. */
+  /**
+   * A poll that began too early is of no use to a read, and may hang. One that will end too late only costs it time.
+   */
   isWorthWaiting({ began, expectedEnd, epoch }: Attempt, calledAt: number): boolean {
     return epoch === this.#epoch && began >= this.#oldestFor(calledAt) && expectedEnd <= calledAt + this.timeout
   }
