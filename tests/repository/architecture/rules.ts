@@ -66,7 +66,7 @@ const NODE_ONLY = 'packages/core/src/runtime/node.ts'
 const CLOCK = 'packages/core/src/async/clock.ts'
 /** What may import earlier names: the hot path must not depend on them. */
 const COMPAT_USERS =
-  /^packages\/core\/src\/((local\/)?compat\/|(local\/ttl-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
+  /^packages\/core\/src\/((local\/)?compat\/|(local\/(ttl|public-sync)-cache|telemetry\/deprecated-otel|index|engine)\.ts$)/
 
 /** Each is an entry of its own. They share `core/follow`, which knows neither of them. */
 const DATABASES = ['core/postgres', 'core/mysql']
@@ -74,7 +74,14 @@ const DATABASES = ['core/postgres', 'core/mysql']
 /** Modules that are entries of their own, and bridges to packages that the user has installed. */
 const BRIDGES: Readonly<Record<string, readonly string[]>> = {
   'core/telemetry': ['@opentelemetry/api', 'prom-client', 'node:diagnostics_channel', 'node:perf_hooks'],
-  'core/pg': ['node:async_hooks', 'node:buffer', 'node:crypto', 'node:process', 'node:timers', 'node:timers/promises'],
+  'core/queries': [
+    'node:async_hooks',
+    'node:buffer',
+    'node:crypto',
+    'node:process',
+    'node:timers',
+    'node:timers/promises',
+  ],
   'core/adapters': ['express-rate-limit', 'express-session', 'node:buffer', 'node:crypto', 'node:stream', 'node:util'],
 }
 
@@ -112,7 +119,7 @@ export const nevers: Rule = (graph) =>
       if (to === 'distributed/redis/transport' || to === 'distributed/embedded' || packageOf(imported) === undefined)
         return `${from} is pure and must not import ${to}`
     }
-    const isUser = from === to || (from === 'core/pg' && to === 'core/postgres')
+    const isUser = from === to || (from === 'core/queries' && to === 'core/postgres')
     if (DATABASES.includes(to) && !isUser && from.startsWith('core/')) return `only users of ${to} pay for it`
     if (from === 'distributed/sqlite' && to.startsWith('distributed/redis/')) return 'SQLite knows nothing of Redis'
     if (imported === `${DISTRIBUTED}redis/transport/resp-transport.ts`) {
@@ -122,7 +129,7 @@ export const nevers: Rule = (graph) =>
     }
     if (imported === NODE_ONLY) return 'is chosen by the conditions of package.json'
     if (/^packages\/core\/.*\/compat\//.test(imported) && !COMPAT_USERS.test(file.path))
-      return 'only the entries and TTLCache import earlier names'
+      return 'only the entries, TTLCache and its sync import earlier names'
     if (from !== to && `${to}` in BRIDGES && from !== 'distributed/deprecated')
       return `${to} is a bridge that users cross`
     if (roomOf(imported) === 'testing' && packageOf(imported) && roomOf(file.path) !== 'testing') {

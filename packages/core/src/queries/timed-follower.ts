@@ -1,11 +1,14 @@
-/** The follower of `cacheQueries`: that of `followPostgres`, and a check of the catalog once a second and in each `sync()`. */
+/**
+ * The follower of `cacheQueries`: that of `followPostgres`, and a check of the catalog once a second and in each
+ * `sync()`.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
 import { setBackgroundTimer, systemClock, withTimeout } from '../async/clock.js'
 import { FOREVER, LONG_AGO } from '../input/duration.js'
 import type { FollowerAccess } from '../postgres/access.js'
 import { identifiersOf } from '../postgres/queries.js'
-import { CatalogCheck, checkQuery, type Definitions } from './catalog-check.js'
+import { CatalogCheck, type CatalogSnapshot, checkQuery } from './catalog-check.js'
 import type { Problems } from './problems.js'
 import {
   CHECK_INTERVAL,
@@ -43,11 +46,11 @@ export class TimedFollower implements QueryFollower {
     this.#tick()
   }
 
-  get latest(): Definitions | undefined {
+  get latest(): CatalogSnapshot | undefined {
     return this.#check.latest
   }
 
-  current(): Definitions | string {
+  current(): CatalogSnapshot | string {
     const { poller, settings } = this.follower
     if (poller.isClosed) return FOLLOWER_IS_CLOSED
     if (poller.excessLag() > 0) return FOLLOWER_IS_LATE
@@ -62,7 +65,9 @@ export class TimedFollower implements QueryFollower {
   /** `current` has compared the lag with `maxLag`, and no read waits for a poll. */
   whyNotRead(): undefined {}
 
-  /** The follower lets the cache store nothing of a table whose changes are not recorded. It reports the cure itself. */
+  /**
+   * The follower lets the cache store nothing of a table whose changes are not recorded. It reports the cure itself.
+   */
   whyNotStored(tags: readonly string[]): string | undefined {
     const { poller, settings, tagsOf } = this.follower
     if (poller.isClosed) return FOLLOWER_IS_CLOSED

@@ -1,6 +1,7 @@
 /**
- * The follower of `cachedDriver`. It has no timer: reads ask for polls, so a process without traffic sends nothing, and a
- * frozen one is right when it wakes. `schedule.ts` decides when to poll, and the `Invalidator` of all followers does the work.
+ * The follower of `cachedDriver`. It has no timer: reads ask for polls, so a process without traffic sends nothing, and
+ * a frozen one is right when it wakes. `schedule.ts` decides when to poll, and the `Invalidator` of all followers does
+ * the work.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
@@ -16,7 +17,7 @@ import { describeCache } from '../../interop/description.js'
 import { namespaceOf } from '../../interop/namespaces.js'
 import { POSTGRES } from '../../postgres/follow.js'
 import { Queries } from '../../postgres/queries.js'
-import { CatalogCheck, type Definitions } from '../catalog-check.js'
+import { CatalogCheck, type CatalogSnapshot } from '../catalog-check.js'
 import type { Problems } from '../problems.js'
 import { FOLLOWER_IS_CLOSED, FOLLOWER_IS_LATE, NOT_SET_UP, type QueryFollower } from '../query-follower.js'
 import { DiscoveringSource, type Found } from './discovery.js'
@@ -55,7 +56,7 @@ export class OnDemandFollower implements QueryFollower {
   #obstacle: string | undefined = 'the follower is starting'
   /** Polls run one at a time. `ended` never rejects. */
   #running: { readonly attempt: Attempt; readonly ended: Promise<void> } | undefined
-  /** What the definitions were last made of. */
+  /** What the latest `CatalogSnapshot` was made of. */
   #accepted: Found | undefined
   /** The servers that polls have reached. */
   readonly #servers = new Set<string>()
@@ -85,11 +86,11 @@ export class OnDemandFollower implements QueryFollower {
     this.#dependencies = { cache, namespace, tables, dialect: DIALECT, source: this.#source, cursors }
   }
 
-  get latest(): Definitions | undefined {
+  get latest(): CatalogSnapshot | undefined {
     return this.#obstacle === undefined ? this.#check.latest : undefined
   }
 
-  current(): Definitions | string {
+  current(): CatalogSnapshot | string {
     return this.#obstacle ?? this.#check.latest!
   }
 
@@ -181,7 +182,9 @@ export class OnDemandFollower implements QueryFollower {
     this.#pruner.pruneIfDue()
   }
 
-  /** Of the processes that share a cache, only one has to poll. Returns `undefined` unless another one has just done so. */
+  /**
+   * Of the processes that share a cache, only one has to poll. Returns `undefined` unless another one has just done so.
+   */
   async #ageOfOtherPoll(invalidator: Invalidator): Promise<number | undefined> {
     const cursor = await invalidator.cursorOfOther()
     const age = cursor && cursor.age + cursor.took
