@@ -3,7 +3,9 @@
  * do not run; on CI that is a failure, so that they cannot fall silent.
  */
 import { execFile, execFileSync, spawn } from 'node:child_process'
-import { chownSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { chownSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { rename } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -95,16 +97,7 @@ export async function startPostgres(options: PostgresServerOptions = {}): Promis
   const folder = ownedFolder()
   const data = join(folder, 'data')
   if (standbyOf === undefined) {
-    await run(program('initdb'), [
-      '-D',
-      data,
-      '-U',
-      SUPERUSER,
-      '--auth=trust',
-      '--encoding=UTF8',
-      '--locale=C',
-      '--no-sync',
-    ])
+    await run('cp', ['-Rp', await initializedData(program('initdb')), data])
   } else {
     await run(program('pg_basebackup'), ['-D', data, '-d', standbyOf.url(), '-R', '--checkpoint=fast', '--no-sync'])
   }
@@ -188,7 +181,34 @@ async function serve({ program, programs, args, port, folder, signal }: Service)
   return { port, url, psql, dump, stop }
 }
 
-/** Runs one of PostgreSQL's programs to its end, and returns its output. */
+/**
+ * Returns a data directory to copy. Initializing one takes much longer than a start, so it is kept in the system's temporary
+ * folder, for each build of the server.
+ */
+async function initializedData(initdb: string): Promise<string> {
+  const flags = ['-U', SUPERUSER, '--auth=trust', '--encoding=UTF8', '--locale=C', '--no-sync']
+  // `initdb` writes the time zone into the settings.
+  const build = JSON.stringify([initdb, statSync(initdb).mtimeMs, process.getuid?.(), process.env.TZ, flags])
+  const template = join(
+    tmpdir(),
+    `mtaio-postgres-template-${createHash('sha256').update(build).digest('hex').slice(0, 12)}`,
+  )
+  if (existsSync(template)) return template
+
+  const draft = ownedFolder()
+  try {
+    await run(initdb, ['-D', join(draft, 'data'), ...flags])
+    await rename(join(draft, 'data'), template).catch((error: unknown) => {
+      // Another test file may have been quicker.
+      if (!existsSync(template)) throw error
+    })
+  } finally {
+    rmSync(draft, { recursive: true, force: true })
+  }
+  return template
+}
+
+/** Runs a program to its end under the account of the servers, and returns its output. */
 async function run(program: string, args: readonly string[], input = ''): Promise<string> {
   const env = { ...process.env, PGCLIENTENCODING: 'UTF8' }
   const running = promisify(execFile)(program, args, { ...account(), cwd: tmpdir(), env })
