@@ -21,6 +21,17 @@ const builtCode = readPackages(root)
   .map(({ folder, name }) => readFileSync(join(folder, 'dist', name), 'utf8'))
   .join('\n')
 
+const errorOutputs = new Map<string, string>()
+
+/** Returns what the command writes to stderr. Most releases ask the same as the one before, so each call runs only once. */
+function errorOutputOf(args: readonly string[], variables: Record<string, string> = {}): string {
+  const call = JSON.stringify([args, variables])
+  const options = { env: { ...process.env, ...variables }, encoding: 'utf8', timeout: 60_000 } as const
+  const output = errorOutputs.get(call) ?? spawnSync(process.execPath, [command, ...args], options).stderr
+  errorOutputs.set(call, output)
+  return output
+}
+
 it('the latest release has all its reports, which stand in for those of earlier releases', () => {
   const latest = readReleases().at(-1)!
   expect(new Set(reportedPackages(latest))).toEqual(new Set(Object.keys(latest.api.entryPoints).map(packageOf)))
@@ -46,10 +57,8 @@ describe.each(readReleases())('of $version', (release) => {
 
   it('every environment variable is still read', () => {
     // `mtaio node` builds the names of its variables from those of its flags, so it is asked with a value that it must refuse.
-    const isReadByNode = (name: string) => {
-      const options = { env: { ...process.env, [name]: 'no-such-value' }, encoding: 'utf8', timeout: 60_000 } as const
-      return spawnSync(process.execPath, [command, 'node', '--port', '0'], options).stderr.includes('no-such-value')
-    }
+    const isReadByNode = (name: string) =>
+      errorOutputOf(['node', '--port', '0'], { [name]: 'no-such-value' }).includes('no-such-value')
     const isRead = (name: string) => new RegExp(`[."]${name}\\b`).test(builtCode) || isReadByNode(name)
     expect(environmentVariables.filter((name) => !isRead(name))).toEqual([])
   })
@@ -57,11 +66,7 @@ describe.each(readReleases())('of $version', (release) => {
   // The parser names the first flag that it does not know. If that is the last one, it knows the others; and nothing runs.
   it.each(Object.entries(commands))('mtaio %s takes its flags', (name, flags) => {
     const given = flags.flatMap((flag) => flag.replace(/ .+/, ' 1').split(' '))
-    const { stderr } = spawnSync(process.execPath, [command, name, ...given, '--no-such-flag'], {
-      encoding: 'utf8',
-      timeout: 60_000,
-    })
-    expect(stderr).toContain('--no-such-flag')
+    expect(errorOutputOf([name, ...given, '--no-such-flag'])).toContain('--no-such-flag')
   })
 
   it('the dashboard answers every route', async () => {

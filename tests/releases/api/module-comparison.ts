@@ -11,6 +11,9 @@ export interface Modules {
   readonly demand: Demand
 }
 
+/** The programs of all releases have the same libraries and built declarations, which are parsed only once. */
+const parsedFiles = new Map<string, ts.SourceFile | undefined>()
+
 export class ModuleComparison {
   readonly #program: ts.Program
   readonly #checker: ts.TypeChecker
@@ -18,9 +21,15 @@ export class ModuleComparison {
 
   constructor({ files, isReleased, options, demand }: Modules) {
     const host = ts.createCompilerHost(options)
-    const { readFile, fileExists } = host
+    const { readFile, fileExists, getSourceFile } = host
     host.readFile = (path) => files.get(path) ?? readFile(path)
     host.fileExists = (path) => files.has(path) || fileExists(path)
+    host.getSourceFile = (path, ...rest) => {
+      if (files.has(path)) return getSourceFile(path, ...rest)
+      const key = JSON.stringify([path, options])
+      if (!parsedFiles.has(key)) parsedFiles.set(key, getSourceFile(path, ...rest))
+      return parsedFiles.get(key)
+    }
     host.jsDocParsingMode = ts.JSDocParsingMode.ParseNone
     this.#program = ts.createProgram([...files.keys()], options, host)
     this.#checker = this.#program.getTypeChecker()
