@@ -27,7 +27,7 @@ const ADAPTERS = [
 ]
 
 await prepare('./packages/*')
-await install('--dir', 'tests/integrations/frameworks', '--ignore-workspace')
+await install('tests/integrations/frameworks')
 const tests = runTests()
 const rows = []
 for (const [library, module, names, published, own] of ADAPTERS) {

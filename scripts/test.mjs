@@ -77,7 +77,7 @@ async function runDeepTests() {
   await Promise.all([simulating, isBuilt && hasChecks && checksAfterBuild()])
   if (!isBuilt || !hasTests) return
   // Frameworks are no part of the workspace: working on it does not need them.
-  await check('install the frameworks', () => install('--dir', 'tests/integrations/frameworks', '--ignore-workspace'))
+  await check('install the frameworks', () => install('tests/integrations/frameworks'))
   await tests()
 }
 

@@ -10,6 +10,9 @@ import { fileURLToPath } from 'node:url'
 
 const NODE_MODULES = fileURLToPath(new URL('../../node_modules/', import.meta.url))
 
+/** Where to start npx. It reads every installed package of its project first, which takes seconds at the root of the checkout. */
+export const NPX_FOLDER = fileURLToPath(new URL('../npx/', import.meta.url))
+
 /** The commands of the root's development dependencies that scripts run, and the package of each. */
 const TOOLS = new Map([
   ['biome', '@biomejs/biome'],

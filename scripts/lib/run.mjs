@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { commandLine } from './command-line.mjs'
+import { commandLine, NPX_FOLDER } from './command-line.mjs'
 import { cpuTimeOf } from './cpu-time.mjs'
 
 /** The checkout. */
@@ -14,13 +14,20 @@ export const pnpm = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 
 /** Builds what `filter` names and what it depends on, as far as sources have changed. */
 export function build(filter) {
+  const turbo = ['turbo', '--cwd', root, 'run', 'build', `--filter=${filter}`, '--output-logs=errors-only']
   // Turbo needs pnpm on the PATH.
-  return run('npx', ['-y', '-p', pnpm, 'turbo', 'run', 'build', `--filter=${filter}`, '--output-logs=errors-only'])
+  return run('npx', ['-y', '-p', pnpm, ...turbo], { cwd: NPX_FOLDER })
 }
 
-/** Installs what the lockfile names. */
-export function install(...options) {
-  return run('npx', ['-y', pnpm, 'install', '--frozen-lockfile', '--prefer-offline', ...options], { env: { CI: '1' } })
+/**
+ * Installs what the lockfile names.
+ *
+ * @param {string} [folder] a folder with a lockfile of its own, which is installed instead of the workspace
+ */
+export function install(folder) {
+  const project = folder === undefined ? ['--dir', root] : ['--dir', join(root, folder), '--ignore-workspace']
+  const args = ['-y', pnpm, 'install', '--frozen-lockfile', '--prefer-offline', ...project]
+  return run('npx', args, { cwd: NPX_FOLDER, env: { CI: '1' } })
 }
 
 /** Returns whether node_modules is what the lockfile names: pnpm keeps a copy of the one that it installed. */
@@ -36,7 +43,7 @@ export function isInstalled() {
 export async function prepare(filter, folder) {
   const steps = [
     ...(isInstalled() ? [] : [['installing', install]]),
-    ...(folder ? [[`installing ${folder}`, () => install('--dir', folder, '--ignore-workspace')]] : []),
+    ...(folder ? [[`installing ${folder}`, () => install(folder)]] : []),
     ...(filter ? [['building', () => build(filter)]] : []),
   ]
   for (const [name, step] of steps) {
@@ -65,15 +72,15 @@ const CPU_TIME_INTERVAL = 500
  *
  * @param {string} command
  * @param {readonly string[]} args
- * @param {{ env?: Record<string, string> }} [options] more variables for its environment
+ * @param {{ cwd?: string, env?: Record<string, string> }} [options] its folder, and more variables for its environment
  * @returns {Promise<{ ok: boolean, output: string, cpuTime: number }>} a program that the system cannot start has failed
  * @throws Error as `commandLine` does
  */
-export function run(command, args, { env = {} } = {}) {
+export function run(command, args, { cwd = root, env = {} } = {}) {
   return new Promise((resolve) => {
     // A group of its own, so that ending it ends what it started.
     const child = spawn(...commandLine(command, args), {
-      cwd: root,
+      cwd,
       env: environment(env),
       stdio: ['ignore', 'pipe', 'pipe'],
       detached: process.platform !== 'win32',

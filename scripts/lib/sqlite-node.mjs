@@ -1,7 +1,7 @@
 /** Finds other versions of Node than the one that is running. They come from npm. */
 import { execFileSync } from 'node:child_process'
 import { isBuiltin } from 'node:module'
-import { commandLine } from './command-line.mjs'
+import { commandLine, NPX_FOLDER } from './command-line.mjs'
 
 export const hasSqlite = isBuiltin('node:sqlite')
 
@@ -24,7 +24,8 @@ export function fastNode() {
  */
 function nodeFromNpm(major) {
   const command = ['-y', '--prefer-offline', '-p', `node@${major}`, 'node', '-p', 'process.execPath']
-  const path = paths.get(major) ?? execFileSync(...commandLine('npx', command), { encoding: 'utf8' }).trim()
+  const path =
+    paths.get(major) ?? execFileSync(...commandLine('npx', command), { cwd: NPX_FOLDER, encoding: 'utf8' }).trim()
   paths.set(major, path)
   return path
 }

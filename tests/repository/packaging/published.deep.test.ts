@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
+import { NPX_FOLDER } from '../../../scripts/lib/command-line.mjs'
 import { pnpm, root } from '../../../scripts/lib/run.mjs'
 
 const folder = mkdtempSync(join(tmpdir(), 'mtaio-pack-'))
@@ -26,8 +27,8 @@ describe.each(readdirSync(join(root, 'packages')))('%s', (name) => {
   const tarball = () => join(packed, readdirSync(packed)[0]!)
 
   it('packs', () => {
-    const cwd = join(root, 'packages', name)
-    expect(run('npx', ['-y', pnpm, 'pack', '--pack-destination', packed], cwd)).toBe('fine')
+    const args = ['-y', pnpm, '--dir', join(root, 'packages', name), 'pack', '--pack-destination', packed]
+    expect(run('npx', args, NPX_FOLDER)).toBe('fine')
   })
   it('has a manifest that every tool reads alike', () =>
     expect(run(tool('publint'), ['run', tarball(), '--strict'])).toBe('fine'))
