@@ -64,7 +64,7 @@ export interface Follower<Tables extends FollowedTables = FollowedTables> extend
    * @throws CacheConfigError for a table or column that is not followed; CacheKeyError for a value that does not suit
    *   its column
    * @example
-   * await cache.getOrSet('posts-of:7', findPosts, { tags: db.rows('posts', { author_id: 7 }) })
+   * await cache.getOrSet('posts-of:7', findPosts, { tags: follower.rows('posts', { author_id: 7 }) })
    */
   rows<Name extends keyof Tables & string>(table: Name, where: RowFilter<Tables[Name][number]>): string[]
   /** Returns the tags for an entry that any change of the table invalidates. @throws CacheConfigError if it is not followed */

@@ -44,8 +44,8 @@ const MYSQL: Dialect<MysqlTable> = {
  * @throws MysqlSetupError with the setting, table or right that the server lacks; CacheConfigError for invalid options;
  *   CacheConnectionError if the database cannot be reached
  * @example
- * const db = await followMysql(cache, { tables: { users: ['id'] }, connect: () => mysql.createConnection(url) })
- * await cache.getOrSet('user:7', findUser, { tags: db.rows('users', { id: 7 }) })
+ * const follower = await followMysql(cache, { tables: { users: ['id'] }, connect: () => mysql.createConnection(url) })
+ * await cache.getOrSet('user:7', findUser, { tags: follower.rows('users', { id: 7 }) })
  */
 export async function followMysql<const Tables extends MysqlTables>(
   cache: Cache,

@@ -33,7 +33,7 @@ export function withAccess<Tables extends FollowedTables>(
   const sync = async (): Promise<void> => {
     await Promise.all([follower.sync(), ...access.onSync.map((step) => step())])
   }
-  // A function keeps the cache out of the output of `console.log(db)`.
+  // A function keeps the cache out of the output of `console.log(follower)`.
   return Object.assign({ ...follower, sync }, { [ACCESS]: () => access })
 }
 

@@ -49,8 +49,8 @@ export const POSTGRES: Dialect<TableState> = {
  *   database cannot be reached
  * @example
  * const polls = new Pool({ maxLifetimeSeconds: 5 }).on('error', console.error)
- * const db = await followPostgres(cache, { tables: { users: ['id'] }, query: (text, values) => polls.query(text, values) })
- * await cache.getOrSet('user:7', findUser, { tags: db.rows('users', { id: 7 }) })
+ * const follower = await followPostgres(cache, { tables: { users: ['id'] }, query: (text, values) => polls.query(text, values) })
+ * await cache.getOrSet('user:7', findUser, { tags: follower.rows('users', { id: 7 }) })
  */
 export async function followPostgres<const Tables extends PostgresTables>(
   cache: Cache,

@@ -34,7 +34,7 @@ const databaseByFollower = new WeakMap<FollowerAccess, DatabaseState>()
 
 /**
  * Returns a client class for a second pool, whose SELECTs are cached without keys or tags. A write shows there after
- * the follower's next poll, or after `db.sync()`. So do not read through it what you write back, or what decides
+ * the follower's next poll, or after `follower.sync()`. So do not read through it what you write back, or what decides
  * access.
  *
  * A statement that begins with INSERT, UPDATE, DELETE or MERGE is rejected with a `CacheConfigError`. No other query
@@ -45,7 +45,7 @@ const databaseByFollower = new WeakMap<FollowerAccess, DatabaseState>()
  * @param pg - the module `pg`, in version 8.16 or later
  * @throws CacheConfigError for another follower, an older `pg`, or an invalid option
  * @example
- * const { Client, getStats } = cacheQueries(db, pg)
+ * const { Client, getStats } = cacheQueries(follower, pg)
  * const cached = drizzle(new pg.Pool({ connectionString, Client }))
  */
 export function cacheQueries<Tables extends FollowedTables, Pg extends PgModule>(

@@ -111,7 +111,7 @@ export class Session {
     if (this.#latest === undefined) return undefined
     const verdict = this.#latest.refusal ?? this.database.analyses.known(catalog, statement, this.#latest)
     if (verdict === undefined || verdict.kind === 'cacheable') return undefined
-    // Another path could lead to a table that is followed. It would hardly make a statement that may write read-only.
+    // Another path could lead to a table that is followed. It would hardly turn `may-write` into `read-only`.
     const isWorthAsking =
       verdict.kind !== 'may-write' && !this.isUnchanged(catalog) && this.#age() >= PAUSE_AFTER_ASKING
     return isWorthAsking ? undefined : verdict
@@ -154,14 +154,14 @@ export class Session {
     }
   }
 
-  #whyNotServed([server, path, mayCreate, role]: readonly string[], follower: CatalogSnapshot): string | undefined {
-    if (server !== follower.server) {
+  #whyNotServed([server, path, mayCreate, role]: readonly string[], catalog: CatalogSnapshot): string | undefined {
+    if (server !== catalog.server) {
       void this.database.follower.noteOtherServer(server!)
       return 'its connection has another server or database'
     }
     if (/[{,]pg_temp_/.test(path!)) return 'its session has temporary tables'
     if (mayCreate !== 't') return undefined
-    const text = `nothing is cached for the role ${role}, because it may create code that the role ${follower.role} would run`
+    const text = `nothing is cached for the role ${role}, because it may create code that the role ${catalog.role} would run`
     const cure = 'follow with the role of the readers, or revoke their CREATE on the database and all its schemas'
     this.database.problems.report('role', new CacheConfigError(`${text}: ${cure}`))
     return 'its role may create objects'
