@@ -8,7 +8,7 @@ import { memoizedTable } from '../local/memoized-results.js'
 import { estimateSummary, estimateTable } from '../memory-estimate/results.js'
 import { mysqlTable } from '../mysql/results.js'
 import { nodeTable } from '../node/results.js'
-import { callTable, memorySummary, shopTable } from '../postgres/queries/results.js'
+import { callTable, memorySummary, quietTable, shopTable } from '../postgres/queries/results.js'
 import { backlogTable, followerSummary, stalenessTable, statementCpuTable, writerTable } from '../postgres/results.js'
 import { recoveryTable } from '../recovery/results.js'
 import { chartOf } from '../redis/chart.js'
@@ -59,6 +59,7 @@ function performanceBlocks(stored: Stored): Blocks {
     'entry-size': [entrySizeTable(redis.entrySizes)],
     staleness: [stalenessTable(postgres.staleness), followerSummary(postgres)],
     queries: [shopTable(stored.queries.shop)],
+    'quiet-queries': [quietTable(stored.queries.shop)],
     start: [startTable(stored.start, stored.start.environment.versions.Node)],
   }
 }

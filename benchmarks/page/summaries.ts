@@ -38,7 +38,7 @@ export function exampleTables(stored: Stored): string[] {
 /** What cached queries save the database. The figures of mtaio include the follower's queries and the triggers. */
 export function querySavings({ requests, seconds, contenders }: ShopResults): string {
   const saved = (figure: 'queries' | 'cpuMs'): string =>
-    `${count(100 * (1 - contenders['mtaio in memory'][figure] / contenders['plain pg'][figure]))} %`
+    `${count(100 * (1 - contenders['`cachedDriver` in memory'][figure] / contenders['plain pg'][figure]))} %`
   return (
     `In [a shop](docs/performance.md#cached-queries) with ${count(requests / seconds)} requests per second and 1 % writes, ` +
     `cached queries save the database ${saved('queries')} of its queries and ${saved('cpuMs')} of its CPU time, polls included.`

@@ -5,11 +5,11 @@ import { saveResult } from '../measure/result-file.js'
 import { startPostgres } from '../test-support.js'
 import { PEERS } from './database.js'
 import { measureMemory } from './queries/memory.js'
-import { callTable, memorySummary, type QueryResults, shopTable } from './queries/results.js'
+import { callTable, memorySummary, type QueryResults, quietTable, shopTable } from './queries/results.js'
 import { measureShop } from './queries/shop.js'
 import { measureCalls } from './queries/single-calls.js'
 
-/** `texts` is above the limits in `shape.ts` and `analyses.ts` of `packages/core/src/pg`. */
+/** `texts` is above the limits in `shape.ts` and `analyses.ts` of `packages/core/src/queries`. */
 const FULL = { seconds: 30, rounds: 40, texts: 12_000 }
 const QUICK = { seconds: 4, rounds: 10, texts: 1000 }
 const PARTS = ['shop', 'calls', 'memory'] as const
@@ -25,7 +25,7 @@ const postgres = await startPostgres()
 const results: Partial<QueryResults> = {}
 if (parts.includes('shop')) {
   results.shop = await measureShop(postgres, size.seconds)
-  console.log(`${shopTable(results.shop)}\n`)
+  console.log(`${shopTable(results.shop)}\n\n${quietTable(results.shop)}\n`)
 }
 if (parts.includes('calls')) {
   results.calls = await measureCalls(postgres, size.rounds)

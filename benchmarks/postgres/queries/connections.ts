@@ -1,6 +1,6 @@
 /** Connections with and without cached queries, which count what reaches the database. */
 import type { Cache } from '@mtaio/core'
-import { cacheQueries, type QueryStats } from '@mtaio/core/pg'
+import { cachedDriver, cacheQueries, type QueryStats } from '@mtaio/core/pg'
 import { followPostgres } from '@mtaio/core/postgres'
 import { DistributedCache } from '@mtaio/distributed'
 import type Pg from 'pg'
@@ -12,6 +12,9 @@ const pg: typeof Pg = requirePeer('pg')
 export interface Connections {
   /** For the readers' pool. */
   readonly Client: typeof Pg.Client
+  readonly Pool: typeof Pg.Pool
+  /** Runs reads that may be cached. */
+  cached<T>(work: () => Promise<T>): Promise<T>
   /** The round trips so far. Those of the readers include the queries for a session's state. */
   readonly roundTrips: { readers: number; follower: number }
   getStats?(): QueryStats
@@ -20,18 +23,43 @@ export interface Connections {
 
 export function plainConnections(): Connections {
   const roundTrips = { readers: 0, follower: 0 }
-  return { Client: counting(pg.Client, () => roundTrips.readers++), roundTrips, close: async () => {} }
+  const Client = counting(pg.Client, () => roundTrips.readers++)
+  return { Client, Pool: pg.Pool, cached: (work) => work(), roundTrips, close: async () => {} }
 }
 
-/** Follows the catalogue, with the default options. `close` also closes the cache. */
+/** Uses `cachedDriver`, with the default options. `close` also closes the cache. */
+export function scopedConnections(url: string, cache: Cache): Connections {
+  const roundTrips = { readers: 0, follower: 0 }
+  // The connection for polls is of this class, and those of the pool are of its subclasses.
+  const Base: typeof Pg.Client = counting(pg.Client, (client) => {
+    if (client.constructor === Base) roundTrips.follower++
+    else roundTrips.readers++
+  })
+  const { driver, cached, getStats, close } = cachedDriver({ ...pg, Client: Base }, { connectionString: url, cache })
+  return {
+    Client: driver.Client,
+    Pool: driver.Pool,
+    cached,
+    roundTrips,
+    getStats,
+    async close() {
+      await close()
+      await cache.close()
+    },
+  }
+}
+
+/** Uses `cacheQueries` and follows the catalogue, with the default options. `close` also closes the cache. */
 export async function cachedConnections(url: string, cache: Cache): Promise<Connections> {
   const roundTrips = { readers: 0, follower: 0 }
   const FollowerClient = counting(pg.Client, () => roundTrips.follower++)
-  const pool = openPool(url, FollowerClient, 2)
+  const pool = openPool(url, { Client: FollowerClient, Pool: pg.Pool }, 2)
   const db = await followPostgres(cache, { tables: TABLES, query: (text, values) => pool.query(text, values) })
   const { Client, getStats } = cacheQueries(db, pg)
   return {
     Client: counting(Client, () => roundTrips.readers++),
+    Pool: pg.Pool,
+    cached: (work) => work(),
     roundTrips,
     getStats,
     async close() {
@@ -42,8 +70,8 @@ export async function cachedConnections(url: string, cache: Cache): Promise<Conn
 }
 
 /** Its connections stay open, because the CPU time of their server processes is read at the end. */
-export function openPool(url: string, Client = pg.Client, max = 1): Pg.Pool {
-  return new pg.Pool({ connectionString: url, Client, max, idleTimeoutMillis: 0 })
+export function openPool(url: string, { Client, Pool }: Pick<Connections, 'Client' | 'Pool'> = pg, max = 1): Pg.Pool {
+  return new Pool({ connectionString: url, Client, max, idleTimeoutMillis: 0 })
 }
 
 export function onRedis(port: number, nearCache: boolean): Cache {
@@ -51,12 +79,12 @@ export function onRedis(port: number, nearCache: boolean): Cache {
 }
 
 /** The server ends each round trip with ReadyForQuery, so no query escapes this count, whoever sends it. */
-function counting(Client: typeof Pg.Client, onRoundTrip: () => void): typeof Pg.Client {
+function counting(Client: typeof Pg.Client, onRoundTrip: (client: Pg.Client) => void): typeof Pg.Client {
   return class extends Client {
     constructor(config?: string | Pg.ClientConfig) {
       super(config)
       // The first such message ends the login.
-      this.connection.once('readyForQuery', () => this.connection.on('readyForQuery', onRoundTrip))
+      this.connection.once('readyForQuery', () => this.connection.on('readyForQuery', () => onRoundTrip(this)))
     }
   }
 }

@@ -26,7 +26,7 @@ function textOf(index: number): string {
 
 await serve(async (url: string): Promise<TextSender> => {
   const connections = await cachedConnections(url, new TTLCache({ maxSize: CACHED_RESULTS }))
-  const pool = openPool(url, connections.Client, CONNECTIONS)
+  const pool = openPool(url, connections, CONNECTIONS)
   let sent = 0
   const sendUntil = async (total: number): Promise<void> => {
     const keepSending = async (): Promise<void> => {

@@ -4,13 +4,19 @@ import type { Spread } from '../../measure/ratios.js'
 import { markdownTable } from '../../report/markdown-table.js'
 import { bytes, count, digits, duration } from '../../report/numbers.js'
 
-export interface ShopFigures {
+export interface Usage {
   /** All that reached the database, including the writes and the follower's queries. */
   readonly queries: number
   /** Polls, reads of the catalog, and analyses. */
   readonly followerQueries: number
   /** Of the database. */
   readonly cpuMs: number
+}
+
+/** The figures of the busy phase, and the usage in the two phases after it. */
+export interface ShopFigures extends Usage {
+  readonly quiet: Usage
+  readonly idle: Usage
   /** Of a page, ms. */
   readonly latency: { readonly median: number; readonly p99: number }
   /** Pages with a price that had been replaced when their request began. */
@@ -20,9 +26,11 @@ export interface ShopFigures {
 }
 
 export interface ShopResults {
+  /** Of each phase. */
   readonly seconds: number
   /** To each contender. */
   readonly requests: number
+  readonly quietRequests: number
   readonly contenders: Readonly<Record<string, ShopFigures>>
 }
 
@@ -56,12 +64,22 @@ const CALL_TITLES = {
   bypass: 'bypassed',
   plainInText: 'plain pg, values in the text',
   bypassInText: 'bypassed, values in the text',
+  scoped: 'a hit in a scope',
+  outside: 'outside of a scope',
+  outsideInText: 'outside, values in the text',
+  outsideThenHit: 'outside, and then a hit',
 } as const
 
 export type CallName = keyof typeof CALL_TITLES
 
 /** The most time that a call should take, relative to plain pg. */
-const TARGETS: Partial<Record<CallName, number>> = { memory: 0.25, bypass: 1.15, bypassInText: 1.15 }
+const TARGETS: Partial<Record<CallName, number>> = {
+  memory: 0.25,
+  bypass: 1.15,
+  bypassInText: 1.15,
+  outside: 1.15,
+  outsideInText: 1.15,
+}
 
 export function shopTable({ seconds, requests, contenders }: ShopResults): string {
   const rows = Object.entries(contenders).map(([name, figures]) => [
@@ -81,6 +99,24 @@ export function shopTable({ seconds, requests, contenders }: ShopResults): strin
     'page: median / p99',
     'old pages',
     'oldest',
+  ]
+  return markdownTable(heads, rows)
+}
+
+/** Only the contenders that may poll differ from plain pg while they are idle, so TypeORM's caches are left out. */
+export function quietTable({ seconds, quietRequests, contenders }: ShopResults): string {
+  const rows = Object.entries(contenders)
+    .filter(([name, { followerQueries }]) => name === 'plain pg' || followerQueries > 0)
+    .map(([name, { quiet, idle }]) => [
+      name,
+      ...[quiet, idle].flatMap(({ queries, cpuMs }) => [count(queries), `${count(cpuMs)} ms`]),
+    ])
+  const heads = [
+    `${seconds} s each`,
+    `queries for ${count(quietRequests)} requests`,
+    "database's CPU",
+    'queries while idle',
+    "database's CPU",
   ]
   return markdownTable(heads, rows)
 }

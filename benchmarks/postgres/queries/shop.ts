@@ -1,24 +1,31 @@
 /** Sends the same requests to a shop with each cache. The shops take turns at each request, so all of them run for the whole time. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Cache, TTLCache } from '@mtaio/core'
+import { TTLCache } from '@mtaio/core'
 import { seededRandom, shuffled } from '../../measure/random.js'
 import { quantile } from '../../measure/ratios.js'
 import { zipfSequence } from '../../measure/zipf.js'
 import { type PostgresServer, startRedisServer } from '../../test-support.js'
 import { CATEGORIES, cpuOf, createCatalogue, PRODUCTS } from './catalogue.js'
-import { cachedConnections, onRedis, openPool, plainConnections } from './connections.js'
+import {
+  type Connections,
+  cachedConnections,
+  onRedis,
+  openPool,
+  plainConnections,
+  scopedConnections,
+} from './connections.js'
 import { PriceHistory } from './old-reads.js'
-import type { ShopFigures, ShopResults } from './results.js'
+import type { ShopFigures, ShopResults, Usage } from './results.js'
 import { openStorefront } from './storefront.js'
 
-const REQUESTS_PER_SECOND = 100
+const REQUESTS_PER_SECOND = { busy: 100, quiet: 2 }
 const REQUESTS_PER_WRITE = 100
 /** Three in ten reads are of a category's page. */
 const CATEGORY_PERCENT = 30
 
 interface Contender {
-  /** The cache behind `cacheQueries`. */
-  readonly cache?: (redisPort: number) => Cache
+  /** Opens the connections of mtaio. */
+  readonly connect?: (url: string, redisPort: number) => Connections | Promise<Connections>
   /** For how long TypeORM's own cache keeps a result, ms. */
   readonly duration?: number
   readonly clearsAfterWrite?: boolean
@@ -26,8 +33,9 @@ interface Contender {
 
 const CONTENDERS: Readonly<Record<string, Contender>> = {
   'plain pg': {},
-  'mtaio in memory': { cache: () => new TTLCache() },
-  'mtaio with a near cache': { cache: (port) => onRedis(port, true) },
+  '`cachedDriver` in memory': { connect: (url) => scopedConnections(url, new TTLCache()) },
+  '`cachedDriver` with a near cache': { connect: (url, port) => scopedConnections(url, onRedis(port, true)) },
+  '`cacheQueries` in memory': { connect: (url) => cachedConnections(url, new TTLCache()) },
   "TypeORM's cache, 1 s": { duration: 1000 },
   "TypeORM's cache, 10 s": { duration: 10_000 },
   "TypeORM's cache, cleared by each writer": { duration: 3_600_000, clearsAfterWrite: true },
@@ -38,8 +46,8 @@ interface Shop {
   read(page: 'productPage' | 'categoryPage', id: number): Promise<void>
   write(productId: number): Promise<void>
   /** Returns the totals since the shop was opened. */
-  usage(): Promise<{ queries: number; followerQueries: number; cpuMs: number }>
-  reads(): Omit<ShopFigures, 'queries' | 'followerQueries' | 'cpuMs'>
+  usage(): Promise<Usage>
+  reads(): Omit<ShopFigures, keyof Usage | 'quiet' | 'idle'>
   close(): Promise<void>
 }
 
@@ -47,32 +55,44 @@ export async function measureShop(server: PostgresServer, seconds: number): Prom
   const shops = await Promise.all(
     Object.entries(CONTENDERS).map(([name, contender], index) => openShop(server, `shop_${index}`, name, contender)),
   )
-  const before = await Promise.all(shops.map((shop) => shop.usage()))
-  const requests = await sendRequests(shops, seconds)
-  const after = await Promise.all(shops.map((shop) => shop.usage()))
+  const { busy: busyRate, quiet: quietRate } = REQUESTS_PER_SECOND
+  const [requests, busy] = await usageDuring(shops, () => sendRequests(shops, seconds, busyRate, 1))
+  const reads = shops.map((shop) => shop.reads())
+  const [quietRequests, quiet] = await usageDuring(shops, () => sendRequests(shops, seconds, quietRate, 2))
+  // The last request may have started a poll that it has not waited for.
+  await sleep(1000 / quietRate)
+  const [, idle] = await usageDuring(shops, () => sleep(seconds * 1000))
   const figures = shops.map((shop, index): [string, ShopFigures] => [
     shop.name,
-    {
-      queries: after[index].queries - before[index].queries,
-      followerQueries: after[index].followerQueries - before[index].followerQueries,
-      cpuMs: after[index].cpuMs - before[index].cpuMs,
-      ...shop.reads(),
-    },
+    { ...busy[index], ...reads[index], quiet: quiet[index], idle: idle[index] },
   ])
   await Promise.all(shops.map((shop) => shop.close()))
-  return { seconds, requests, contenders: Object.fromEntries(figures) }
+  return { seconds, requests, quietRequests, contenders: Object.fromEntries(figures) }
+}
+
+/** Returns the result of a phase, and what each shop has cost its database meanwhile. */
+async function usageDuring<T>(shops: readonly Shop[], phase: () => Promise<T>): Promise<[T, Usage[]]> {
+  const before = await Promise.all(shops.map((shop) => shop.usage()))
+  const result = await phase()
+  const after = await Promise.all(shops.map((shop) => shop.usage()))
+  const usage = after.map(({ queries, followerQueries, cpuMs }, index) => ({
+    queries: queries - before[index].queries,
+    followerQueries: followerQueries - before[index].followerQueries,
+    cpuMs: cpuMs - before[index].cpuMs,
+  }))
+  return [result, usage]
 }
 
 /** Returns how many requests each shop got. A machine that cannot keep the pace sends fewer. */
-async function sendRequests(shops: readonly Shop[], seconds: number): Promise<number> {
-  const random = seededRandom(1)
-  const products = zipfSequence(PRODUCTS, 0.99, seconds * REQUESTS_PER_SECOND, random)
+async function sendRequests(shops: readonly Shop[], seconds: number, rate: number, seed: number): Promise<number> {
+  const random = seededRandom(seed)
+  const products = zipfSequence(PRODUCTS, 0.99, seconds * rate, random)
   const began = performance.now()
   let sent = 0
   for (const id of products) {
     const elapsed = performance.now() - began
     if (elapsed > seconds * 1000) break
-    const timeLeft = (sent * 1000) / REQUESTS_PER_SECOND - elapsed
+    const timeLeft = (sent * 1000) / rate - elapsed
     if (timeLeft > 0) await sleep(timeLeft)
     // The place of the write varies, or it would fall into step with the polls.
     const isWrite = sent % REQUESTS_PER_WRITE === (37 * Math.floor(sent / REQUESTS_PER_WRITE)) % REQUESTS_PER_WRITE
@@ -88,11 +108,11 @@ async function sendRequests(shops: readonly Shop[], seconds: number): Promise<nu
 }
 
 async function openShop(server: PostgresServer, database: string, name: string, contender: Contender): Promise<Shop> {
-  const { cache, duration, clearsAfterWrite } = contender
-  const url = await createCatalogue(server, database, cache !== undefined)
+  const { connect, duration, clearsAfterWrite } = contender
+  const url = await createCatalogue(server, database, connect !== undefined)
   // TypeORM clears its cache with FLUSHDB, so the shops cannot share a server.
   const redis = await startRedisServer()
-  const connections = cache ? await cachedConnections(url, cache(redis.port)) : plainConnections()
+  const connections = connect ? await connect(url, redis.port) : plainConnections()
   const ormCache = duration === undefined ? undefined : { redisPort: redis.port, duration }
   const storefront = await openStorefront(url, connections, ormCache)
   const writer = openPool(url)
@@ -104,7 +124,7 @@ async function openShop(server: PostgresServer, database: string, name: string, 
     name,
     async read(page, id) {
       const began = performance.now()
-      const prices = await storefront[page](id)
+      const prices = await connections.cached(() => storefront[page](id))
       latencies.push(performance.now() - began)
       const age = history.ageOf(prices, began)
       if (age !== undefined) ages.push(age)

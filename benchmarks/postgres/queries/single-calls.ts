@@ -5,7 +5,14 @@ import { seededRandom, shuffled } from '../../measure/random.js'
 import { spreadOf } from '../../measure/ratios.js'
 import { type PostgresServer, startRedisServer, until } from '../../test-support.js'
 import { createCatalogue, selectById } from './catalogue.js'
-import { type Connections, cachedConnections, onRedis, openPool, plainConnections } from './connections.js'
+import {
+  type Connections,
+  cachedConnections,
+  onRedis,
+  openPool,
+  plainConnections,
+  scopedConnections,
+} from './connections.js'
 import type { CallFigures, CallName } from './results.js'
 
 /** A turn reads each of so many rows once. */
@@ -30,6 +37,9 @@ export async function measureCalls(server: PostgresServer, rounds: number): Prom
   const inMemory = await cachedConnections(url, new TTLCache())
   const near = await cachedConnections(url, onRedis(nearServer.port, true))
   const remote = await cachedConnections(url, onRedis(onlyServer.port, false))
+  const scoped = scopedConnections(url, new TTLCache())
+  const scopedRow: Send = (pool, id) => scoped.cached(() => followedRow(pool, id))
+  const outsideThenHit: Send = (pool, id) => otherRow(pool, id).then(() => scopedRow(pool, id))
   const plainWithParameter = new Caller(url, plain, followedRow)
   const plainInText = new Caller(url, plain, otherRowInText)
   const callers: Record<CallName, readonly [caller: Caller, baseline: Caller]> = {
@@ -40,6 +50,10 @@ export async function measureCalls(server: PostgresServer, rounds: number): Prom
     bypass: [new Caller(url, inMemory, otherRow, 'bypasses'), plainWithParameter],
     plainInText: [plainInText, plainInText],
     bypassInText: [new Caller(url, inMemory, otherRowInText, 'bypasses'), plainInText],
+    scoped: [new Caller(url, scoped, scopedRow, 'hits'), plainWithParameter],
+    outside: [new Caller(url, scoped, followedRow), plainWithParameter],
+    outsideInText: [new Caller(url, scoped, otherRowInText), plainInText],
+    outsideThenHit: [new Caller(url, scoped, outsideThenHit, 'hits'), plainWithParameter],
   }
   const all = Object.values(callers).map(([caller]) => caller)
   for (const caller of all) await caller.awaitAnalysis()
@@ -49,7 +63,7 @@ export async function measureCalls(server: PostgresServer, rounds: number): Prom
   }
   const figures = Object.entries(callers).map(([name, [caller, baseline]]) => [name, caller.figuresBeside(baseline)])
   await Promise.all(all.map((caller) => caller.pool.end()))
-  await Promise.all([inMemory, near, remote].map((connections) => connections.close()))
+  await Promise.all([inMemory, near, remote, scoped].map((connections) => connections.close()))
   await Promise.all([nearServer.stop(), onlyServer.stop()])
   return Object.fromEntries(figures)
 }
@@ -68,17 +82,20 @@ class Caller {
     private readonly send: Send,
     private readonly expected?: 'hits' | 'bypasses',
   ) {
-    this.pool = openPool(url, connections.Client)
+    this.pool = openPool(url, connections)
   }
 
-  /** Until its shape is analysed, a query is bypassed for another reason than the one that is to be measured. */
+  /**
+   * Until its shape is analysed, a query is bypassed for another reason than the one that is to be measured. A query
+   * outside of a scope does the most work on a connection that has served a scope, so that is measured.
+   */
   async awaitAnalysis(): Promise<void> {
     const { getStats } = this.connections
     if (getStats === undefined) return
     const countDecided = (): number => getStats().hits + (getStats().reasons['drafts is not followed'] ?? 0)
     const before = countDecided()
     await until(async () => {
-      await this.send(this.pool, 0)
+      await this.connections.cached(() => this.send(this.pool, 0))
       return countDecided() > before
     })
   }

@@ -21,12 +21,14 @@ export interface OrmCache {
   readonly duration: number
 }
 
-export async function openStorefront(url: string, { Client }: Connections, ormCache?: OrmCache): Promise<Storefront> {
+export async function openStorefront(url: string, connections: Connections, ormCache?: OrmCache): Promise<Storefront> {
+  const { Client, Pool } = connections
   const { DataSource, EntitySchema } = requirePeer('typeorm')
   const source = await new DataSource({
     type: 'postgres',
     url,
     entities: ENTITIES.map((entity) => new EntitySchema(entity)),
+    driver: { ...requirePeer('pg'), Pool },
     extra: { Client, idleTimeoutMillis: 0 },
     cache: ormCache && {
       type: 'ioredis',
