@@ -8,7 +8,7 @@
  */
 import { type Cache, TTLCache } from '@mtaio/core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { cases } from '#kit/random-cases.js'
+import { drawnCases } from '#kit/random-cases.js'
 import {
   findPostgresMajor,
   type PostgresServer,
@@ -36,13 +36,16 @@ import {
 } from './oracle-workload.js'
 
 const SEED = Number(process.env.MTAIO_SEED ?? 1)
-/** Each cycle has a database and queries of its own. Its followers are new, too, so the limit on analyses does not slow it down. */
-const CYCLES = cases(1)
 const SERVERS = [
   { name: 'PostgreSQL', isInstalled: HAS_POSTGRES, programs: undefined },
   { name: 'PostgreSQL 18', isInstalled: requirePostgresMajor(18), programs: findPostgresMajor(18) },
 ]
 const CACHE_KINDS = KINDS.includes('Redis') ? [...KINDS, 'a near cache'] : KINDS
+/**
+ * The trials on each server. A cycle has one for each kind of cache. Each trial has a database and queries of its own. Its
+ * followers are new, too, so the limit on analyses does not slow it down.
+ */
+const TRIALS = drawnCases(CACHE_KINDS.length, CACHE_KINDS.length)
 const SESSIONS = ROLES.flatMap((role) => SCHEMAS.map((schema) => ({ role, schema })))
 const WRITERS = 3
 /** Analyses run in the background, so a round repeats its reads until they have ended, but not more often than this. */
@@ -178,7 +181,12 @@ describe.each(SERVERS)('on $name', ({ isInstalled, programs }) => {
     })
     afterAll(() => server?.stop())
 
-    const runs = CACHE_KINDS.flatMap((kind) => range(CYCLES).map((cycle) => [kind, cycle] as const))
+    // The servers begin with different kinds, so that a third of the trials meets two kinds and their changes of the catalog.
+    const firstKind = programs ? 1 : 0
+    const runs = TRIALS.map((trial): [kind: string, cycle: number] => [
+      CACHE_KINDS[(firstKind + trial) % CACHE_KINDS.length]!,
+      Math.floor(trial / CACHE_KINDS.length),
+    ])
     it.each(runs)('in %s, cycle %i', async (kind, cycle) => {
       const kindIndex = CACHE_KINDS.indexOf(kind)
       const draw = seededRandom(SEED * 1_000_003 + cycle * 100 + kindIndex * 10 + (programs ? 1 : 0))
