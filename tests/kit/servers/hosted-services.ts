@@ -2,6 +2,7 @@
  * Stand-ins for hosted services, none of which tests can reach. Each is a proxy on loopback before a real Redis, and enforces the
  * rules on the page that it names. A stand-in ends with its test.
  */
+import { createHash } from 'node:crypto'
 import { APPLY, INCREMENT } from '../../../packages/distributed/src/redis/format/scripts.js'
 import { SLOT_COUNT } from '../../../packages/distributed/src/redis/format/slot.js'
 import { keyRangeOf } from '../../../packages/distributed/src/redis/transport/command-keys.js'
@@ -40,12 +41,17 @@ export async function startStandIn(): Promise<StandIn> {
     standIn.commands.push(command)
     return standIn.refuse(command)
   }
+  // The server hashes the whole text of each EVAL, so a script with a prelude is sent once, and then called by its digest.
+  const digests = new Map<string, string>()
   proxy.rewrite = (command) => {
     const [name, script = ''] = command.slice(0, 2).map(String)
     const text = name === 'EVAL' ? script : name === 'EVALSHA' ? SCRIPTS.get(script) : undefined
-    return standIn.prelude === '' || text === undefined
-      ? command
-      : ['EVAL', standIn.prelude + text, ...command.slice(2)]
+    if (standIn.prelude === '' || text === undefined) return command
+    const source = standIn.prelude + text
+    const digest = digests.get(source)
+    if (name === 'EVALSHA' && digest !== undefined) return ['EVALSHA', digest, ...command.slice(2)]
+    digests.set(source, createHash('sha1').update(source).digest('hex'))
+    return ['EVAL', source, ...command.slice(2)]
   }
   return standIn
 }
