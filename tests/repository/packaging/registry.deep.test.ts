@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { NPX_FOLDER } from '../../../scripts/lib/command-line.mjs'
 import { siblingsOf } from '../../../scripts/lib/packages.mjs'
 import { pnpm } from '../../../scripts/lib/run.mjs'
 import {
@@ -31,7 +32,8 @@ beforeAll(async () => {
     `npm_config_registry=${registry.url}`,
     `npm_config_cache=${folder}`,
   ]
-  await run(root, 'npx', '-y', '-p', pnpm, 'env', ...settings, 'pnpm', 'exec', 'changeset', 'publish', '--no-git-tag')
+  const publish = ['pnpm', '--dir', root, 'exec', 'changeset', 'publish', '--no-git-tag']
+  await run(NPX_FOLDER, 'npx', '-y', '-p', pnpm, 'env', ...settings, ...publish)
 })
 
 afterAll(async () => {
