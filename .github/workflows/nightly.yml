@@ -3,7 +3,7 @@ name: Nightly
 
 on:
   schedule:
-    - cron: '23 2 * * *'
+    - cron: "23 2 * * *"
   workflow_dispatch:
 
 permissions:
@@ -13,4 +13,4 @@ jobs:
   tests:
     uses: ./.github/workflows/ci.yml
     with:
-      cases: '1'
+      cases: "1"
