@@ -114,7 +114,8 @@ describe.runIf(requireRedis())('during an outage the near cache', () => {
     for (const key of ['a', 'b']) await cache.getOrSet(key, () => 'first outage')
     await other.set('a', 'stored')
     await restore()
-    expect(cache.getStats().near!.items).toBe(0)
+    // `start()` does not wait for a subscription that pauses between two attempts to connect.
+    await vi.waitFor(() => expect(cache.getStats().near!.items).toBe(0), 20_000)
     expect(await cache.get('a')).toBe('stored')
     await cut()
     expect(await cache.getOrSet('b', () => 'second outage')).toBe('second outage')
