@@ -38,7 +38,8 @@ const WAITS = {
   async load() {
     const cache = createCache(url, OPTIONS)
     await cache.increment('arrived')
-    return cache.getOrSet('report', () => work(cache), { lease: '1h' })
+    const countedLoad = () => work(cache).then(() => cache.increment('loads'))
+    return cache.getOrSet('report', countedLoad, { singleFlight: 'cluster', lease: '1h' })
   },
 
   async retry() {
