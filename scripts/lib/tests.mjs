@@ -1,7 +1,10 @@
 /** Runs the tests in this process, counts them, and collects the CPU time of each file. */
+import { availableParallelism } from 'node:os'
 import { relative } from 'node:path'
 
 const SLOWEST_SHOWN = { quick: 5, deep: 20 }
+/** Deep tests wait for servers and outages more than quick ones do, so they need a further worker to keep the cores busy. */
+const DEEP_WORKERS = availableParallelism() + 2
 
 /**
  * @param {readonly string[]} filters parts of the paths of test files; none runs all
@@ -9,8 +12,8 @@ const SLOWEST_SHOWN = { quick: 5, deep: 20 }
  */
 export async function runTests(filters, { isDeep, shard }) {
   const { startVitest } = await import('vitest/node')
-  const projects = isDeep ? {} : { project: ['isolated', 'shared'] }
-  const vitest = await startVitest('test', filters, { watch: false, shard, ...projects })
+  const options = isDeep ? { maxWorkers: DEEP_WORKERS } : { project: ['isolated', 'shared'] }
+  const vitest = await startVitest('test', filters, { watch: false, shard, ...options })
   await vitest.close()
   const modules = vitest.state.getTestModules()
   console.log(`the slowest files:\n${slowestFiles(modules, SLOWEST_SHOWN[isDeep ? 'deep' : 'quick']).join('\n')}`)
