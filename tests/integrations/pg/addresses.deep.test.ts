@@ -1,10 +1,13 @@
-/** `cachedDriver` behind PgBouncer, when its server moves or restarts, and beside other followers of its cache. */
+/** `cachedDriver` behind PgBouncer, over TLS, when its server moves or restarts, and beside other followers of its cache. */
+import { chownSync, statSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { TTLCache } from '@mtaio/core'
 import { describe, expect, it } from 'vitest'
 import { openCache } from '#kit/clients/open-cache.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { requirePgBouncer, startPgBouncer, startPostgres } from '#kit/servers/postgres-server.js'
 import { requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { makeCertificate } from '../../../packages/distributed/test-support/secure-server.js'
 import { BY_SYNC, eventually, HAS_POSTGRES, openPool, readName, usePostgres } from '../postgres/database.js'
 import { NAME, RENAME } from './cached-pool.js'
 import { openScoped } from './scoped-pool.js'
@@ -39,6 +42,25 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
     await warm(NAME)
     await value("update users set name = 'Lovelace'")
     expect([await read(NAME), errors]).toEqual(['Lovelace', []])
+  })
+
+  it("uses TLS for its own connection if only the pool's options ask for it", async () => {
+    const database = await postgres.open()
+    const { cert, private: key } = await makeCertificate()
+    const folder = await database.asSuperuser('show data_directory')
+    const { uid, gid } = statSync(folder)
+    for (const [name, text] of Object.entries({ 'server.crt': cert, 'server.key': key })) {
+      writeFileSync(join(folder, name), text, { mode: 0o600 })
+      chownSync(join(folder, name), uid, gid)
+    }
+    await database.asSuperuser('alter system set ssl = on; select pg_reload_conf()')
+    await eventually(() => database.asSuperuser('show ssl')).toBe('on')
+
+    const url = `${database.url}?application_name=shop`
+    const { warm, errors } = openScoped({ url }, { pool: { ssl: { ca: cert } } })
+    await warm(NAME)
+    const encrypted = "select ssl from pg_stat_ssl join pg_stat_activity using (pid) where application_name = 'shop'"
+    expect([await database.asSuperuser(encrypted), errors]).toEqual(['t\nt', []])
   })
 
   it.each(['the pool', 'the connection for polls'])('follows a moved address, if %s moves first', async (first) => {

@@ -12,7 +12,7 @@ import { describeCache } from '../interop/description.js'
 import { findNamespace, namespaceOf } from '../interop/namespaces.js'
 import { TTLCache } from '../local/ttl-cache.js'
 import { Analyses } from './analyses.js'
-import { checkDriver, clientClassOf, type PgModule } from './driver.js'
+import { type ClientClass, type Connection, checkDriver, clientClassOf, type Handler, type PgModule } from './driver.js'
 import { OnDemandFollower } from './on-demand/follower.js'
 import { OwnConnection } from './on-demand/own-connection.js'
 import { type CacheQueriesOptions, parseFiniteWait, RESULT_CHECKS, RESULT_DEFAULTS } from './options.js'
@@ -27,9 +27,9 @@ import { Shapes } from './shape.js'
 import { type QueryStats, Stats } from './stats.js'
 
 export interface CachedDriverOptions extends CacheQueriesOptions {
-  /** The address of the application's pool. Polls use one more connection to it. */
+  /** The address of the application's pool. Polls use one more connection to it, with the pool's `ssl`. */
   connectionString?: string | undefined
-  /** A config of pg's `Client`, instead of `connectionString`. */
+  /** A whole config of pg's `Client`, including `ssl`, instead of `connectionString`. */
   connection?: object | undefined
   /**
    * Keeps the results, and emits problems as `'error'` events.
@@ -120,7 +120,9 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
   }
 
   const problems = new Problems(namespaceOf(cache, 'cachedDriver'))
-  const connection = new OwnConnection(() => new driver.Client(config ?? { connectionString }))
+  // Many programs give their pool `ssl` beside the address. Analyses carry the values of queries, so they need TLS too.
+  let ssl: unknown
+  const connection = new OwnConnection(() => new driver.Client(config ?? { connectionString, ssl }))
   const follower = new OnDemandFollower(connection, cache, checked, problems)
   const queryCache: QueryCacheState = {
     problems,
@@ -131,11 +133,13 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
     stats: new Stats(),
   }
   const scopes = new Scopes()
-  const Client = clientClassOf(driver, (each) => new ScopedHandler(each, queryCache, scopes, follower.ownWrites))
-  const ReadClient = clientClassOf(
-    driver,
-    (each) => new ReadHandler(each, queryCache, scopes.callerOfReadClient, 'ReadClient'),
-  )
+  const classOf = (handlerOf: (each: Connection) => Handler): ClientClass =>
+    clientClassOf(driver, (each) => {
+      ssl ??= each.ssl
+      return handlerOf(each)
+    })
+  const Client = classOf((each) => new ScopedHandler(each, queryCache, scopes, follower.ownWrites))
+  const ReadClient = classOf((each) => new ReadHandler(each, queryCache, scopes.callerOfReadClient, 'ReadClient'))
   return {
     driver: scopedModuleOf(driver, Client, scopes) as PgModule as Pg,
     cached: (work) => scopes.cached(work),

@@ -57,6 +57,8 @@ interface PgClient extends PlainClient {
   readonly _types: unknown
   /** Has the `query_timeout` of queries that bring none. */
   readonly connectionParameters: { readonly query_timeout?: unknown }
+  /** `false`, `true` or the options of TLS, from the config, its `connectionString` or the environment. */
+  readonly ssl: unknown
   readonly binary?: boolean
   readonly pipeline?: boolean
   listenerCount(event: string): number
@@ -247,6 +249,11 @@ export class Connection {
   get isIdle(): boolean {
     const { readyForQuery, _queryable, _ending } = this.client
     return this.#status === 'I' && readyForQuery === true && _queryable && !_ending
+  }
+
+  /** The value for the option `ssl` of a client like this one, or `undefined` if this one does not use TLS. */
+  get ssl(): unknown {
+    return this.client.ssl || undefined
   }
 
   /** Calls the listener when a statement has ended outside of a transaction, before its caller learns of that. */
