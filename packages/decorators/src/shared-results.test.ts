@@ -131,6 +131,12 @@ describe.each(conventions)('$name', ({ run, isLegacy }) => {
       `ada.find = bob.find = withCache(cache)(async (user) => user)
        return [await ada.find('Ada'), await bob.find('Bob')]`,
     ],
+    [
+      'an arrow function, whose `this` is not that of the call',
+      'find = withCache(cache)(async (user) => this.user && user)',
+      `bob.find = ada.find
+       return [await ada.find('Ada'), await bob.find('Bob')]`,
+    ],
   ])('there is no warning for %s', async (_, members, calls) => {
     expect(await play(members, calls)).toEqual(['Ada', 'Bob'])
     expect(warnings).toEqual([])

@@ -8,6 +8,9 @@ import { unwrapped } from './keys/call.js'
 import { isObject } from './keys/snapshot.js'
 import { identityOf, type Prefix, type Subject } from './names/naming.js'
 
+/** The start of an arrow function's source. Such a function does not get the `this` of its call. */
+const ARROW = /^(async\s*)?(\(|[\w$]+\s*=>)/
+
 export class SharingWarning {
   readonly #subject: Subject
   /**
@@ -53,6 +56,8 @@ export class SharingWarning {
 /** Whether a result may depend on the instance, while no option says what the key has to do with the instance. */
 export function mayShareByMistake({ options, member, original }: Subject): boolean {
   if (options.key !== undefined || options.keyThis !== undefined) return false
+  if (member !== undefined) return true
   // A wrapped function may be a method, too. One that ignores its `this` gets one by chance, as in `api.findUser()`.
-  return member !== undefined || /\bthis\b/.test(Function.prototype.toString.call(unwrapped(original)))
+  const source = Function.prototype.toString.call(unwrapped(original))
+  return /\bthis\b/.test(source) && !ARROW.test(source)
 }
