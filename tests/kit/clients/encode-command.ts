@@ -1,9 +1,11 @@
 import type { Command } from '../../../packages/distributed/src/redis/transport/reply.js'
 import { RespWriter } from '../../../packages/distributed/src/redis/transport/resp-writer.js'
 
+/** A writer allocates 64 kB, and a proxy encodes every command that it passes on. */
+const writer = new RespWriter()
+
 /** One command as bytes. */
 export function encodeCommand(command: Command): Buffer {
-  const writer = new RespWriter()
   writer.command(command)
   return Buffer.concat(writer.takeCommands())
 }
