@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, it } from 'vitest'
 import { storeOf } from '#kit/clients/cache-files.js'
 import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
+import { repeatedCases } from '../../test-support/repeated-contract.js'
 import { DistributedCache } from '../index.js'
 import { storeContract } from './index.js'
 import { callTo } from './store-client.js'
@@ -22,7 +23,9 @@ describe.runIf(requireRedis())('the Redis store keeps the contract', () => {
         return { store: storeOf(new DistributedCache(options)), second: storeOf(new DistributedCache(options)) }
       },
     })
-    for (const { name, run } of cases) it(name, run)
+    // `engines.contract.deep.test.ts` runs all cases for caches over this store, with and without a near cache. The cases of the
+    // store itself do not depend on `nearCache`.
+    for (const { name, run } of repeatedCases(cases, nearCache ? ['two clients'] : ['the store'])) it(name, run)
   })
 
   // Each client estimates the server's time by itself, so two clients never agree exactly.

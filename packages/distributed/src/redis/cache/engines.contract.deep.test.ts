@@ -4,7 +4,8 @@ import { createCluster } from 'redis'
 import { afterAll, beforeAll, describe, it, onTestFinished } from 'vitest'
 import { IN_MEMORY, requireRedis, startRedisServer } from '#kit/servers/redis-server.js'
 import { command, startRedisCluster, startSentinels } from '#kit/servers/redis-topologies.js'
-import { contractCases, LONG_CASE, testContract } from '../../../test-support/contract.js'
+import { contractCases, LONG_CASE } from '../../../test-support/contract.js'
+import { repeatedCases } from '../../../test-support/repeated-contract.js'
 import { startSecureServer } from '../../../test-support/secure-server.js'
 import { CacheNode } from '../../embedded/index.js'
 import { listenersKeyOf } from '../format/keys.js'
@@ -31,6 +32,7 @@ async function byUrl(starting: Promise<{ url: string; stop(): unknown }>, nearCa
   return { options: { nodes: topology.url, nearCache }, close: () => topology.stop() }
 }
 
+/** These run the whole contract: any case may send a command that is forbidden, or one whose keys are in several slots. */
 const engines: Record<string, () => Promise<Engine>> = {
   'one server': async () => {
     const server = await startRedisServer()
@@ -52,47 +54,88 @@ const engines: Record<string, () => Promise<Engine>> = {
     return { options: { nodes: [url], tls }, close: () => server.stop() }
   },
   'three servers, with two copies': () => replicas({}),
-  'three copies with strict majorities': () =>
-    replicas({ replicationFactor: 3, readQuorum: 2, writeQuorum: 2, quorum: 'strict' }),
-  'two copies, with a near cache, compression and encryption': () =>
-    replicas({ nearCache: true, compression: true, encryption: new Uint8Array(32).fill(7) }),
   'a Redis Cluster': () => byUrl(startRedisCluster({ replicas: false }), false),
-  'a Redis Cluster, with a near cache': () => byUrl(startRedisCluster({ replicas: false }), true),
-  Sentinels: () => byUrl(startSentinels(), false),
-  'Sentinels, with a near cache': () => byUrl(startSentinels(), true),
-  'a Redis Cluster through ioredis, with a keyPrefix and a near cache': async () => {
-    const cluster = await startRedisCluster({ replicas: false })
-    const seeds = cluster.servers.map(({ port }) => ({ host: HOST, port }))
-    const client = new Cluster(seeds, { keyPrefix: 'shop:' })
-    return { options: { nodes: [client], nearCache: true }, close: () => [client.disconnect(), cluster.stop()] }
+}
+
+/** The themes in which a near cache must hear of the changes of another client. */
+const REPORTS = ['two clients']
+/** The themes with unusual bytes, scans, and commands over several slots, which a borrowed client must pass on in order. */
+const COMMANDS = ['keys and values', 'batches', 'iteration', 'invalidation', 'transactions', 'the order of calls']
+/** The themes in which a write depends on what the copies hold. */
+const AGREEMENT = ['add and increment', 'take and expire', 'transactions', 'conflicts', 'two clients']
+/** The themes in which values are encoded or decoded on a way of their own. */
+const ENCODING = [
+  'keys and values',
+  'add and increment',
+  'take and expire',
+  'iteration',
+  'transactions',
+  'the order of calls',
+]
+
+/** Each of these differs in little from one of `engines`, and repeats the themes that depend on the difference. */
+const variants: Record<string, { readonly themes: readonly string[]; start(): Promise<Engine> }> = {
+  'three copies with strict majorities': {
+    themes: [...AGREEMENT, 'batches', 'iteration', 'invalidation'],
+    start: () => replicas({ replicationFactor: 3, readQuorum: 2, writeQuorum: 2, quorum: 'strict' }),
   },
-  'a Redis Cluster through node-redis': async () => {
-    const cluster = await startRedisCluster({ replicas: false })
-    const client = createCluster({ rootNodes: cluster.servers.map(({ port }) => ({ socket: { host: HOST, port } })) })
-    client.on('error', () => undefined)
-    await client.connect()
-    return { options: { nodes: [client] }, close: () => [client.destroy(), cluster.stop()] }
+  'two copies, with a near cache, compression and encryption': {
+    themes: [...REPORTS, ...ENCODING],
+    start: () => replicas({ nearCache: true, compression: true, encryption: new Uint8Array(32).fill(7) }),
   },
-  'Sentinels through ioredis': async () => {
-    const watched = await startSentinels()
-    const client = new Redis({ name: watched.name, sentinels: [...watched.sentinels] })
-    return { options: { nodes: [client] }, close: () => [client.disconnect(), watched.stop()] }
+  'a Redis Cluster, with a near cache': {
+    themes: [...REPORTS, 'batches'],
+    start: () => byUrl(startRedisCluster({ replicas: false }), true),
+  },
+  Sentinels: { themes: ['batches', 'iteration'], start: () => byUrl(startSentinels(), false) },
+  'Sentinels, with a near cache': { themes: REPORTS, start: () => byUrl(startSentinels(), true) },
+  'a Redis Cluster through ioredis, with a keyPrefix and a near cache': {
+    themes: [...COMMANDS, ...REPORTS],
+    start: async () => {
+      const cluster = await startRedisCluster({ replicas: false })
+      const seeds = cluster.servers.map(({ port }) => ({ host: HOST, port }))
+      const client = new Cluster(seeds, { keyPrefix: 'shop:' })
+      return { options: { nodes: [client], nearCache: true }, close: () => [client.disconnect(), cluster.stop()] }
+    },
+  },
+  'a Redis Cluster through node-redis': {
+    themes: COMMANDS,
+    start: async () => {
+      const cluster = await startRedisCluster({ replicas: false })
+      const client = createCluster({ rootNodes: cluster.servers.map(({ port }) => ({ socket: { host: HOST, port } })) })
+      client.on('error', () => undefined)
+      await client.connect()
+      return { options: { nodes: [client] }, close: () => [client.destroy(), cluster.stop()] }
+    },
+  },
+  'Sentinels through ioredis': {
+    themes: COMMANDS,
+    start: async () => {
+      const watched = await startSentinels()
+      const client = new Redis({ name: watched.name, sentinels: [...watched.sentinels] })
+      return { options: { nodes: [client] }, close: () => [client.disconnect(), watched.stop()] }
+    },
   },
 }
 
-for (const [name, start] of Object.entries(engines)) {
-  describe.runIf(requireRedis())(`DistributedCache keeps the contract over ${name}`, () => {
+/** @param themes - without them, all cases run */
+function testEngine(title: string, start: () => Promise<Engine>, themes?: readonly string[]): void {
+  describe.runIf(requireRedis())(`DistributedCache keeps the contract over ${title}`, () => {
     let engine: Engine
     beforeAll(async () => {
       engine = await start()
     })
     afterAll(async () => void (await engine.close()))
-    testContract(
+    const cases = contractCases(
       () => engine.options,
       (namespace) => engine.prepare?.(namespace),
     )
+    for (const { name, run } of themes === undefined ? cases : repeatedCases(cases, themes)) it(name, run)
   })
 }
+
+for (const [title, start] of Object.entries(engines)) testEngine(title, start)
+for (const [title, { start, themes }] of Object.entries(variants)) testEngine(title, start, themes)
 
 // `distributed-cache.contract.test.ts` runs the other cases on an embedded server.
 it(`over a CacheNode, with a near cache, ${LONG_CASE}`, async () => {
