@@ -1,4 +1,8 @@
-/** Runs the contract of every cache over two embedded servers, with the built packages, in the runtime that runs this file. */
+/**
+ * Runs the contract of every cache over two embedded servers, with the built packages, in the runtime that runs this file.
+ * `CASE_NAMES` lists the cases as JSON.
+ */
+import { env } from 'node:process'
 import { cacheContract } from '@mtaio/core/testing'
 import { DistributedCache } from '@mtaio/distributed'
 import { CacheNode } from '@mtaio/distributed/node'
@@ -24,7 +28,8 @@ const cases = cacheContract({
     }
   },
 })
-for (const { name, run } of cases) {
+const names = JSON.parse(env.CASE_NAMES)
+for (const { name, run } of cases.filter(({ name }) => names.includes(name))) {
   try {
     await run()
   } catch (error) {

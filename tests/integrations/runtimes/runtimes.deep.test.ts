@@ -1,18 +1,52 @@
 /** The built packages in each runtime that they support; npx brings them. Needs `npm run build`. */
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { describe, expect, it } from 'vitest'
+import { cacheContract } from '@mtaio/core/testing'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { repeatedCases } from '../../../packages/distributed/test-support/repeated-contract.js'
 import { NPX_FOLDER } from '../../../scripts/lib/command-line.mjs'
 
 /** Bun follows the `paths` of tsconfig.json, which lead to the sources instead of the build. */
 const WITHOUT_PATHS = ['--tsconfig-override', fileURLToPath(new URL('../../../tsconfig.base.json', import.meta.url))]
 
-describe.each(['node@20', 'node@22', 'node@24', 'node@26', 'bun@1.4.5', 'deno@2.9.6 run -A'])('in %s', (runtime) => {
-  it.each(['core', 'distributed'])('the contract of every cache holds for @mtaio/%s', { timeout: 600_000 }, (name) => {
-    const script = fileURLToPath(new URL(`${name}.mjs`, import.meta.url))
-    const flags = runtime.startsWith('bun') ? WITHOUT_PATHS : []
-    const args = ['-y', ...runtime.split(' '), ...flags, script]
-    const printed = execFileSync('npx', args, { cwd: NPX_FOLDER, encoding: 'utf8' })
-    expect(printed).toMatch(/\d+ promises held$/m)
+const ALL_CASES = cacheContract({
+  supports: { exactItems: false, exactTime: false },
+  create: () => expect.unreachable(),
+})
+/**
+ * Other tests run the whole contract from the sources on Node 20 and 24, so the build needs it on one Node only. The others repeat
+ * what depends on Node's encodings, signals and queues.
+ */
+const REPEATED_CASES = repeatedCases(ALL_CASES, ['keys and values', 'aborted loads', 'the order of calls'])
+
+describe.each([
+  { runtime: 'node@20', flags: [], cases: REPEATED_CASES },
+  { runtime: 'node@22', flags: [], cases: REPEATED_CASES },
+  { runtime: 'node@24', flags: [], cases: REPEATED_CASES },
+  { runtime: 'node@26', flags: [], cases: ALL_CASES },
+  { runtime: 'bun@1.4.5', flags: WITHOUT_PATHS, cases: ALL_CASES },
+  { runtime: 'deno@2.9.6', flags: ['run', '-A'], cases: ALL_CASES },
+])('in $runtime', { timeout: 600_000 }, ({ runtime, flags, cases }) => {
+  const options = { cwd: NPX_FOLDER, encoding: 'utf8' } as const
+  let program: string
+  // Each start of npx takes about a second, so both tests share one.
+  beforeAll(() => {
+    const [name, version] = runtime.split('@')
+    program = execFileSync('npx', ['-y', '-p', runtime, '-c', `command -v ${name}`], options).trim()
+    expect(execFileSync(program, ['--version'], options)).toMatch(new RegExp(`^(v|deno )?${version}\\b`))
+  }, 600_000)
+
+  function printedBy(script: string, env: Record<string, string> = {}): string {
+    const args = [...flags, fileURLToPath(new URL(script, import.meta.url))]
+    return execFileSync(program, args, { ...options, env: { ...process.env, ...env } })
+  }
+
+  it('the contract of every cache holds for @mtaio/core', () => {
+    expect(printedBy('core.mjs')).toMatch(/\d+ promises held$/m)
+  })
+
+  it('the contract of every cache holds for @mtaio/distributed', () => {
+    const printed = printedBy('distributed.mjs', { CASE_NAMES: JSON.stringify(cases.map(({ name }) => name)) })
+    expect(printed).toMatch(new RegExp(`^${cases.length} promises held$`, 'm'))
   })
 })

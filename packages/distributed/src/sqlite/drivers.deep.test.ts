@@ -7,6 +7,7 @@ import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { describe, expect, it } from 'vitest'
 import { tempFolder } from '#kit/clients/cache-files.js'
+import { NPX_FOLDER } from '../../../../scripts/lib/command-line.mjs'
 import { workspaceAlias } from '../../../../scripts/lib/sources.mjs'
 
 const run = promisify(execFile)
@@ -19,6 +20,7 @@ const CONTRACT = `
   import { storeContract } from '@mtaio/distributed/testing'
   import { stateOf } from './packages/distributed/src/front/internals.ts'
   import { loadDriver } from './packages/distributed/src/sqlite/file/driver.ts'
+  import { repeatedCases } from './packages/distributed/test-support/repeated-contract.ts'
 
   async function main() {
     const cache = new SqliteCache({ path: 'cache.db', operationTimeout: 20 })
@@ -29,7 +31,9 @@ const CONTRACT = `
       const open = () => stateOf(new SqliteCache(options)).entries.client.store
       return { store: open(), second: open() }
     }
-    for (const { run } of storeContract({ create, nearCache: true })) await run()
+    // A driver matters only to statements and their values. These themes run each statement that the whole contract runs.
+    const themes = ['the store', 'reading', 'keys and values', 'expiry']
+    for (const { run } of repeatedCases(storeContract({ create, nearCache: true }), themes)) await run()
 
     const small = new SqliteCache({ path: 'small.db', maxBytes: '300kb', operationTimeout: 20 })
     for (let key = 0; key < 100; key++) await small.set('' + key, 'v'.repeat(10_000))
@@ -56,13 +60,23 @@ const WITHOUT_A_FILE = `
     console.log(name, code, message)
   }`
 
+const nodePaths = new Map<string, string>()
+
+/** Asks npx only once for each Node, because it takes longer to start than most of these programs take to run. */
+async function pathOf(node: string): Promise<string> {
+  const args = ['-y', '--prefer-offline', '-p', node, 'node', '-p', 'process.execPath']
+  const path = nodePaths.get(node) ?? (await run('npx', args, { cwd: NPX_FOLDER })).stdout.trim()
+  nodePaths.set(node, path)
+  return path
+}
+
 /** Bundles the code into `folder`, and runs it there. */
 async function runBundle(node: string, format: 'esm' | 'cjs', contents: string, folder = tempFolder()) {
   const outfile = join(folder, format === 'esm' ? 'app.mjs' : 'app.cjs')
   const stdin = { contents, resolveDir: root }
   await build({ stdin, outfile, format, bundle: true, platform: 'node', alias: workspaceAlias, logLevel: 'error' })
-  const env = { ...process.env, NODE_PATH: '', npm_config_loglevel: 'error' }
-  const { stdout, stderr } = await run('npx', ['-y', '--prefer-offline', node, outfile], { cwd: folder, env })
+  const env = { ...process.env, NODE_PATH: '' }
+  const { stdout, stderr } = await run(await pathOf(node), [outfile], { cwd: folder, env })
   return { stdout, stderr }
 }
 
