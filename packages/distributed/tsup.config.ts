@@ -1,6 +1,7 @@
 import { copyFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { defineConfig } from 'tsup'
+import { withDeclarations } from '../../scripts/lib/declarations.mjs'
 import { sharedChunk } from '../../scripts/lib/shared-chunk.mjs'
 import { SHARED_MODULES } from '../../scripts/lib/shared-modules.mjs'
 
@@ -18,14 +19,14 @@ const LIBRARY = {
 }
 
 export default defineConfig([
-  {
+  withDeclarations({
     ...SHARED_MODULES,
     entry: { ...LIBRARY, cli: 'src/cli/index.ts' },
     // The entries that are left out load nothing of Redis.
     esbuildPlugins: [sharedChunk(['src/index.ts'], ['node', 'sqlite', 'edge', 'prometheus'])],
     format: ['esm', 'cjs'],
     target: 'node20',
-    dts: { entry: LIBRARY, compilerOptions: { noCheck: true } },
+    dts: { entry: LIBRARY },
     clean: ['**/*', '!dashboard/**'],
     esbuildOptions: (options, { format }) => {
       if (format === 'cjs') options.entryPoints = LIBRARY
@@ -34,7 +35,7 @@ export default defineConfig([
       options.alias = { papaparse: 'papaparse/papaparse.min.js' }
     },
     onSuccess: async () => copyFile(resolve('papaparse/LICENSE'), 'dist/papaparse.LICENSE'),
-  },
+  }),
   {
     // The dashboard's page: three files, which need nothing from anywhere else.
     entry: { page: 'page/page.ts' },
