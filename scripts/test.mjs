@@ -54,7 +54,6 @@ console.log(`\nafter ${seconds(began)}:\n${total.passed} passed, ${total.failed}
 process.exitCode = total.failed > 0 ? 1 : 0
 
 function quickChecks() {
-  const types = (project) => run(process.execPath, [TYPESCRIPT_7, '--noEmit', '-p', project])
   return Promise.all([
     check('types', () => types('tsconfig.sources.json')),
     check('types of the dashboard', () => types('packages/distributed/page/tsconfig.json')),
@@ -101,15 +100,15 @@ function simulateHistories() {
 async function checksAfterBuild() {
   await Promise.all([
     values.all && quickChecks(),
-    check('types of tests, examples and benchmarks', typesOfEverything),
+    check('types of tests, examples and benchmarks', () => types('tsconfig.tests.json')),
     check('unused code', () => run('knip', [])),
   ])
   await check('the demo', () => run('node', ['scripts/demo.mjs']))
 }
 
-/** This is TypeScript 5.9, because the tests of types must hold for its users. It keeps what it found for the next time. */
-function typesOfEverything() {
-  return run('tsc', ['--noEmit', '--incremental', '--tsBuildInfoFile', 'node_modules/.cache/types.tsbuildinfo'])
+/** @param {string} project the path of a tsconfig.json */
+function types(project) {
+  return run(process.execPath, [TYPESCRIPT_7, '--noEmit', '-p', project])
 }
 
 async function check(name, work) {
