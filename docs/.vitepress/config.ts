@@ -2,8 +2,9 @@
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { defineConfig } from 'vitepress'
+import { defineConfig, type MarkdownRenderer } from 'vitepress'
 import { siteLink } from '../site/link.mjs'
+import { permalink } from './permalink.js'
 import { sidebarOf } from './sidebar.js'
 import { labelCells } from './tables.js'
 
@@ -12,6 +13,9 @@ const docs = fileURLToPath(new URL('..', import.meta.url))
 const WIDE_PAGES = ['comparison', 'connecting', 'limits', 'migration', 'options', 'performance']
 /** So many characters of code fit beside the outline on a screen of 1,280 pixels. A page with longer lines is wide, too. */
 const NARROW_CODE = 72
+
+/** The HTML of each block of code, by its text, language and attributes. */
+const highlighted = new Map<string, string>()
 
 export default defineConfig({
   title: 'mtaio',
@@ -45,7 +49,9 @@ export default defineConfig({
   },
   markdown: {
     theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
+    anchor: { permalink },
     config(markdown) {
+      highlightOnce(markdown)
       // Pages link to files of the repository, as they must to be read there; on the site those are pages, too.
       markdown.core.ruler.push('links', ({ tokens, env }) => {
         const file = env.realPath ?? env.path
@@ -72,6 +78,17 @@ export default defineConfig({
     }
   },
 })
+
+/** A build renders each page three times: for the site, and for the search in the bundles of the client and of the server. */
+function highlightOnce({ options }: MarkdownRenderer): void {
+  const highlight = options.highlight!
+  options.highlight = (...block) => {
+    const key = JSON.stringify(block)
+    const html = highlighted.get(key) ?? highlight(...block)
+    highlighted.set(key, html)
+    return html
+  }
+}
 
 function hasWideCode(markdown: string): boolean {
   const blocks = markdown.match(/^ *```.*?^ *```$/gms) ?? []

@@ -13,7 +13,8 @@ export async function writeApi(root, out, packages) {
   const app = await Application.bootstrapWithPlugins({
     plugin: ['typedoc-plugin-markdown'],
     entryPoints: entries.map(({ source }) => join(root, source)),
-    tsconfig: join(root, 'tsconfig.json'),
+    // The main project would also parse every test and the types of all that the tests import.
+    tsconfig: join(root, 'tsconfig.sources.json'),
     // Types are checked beside.
     skipErrorChecking: true,
     excludePrivate: true,
