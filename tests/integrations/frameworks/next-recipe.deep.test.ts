@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url'
 import { transformSync } from 'esbuild'
 import { expect, it, onTestFinished } from 'vitest'
 import { blockWith } from '../../repository/docs/printed.js'
+import { LEAN_BUILD } from './next/next.config.mjs'
 import { startServer } from './server.js'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -15,7 +16,7 @@ const next = fileURLToPath(new URL('node_modules/next/dist/bin/next', import.met
 // Without the alias, Turbopack would follow the `paths` of core's tsconfig.json into the sources.
 const turbopack = { root, resolveAlias: { '#runtime': '../../../../../packages/core/dist/runtime-node.js' } }
 const FILES = {
-  'next.config.mjs': `export default ${JSON.stringify({ cacheComponents: true, turbopack })}`,
+  'next.config.mjs': `export default ${JSON.stringify({ cacheComponents: true, turbopack, experimental: LEAN_BUILD })}`,
   'jsconfig.json': '{ "compilerOptions": { "paths": {} } }',
   'app/cache.js': transformSync(blockWith('frameworks.md', 'globalThis as'), { loader: 'ts' }).code,
   'app/page.js': blockWith('frameworks.md', 'connection()'),

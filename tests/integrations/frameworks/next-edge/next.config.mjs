@@ -1,4 +1,4 @@
-import config from '../next/next.config.mjs'
+import config, { LEAN_BUILD } from '../next/next.config.mjs'
 
 // An application of its own, because Next.js refuses edge routes beside 'use cache'.
-export default { ...config, experimental: {} }
+export default { ...config, experimental: LEAN_BUILD }
