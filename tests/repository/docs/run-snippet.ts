@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { sqliteNode } from '../../../scripts/lib/sqlite-node.mjs'
+import { bundledSources, FOR_NODE } from './bundled-sources.js'
 import type { Snippet } from './snippets.js'
 
 const SECONDS = 20
@@ -15,9 +16,6 @@ const STARTER = `
 await import('./snippet.mjs')
 setTimeout(() => process.exit(), ${GRACE_MS}).unref()
 `
-// Packages in CommonJS that are bundled into a module ask for it.
-const REQUIRE = `import { createRequire as createRequireOfSnippet } from 'node:module'
-const require = createRequireOfSnippet(import.meta.url)`
 
 /** How it ended: `ok` unless it threw, rejected, or did not come to its end within 20 s. `output` is all it printed. */
 export async function runSnippet(
@@ -28,18 +26,13 @@ export async function runSnippet(
   const folder = await mkdtemp(join(tmpdir(), 'mtaio-snippet-'))
   try {
     await build({
+      ...FOR_NODE,
       stdin: { contents: setup + code, resolveDir: join(root, 'tests'), loader: 'ts', sourcefile: `${page}:${line}` },
       outfile: join(folder, 'snippet.mjs'),
-      bundle: true,
-      platform: 'node',
-      target: 'node20',
-      format: 'esm',
       alias,
+      plugins: [await bundledSources(root, alias)],
       // The ORMs are installed with the frameworks.
       nodePaths: [join(root, 'tests/integrations/frameworks/node_modules')],
-      banner: { js: REQUIRE },
-      logLevel: 'silent',
-      tsconfigRaw: {},
     })
     await writeFile(join(folder, 'start.mjs'), STARTER)
     return await new Promise((resolve) => {
