@@ -44,7 +44,7 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
     expect([await read(NAME), errors]).toEqual(['Lovelace', []])
   })
 
-  it("uses TLS for its own connection if only the pool's options ask for it", async () => {
+  it.runIf(requireRedis()).each(['a SELECT', 'sync()'])("takes the pool's TLS, if %s comes first", async (first) => {
     const database = await postgres.open()
     const { cert, private: key } = await makeCertificate()
     const folder = await database.asSuperuser('show data_directory')
@@ -56,11 +56,15 @@ describe.runIf(HAS_POSTGRES)('cachedDriver', () => {
     await database.asSuperuser('alter system set ssl = on; select pg_reload_conf()')
     await eventually(() => database.asSuperuser('show ssl')).toBe('on')
 
-    const url = `${database.url}?application_name=shop`
-    const { warm, errors } = openScoped({ url }, { pool: { ssl: { ca: cert } } })
+    const url = `${database.url}?application_name=${database.name}`
+    // Only with a shared cache does `sync()` poll.
+    const options = { cache: openCache([await startRedisServer()], { operationTimeout: 30 }), interval: '10s' }
+    const { warm, sync, errors } = openScoped({ url }, { options, pool: { ssl: { ca: cert } } })
+    if (first === 'sync()') await sync()
     await warm(NAME)
-    const encrypted = "select ssl from pg_stat_ssl join pg_stat_activity using (pid) where application_name = 'shop'"
-    expect([await database.asSuperuser(encrypted), errors]).toEqual(['t\nt', []])
+    const encrypted = 'select ssl from pg_stat_ssl join pg_stat_activity using (pid) where application_name = datname'
+    await eventually(() => database.asSuperuser(encrypted)).toBe('t\nt')
+    expect(errors).toEqual([])
   })
 
   it.each(['the pool', 'the connection for polls'])('follows a moved address, if %s moves first', async (first) => {

@@ -135,7 +135,11 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
   const scopes = new Scopes()
   const classOf = (handlerOf: (each: Connection) => Handler): ClientClass =>
     clientClassOf(driver, (each) => {
-      ssl ??= each.ssl
+      if (ssl === undefined && each.ssl !== undefined) {
+        ssl = each.ssl
+        // `sync()` may have opened the connection before the pool made its first client.
+        connection.renew()
+      }
       return handlerOf(each)
     })
   const Client = classOf((each) => new ScopedHandler(each, queryCache, scopes, follower.ownWrites))
