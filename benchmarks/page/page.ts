@@ -20,13 +20,13 @@ import { startTable } from '../start/results.js'
 import { tagTable } from '../tags/results.js'
 import { localTable } from './local-table.js'
 import { readStored, type Stored } from './stored.js'
-import { copiesTable, exampleTables, inProcessTable, oneServerTable, querySavings } from './summaries.js'
+import { copiesTable, inProcessTable, oneServerTable, querySavings, speedSummary } from './summaries.js'
 
 /** The paragraphs of each block, by its name. */
 type Blocks = Readonly<Record<string, readonly string[]>>
 
 const PAGES: Readonly<Record<string, (stored: Stored) => Blocks>> = {
-  'README.md': (stored) => ({ examples: exampleTables(stored), queries: [querySavings(stored.queries.shop)] }),
+  'README.md': (stored) => ({ speed: [speedSummary(stored)], queries: [querySavings(stored.queries.shop)] }),
   'docs/performance.md': performanceBlocks,
   'benchmarks/README.md': detailBlocks,
 }

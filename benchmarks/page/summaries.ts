@@ -4,13 +4,13 @@ import { EXACT_REFERENCE } from '../local/contenders.js'
 import { relativeToEachPeer } from '../local/memoized-results.js'
 import { BOUNDED_MEMOIZEE, type HitCell } from '../local/memoizers.js'
 import { DEFAULT_WORKLOAD_NAME } from '../local/workload.js'
-import type { ShopResults } from '../postgres/queries/results.js'
+import type { ShopResults, Usage } from '../postgres/queries/results.js'
 import { type Cell, OPERATION_TITLES } from '../redis/results.js'
 import { TYPICAL_SIZE } from '../redis/suites.js'
 import type { Operation } from '../redis/workload.js'
 import { type Align, markdownTable } from '../report/markdown-table.js'
 import { count, nodeTitle } from '../report/numbers.js'
-import { besideFastest, ratiosOf } from './peers.js'
+import { besideFastest, type Ratios, ratiosOf } from './peers.js'
 import type { Stored } from './stored.js'
 
 /** The peers whose `getOrSet` shares loads and has tags. */
@@ -18,30 +18,36 @@ const WITH_TAGS = ['BentoCache']
 /** The memoizers that have a TTL and a limit on their size. */
 const BOUNDED = [BOUNDED_MEMOIZEE, 'async-cache-dedupe']
 
-/** The calls that the README's examples make, whether mtaio wins or loses them. */
-export function exampleTables(stored: Stored): string[] {
-  const memoryRows = [
-    ['`getOrSet` with tags, hit', ...localHit(stored, 'getOrSetTags', WITH_TAGS)],
-    ['`getOrSet`, miss', ...localLoads(stored, 'getOrSet cold')],
-    ['`getOrSet`, hits and misses', ...localLoads(stored, 'getOrSet mixed')],
-    ['`withCache`, hit', ...localHit(stored, 'string', BOUNDED)],
-  ]
-  const redisRows = [
-    ['`getOrSet`, hit', ...onRedis(stored, 'warm')],
-    ['`getOrSet`, miss', ...onRedis(stored, 'cold')],
-    ['a read with two tags', ...onRedis(stored, 'tagged')],
-    ['a write with two tags', ...onRedis(stored, 'tagged-set')],
-  ]
-  return [textTable(memoryHeads(stored), memoryRows), textTable(redisHeads(stored), redisRows)]
+/** The README's table: common calls, one at a time, whether mtaio wins or loses them. */
+export function speedSummary({ local, memoized, redis }: Stored): string {
+  const misses = localRatios(local, 'getOrSet cold')
+  const onServer = (operation: Operation): Ratios =>
+    ratiosOf(typicalCells(redis.suites.server, operation)[0].contenders)
+  const calls: Record<string, Ratios> = {
+    'in memory, a hit with tags': relativeToEachPeer(memoized, 'getOrSetTags'),
+    'in memory, a miss': { ...misses, BentoCache: misses.bentocache },
+    'on Redis, a hit': onServer('warm'),
+    'on Redis, a miss': onServer('cold'),
+    'on Redis, a write with two tags': onServer('tagged-set'),
+  }
+  const rows = Object.entries(calls).map(([title, ratios]) => [
+    title,
+    besideFastest(ratios),
+    besideFastest(ratios, WITH_TAGS),
+  ])
+  const title = nodeTitle(local.node, memoized.node, redis.environment.versions.Node)
+  return textTable([title, 'fastest peer', 'peer with tags'], rows)
 }
 
-/** What cached queries save the database. The figures of mtaio include the follower's queries and the triggers. */
-export function querySavings({ requests, seconds, contenders }: ShopResults): string {
-  const saved = (figure: 'queries' | 'cpuMs'): string =>
-    `${count(100 * (1 - contenders['`cachedDriver` in memory'][figure] / contenders['plain pg'][figure]))} %`
+/** At which traffic cached queries pay. The figures of mtaio include the follower's queries and the triggers. */
+export function querySavings({ requests, moderateRequests, quietRequests, seconds, contenders }: ShopResults): string {
+  const [cached, plain] = [contenders['`cachedDriver` in memory'], contenders['plain pg']]
+  const share = (ours: Usage, theirs: Usage): string => `${count((100 * ours.cpuMs) / theirs.cpuMs)} %`
   return (
-    `In [a shop](docs/performance.md#cached-queries) with ${count(requests / seconds)} requests per second and 1 % writes, ` +
-    `cached queries save the database ${saved('queries')} of its queries and ${saved('cpuMs')} of its CPU time, polls included.`
+    `Cached queries pay with steady traffic, and not on a quiet site. In [a shop](docs/performance.md#cached-queries) with 1 % writes, the database ` +
+    `needs ${share(cached, plain)} of its usual CPU time at ${count(requests / seconds)} requests per second, ` +
+    `${share(cached.moderate, plain.moderate)} at ${count(moderateRequests / seconds)}, ` +
+    `and ${share(cached.quiet, plain.quiet)} at ${count(quietRequests / seconds)}.`
   )
 }
 
@@ -115,7 +121,11 @@ function localHit({ memoized }: Stored, cell: HitCell, withSameJob: readonly str
 
 /** Every peer that has this call does the same job: it shares the load, and stores the value with a TTL. */
 function localLoads({ local }: Stored, operation: string): string[] {
-  const speeds = Object.entries(local.speed[DEFAULT_WORKLOAD_NAME]).map(([name, cells]) => [name, cells[operation]])
-  const cell = besideFastest(ratiosOf(Object.fromEntries(speeds)))
+  const cell = besideFastest(localRatios(local, operation))
   return [cell, cell]
+}
+
+function localRatios(local: Stored['local'], operation: string): Ratios {
+  const speeds = Object.entries(local.speed[DEFAULT_WORKLOAD_NAME]).map(([name, cells]) => [name, cells[operation]])
+  return ratiosOf(Object.fromEntries(speeds))
 }

@@ -13,8 +13,9 @@ export interface Usage {
   readonly cpuMs: number
 }
 
-/** The figures of the busy phase, and the usage in the two phases after it. */
+/** The figures of the busy phase, and the usage in the three phases after it. */
 export interface ShopFigures extends Usage {
+  readonly moderate: Usage
   readonly quiet: Usage
   readonly idle: Usage
   /** Of a page, ms. */
@@ -30,6 +31,7 @@ export interface ShopResults {
   readonly seconds: number
   /** To each contender. */
   readonly requests: number
+  readonly moderateRequests: number
   readonly quietRequests: number
   readonly contenders: Readonly<Record<string, ShopFigures>>
 }
@@ -104,21 +106,15 @@ export function shopTable({ seconds, requests, contenders }: ShopResults): strin
 }
 
 /** Only the contenders that may poll differ from plain pg while they are idle, so TypeORM's caches are left out. */
-export function quietTable({ seconds, quietRequests, contenders }: ShopResults): string {
+export function quietTable({ seconds, moderateRequests, quietRequests, contenders }: ShopResults): string {
   const rows = Object.entries(contenders)
     .filter(([name, { followerQueries }]) => name === 'plain pg' || followerQueries > 0)
-    .map(([name, { quiet, idle }]) => [
+    .map(([name, { moderate, quiet, idle }]) => [
       name,
-      ...[quiet, idle].flatMap(({ queries, cpuMs }) => [count(queries), `${count(cpuMs)} ms`]),
+      ...[moderate, quiet, idle].map(({ queries, cpuMs }) => `${count(queries)} / ${count(cpuMs)} ms`),
     ])
-  const heads = [
-    `${seconds} s each`,
-    `queries for ${count(quietRequests)} requests`,
-    "database's CPU",
-    'queries while idle',
-    "database's CPU",
-  ]
-  return markdownTable(heads, rows)
+  const rates = [moderateRequests, quietRequests].map((requests) => `${count(requests / seconds)} requests per second`)
+  return markdownTable([`queries / database's CPU in ${seconds} s`, ...rates, 'idle'], rows)
 }
 
 export function callTable(calls: QueryResults['calls']): string {

@@ -18,7 +18,7 @@ import { PriceHistory } from './old-reads.js'
 import type { ShopFigures, ShopResults, Usage } from './results.js'
 import { openStorefront } from './storefront.js'
 
-const REQUESTS_PER_SECOND = { busy: 100, quiet: 2 }
+const REQUESTS_PER_SECOND = { busy: 100, moderate: 20, quiet: 2 }
 const REQUESTS_PER_WRITE = 100
 /** Three in ten reads are of a category's page. */
 const CATEGORY_PERCENT = 30
@@ -47,7 +47,7 @@ interface Shop {
   write(productId: number): Promise<void>
   /** Returns the totals since the shop was opened. */
   usage(): Promise<Usage>
-  reads(): Omit<ShopFigures, keyof Usage | 'quiet' | 'idle'>
+  reads(): Omit<ShopFigures, keyof Usage | 'moderate' | 'quiet' | 'idle'>
   close(): Promise<void>
 }
 
@@ -55,19 +55,20 @@ export async function measureShop(server: PostgresServer, seconds: number): Prom
   const shops = await Promise.all(
     Object.entries(CONTENDERS).map(([name, contender], index) => openShop(server, `shop_${index}`, name, contender)),
   )
-  const { busy: busyRate, quiet: quietRate } = REQUESTS_PER_SECOND
+  const { busy: busyRate, moderate: moderateRate, quiet: quietRate } = REQUESTS_PER_SECOND
   const [requests, busy] = await usageDuring(shops, () => sendRequests(shops, seconds, busyRate, 1))
   const reads = shops.map((shop) => shop.reads())
+  const [moderateRequests, moderate] = await usageDuring(shops, () => sendRequests(shops, seconds, moderateRate, 3))
   const [quietRequests, quiet] = await usageDuring(shops, () => sendRequests(shops, seconds, quietRate, 2))
   // The last request may have started a poll that it has not waited for.
   await sleep(1000 / quietRate)
   const [, idle] = await usageDuring(shops, () => sleep(seconds * 1000))
   const figures = shops.map((shop, index): [string, ShopFigures] => [
     shop.name,
-    { ...busy[index], ...reads[index], quiet: quiet[index], idle: idle[index] },
+    { ...busy[index], ...reads[index], moderate: moderate[index], quiet: quiet[index], idle: idle[index] },
   ])
   await Promise.all(shops.map((shop) => shop.close()))
-  return { seconds, requests, quietRequests, contenders: Object.fromEntries(figures) }
+  return { seconds, requests, moderateRequests, quietRequests, contenders: Object.fromEntries(figures) }
 }
 
 /** Returns the result of a phase, and what each shop has cost its database meanwhile. */

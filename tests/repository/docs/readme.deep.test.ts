@@ -15,27 +15,34 @@ const examples = snippetsOf('README.md', readFileSync(join(root, 'README.md'), '
 const [tagged, wrapped, shared, twoNodes, queries] = examples
 const postgres = usePostgres()
 
-const LOGGING_QUERY = `const findUser = async (id) => (console.log('query'), { id })\n`
+/** Node emits this event only if nothing keeps the process alive. */
+const PRINT_END = `\nprocess.once('beforeExit', () => console.log('ended'))\n`
+const ADA = "{ id: 7, name: 'Ada' }"
 
-/** Runs code in a process of its own, and returns the lines that it prints, without Node's warnings. */
+/** Runs code in a process of its own, which must end by itself. Returns the lines that it prints, without Node's warnings. */
 async function run(code: string, env: Record<string, string> = {}): Promise<string[]> {
   const setup = `Object.assign(process.env, ${JSON.stringify(env)})\nprocess.removeAllListeners('warning')\n`
-  const { ok, output } = await runSnippet(root, { ...tagged!, setup, code }, workspaceAlias)
+  const { ok, output } = await runSnippet(root, { ...tagged!, setup, code: code + PRINT_END }, workspaceAlias)
   expect(ok, output).toBe(true)
-  return output.split('\n').filter(Boolean)
+  const lines = output.split('\n').filter(Boolean)
+  expect(lines.pop()).toBe('ended')
+  return lines
 }
 
-it('has the five examples that are tested here', () => {
-  expect(examples).toHaveLength(5)
+/** Lets each load of an example print a line. */
+const withLoggedLoads = (code: string) => code.replace(/(async \(.*?\) =>) /, "$1 console.log('load') ?? ")
+
+it('has the five examples that are tested here, and hides no code of theirs', () => {
+  expect(examples.map(({ setup }) => setup.trim())).toEqual(['', '', '', '', ''])
 })
 
-it('runs the query once before deleteByTag and once after it', async () => {
-  expect(await run(LOGGING_QUERY + tagged!.code)).toEqual(['query', 'query'])
+it('does not store what a load has read before deleteByTag', async () => {
+  expect(await run(withLoggedLoads(tagged!.code))).toEqual(['load', 'load', '12', '12'])
+  expect(await run(tagged!.code.replace(/await cache.deleteByTag.*/, ''))).toEqual(['10', '10'])
 })
 
-it('shares one query between the calls of a wrapped function', async () => {
-  const lines = await run(`${LOGGING_QUERY}${tagged!.code}console.log('wrapped')\n${wrapped!.code}`)
-  expect(lines.slice(lines.indexOf('wrapped') + 1)).toEqual(['query'])
+it('shares one load between the calls of a wrapped function', async () => {
+  expect(await run(withLoggedLoads(wrapped!.code))).toEqual(['load', `[ ${ADA}, ${ADA} ]`])
 })
 
 describe.runIf(requireRedis())('CACHE_URL', () => {
@@ -47,9 +54,9 @@ describe.runIf(requireRedis())('CACHE_URL', () => {
   ])('lets a second process find the entry: %s', async (_name, urlOf) => {
     const env = { CACHE_URL: await urlOf() }
     // On a busy machine, `getOrSet` would go on without a cache that is slow to connect.
-    const patient = shared!.code.replace('defaultTtl:', 'operationTimeout: 60, defaultTtl:')
-    expect(await run(LOGGING_QUERY + patient, env)).toEqual(['query'])
-    expect(await run(LOGGING_QUERY + patient, env)).toEqual([])
+    const patient = withLoggedLoads(shared!.code).replace('.CACHE_URL', '$&, { operationTimeout: 60 }')
+    expect(await run(patient, env)).toEqual(['load', ADA])
+    expect(await run(patient, env)).toEqual([ADA])
   })
 })
 
@@ -58,7 +65,7 @@ it('reads what it has written to two embedded nodes', async () => {
   expect(await withNodes({ ...twoNodes!, code: patient }, ({ code }) => run(code))).toEqual(['Hello'])
 })
 
-it.runIf(HAS_POSTGRES)("answers Drizzle's read from the cache until a write, and ends by itself", async () => {
+it.runIf(HAS_POSTGRES)("answers Drizzle's read from the cache until a write", async () => {
   const { url } = await postgres.open(undefined, { posts: [] })
   const application = `
     async function printTitleFromCache() {
@@ -78,11 +85,9 @@ it.runIf(HAS_POSTGRES)("answers Drizzle's read from the cache until a write, and
     // The README promises 150 ms.
     await new Promise((resolve) => setTimeout(resolve, 160))
     await printTitleFromCache()
-    // Node emits this only if nothing keeps the process alive.
-    process.once('beforeExit', () => console.log('ended'))
   `
-  const code = queries!.code
-    .replace('{ driver, cached }', '{ driver, cached, getStats }')
-    .replace('await pool.end()', `${application}$&`)
-  expect(await run(queries!.setup + code, { DATABASE_URL: url })).toEqual(['Notes', 'Sketch', 'ended'])
+  const code = queries!.code.replace('await pool.end()', `${application}$&`)
+  const lines = await run(code, { DATABASE_URL: url })
+  expect(lines.slice(0, -2).join()).toMatch(/hits: \d+/)
+  expect(lines.slice(-2)).toEqual(['Notes', 'Sketch'])
 })
