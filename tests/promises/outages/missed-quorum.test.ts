@@ -7,16 +7,18 @@ import { startNodes } from '#kit/servers/started-nodes.js'
 it('an invalidation that misses its quorum is queued only for the server that lacks it', async () => {
   const [first, second] = await startNodes(2)
   const line = await FaultProxy.open(second.port)
-  const cache = openCache([first, line], { operationTimeout: 20, writeQuorum: 2, quorum: 'strict' })
+  // The `timeout` of `with` has a timer of its own, which can end the call before its last attempt has missed the quorum.
+  const cache = openCache([first, line], { operationTimeout: 3, writeQuorum: 2, quorum: 'strict' })
   cache.on('error', () => {})
   const queued = () =>
     [first, line].map(({ port }) => cache.getStats().nodes.find(({ node }) => node === `127.0.0.1:${port}`)?.hints)
-  await cache.set('user', 'old', { tags: ['users'] })
-  await cache.set('bystander', 'old')
+  const patient = cache.with({ timeout: 20 })
+  await patient.set('user', 'old', { tags: ['users'] })
+  await patient.set('bystander', 'old')
 
   const cut = { what: 'cut' } as const
   line.begin(cut)
-  await expect(cache.with({ timeout: '3s' }).deleteByTag('users')).rejects.toThrow(CacheQuorumError)
+  await expect(cache.deleteByTag('users')).rejects.toThrow(CacheQuorumError)
   // A queued invalidation would hold back reads from the one server that is left.
   expect(queued()).toEqual([0, 1])
   line.end(cut)
