@@ -4,7 +4,6 @@ import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig, type MarkdownRenderer } from 'vitepress'
 import { siteLink } from '../site/link.mjs'
-import { permalink } from './permalink.js'
 import { sidebarOf } from './sidebar.js'
 import { labelCells } from './tables.js'
 
@@ -49,7 +48,6 @@ export default defineConfig({
   },
   markdown: {
     theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
-    anchor: { permalink },
     config(markdown) {
       highlightOnce(markdown)
       // Pages link to files of the repository, as they must to be read there; on the site those are pages, too.
