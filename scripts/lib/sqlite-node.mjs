@@ -5,27 +5,27 @@ import { commandLine, NPX_FOLDER } from './command-line.mjs'
 
 export const hasSqlite = isBuiltin('node:sqlite')
 
-/** @type {Map<number, string>} */
+/** @type {Map<string, string>} */
 const paths = new Map()
 
 /** @returns {string} the path of a Node that has `node:sqlite`: this one, or else the oldest release line with it */
 export function sqliteNode() {
-  return hasSqlite ? process.execPath : nodeFromNpm(22)
+  return hasSqlite ? process.execPath : nodeFromNpm('22')
 }
 
 /** @returns {string} the path of Node 24 or later, which runs tests and simulations with less CPU than its predecessors */
 export function fastNode() {
-  return Number.parseInt(process.versions.node, 10) >= 24 ? process.execPath : nodeFromNpm(24)
+  return Number.parseInt(process.versions.node, 10) >= 24 ? process.execPath : nodeFromNpm('24')
 }
 
 /**
- * @param {number} major
- * @returns {string}
+ * @param {string} version a major, or an exact version
+ * @returns {string} the path of that Node
  */
-function nodeFromNpm(major) {
-  const command = ['-y', '--prefer-offline', '-p', `node@${major}`, 'node', '-p', 'process.execPath']
+export function nodeFromNpm(version) {
+  const command = ['-y', '--prefer-offline', '-p', `node@${version}`, 'node', '-p', 'process.execPath']
   const path =
-    paths.get(major) ?? execFileSync(...commandLine('npx', command), { cwd: NPX_FOLDER, encoding: 'utf8' }).trim()
-  paths.set(major, path)
+    paths.get(version) ?? execFileSync(...commandLine('npx', command), { cwd: NPX_FOLDER, encoding: 'utf8' }).trim()
+  paths.set(version, path)
   return path
 }

@@ -7,8 +7,8 @@ import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { describe, expect, it } from 'vitest'
 import { tempFolder } from '#kit/clients/cache-files.js'
-import { NPX_FOLDER } from '../../../../scripts/lib/command-line.mjs'
 import { workspaceAlias } from '../../../../scripts/lib/sources.mjs'
+import { nodeFromNpm } from '../../../../scripts/lib/sqlite-node.mjs'
 
 const run = promisify(execFile)
 const root = fileURLToPath(new URL('../../../../', import.meta.url))
@@ -60,23 +60,13 @@ const WITHOUT_A_FILE = `
     console.log(name, code, message)
   }`
 
-const nodePaths = new Map<string, string>()
-
-/** Asks npx only once for each Node, because it takes longer to start than most of these programs take to run. */
-async function pathOf(node: string): Promise<string> {
-  const args = ['-y', '--prefer-offline', '-p', node, 'node', '-p', 'process.execPath']
-  const path = nodePaths.get(node) ?? (await run('npx', args, { cwd: NPX_FOLDER })).stdout.trim()
-  nodePaths.set(node, path)
-  return path
-}
-
 /** Bundles the code into `folder`, and runs it there. */
-async function runBundle(node: string, format: 'esm' | 'cjs', contents: string, folder = tempFolder()) {
+async function runBundle(nodeVersion: string, format: 'esm' | 'cjs', contents: string, folder = tempFolder()) {
   const outfile = join(folder, format === 'esm' ? 'app.mjs' : 'app.cjs')
   const stdin = { contents, resolveDir: root }
   await build({ stdin, outfile, format, bundle: true, platform: 'node', alias: workspaceAlias, logLevel: 'error' })
   const env = { ...process.env, NODE_PATH: '' }
-  const { stdout, stderr } = await run(await pathOf(node), [outfile], { cwd: folder, env })
+  const { stdout, stderr } = await run(nodeFromNpm(nodeVersion), [outfile], { cwd: folder, env })
   return { stdout, stderr }
 }
 
@@ -95,22 +85,22 @@ async function installPeer(): Promise<string> {
 }
 
 it('on Node 22.13, the first with node:sqlite, the contract holds and no warning is printed', async () => {
-  expect(await runBundle('node@22.13.0', 'esm', CONTRACT)).toEqual(CONTRACT_HELD)
+  expect(await runBundle('22.13.0', 'esm', CONTRACT)).toEqual(CONTRACT_HELD)
 })
 
 it('SQLite is not loaded before a cache needs it', async () => {
-  expect(await runBundle('node@22', 'cjs', WITHOUT_A_FILE)).toEqual({ stdout: 'false\n', stderr: '' })
+  expect(await runBundle('22', 'cjs', WITHOUT_A_FILE)).toEqual({ stdout: 'false\n', stderr: '' })
 })
 
 describe('on Node 20', () => {
   it('the contract holds with better-sqlite3, which a bundle finds beside itself', { timeout: 900_000 }, async () => {
     const folder = tempFolder()
     symlinkSync(await installPeer(), join(folder, 'node_modules'))
-    expect(await runBundle('node@20', 'cjs', CONTRACT, folder)).toEqual(CONTRACT_HELD)
+    expect(await runBundle('20', 'cjs', CONTRACT, folder)).toEqual(CONTRACT_HELD)
   })
 
   it('without it, the constructor says what to install', async () => {
-    const { stdout } = await runBundle('node@20', 'esm', WITHOUT_A_FILE)
+    const { stdout } = await runBundle('20', 'esm', WITHOUT_A_FILE)
     expect(stdout).toMatch(/^false\nCacheConfigError NO_SQLITE .*Node 22\.13.*npm install better-sqlite3@12/)
   })
 
@@ -124,6 +114,6 @@ describe('on Node 20', () => {
     mkdirSync(peer, { recursive: true })
     writeFileSync(join(peer, 'package.json'), JSON.stringify({ version }))
     writeFileSync(join(peer, 'index.js'), 'process.abort()')
-    expect((await runBundle('node@20', 'esm', WITHOUT_A_FILE, folder)).stdout).toMatch(message)
+    expect((await runBundle('20', 'esm', WITHOUT_A_FILE, folder)).stdout).toMatch(message)
   })
 })
