@@ -88,6 +88,6 @@ it.runIf(HAS_POSTGRES)("answers Drizzle's read from the cache until a write", as
   `
   const code = queries!.code.replace('await pool.end()', `${application}$&`)
   const lines = await run(code, { DATABASE_URL: url })
-  expect(lines.slice(0, -2).join()).toMatch(/hits: \d+/)
+  expect(lines.slice(0, -2).join()).toMatch(/hits: [1-9]/)
   expect(lines.slice(-2)).toEqual(['Notes', 'Sketch'])
 })
