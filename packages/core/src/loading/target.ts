@@ -96,6 +96,8 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
   staleNow?(key: string, found: Found): Promise<Stale<T> | undefined>
   /** Returns what a call with this schema would get of a stale value, `undefined` if nothing. @defaultValue `parseStored` */
   present?(key: string, value: T, schema: StandardSchema | undefined): MaybePromise<T | undefined>
+  /** Returns the key's live value as it is stored, if it was written after the read and has a matching fingerprint. */
+  newerValue?(key: string, found: Found, options: CheckedLoading): T | undefined
   /** Returns the tags of the entry that a load replaces: invalidating one of them invalidates the load, too. */
   replacedTags?(key: string, found: Found): readonly string[] | undefined
   /**
