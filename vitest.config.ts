@@ -16,7 +16,7 @@ const PROJECTS = [
 export default function config(): ViteUserConfig {
   const files = filesByProject()
   const common = {
-    setupFiles: ['tests/kit/cpu-time.ts', 'tests/kit/random-cases.ts'],
+    setupFiles: ['tests/kit/random-cases.ts'],
     // For tests that hang, not for slow machines.
     testTimeout: 300_000,
     hookTimeout: 300_000,

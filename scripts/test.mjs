@@ -10,10 +10,7 @@
  *
  * All end with the line `N passed, N failed, N skipped`; each check counts as one, like each test.
  */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { cpuReport } from './lib/cpu-time.mjs'
 import { whatIsMissing } from './lib/programs.mjs'
 import { build, install, isInstalled, root, run } from './lib/run.mjs'
 import { filesOfDeepRun } from './lib/test-files.mjs'
@@ -21,7 +18,6 @@ import { runTests } from './lib/tests.mjs'
 import { casesOfThird, commitIn, DEFAULT_SEED, thirdOfDeepRun } from './lib/thirds.mjs'
 
 const TYPESCRIPT_7 = 'scripts/typescript-7/node_modules/typescript-7/bin/tsc'
-const DEAREST_SHOWN = 20
 const HISTORIES = 5000
 
 const { values, positionals: filters } = parseArgs({
@@ -39,14 +35,11 @@ const third = isDeep ? thirdOfDeepRun(process.env, commitIn(root)) : undefined
 const began = performance.now()
 const total = { passed: 0, failed: 0, skipped: 0 }
 const failures = []
-/** The CPU time of each check and test file, in seconds. */
-const cpuTimes = new Map()
 
 if (isInstalled() || (await check('install', install))) {
   if (isDeep) await runDeepTests()
   else await Promise.all([filters.length === 0 && quickChecks(), tests()])
 }
-if (process.platform === 'linux') reportCpuTimes()
 for (const failure of failures) console.log(`\n${failure}`)
 for (const line of whatIsMissing({ isDeep })) console.log(`\nNOT RUN: ${line}`)
 if (third !== undefined) console.log(`\n${whatWasDrawn()}`)
@@ -113,8 +106,7 @@ function types(project) {
 
 async function check(name, work) {
   const began = performance.now()
-  const { ok, output, cpuTime } = await work()
-  cpuTimes.set(name, cpuTime)
+  const { ok, output } = await work()
   add(ok ? { passed: 1, failed: 0 } : { passed: 0, failed: 1 })
   if (!ok) failures.push(`--- ${name} ---\n${output.trim()}`)
   console.log(`${ok ? 'ok  ' : 'FAIL'} ${name} (${seconds(began)})`)
@@ -129,16 +121,6 @@ async function tests() {
     shard: part,
   })
   add(results)
-  for (const [path, cpuTime] of results.cpuTimes) cpuTimes.set(path, cpuTime)
-}
-
-function reportCpuTimes() {
-  const { user, system } = process.cpuUsage()
-  const lines = cpuReport(cpuTimes.set('the runner, with the transforms of Vite', (user + system) / 1e6))
-  const path = `node_modules/.cache/cpu-time-${isDeep ? 'deep' : 'quick'}.txt`
-  mkdirSync(dirname(join(root, path)), { recursive: true })
-  writeFileSync(join(root, path), `${lines.join('\n')}\n`)
-  if (isDeep) console.log(`\nCPU time, in full in ${path}:\n${lines.slice(0, 1 + DEAREST_SHOWN).join('\n')}`)
 }
 
 function add({ passed, failed, skipped = 0 }) {

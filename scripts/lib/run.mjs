@@ -4,7 +4,6 @@ import { existsSync, readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { commandLine, NPX_FOLDER } from './command-line.mjs'
-import { cpuTimeOf } from './cpu-time.mjs'
 
 /** The checkout. */
 export const root = fileURLToPath(new URL('../../', import.meta.url))
@@ -64,8 +63,6 @@ export function become(command, args) {
 }
 
 const running = new Set()
-/** Node does not tell the CPU time of a child that has ended, so that time is read this often while it runs, ms. */
-const CPU_TIME_INTERVAL = 500
 
 /**
  * Runs a command to its end.
@@ -73,7 +70,7 @@ const CPU_TIME_INTERVAL = 500
  * @param {string} command
  * @param {readonly string[]} args
  * @param {{ cwd?: string, env?: Record<string, string> }} [options] its folder, and more variables for its environment
- * @returns {Promise<{ ok: boolean, output: string, cpuTime: number }>} a program that the system cannot start has failed
+ * @returns {Promise<{ ok: boolean, output: string }>} a program that the system cannot start has failed
  * @throws Error as `commandLine` does
  */
 export function run(command, args, { cwd = root, env = {} } = {}) {
@@ -88,14 +85,9 @@ export function run(command, args, { cwd = root, env = {} } = {}) {
     running.add(child)
     const pieces = []
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (piece) => pieces.push(piece))
-    let cpuTime = 0
-    const timer = setInterval(() => {
-      cpuTime = Math.max(cpuTime, cpuTimeOf(child.pid))
-    }, CPU_TIME_INTERVAL)
     const settle = (ok) => {
-      clearInterval(timer)
       running.delete(child)
-      resolve({ ok, output: Buffer.concat(pieces).toString('utf8'), cpuTime })
+      resolve({ ok, output: Buffer.concat(pieces).toString('utf8') })
     }
     child.once('error', (error) => {
       pieces.push(Buffer.from(`${error.message}\n`))

@@ -1,4 +1,4 @@
-/** Runs the tests in this process, counts them, and collects the CPU time of each file. */
+/** Runs the tests in this process and counts the results. */
 import { availableParallelism } from 'node:os'
 import { relative } from 'node:path'
 
@@ -18,8 +18,7 @@ export async function runTests(filters, { isDeep, shard }) {
   const modules = vitest.state.getTestModules()
   console.log(`the slowest files:\n${slowestFiles(modules, SLOWEST_SHOWN[isDeep ? 'deep' : 'quick']).join('\n')}`)
   for (const line of skippedWithReason(modules)) console.log(`\nNOT RUN: ${line}`)
-  const cpuTimes = modules.map((module) => [relative('', module.moduleId), module.meta().cpuTime ?? 0])
-  return { ...countTests(modules, vitest.state.getUnhandledErrors()), cpuTimes }
+  return countTests(modules, vitest.state.getUnhandledErrors())
 }
 
 /** Returns a line for each of the files that took longest, with the time for their imports. */

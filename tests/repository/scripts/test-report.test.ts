@@ -1,7 +1,5 @@
 /** What `npm test` prints at its end. A failed run never counts as a good one. */
-import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { cpuReport, cpuTimeOf } from '../../../scripts/lib/cpu-time.mjs'
 import { countTests, slowestFiles } from '../../../scripts/lib/tests.mjs'
 
 /** A test file as vitest reports it. */
@@ -37,17 +35,4 @@ it('lists the slowest files first, and counts the time for their imports', () =>
   })
   const files = [timed('quick.ts', 100, 0), timed('waits.ts', 2000, 0), timed('imports.ts', 500, 2000)]
   expect(slowestFiles(files, 2)).toEqual(['    2.5 s  imports.ts', '    2.0 s  waits.ts'])
-})
-
-it('lists the CPU time of all files, and then the dearest first', () => {
-  const times = new Map(Object.entries({ 'cheap.ts': 0.5, build: 12 }))
-  expect(cpuReport(times)).toEqual(['   12.5 s  altogether', '   12.0 s  build', '    0.5 s  cheap.ts'])
-})
-
-it.runIf(process.platform === 'linux')('counts the CPU time of a child process that has ended', () => {
-  const ownSeconds = () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6
-  const ofChildren = () => cpuTimeOf(process.pid) - ownSeconds()
-  const before = ofChildren()
-  execFileSync(process.execPath, ['-e', 'while (process.cpuUsage().user + process.cpuUsage().system < 300_000);'])
-  expect(ofChildren() - before).toBeGreaterThan(0.2)
 })
