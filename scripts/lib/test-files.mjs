@@ -43,11 +43,12 @@ export function filesOfDeepRun() {
 /**
  * Importing the sources costs more than most tests do, so files run one after another in the same process where they can.
  *
+ * @param {string} [folder] limits the search to a folder, given relative to the root and with a trailing slash
  * @returns {Record<'isolated' | 'shared' | 'deep' | 'deep-isolated' | 'deep-shared', string[]>} the files of Vitest's projects
  */
-export function filesByProject() {
+export function filesByProject(folder = '') {
   const files = { isolated: [], shared: [], deep: [], 'deep-isolated': [], 'deep-shared': [] }
-  for (const path of sourcesIn('').filter((each) => each.endsWith('.test.ts'))) {
+  for (const path of sourcesIn(folder).filter((each) => each.endsWith('.test.ts'))) {
     const text = textOf(path)
     const kind = NEEDS_OWN_PROCESS.some((sign) => sign.test(text)) ? 'isolated' : 'shared'
     if (!path.endsWith('.deep.test.ts')) files[kind].push(path)

@@ -1,0 +1,3 @@
+import { packageConfig } from '../../scripts/lib/vitest-config.mjs'
+
+export default packageConfig('packages/exceptions')

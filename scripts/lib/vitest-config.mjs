@@ -1,0 +1,67 @@
+/** Builds the Vitest configuration for the whole repository or for one package. */
+import { availableParallelism } from 'node:os'
+import { fileURLToPath } from 'node:url'
+import { defaultExclude } from 'vitest/config'
+import { workspaceAlias } from './sources.mjs'
+import { filesByProject } from './test-files.mjs'
+import { fastNodePool, ownNodePool } from './test-pools.mjs'
+
+/** @typedef {import('vitest/config').ViteUserConfig} Config */
+
+const root = fileURLToPath(new URL('../../', import.meta.url))
+
+/** Vitest starts projects in alphabetical order, so the slow `deep` files don't run alone at the end. */
+const PROJECTS = {
+  deep: { pool: ownNodePool, isolate: true },
+  'deep-isolated': { pool: fastNodePool, isolate: true },
+  'deep-shared': { pool: fastNodePool, isolate: false },
+  isolated: { pool: ownNodePool, isolate: true },
+  shared: { pool: ownNodePool, isolate: false },
+}
+
+/** Long enough that only a hanging test reaches it, even on a slow machine. */
+const TIMEOUT_MS = 300_000
+
+/** @returns {Config} the configuration for all quick and deep tests */
+export function repositoryConfig() {
+  const files = filesByProject()
+  const projects = Object.keys(PROJECTS).map((name) => ({ name, include: files[name] }))
+  return createConfig('packages/*', projects)
+}
+
+/**
+ * @param {string} folder the package's path in the repository, such as `packages/core`
+ * @returns {Config} the configuration for the package's quick tests
+ */
+export function packageConfig(folder) {
+  const { shared } = filesByProject(`${folder}/`)
+  const exclude = [...defaultExclude, '**/*.deep.test.ts', ...shared]
+  return createConfig(folder, [
+    // A glob lets watch mode find new test files. They haven't been classified yet, so they run in isolation.
+    { name: 'isolated', include: [`${folder}/**/*.test.ts`], exclude },
+    { name: 'shared', include: shared },
+  ])
+}
+
+/**
+ * @param {string} packages a glob for the package folders that coverage reports include
+ * @param {{ name: keyof typeof PROJECTS, include: string[], exclude?: string[] }[]} projects
+ * @returns {Config}
+ */
+function createConfig(packages, projects) {
+  const common = { setupFiles: ['tests/kit/random-cases.ts'], testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS }
+  return {
+    // Packages also use the repository root, so that watch mode sees changes to their dependencies and the test kit.
+    root,
+    test: {
+      // Many tests wait for servers and sockets, so an extra worker keeps the cores busy.
+      maxWorkers: availableParallelism() + 1,
+      coverage: { include: [`${packages}/src/**/*.ts`], exclude: ['**/*.test.ts', '**/*.d.ts'] },
+      projects: projects.map((project) => ({
+        root,
+        resolve: { alias: workspaceAlias },
+        test: { ...common, ...PROJECTS[project.name], ...project },
+      })),
+    },
+  }
+}
