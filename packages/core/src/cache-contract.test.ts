@@ -2,17 +2,11 @@
 import { describe, it } from 'vitest'
 import { shortForm } from '../test-support/short-form.js'
 import { throughSync } from '../test-support/through-sync.js'
+import { AsyncWrappingCache, WrappingCache } from '../test-support/wrapping-caches.js'
 import type { RemovalCause } from './cache.js'
 import { TTLCache, TTLFIFOCache, TTLLFUCache, TTLLRUCache } from './local/ttl-cache.js'
 import type { TTLCacheOptions } from './options/options.js'
 import { cacheContract, ManualClock, syncCacheContract } from './testing/index.js'
-
-class Hooked extends TTLCache {
-  protected override async preSet(): Promise<void> {}
-  protected override async postGet(_key: string, value: unknown): Promise<unknown> {
-    return value
-  }
-}
 
 /** With everything that takes another path through the code. */
 class Observed extends TTLCache {
@@ -36,15 +30,16 @@ class Observed extends TTLCache {
 const WAITS =
   /^(loading|loading many|fenced loads|loads and tags|aborted loads|stale values): |\b(load(s|er)?|items|stale|refresh(Ahead)?)\b/
 
-for (const Type of [TTLCache, Hooked, Observed]) {
+for (const Type of [TTLCache, WrappingCache, AsyncWrappingCache, Observed]) {
   describe(`${Type.name} keeps the contract`, () => {
     const create = (options: TTLCacheOptions) => {
       const clock = new ManualClock()
       return { cache: new Type({ ...options, clock }), advance: (ms: number) => clock.advance(ms) }
     }
-    for (const { name, run } of cacheContract({ create, supports: { callOrder: Type !== Hooked } })) it(name, run)
+    for (const { name, run } of cacheContract({ create, supports: { callOrder: Type !== AsyncWrappingCache } }))
+      it(name, run)
 
-    if (Type === Hooked) return
+    if (Type === AsyncWrappingCache) return
     const createSync = (options: TTLCacheOptions) => {
       const { cache, advance } = create(options)
       return { cache: throughSync(cache, cache.sync), advance }
