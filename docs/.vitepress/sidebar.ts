@@ -30,6 +30,7 @@ const GROUPS: Group[] = [
       ['transactions', 'Transactions'],
       ['choosing', 'TTL, size and policy'],
       ['types', 'Types and schemas'],
+      ['hooks', 'Hooks and eviction callbacks'],
       ['frameworks', 'In your framework'],
       ['testing', 'Testing'],
     ],
