@@ -9,6 +9,7 @@ export const COMMITS = {
   '1.4.0': '2120577',
   '1.5.0': '1c5b10c',
   '1.6.0': 'd787e32',
+  '1.7.0': '326dd0c',
 } as const
 
 export type ReleaseVersion = keyof typeof COMMITS
