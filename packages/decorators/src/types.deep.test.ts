@@ -35,6 +35,25 @@ describe('the types', () => {
     expect(compiled('test-support/decorated-members.ts', { experimentalDecorators: true }).complaints).toEqual([])
   })
 
+  it('name both parameter types if an option and the function disagree', () => {
+    const calls = ['withCache', 'cachePut', 'cacheEvict'].flatMap((wrap) => [
+      `${wrap}(cache, { namespace: 'n', key: (id: number) => id })(async (id: string) => true)`,
+      `${wrap}(cache, { namespace: 'n', key: (id: number) => id })((id: string) => true)`,
+    ])
+    calls.push('withCache(cache, { tags: (id: number) => [] })(async (id: string) => true)')
+    const { complaints } = compiled(
+      'src/mistyped.ts',
+      { noUnusedParameters: false },
+      `import { TTLCache } from '@mtaio/core'
+       import { cacheEvict, cachePut, withCache } from './index.js'
+       const cache = new TTLCache()
+       withCache(cache, { key: (id: number) => id })(null as any).invalidate(1)
+       cacheEvict(cache, { key: (id: number) => id })(null as any)(1)
+       ${calls.join(';\n')}`,
+    )
+    expect(complaints).toEqual(calls.map(() => expect.stringContaining("'number' is not assignable to type 'string'")))
+  })
+
   it('of getOrSet report a mistake against the form that was meant', () => {
     const { complaints } = compiled(
       'src/mistakes.ts',
