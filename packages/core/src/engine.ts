@@ -21,6 +21,7 @@ export {
   scopes,
   withinThisLoad,
 } from './async/scope.js'
+export { bareCodeOf } from './classes/bare-code.js'
 export { privateStateOf } from './classes/private-state.js'
 export { KeyMap } from './collections/key-index.js'
 export { RecentMap } from './collections/recent-map.js'

@@ -5,11 +5,9 @@
 import type { Cache } from '@mtaio/core'
 import { warn } from '@mtaio/core/engine'
 import { unwrapped } from './keys/call.js'
+import { readsThis } from './keys/function-source.js'
 import { isObject } from './keys/snapshot.js'
 import { identityOf, type Prefix, type Subject } from './names/naming.js'
-
-/** The start of an arrow function's source. Such a function does not get the `this` of its call. */
-const ARROW = /^(async\s*)?(\(|[\w$]+\s*=>)/
 
 export class SharingWarning {
   readonly #subject: Subject
@@ -58,6 +56,5 @@ export function mayShareByMistake({ options, member, original }: Subject): boole
   if (options.key !== undefined || options.keyThis !== undefined) return false
   if (member !== undefined) return true
   // A wrapped function may be a method, too. One that ignores its `this` gets one by chance, as in `api.findUser()`.
-  const source = Function.prototype.toString.call(unwrapped(original))
-  return /\bthis\b/.test(source) && !ARROW.test(source)
+  return readsThis(unwrapped(original))
 }

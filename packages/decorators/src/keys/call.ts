@@ -1,6 +1,7 @@
 /** What of the arguments identifies a call: those that the function can see, without the caller's signals. */
 
 import type { AnyFunction } from '../types.js'
+import { hasFixedParameters } from './function-source.js'
 import { isPlainObject, withHiddenOf } from './plain-objects.js'
 
 /**
@@ -10,11 +11,14 @@ import { isPlainObject, withHiddenOf } from './plain-objects.js'
  */
 export function countVisibleArguments(given: AnyFunction): number {
   const original = unwrapped(given)
-  const source = Function.prototype.toString.call(original)
-  const declaresNamesOnly = /^(async\s+)?[\w$]+\s*=>|^[^('"`[/=]*\([\w$\s,{}:]*\)/.test(source)
-  return declaresNamesOnly && !/\b(arguments|eval|native code)\b/.test(source)
-    ? original.length
-    : Number.POSITIVE_INFINITY
+  return hasFixedParameters(original) ? original.length : Number.POSITIVE_INFINITY
+}
+
+/** Whether the arguments are an element, its index, and its array, which is what methods such as `map` pass to a callback. */
+export function isArrayCallback(args: readonly unknown[]): boolean {
+  if (args.length !== 3) return false
+  const [element, index, array] = args
+  return Array.isArray(array) && typeof index === 'number' && index in array && Object.is(array[index], element)
 }
 
 /** Returns the function that other decorators of this package have wrapped, or else the given one. */

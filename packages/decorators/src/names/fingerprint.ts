@@ -7,6 +7,7 @@
  *
  * The fingerprint is stored beside the result and not in the key, so a deletion reaches the results of every build.
  */
+import { bareCodeOf } from '@mtaio/core/engine'
 import { nodeModule } from '../keys/node-modules.js'
 import { sha256 } from '../keys/sha256.js'
 
@@ -30,10 +31,15 @@ export function hasMinifiedName(named: object): boolean {
   if (verdict === undefined) {
     const { name } = named as { name?: unknown }
     const length = typeof name === 'string' ? name.replace(/^(bound )+/, '').length : 0
-    verdict = length === 3 ? !/^[^{=]*\s[{=]/.test(sourceOf(named)) : length === 1 || length === 2
+    verdict = length === 3 ? !hasSpaceBeforeBody(sourceOf(named)) : length === 1 || length === 2
     verdicts.set(named, verdict)
   }
   return verdict
+}
+
+function hasSpaceBeforeBody(source: string): boolean {
+  const pattern = /^[^{=]*\s[{=]/
+  return pattern.test(source) || pattern.test(bareCodeOf(source))
 }
 
 /** The build that wraps a function. It is made when that happens, and reads the scripts when it is first asked. */

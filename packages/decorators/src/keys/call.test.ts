@@ -1,0 +1,95 @@
+/** These functions are built from text, because a compiler would remove their comments and rewrite their names. */
+import { TTLCache } from '@mtaio/core'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { hasMinifiedName } from '../names/fingerprint.js'
+import { withCache } from '../with-cache.js'
+
+type Find = (...args: unknown[]) => Promise<unknown>
+
+const evaluate = (source: string): Find => new Function(`return ${source}`)()
+let warnings: string[]
+
+beforeEach(() => {
+  warnings = []
+  vi.spyOn(process, 'emitWarning').mockImplementation((text) => void warnings.push(String(text)))
+})
+afterEach(() => void vi.restoreAllMocks())
+
+it.each([
+  'async (id /* user */) => 1',
+  "async (\r\n id, // the user's ID (default = 0), ...\r\n) => 1",
+  'async /* ( */ id /* = */ => 1',
+  'async function /* [ */ find(/** @type {string} */ id) { return 1 }',
+  'async (id) => { /* checks its arguments */ return 1 }',
+  'async (id) => "bad arguments" + `eval` + /native code/',
+  'async ({ "user-id": id }) => 1',
+  '({ async "find(a = 1)"(id) { return 1 } })["find(a = 1)"]',
+  'async (größe) => 1',
+  'async 编号 => 1',
+  'async (𠮷) => 1',
+  'async (gr\\u00F6\\u00DFe) => 1',
+  'async \\u{20BB7} => 1',
+  'async (réeval) => 1',
+])('invalidates a result that was loaded through map: %j', async (source) => {
+  const cache = new TTLCache()
+  const find = withCache(cache, { namespace: 'user' })(evaluate(source))
+  await Promise.all(['7', '8'].map(find))
+  expect(await find.invalidate('7')).toBe(true)
+  expect([...cache.sync.keys()]).toEqual(['user:8'])
+  expect(warnings).toEqual([])
+})
+
+it.each([
+  'async (id /* ) */, ...rest) => rest[0]',
+  'async (größe, other = ")") => other',
+  'async function /* (id) */ (id, other = 0) { return other }',
+  '({ async "find(id)"(...all) { return all[1] } })["find(id)"]',
+  'async function (id) { return "//" && arguments[1] }',
+  'async function (id) { return /"/ && arguments[1] || /"/ }',
+  `async function (id) { return \`\${arguments[1]}\` }`,
+  'async function (id) { return eval("arguments[1]") }',
+  '(async (id, other = 0) => other).bind(null)',
+])('includes every argument that the function can read in the key: %j', async (source) => {
+  const find = withCache(new TTLCache())(evaluate(source))
+  expect([await find('7', 'a'), await find('7', 'b')]).toEqual(['a', 'b'])
+})
+
+describe('the warning about map', () => {
+  it.each([
+    ['bound one', '(async function one(id) { return 1 }).bind(null)'],
+    ['bound two', '(async function two(id, options) { return 1 }).bind(null)'],
+    ['wrapper', 'async function wrapper(...args) { return 1 }'],
+  ])('is emitted once for %s, whose keys keep all arguments', async (name, source) => {
+    const cache = new TTLCache()
+    const find = withCache(cache, { namespace: 'user' })(evaluate(source))
+    await Promise.all(['7', '8'].map(find))
+    expect([...cache.sync.keys()].sort()).toEqual(['user:("7",0,["7","8"])', 'user:("8",1,["7","8"])'])
+    expect(warnings).toEqual([expect.stringMatching(`${name}.*'user'.*index`)])
+  })
+
+  it("isn't emitted with a key function, for three declared parameters, or for other calls", async () => {
+    const rest = evaluate('async function rest(...args) { return 1 }')
+    await Promise.all(['7'].map(withCache(new TTLCache(), { key: (id) => id })(rest)))
+    await Promise.all(['7'].map(withCache(new TTLCache())(evaluate('async function all(id, i, ids) { return 1 }'))))
+    await withCache(new TTLCache())(rest)('7', 0, ['8'])
+    await withCache(new TTLCache())(rest)(undefined, 10, [])
+    expect(warnings).toEqual([])
+  })
+})
+
+it.each([
+  ['async function (id) { /* this is slow */ return "this" }', 0],
+  ['async größe => this && 1', 0],
+  ['async /* arrow */ (id) => this && 1', 0],
+  ['async function (id /* user */) { return this && 1 }', 1],
+])('warns about shared results only if the function reads its instance: %j', async (source, count) => {
+  const find = withCache(new TTLCache())(Object.defineProperty(evaluate(source), 'name', { value: source }))
+  await find.call({}, '7')
+  await find.call({}, '7')
+  expect(warnings).toHaveLength(count)
+})
+
+it("doesn't mistake a function for minified code because of a comment", () => {
+  expect(hasMinifiedName(evaluate('function get(id /* 0=all */) { return 1 }'))).toBe(false)
+  expect(hasMinifiedName(evaluate('function get(e){return 1}'))).toBe(true)
+})

@@ -1,0 +1,31 @@
+/**
+ * Determines from a function's source which parts of a call it can read. Comments and literals are ignored. Removing them is slower
+ * than searching the raw source, so each check does that only if it could change the result.
+ */
+import { bareCodeOf } from '@mtaio/core/engine'
+import { sourceOf } from '../names/fingerprint.js'
+import type { AnyFunction } from '../types.js'
+
+/** An arrow function without parentheses. Compilers may write a non-ASCII name with escapes, such as `\u{20BB7}`. */
+const SINGLE_PARAMETER_ARROW = /^(async\s+)?[\p{ID_Continue}$\\{}]+\s*=>/u
+const PARENTHESIZED_ARROW = /^(async\s*)?\(/
+/** A list of names and object patterns, without defaults or rest parameters. `""` is a quoted method or property name. */
+const FIXED_PARAMETERS = /^(?:[^('"`[/=]|"")*\((?:[\p{ID_Continue}$\\\s,{}:]|"")*\)/u
+const READS_ANY_ARGUMENT = /(?<!\p{ID_Continue})(arguments|eval|native code)(?!\p{ID_Continue})/u
+const THIS = /(?<!\p{ID_Continue})this(?!\p{ID_Continue})/u
+
+/** Whether the function can read only its first `length` arguments. */
+export function hasFixedParameters(fn: AnyFunction): boolean {
+  const isFixed = (code: string): boolean =>
+    (SINGLE_PARAMETER_ARROW.test(code) || FIXED_PARAMETERS.test(code)) && !READS_ANY_ARGUMENT.test(code)
+  const source = sourceOf(fn)
+  return isFixed(source) || isFixed(bareCodeOf(source))
+}
+
+/** Whether the function may read the `this` of its call, which an arrow function can't. */
+export function readsThis(fn: AnyFunction): boolean {
+  const reads = (code: string): boolean =>
+    THIS.test(code) && !SINGLE_PARAMETER_ARROW.test(code) && !PARENTHESIZED_ARROW.test(code)
+  const source = sourceOf(fn)
+  return reads(source) && reads(bareCodeOf(source))
+}
