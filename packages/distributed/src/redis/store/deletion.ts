@@ -10,7 +10,7 @@ import type { Write } from '../server/format.js'
 import type { RedisLookup } from '../server/found.js'
 import type { RedisContext } from './context.js'
 import { overwrite, writeOf } from './new-record.js'
-import { queueDeletion, queueTombstone } from './outage-queue.js'
+import { queueDeletion, queueForUnreachableOwners, queueTombstone } from './outage-queue.js'
 import { HEAD_ONLY, readEntry } from './reads.js'
 
 /** The fraction of a call's time that is kept for the tombstone, unless a slow network needs more. */
@@ -27,7 +27,7 @@ export async function removeEntry(
   space: KeySpace,
   name: string,
   call: Call,
-  isWanted?: (found: RedisLookup) => boolean,
+  isWanted?: (found: RedisLookup) => boolean | Promise<boolean>,
 ): Promise<boolean> {
   const { replicas, sweeper } = context
   try {
@@ -40,7 +40,7 @@ export async function removeEntry(
       await overwrite(replicas, space, name, DELETION, call)
       return false
     }
-    if (isWanted?.(found) === false) return false
+    if (isWanted !== undefined && !(await isWanted(found))) return false
     sweeper.noteReplaced(space, found.entry)
     if (found.isLive) return await deleteLive(replicas, space, name, found, call)
     await overwrite(replicas, space, name, DELETION, call)
@@ -51,6 +51,15 @@ export async function removeEntry(
     } else queueDeletion(replicas, space, name, error)
     throw error
   }
+}
+
+/** Cleans up after a rejected write. If no reachable server holds a value, they get no tombstone, so a full server doesn't grow. */
+export function removeIfPresent(context: RedisContext, space: KeySpace, name: string, call: Call): Promise<boolean> {
+  return removeEntry(context, space, name, call, async (found) => {
+    if (mayHoldValue(found)) return true
+    await queueForUnreachableOwners(context.replicas, space, name, found, call)
+    return false
+  })
 }
 
 /** A full Upstash database deletes the value and refuses its tombstone. Among several servers, a copy would bring the value back. */
@@ -89,7 +98,7 @@ function holdsValue({ record, error }: RedisLookup): boolean {
 }
 
 /** Whether a read has found a value or a gap. A gap stands for a value that another server has, which may be away now. */
-export function mayHoldValue(found: RedisLookup): boolean {
+function mayHoldValue(found: RedisLookup): boolean {
   return holdsValue(found) || (found.record !== undefined && isGap(found.record.bytes))
 }
 

@@ -6,6 +6,8 @@
 import { CacheQuorumError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
+import type { Call } from '../server/call.js'
+import type { RedisLookup } from '../server/found.js'
 import { MAX_MISSED_WRITES } from '../server/health/missed-writes.js'
 import type { Replica } from '../server/replica.js'
 import { mayPass } from '../transport/errors.js'
@@ -22,12 +24,34 @@ export function isDeliverableLater(error: unknown): boolean {
 
 /** Queues a deletion that has failed, if it can be delivered later. */
 export function queueDeletion(replicas: ReplicaSet, space: KeySpace, name: string, error: unknown): void {
-  if (isDeliverableLater(error)) {
-    const key = space.keyOf(name)
-    const change = new FailedChange(replicas)
-    for (const replica of replicas.routing.routeOf(name).owners) {
-      replica.missedWrites.add({ id: key, lane: 'failed', send: () => change.deleteOn(replica, key) })
-    }
+  if (isDeliverableLater(error)) queueDeletionOn(replicas, replicas.routing.routeOf(name).owners, space.keyOf(name))
+}
+
+/**
+ * Queues a deletion for the owners that a read couldn't reach, because they may hold a value that the other servers lack. A note
+ * tells other clients not to trust those owners, even after this process exits. Returns a promise if the note has to be written.
+ */
+export function queueForUnreachableOwners(
+  replicas: ReplicaSet,
+  space: KeySpace,
+  name: string,
+  found: RedisLookup,
+  call: Call,
+): Promise<void> | undefined {
+  const hasResponded = (replica: Replica): boolean => found.copyOn(replica) !== undefined
+  // A read that finds a record may stop before it has asked every healthy owner.
+  const wasSkipped = (replica: Replica): boolean => found.record !== undefined && replica.isAvailable
+  const lacking = replicas.routing.routeOf(name).owners.filter((owner) => !hasResponded(owner) && !wasSkipped(owner))
+  if (lacking.length === 0) return undefined
+  queueDeletionOn(replicas, lacking, space.keyOf(name))
+  const takers = replicas.all.filter(hasResponded)
+  return replicas.ownNote.leave({ lacking, takers, needed: takers.length, time: replicas.time.now() }, call)
+}
+
+function queueDeletionOn(replicas: ReplicaSet, servers: readonly Replica[], key: string): void {
+  const change = new FailedChange(replicas)
+  for (const replica of servers) {
+    replica.missedWrites.add({ id: key, lane: 'failed', send: () => change.deleteOn(replica, key) })
   }
 }
 

@@ -20,7 +20,7 @@ import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { RedisLookup } from '../server/found.js'
 import { commit } from './commit.js'
 import { callOf, nextStepOf, type RedisContext } from './context.js'
-import { deferRemoval, mayHoldValue, removeEntry } from './deletion.js'
+import { deferRemoval, removeEntry, removeIfPresent } from './deletion.js'
 import { replace, touch } from './derived-writes.js'
 import { fill, readForForcedLoad } from './fills.js'
 import { clear, invalidateTags } from './invalidation.js'
@@ -73,8 +73,8 @@ export class RedisNamespace implements StoreNamespace<RedisLookup> {
     // The clean-up of a refused change has no time left, so the deletion is queued instead of sent.
     if (options?.ifPresent && call.deadline <= this.#replicas.deps.clock.now())
       return deferRemoval(this.#replicas, this.space, name)
-    const isWanted = options?.ifPresent ? mayHoldValue : undefined
-    return removeEntry(this.context, this.space, name, callOf(this.#replicas, call), isWanted)
+    const remove = options?.ifPresent ? removeIfPresent : removeEntry
+    return remove(this.context, this.space, name, callOf(this.#replicas, call))
   }
 
   async replace(name: string, entry: StoredEntry | undefined, found: RedisLookup, call: StoreCall): Promise<boolean> {
