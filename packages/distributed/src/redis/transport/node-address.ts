@@ -6,6 +6,7 @@ import { checkKnownOptions, invalid, isRecord, quoted } from '@mtaio/core/engine
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { builtin } from '../../builtins.js'
 import { DEFAULT_PORT, type HostAndPort, parseNodeUrl, splitNodeList } from './node-url.js'
+import { normalizePort } from './port.js'
 import { type ClientTraits, isRedisClient, isSlottedClient, keyPrefixOf, type RedisClient } from './redis-client.js'
 import type { Command, Reply } from './reply.js'
 
@@ -156,7 +157,7 @@ function withoutCredentials(input: unknown): unknown {
  * @throws CacheConfigError if the input names no node, or the same node twice
  */
 export function parseNodes(input: unknown, shared: Credentials = {}): readonly NodeAddress[] {
-  const isList = Array.isArray(input) && typeof input[1] !== 'number'
+  const isList = Array.isArray(input) && typeof normalizePort(input[1]) !== 'number'
   const listed: unknown[] = isList ? input : [input ?? '']
   const nodes = listed
     .flatMap((each) => (typeof each === 'string' && (each !== '' || !isList) ? splitNodeList(each) : [each]))
@@ -237,7 +238,8 @@ function sentinelAddress(options: SentinelOptions, shared: Credentials): NodeAdd
 }
 
 function addressOf(own: NodeOptions, shared: Credentials): NodeAddress {
-  const { port, db, family, tls = shared.tls } = own
+  const { db, family, tls = shared.tls } = own
+  const port = normalizePort(own.port)
   const host = hostOf(own.host)
   if (!Number.isInteger(port) || port < 1 || port > 65535) {
     throw invalid(`the port of ${host}`, 'an integer from 1 to 65535, which a CacheNode has after start()', port)
