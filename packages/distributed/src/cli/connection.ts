@@ -1,10 +1,10 @@
 /** Which cache a command is about: its address, credentials and namespace, from the options and the environment. */
-import { readFileSync } from 'node:fs'
 import type { ConnectionOptions } from 'node:tls'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type CacheKind, kindOf } from '../create/cache-kind.js'
 import { checkTimeout } from '../front/options.js'
 import { type ParsedOptions, quote } from './terminal.js'
+import { readTlsFiles } from './tls-files.js'
 
 /** For `parseOptions`. */
 export const CONNECTION_OPTIONS = [
@@ -80,22 +80,6 @@ export function connectionOf({ values, lists }: ConnectionArguments, env = proce
   return { isFile, options, names, path: [namespace, ...names].join('/'), hasNamespace: path !== undefined }
 }
 
-/**
- * The text of a file that an option names, without a byte order mark. Windows PowerShell writes UTF-16 with such a mark.
- *
- * @throws CacheConfigError naming the option
- */
-export function readOptionFile(path: string, option: string): string {
-  try {
-    const bytes = readFileSync(path)
-    const mark = bytes.toString('hex', 0, 2)
-    if (mark === 'feff') bytes.swap16()
-    return bytes.toString(mark === 'fffe' || mark === 'feff' ? 'utf16le' : 'utf8').replace(/^\ufeff/, '')
-  } catch (cause) {
-    throw new CacheConfigError(`${option} cannot be read: ${(cause as Error).message}`, { cause })
-  }
-}
-
 /** As `createCache` reads it. @throws CacheConfigError for a cache in memory */
 function isFileAddress(address: string): boolean {
   let kind: CacheKind
@@ -118,9 +102,7 @@ function splitPath(path: string): [root: string, ...names: string[]] {
 }
 
 function tlsOf(values: ConnectionArguments['values']): ConnectionOptions | undefined {
-  const files = (['ca', 'cert', 'key'] as const).flatMap((part) => {
-    const path = values[`tls-${part}`]
-    return path === undefined ? [] : [[part, readOptionFile(path, `--tls-${part}`)]]
-  })
-  return files.length === 0 ? undefined : Object.fromEntries(files)
+  const { 'tls-key': key, 'tls-cert': cert, 'tls-ca': ca } = values
+  if (key === undefined && cert === undefined && ca === undefined) return undefined
+  return readTlsFiles({ key, cert, ca }, '--tls-ca')
 }

@@ -15,6 +15,7 @@ import {
   realSetTimeout,
 } from '../event-loop.js'
 import { checkTls } from '../redis/transport/node-address.js'
+import { normalizePort } from '../redis/transport/port.js'
 import { ProtocolError } from '../redis/transport/resp-writer.js'
 import { runRequest } from './commands.js'
 import {
@@ -290,7 +291,7 @@ function checkOptions(options: CacheNodeOptions) {
   if (typeof host !== 'string' || host === '') throw invalid('host', "a name or an address such as '127.0.0.1'", host)
   // Later messages name the host, and a URL may have a password.
   if (/[@/]/.test(host)) throw new CacheConfigError("host must be a name or an address such as '127.0.0.1', not a URL")
-  const port = checkInteger(options.port === undefined ? 5000 : options.port, 'port', 0, 65535)
+  const port = checkInteger(options.port === undefined ? 5000 : normalizePort(options.port), 'port', 0, 65535)
   const maxSize = options.maxSize === undefined ? undefined : checkInteger(options.maxSize, 'maxSize', 1)
   if (bytes < MIN_MEMORY) throw invalid('maxMemory', 'at least 1mb', maxMemory)
   createPolicy(evictionPolicy, 1)
@@ -299,8 +300,8 @@ function checkOptions(options: CacheNodeOptions) {
   }
   if (tls !== undefined) {
     checkTls(tls)
-    const hasKey = (tls.key !== undefined && tls.cert !== undefined) || tls.pfx !== undefined
-    if (!hasKey) throw new CacheConfigError('tls needs a certificate: { key, cert }, both PEM')
+    if (!hasCertificate(tls))
+      throw new CacheConfigError('tls needs a certificate: { key, cert }, both PEM and not empty')
   }
   const isLoopback = host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
   // With any false value of `rejectUnauthorized`, a client needs no valid certificate.
@@ -310,6 +311,14 @@ function checkOptions(options: CacheNodeOptions) {
     throw new CacheConfigError(text, { code: 'PROTECTED_MODE' })
   }
   return { host, port, maxSize, maxMemory: bytes, evictionPolicy, password, tls, now: () => Date.now() }
+}
+
+/** Node.js ignores an empty key or certificate, so every handshake would fail unless a callback supplies the credentials. */
+function hasCertificate({ key, cert, pfx, SNICallback, pskCallback }: TlsOptions): boolean {
+  const mayBeEmpty = SNICallback !== undefined || pskCallback !== undefined
+  const isGiven = (part: { readonly length: number } | null | undefined): boolean =>
+    part !== undefined && (mayBeEmpty || (part !== null && part.length !== 0))
+  return (isGiven(key) && isGiven(cert)) || isGiven(pfx)
 }
 
 function listenError(cause: NodeJS.ErrnoException, host: string, port: number): CacheConfigError {

@@ -3,8 +3,12 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
 import { temporaryFolder } from '#kit/servers/redis-server.js'
+import { makeCertificate } from '../../../test-support/secure-server.js'
 import { mistakeInJson } from './json-mistake.js'
 import { settingsOf } from './settings.js'
+
+const { cert, private: key } = await makeCertificate()
+const ca = `# Client CA\n${cert}`
 
 function file(content: string | Buffer) {
   const path = join(temporaryFolder(), 'file')
@@ -13,12 +17,12 @@ function file(content: string | Buffer) {
 }
 
 it('takes options before the environment, and that before the file', () => {
-  const tls = { key: file('KEY'), cert: file('CERT'), clientCa: file('CA') }
+  const tls = { key: file(key), cert: file(cert), clientCa: file(ca) }
   const config = file(
     JSON.stringify({ port: 1, maxSize: 1, maxMemory: '2mb', tls, workers: 0, logLevel: 'info', drain: '5s' }),
   )
   expect(settingsOf({ port: '3' }, { MTAIO_CONFIG: config, MTAIO_PORT: '2', MTAIO_MAX_SIZE: '2' })).toMatchObject({
-    node: { port: 3, maxSize: 2, maxMemory: 2 ** 21, tls: { key: 'KEY', cert: 'CERT', ca: 'CA', requestCert: true } },
+    node: { port: 3, maxSize: 2, maxMemory: 2 ** 21, tls: { key, cert, ca, requestCert: true } },
     drain: 5000,
   })
 })
@@ -67,9 +71,9 @@ it.each<[string, (text: string) => Buffer]>([
   ['UTF-16LE', (text) => Buffer.from(text, 'utf16le')],
   ['UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16()],
 ])('reads files in %s with a byte order mark', (_, encode) => {
-  const tls = { key: file(encode('\ufeffKEY')), cert: file('CERT') }
+  const tls = { key: file(encode(`\ufeff${key}`)), cert: file(cert) }
   const config = file(encode(`\ufeff${JSON.stringify({ password: 'größe', tls })}\r\n`))
-  expect(settingsOf({ config }, {}).node).toMatchObject({ password: 'größe', tls: { key: 'KEY' } })
+  expect(settingsOf({ config }, {}).node).toMatchObject({ password: 'größe', tls: { key } })
 })
 
 it('finds a mistake in exactly the texts that JSON.parse refuses', () => {

@@ -4,9 +4,10 @@ import { checkKnownOptions, isRecord, parseDurationOrZero } from '@mtaio/core/en
 import { CacheConfigError } from '@mtaio/exceptions'
 import { POLICIES } from '@mtaio/policies'
 import type { CacheNodeOptions } from '../../embedded/index.js'
-import { readOptionFile } from '../connection.js'
+import { readOptionFile } from '../option-file.js'
 import { parsePolicy } from '../policy-names.js'
 import { numberOf, warn } from '../terminal.js'
+import { readTlsFiles } from '../tls-files.js'
 import { parseByteSize } from '../units.js'
 import { mistakeInJson } from './json-mistake.js'
 
@@ -133,11 +134,13 @@ function parseConfig(path: string): Record<string, unknown> {
 }
 
 function tlsOf(given: (name: Setting) => string | undefined): TlsOptions | undefined {
-  const [key, cert, ca] = (['tls-key', 'tls-cert', 'tls-client-ca'] as const).map((name) => {
-    const path = given(name)
-    return path === undefined ? undefined : readOptionFile(path, `--${name}`)
-  })
+  const [key, cert, ca] = (['tls-key', 'tls-cert', 'tls-client-ca'] as const).map(given)
   if (key === undefined && cert === undefined && ca === undefined) return undefined
   if (key === undefined || cert === undefined) throw new CacheConfigError('TLS needs both --tls-key and --tls-cert')
-  return { key, cert, passphrase: given('tls-passphrase'), ...(ca !== undefined && { ca, requestCert: true }) }
+  const passphrase = given('tls-passphrase')
+  return {
+    ...readTlsFiles({ key, cert, ca }, '--tls-client-ca', passphrase),
+    passphrase,
+    requestCert: ca !== undefined,
+  }
 }
