@@ -119,6 +119,14 @@ describe.runIf(HAS_POSTGRES).each(['pg', 'pg-oldest'])('with %s, a process sees'
     expect(await read(TITLE)).toBe('NOTES')
   })
 
+  it('no write in a SELECT that contains words such as copy and update', async () => {
+    const { read, warm, outcomeOf } = await open()
+    const text = "select name as copy from users where name <> 'product-update'"
+    await read(text)
+    expect(await outcomeOf(() => read(NAME))).toBe('hit')
+    await warm(text)
+  })
+
   it('the write of a function only within the bound', async () => {
     const { writer, read, pass } = await open()
     await writer.query('select rename()')

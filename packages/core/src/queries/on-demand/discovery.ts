@@ -8,6 +8,7 @@ import type { Table } from '../../follow/tables.js'
 import { type Catalog, catalogOf, type TableState } from '../../postgres/catalog.js'
 import { arrayLiteral, checkPoll, identifiersOf, type Poll, type Queries } from '../../postgres/queries.js'
 import { type CatalogCheck, type CheckAnswer, checkQuery, ifCommitted } from '../catalog-check.js'
+import { FOREIGN_KEYS, FOREIGN_KEYS_VERSION, type ForeignKey } from './cascades.js'
 
 interface ListedTable extends Table {
   /** `null` for a table of the option `tables` that does not exist. */
@@ -17,6 +18,8 @@ interface ListedTable extends Table {
 interface Answer extends CheckAnswer {
   /** A hash of the listed tables and their triggers, or `null` if nothing was committed since the previous check. */
   readonly digest: string | null
+  /** `null` if nothing was committed since the previous check. */
+  readonly foreignKeysVersion: string | null
   readonly poll: Poll
 }
 
@@ -28,10 +31,13 @@ export interface Found {
   readonly tables: readonly ListedTable[]
   /** Only the tables without a problem. */
   readonly catalog: Catalog
+  readonly foreignKeys: readonly ForeignKey[]
+  readonly foreignKeysVersion: string
 }
 
 const POLL_AND_CHECK = checkQuery({
   digest: ifCommitted('mtaio.catalog_digest(array(select to_regclass(unnest($3::text::text[]))))'),
+  foreignKeysVersion: ifCommitted(FOREIGN_KEYS_VERSION),
   poll: "mtaio.poll(nullif($4::text, '')::pg_snapshot, $5::text::text[])",
 })
 
@@ -78,9 +84,13 @@ export class DiscoveringSource implements Source<TableState> {
       throw new CacheConnectionError('PostgreSQL cannot be polled: its server has changed', { code: 'POSTGRES_QUERY' })
     }
     const digest = answer.digest ?? found!.digest
+    const foreignKeysVersion = answer.foreignKeysVersion ?? found!.foreignKeysVersion
     const isSame =
-      answer.server === found?.answer.server && answer.hash === found.answer.hash && digest === found.digest
-    this.found = { ...(isSame ? found : await this.#findTables()), answer }
+      answer.server === found?.answer.server &&
+      answer.hash === found.answer.hash &&
+      digest === found.digest &&
+      foreignKeysVersion === found.foreignKeysVersion
+    this.found = { ...(isSame ? found : await this.#findTables()), answer, foreignKeysVersion }
     this.isCheckDue = false
     return this.found.catalog
   }
@@ -92,7 +102,7 @@ export class DiscoveringSource implements Source<TableState> {
     return answer
   }
 
-  async #findTables(): Promise<Omit<Found, 'answer'>> {
+  async #findTables(): Promise<Omit<Found, 'answer' | 'foreignKeysVersion'>> {
     const tables = await this.#listTables()
     // The hashes are taken first, so a change while the tables are described shows in the next check.
     const digest = await this.queries.catalogDigest(tables)
@@ -100,7 +110,8 @@ export class DiscoveringSource implements Source<TableState> {
     const problems = states.flatMap(([, { problem }]) => problem ?? [])
     for (const problem of problems) if (!this.#problems.has(problem.message)) this.report(problem)
     this.#problems = new Set(problems.map(({ message }) => message))
-    return { tables, digest, catalog: new Map(states.filter(([, { problem }]) => problem === undefined)) }
+    const foreignKeys = await this.queries.ask<readonly ForeignKey[]>(FOREIGN_KEYS, [])
+    return { tables, digest, foreignKeys, catalog: new Map(states.filter(([, { problem }]) => problem === undefined)) }
   }
 
   async #listTables(): Promise<readonly ListedTable[]> {

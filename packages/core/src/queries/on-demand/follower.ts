@@ -196,7 +196,7 @@ export class OnDemandFollower implements QueryFollower {
     const followed = found.tables
       .filter(({ name, oid }) => oid !== null && found.catalog.has(name))
       .map(({ name, oid }) => ({ name, oid: oid!, tag: tableTag(DIALECT.tagPrefix, name) }))
-    if (found.catalog !== this.#accepted?.catalog) this.ownWrites.follow(followed)
+    if (found.catalog !== this.#accepted?.catalog) this.ownWrites.follow(followed, found.foreignKeys)
     await this.#check.accept(found.answer, new Map(followed.map(({ oid, tag }) => [oid, [tag]])))
     this.#servers.add(found.answer.server)
     this.#accepted = found

@@ -8,7 +8,10 @@ const TABLES = ['public.users', 'billing.users', 'public.posts', 'public."Order 
 function open() {
   const onCatalogChanged = vi.fn()
   const ownWrites = new OwnWrites(onCatalogChanged)
-  ownWrites.follow(TABLES.map((name) => ({ name, tag: name })))
+  ownWrites.follow(
+    TABLES.map((name) => ({ oid: name, name, tag: name })),
+    [],
+  )
   const connection = new ConnectionWrites(ownWrites)
   return {
     onCatalogChanged,
@@ -36,6 +39,18 @@ describe('the tables of a write', () => {
     ['delete from users', ['public.users', 'billing.users']],
     ['update old_posts set posts_count = 1', []],
     ['select updated_at from posts', []],
+    ['select copy, count(update), delete from posts', []],
+    ["select 1 from posts where slug = 'product-update; drop it';", []],
+    ["select 1 from posts where slug like 'update\\_%'", []],
+    ["/* action='update' */ (select 1 from posts) -- delete from posts", []],
+    ['select 1 from posts for update', []],
+    ['with p as (select max(update), "(delete from", "set", delete from posts) select * from p', []],
+    ["with p as (select 'insert into' from posts) select * from p", []],
+    ['select 1; delete from posts', ['public.posts']],
+    ['with p as (select 1) update"posts"set n = 1', ['public.posts']],
+    ['with p as (select 1) insert /* new */ into posts select * from p', ['public.posts']],
+    ['with p as (select $$a$$) delete from posts', ['public.posts']],
+    ['with recursive p as (select 1) cycle n set seen using path delete from posts', ['public.posts']],
     [undefined, []],
   ])('%s names %j', (text, tables) => {
     const { run, unpolled, ownWrites } = open()
@@ -52,7 +67,7 @@ describe('the tables of a write', () => {
 
   it('are those that are followed now', () => {
     const { run, unpolled, ownWrites } = open()
-    ownWrites.follow([{ name: 'public.posts', tag: 'public.posts' }])
+    ownWrites.follow([{ oid: '1', name: 'public.posts', tag: 'public.posts' }], [])
     run('delete from users using posts')
     expect(unpolled()).toEqual(['public.posts'])
   })

@@ -1,21 +1,28 @@
 /**
  * Lets a process see its own writes, as after POST, redirect and GET. After a commit, reads of the followed tables that
- * its statements have named go to the database until the next poll.
+ * its statements named or cascaded to go to the database until the next poll.
  *
- * This is a courtesy, which looks only at the words of a text. What functions, triggers and cascades write is left to
- * the polls, and a word too many costs only a few hits.
+ * This is a best effort based on each statement's text. Only polls detect what functions and triggers write.
  */
 import { MAX_TEXT_LENGTH } from '../shape.js'
+import { Cascades, type ForeignKey } from './cascades.js'
+import { lastWordOf, mayWrite, wordsOf } from './write-text.js'
 
-const MAY_WRITE = /\b(insert|update|delete|merge|truncate|copy|refresh|alter|drop)\b/i
 /** These fire no trigger, so only a check of the catalog notices them. A statement may begin after a comment. */
 const MAY_CHANGE_CATALOG = /(^|;|\*\/)[ \t]*(refresh|alter|drop)\b/im
-const WORD = /[\w\x80-\uffff]+/g
+
+interface FollowedTable {
+  readonly oid: string
+  readonly name: string
+  readonly tag: string
+}
 
 /** The writes of the process that no poll has seen yet. */
 export class OwnWrites {
   /** The tags of the followed tables, by the last word of their names. */
   #tagsByWord = new Map<string, string[]>()
+  #tagByOid = new Map<string, string>()
+  #cascades = new Cascades([])
   /** For the tag of each written table, the number of its latest commit. */
   readonly #unpolled = new Map<string, number>()
   #commits = 0
@@ -31,17 +38,22 @@ export class OwnWrites {
     return this.#tagsByWord.size > 0
   }
 
-  follow(tables: readonly { readonly name: string; readonly tag: string }[]): void {
+  follow(tables: readonly FollowedTable[], foreignKeys: readonly ForeignKey[]): void {
+    this.#cascades = new Cascades(foreignKeys)
+    this.#tagByOid = new Map(tables.map(({ oid, tag }) => [oid, tag]))
     this.#tagsByWord = new Map()
     for (const { name, tag } of tables) {
-      const word = wordsOf(name).at(-1) ?? ''
+      const word = lastWordOf(name)
       this.#tagsByWord.set(word, [...(this.#tagsByWord.get(word) ?? []), tag])
     }
   }
 
-  /** Returns the tags of the followed tables whose names are in a text. */
-  tagsNamedIn(text: string): string[] {
-    return wordsOf(text).flatMap((word) => this.#tagsByWord.get(word) ?? [])
+  /** Returns the tags of the followed tables that a write names or cascades to. */
+  tagsWrittenBy(text: string): string[] {
+    const words = wordsOf(text)
+    const named = words.flatMap((word) => this.#tagsByWord.get(word) ?? [])
+    const cascaded = this.#cascades.tablesReachedBy(text, words).flatMap((oid) => this.#tagByOid.get(oid) ?? [])
+    return [...named, ...cascaded]
   }
 
   commit(tags: Iterable<string>, outdatesPoll: boolean): void {
@@ -74,9 +86,9 @@ export class ConnectionWrites {
 
   add(text: string | undefined): void {
     const start = text?.slice(0, MAX_TEXT_LENGTH) ?? ''
-    if (!MAY_WRITE.test(start)) return
+    if (!mayWrite(start)) return
     this.#hasEarlyWrite ||= !this.ownWrites.followsTables
-    const tags = this.ownWrites.followsTables ? this.ownWrites.tagsNamedIn(start) : []
+    const tags = this.ownWrites.followsTables ? this.ownWrites.tagsWrittenBy(start) : []
     for (const tag of tags) this.#tags.add(tag)
     this.#changesCatalog ||= tags.length > 0 && MAY_CHANGE_CATALOG.test(start)
   }
@@ -93,8 +105,4 @@ export class ConnectionWrites {
     if (this.#tags.size > 0) this.#tags.clear()
     this.#changesCatalog = this.#hasEarlyWrite = false
   }
-}
-
-function wordsOf(text: string): string[] {
-  return text.toLowerCase().match(WORD) ?? []
 }

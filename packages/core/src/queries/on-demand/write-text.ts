@@ -1,0 +1,64 @@
+/**
+ * Estimates from a statement's text what it writes. When in doubt, these functions report too much, which only costs
+ * hits until the next poll.
+ */
+import { firstWordOf, tokensOf } from '../tokens.js'
+
+const WORD = /[\w\x80-\uffff]+/g
+const WRITE_KEYWORD = /\b(insert|update|delete|merge|truncate|copy|refresh|alter|drop)\b/i
+const QUOTED_NAME = /"[^"]*"/g
+const INSERT_OR_MERGE = /\b(insert|merge)\s+into\b/i
+/** `select delete from …` reads a column. A real DELETE follows a parenthesis, or a SEARCH or CYCLE clause. */
+const DELETE_IN_WITH = /([()]|\b(set|using)\s+\S+\s)\s*delete\s+from\b/i
+/** The target of an assignment in a SET clause: one column, or a list in parentheses. */
+const ASSIGNMENT = /(?:\bset\b|,)\s*("[^"]*"|[\w$\x80-\uffff]+|\([^()]*\))\s*=/gi
+const COMMENT_START = /--|\/\*/
+
+/** What a statement may do to the existing rows of a table. */
+export interface RowChange {
+  readonly truncates: boolean
+  readonly deletes: boolean
+  /** The columns that it may assign, as lowercase words. */
+  readonly assigns: readonly string[]
+}
+
+/** A query that was mistaken for a write would never hit, so keywords in its names, strings, and comments don't count. */
+export function mayWrite(text: string): boolean {
+  if (!WRITE_KEYWORD.test(text)) return false
+  const firstWord = firstWordOf(text)
+  if (firstWord !== 'SELECT' && firstWord !== 'WITH' && firstWord !== '(') return true
+  // PostgreSQL only allows a data-modifying WITH at the top level, so a single SELECT can't contain one.
+  if (firstWord === 'SELECT' && !/;\s*\S/.test(text)) return false
+  const code = codeOf(text)?.replace(QUOTED_NAME, ' name ')
+  if (code === undefined) return true
+  return INSERT_OR_MERGE.test(code) || DELETE_IN_WITH.test(code) || (/\bupdate\b/i.test(code) && /\bset\b/i.test(code))
+}
+
+/** Returns `undefined` for a statement that leaves existing rows alone, such as a plain INSERT. */
+export function rowChangeOf(text: string): RowChange | undefined {
+  if (!/\b(update|delete|truncate)\b/i.test(text)) return undefined
+  const code = codeOf(text)
+  const source = code ?? text
+  // If the comments couldn't be removed, one of them may hide an assignment.
+  const mayAssignAnything = code === undefined && COMMENT_START.test(text)
+  const targets = mayAssignAnything ? [text] : Array.from(source.matchAll(ASSIGNMENT), ([, target]) => target!)
+  return {
+    truncates: /\btruncate\b/i.test(source),
+    deletes: /\bdelete\b/i.test(source),
+    assigns: targets.flatMap(wordsOf),
+  }
+}
+
+export function wordsOf(text: string): string[] {
+  return text.toLowerCase().match(WORD) ?? []
+}
+
+/** Returns the word by which a table or column is recognized, however a statement quotes or qualifies its name. */
+export function lastWordOf(name: string): string {
+  return wordsOf(name).at(-1) ?? ''
+}
+
+/** Returns the text without its values and comments, or `undefined` if it can't be tokenized. */
+function codeOf(text: string): string | undefined {
+  return tokensOf(text)?.code.join(' ? ')
+}
