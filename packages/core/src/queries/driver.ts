@@ -59,6 +59,7 @@ interface PgClient extends PlainClient {
   readonly connectionParameters: { readonly query_timeout?: unknown }
   /** `false`, `true` or the options of TLS, from the config, its `connectionString` or the environment. */
   readonly ssl: unknown
+  readonly user: string
   readonly binary?: boolean
   readonly pipeline?: boolean
   listenerCount(event: string): number
@@ -241,6 +242,10 @@ export class Connection {
     })
   }
 
+  get loginRole(): string {
+    return this.client.user
+  }
+
   get isInTransaction(): boolean {
     return this.#status !== undefined && this.#status !== 'I'
   }
@@ -262,7 +267,10 @@ export class Connection {
   }
 
   onSettingChanged(listener: () => void): void {
-    this.client.connection.on('parameterStatus', listener)
+    this.client.connection.on('parameterStatus', ({ parameterName }: { parameterName: string }) => {
+      // OpenTelemetry can set `application_name` before every query, and cacheable statements can't read it.
+      if (parameterName !== 'application_name') listener()
+    })
   }
 
   /** Returns the text of a call, which may give only the name of a prepared statement. */
@@ -329,8 +337,9 @@ export class Connection {
         for (const cell of cells) leastSize += (cell?.length ?? 0) + 1
         if (++leastSize <= maxSize) rows.push(cells)
       },
-      commandComplete() {
-        isComplete = true
+      // A tracer may queue its own SET ahead of the query.
+      commandComplete({ text }: { text: string }) {
+        isComplete = text.startsWith('SELECT')
       },
       // The commit comes after `commandComplete`, and can fail.
       errorMessage() {

@@ -16,7 +16,7 @@ import { CACHE_HAS_FAILED, CACHE_IS_LATE, type Lookup, type Results } from './re
 import { CONNECTION_IS_BUSY, type DatabaseState, type Session } from './session.js'
 import { MAX_TEXT_LENGTH, namesPresent, type Shapes, type Statement } from './shape.js'
 import type { Stats } from './stats.js'
-import { type ShapeVerdict, unknown } from './verdict.js'
+import { type Refusal, type ShapeVerdict, unknown } from './verdict.js'
 
 /** What all connections of one `cacheQueries` or `cachedDriver` share. */
 export interface QueryCacheState extends DatabaseState {
@@ -105,7 +105,8 @@ export class Read {
     if (typeof catalog === 'string') return catalog
 
     const { select, statement } = this
-    const verdict = session.knownRefusal(catalog, statement) ?? (await this.#verdict(catalog))
+    const verdict =
+      session.knownRefusal(catalog, statement) ?? this.#refusalForCaller(catalog) ?? (await this.#verdict(catalog))
     this.#isReadOnly = verdict.kind === 'cacheable' || verdict.kind === 'read-only'
     if (verdict.kind !== 'cacheable') return verdict.reason
 
@@ -118,6 +119,15 @@ export class Read {
     const wait = this.caller.whyNoHit() ?? follower.whyNotRead(verdict.tags, this.#calledAt)
     const reason = typeof wait === 'object' ? await this.#awaitPoll(wait, catalog) : wait
     return reason ?? this.#readCacheable(catalog, [catalog.tag, ...verdict.tags])
+  }
+
+  /** A caller that can't get a hit doesn't need the session's current state, unless the shape still needs an analysis. */
+  #refusalForCaller(catalog: CatalogSnapshot): Refusal | undefined {
+    const reason = this.caller.whyNoHit()
+    if (reason === undefined) return undefined
+    const verdict = this.connectionState.session.lastVerdictOn(catalog, this.statement)
+    if (verdict === undefined || verdict.kind === 'unknown') return undefined
+    return verdict.kind === 'cacheable' ? { kind: 'read-only', reason } : verdict
   }
 
   /** Returns why the cache must not be read after the poll, if that is so. */

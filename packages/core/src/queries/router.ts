@@ -6,12 +6,11 @@
  */
 import type { Connection, QueryCall } from './driver.js'
 import { type Caller, type ConnectionState, type QueryCacheState, Read } from './read.js'
+import { roleAfter } from './role-change.js'
 import { CONNECTION_IS_BUSY, Session } from './session.js'
 import { MAX_TEXT_LENGTH, type Statement } from './shape.js'
 import { type Refusal, unknown } from './verdict.js'
 
-/** A statement that this misses changes the role all the same. The new role then only gets its hits later. */
-const SETS_ROLE = /^\s*((re)?set\s+(session\s+)?(role|authorization)|discard)\b/i
 const SETTING_OR_NOTHING = /^\s*((set|reset|show)\s|$)/i
 
 export class Router {
@@ -109,11 +108,12 @@ export class Router {
   }
 
   /** Notes a statement that may change the session or rows. */
-  #noteUnknown({ text }: QueryCall, caller: Caller): void {
-    const { session } = this.#connectionState
+  #noteUnknown(call: QueryCall, caller: Caller): void {
+    const { connection, session } = this.#connectionState
     session.forget()
-    if (text !== undefined && SETS_ROLE.test(text)) session.forgetRole()
-    if (text === undefined || !onlySets(text)) caller.noteWrite()
+    const role = roleAfter(call, connection.loginRole)
+    if (role !== undefined) session.expectRole(role)
+    if (call.text === undefined || !onlySets(call.text)) caller.noteWrite()
   }
 }
 

@@ -35,6 +35,8 @@ interface Asked extends SessionState {
   readonly askedAt: number
   /** How many changes the session had had by then. */
   readonly changes: number
+  /** The role that was expected at the time. */
+  readonly expectedRole: string | undefined
 }
 
 /**
@@ -61,6 +63,7 @@ export const CONNECTION_IS_BUSY = 'its connection is busy'
 export class Session {
   #latest: Asked | undefined
   #changes = 0
+  #expectedRole: string | undefined
 
   constructor(
     private readonly connection: Connection,
@@ -80,9 +83,9 @@ export class Session {
     this.#changes++
   }
 
-  /** Makes the next read ask for the state even if it would be refused, because row security may spare the new role. */
-  forgetRole(): void {
-    this.#latest = undefined
+  /** Records the role that a statement appears to switch to, which may be exempt from row security. */
+  expectRole(role: string): void {
+    this.#expectedRole = role
   }
 
   /**
@@ -108,13 +111,28 @@ export class Session {
    * because an outdated refusal only costs a hit.
    */
   knownRefusal(catalog: CatalogSnapshot, statement: Statement): Refusal | undefined {
-    if (this.#latest === undefined) return undefined
-    const verdict = this.#latest.refusal ?? this.database.analyses.known(catalog, statement, this.#latest)
+    const verdict = this.lastVerdictOn(catalog, statement)
     if (verdict === undefined || verdict.kind === 'cacheable') return undefined
-    // Another path could lead to a table that is followed. It would hardly turn `may-write` into `read-only`.
-    const isWorthAsking =
-      verdict.kind !== 'may-write' && !this.isUnchanged(catalog) && this.#age() >= PAUSE_AFTER_ASKING
-    return isWorthAsking ? undefined : verdict
+    if (this.isUnchanged(catalog)) return verdict
+    if (this.#isCacheableForNewRole(catalog, statement)) return undefined
+    // Another path could lead to a followed table, but only another role is likely to change a `may-write` verdict.
+    const { role } = this.#latest!
+    const mayDiffer = verdict.kind !== 'may-write' || (this.#expectedRole ?? role) !== role
+    return mayDiffer && this.#age() >= PAUSE_AFTER_ASKING ? undefined : verdict
+  }
+
+  /** An expected role that the server has already disproved isn't new, or it would cost a statement on every request. */
+  #isCacheableForNewRole(catalog: CatalogSnapshot, statement: Statement): boolean {
+    const { path, expectedRole, refusal } = this.#latest!
+    const role = this.#expectedRole
+    if (role === undefined || role === expectedRole || refusal !== undefined) return false
+    return this.database.analyses.known(catalog, statement, { path, role })?.kind === 'cacheable'
+  }
+
+  /** Returns the verdict under the last known state, if there is one. That state may be outdated, so it can't justify a hit. */
+  lastVerdictOn(catalog: CatalogSnapshot, statement: Statement): ShapeVerdict | undefined {
+    if (this.#latest === undefined) return undefined
+    return this.#latest.refusal ?? this.database.analyses.known(catalog, statement, this.#latest)
   }
 
   /**
@@ -134,6 +152,7 @@ export class Session {
 
   async #ask(catalog: CatalogSnapshot, timeout: number | undefined): Promise<void> {
     const changes = this.#changes
+    const expectedRole = this.#expectedRole
     const state = await this.connection.sendAsText({ text: ASK, values: [catalog.role], query_timeout: timeout }).then(
       ([row]) => this.#stateOf(row as string[], catalog),
       (error: unknown) => {
@@ -141,7 +160,7 @@ export class Session {
         return { digest: '', path: '', role: '', refusal: unknown('its session is not known') }
       },
     )
-    this.#latest = { ...state, catalog, changes, askedAt: systemClock.now() }
+    this.#latest = { ...state, catalog, changes, expectedRole, askedAt: systemClock.now() }
   }
 
   #stateOf(row: readonly string[], catalog: CatalogSnapshot): SessionState {

@@ -1,0 +1,102 @@
+/** Reading a session's state costs a statement, which only queries that can hit should pay for. */
+import { describe, expect, it } from 'vitest'
+import { BLOG, eventually, HAS_POSTGRES, usePostgres } from '../postgres/database.js'
+import { NAME, pg } from './cached-pool.js'
+import { openScoped } from './scoped-pool.js'
+import { stopClocks } from './stop-clocks.js'
+
+const postgres = usePostgres()
+
+const COUNT = 'select count(*)::integer from posts'
+
+describe.runIf(HAS_POSTGRES)('a session that changes on every request', () => {
+  /** Row security on `posts` applies to both returned roles, but not to the pool's own role, `app`. */
+  async function open() {
+    const database = await postgres.open(`${BLOG} alter table posts enable row level security;
+      create policy only_notes on posts using (id = 10);`)
+    const [first, second] = [`first_${database.name}`, `"Second ${database.name}"`]
+    for (const role of [first, second]) {
+      await database.asSuperuser(`create role ${role}; grant select on users, posts to ${role}; grant ${role} to app`)
+    }
+    const { pass } = stopClocks()
+    const scoped = openScoped(database)
+    for (const text of [NAME, COUNT]) await scoped.warm(text)
+    return { ...scoped, first, second, pass }
+  }
+
+  it('sends no extra statement if a hit is impossible', async () => {
+    const { cached, pool, sent, first, second } = await open()
+    for (const request of [
+      ["select set_config('app.tenant', '7', false)", NAME],
+      [`set role ${first}`, COUNT, 'reset role'],
+      [`SET ROLE TO '${first}'`, COUNT, `reset role; set session role ${second}`, COUNT, 'discard all'],
+      [`select set_config('role', '${first}', false)`, COUNT, 'reset role'],
+    ]) {
+      for (let round = 0; round < 3; round++) {
+        sent.length = 0
+        await cached(async () => {
+          for (const text of request) await pool.query(text)
+        })
+      }
+      expect.soft(sent).toEqual(request)
+    }
+  })
+
+  it('gives a role that is exempt from row security its hits immediately', async () => {
+    const { pool, read, outcomeOf, first } = await open()
+    for (const change of ['reset role', 'SET ROLE APP', 'set role "app"', 'set role none', 'discard all']) {
+      await pool.query(`set role ${first}`)
+      expect(await read(COUNT)).toBe(1)
+      await pool.query(change)
+      expect(await outcomeOf(async () => expect(await read(COUNT)).toBe(2)), change).toBe('hit')
+    }
+  })
+
+  it('checks once a second if set_config overrides the role that a statement named', async () => {
+    const { pool, read, outcomeOf, sent, pass, first } = await open()
+    const request = ['reset role', `select set_config('role', '${first}', false)`]
+    for (let round = 0; round < 2; round++) {
+      sent.length = 0
+      for (const text of request) await pool.query(text)
+      expect(await read(COUNT)).toBe(1)
+    }
+    expect(sent).toEqual([...request, COUNT])
+    await pool.query('reset role')
+    pass(1000)
+    await eventually(() => outcomeOf(() => read(COUNT))).toBe('hit')
+  })
+})
+
+describe.runIf(HAS_POSTGRES)('with a tracer that sets application_name before every query', () => {
+  /** Queues a SET like `enableTraceContextPropagation` in `@opentelemetry/instrumentation-pg` 0.76. */
+  class Client extends pg.Client {
+    #spans = 0
+
+    query(...args: unknown[]): unknown {
+      super.query({ text: `SET application_name = 'span ${++this.#spans}'` }).catch(() => {})
+      return super.query(...args)
+    }
+  }
+
+  it('a query hits without a statement, unless it reads that setting', async () => {
+    stopClocks()
+    const { warm, read, sent } = openScoped(await postgres.open(), { module: { ...pg, Client } })
+    await warm(NAME)
+    await warm("select current_setting('application_name') from users", [], 'it calls current_setting()')
+    await warm(NAME)
+    sent.length = 0
+    expect([await read(NAME), sent]).toEqual(['Ada', []])
+  })
+
+  it('a query that times out after the SET is not cached as an empty result', async () => {
+    const database = await postgres.open()
+    stopClocks()
+    const { warm, read, cached, pool } = openScoped(database, { module: { ...pg, Client } })
+    const text = 'select name from users where id = $1'
+    await warm(text, [1])
+    const locker = await database.begin('lock table users')
+    await expect(cached(() => pool.query({ text, values: [2], query_timeout: 300 }))).rejects.toThrow('timeout')
+    await locker('rollback')
+    expect(await read(text, [2])).toBe('Grace')
+  })
+})
