@@ -221,11 +221,13 @@ describe.runIf(HAS_POSTGRES && requireRedis())('with a shared cache', () => {
 
   it('a process relies on the poll that another one has just made', async () => {
     const [redis, database] = [await startRedisServer(), await postgres.open()]
-    const { pass } = stopClocks()
     const open = () =>
       openScoped(database, { options: { interval: '500ms', cache: openCache([redis], { operationTimeout: '20s' }) } })
     const [first, second] = [open(), open()]
     for (const { warm } of [first, second]) await warm(NAME)
+    // Both caches must measure their offset from Redis's clock first. With stopped clocks, the offsets would differ by
+    // the time between their connections.
+    const { pass } = stopClocks()
     let writes = 0
     // Redis measures the age of a poll, so on a busy machine the second process may have to poll itself.
     await eventually(async () => {

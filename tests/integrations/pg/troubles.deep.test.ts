@@ -90,6 +90,23 @@ describe.runIf(HAS_POSTGRES)('a query goes to the database', () => {
     expect([await value(NAME), await outcomeOf(() => value(TITLES))]).toEqual(['Augusta', 'hit'])
   })
 
+  it('once the waits of earlier queries on its connection add up to the timeout', async () => {
+    const cache = new TTLCache()
+    const { warm, connect, getStats } = await openCached(await postgres.open(), { cache, options: { timeout: '8s' } })
+    const skip = takeClock({ isFrozen: true })
+    await warm(NAME)
+    const getOrSet = cache.getOrSet.bind(cache)
+    const lookUp = vi.spyOn(cache, 'getOrSet').mockImplementation(async (...args) => {
+      const result = await getOrSet(...args)
+      skip(4000)
+      return result
+    })
+    const client = await connect()
+    const results = await Promise.all([1, 2, 3].map(() => client.query(NAME)))
+    expect(results.map(({ rows }) => rows[0].name)).toEqual(['Ada', 'Ada', 'Ada'])
+    expect([lookUp.mock.calls.length, getStats().reasons['the cache is late']]).toEqual([2, 1])
+  })
+
   it('while the catalog cannot be read, and sync() still resolves', async () => {
     const database = await postgres.open()
     let isBroken = false
