@@ -41,7 +41,7 @@ const RealDate = isNative ? Date : undefined
 // The fake timers of Jest 29 put a function there.
 const timeOrigin = Number(performance.timeOrigin) || 0
 // In Cloudflare Workers time stands still between I/O, and a timer ends with its request.
-const isWorker = 'WebSocketPair' in globalThis
+export const isWorker = 'WebSocketPair' in globalThis
 
 /**
  * [0] the coarse time; [1] the same plus `MARGIN`, or `Infinity` while there is none. A typed array, as V8 allocates each

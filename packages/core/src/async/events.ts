@@ -1,7 +1,6 @@
-/** Users' callbacks: typed events, and the queue in which callbacks wait until the call that caused them is over. */
-import { CacheError } from '@mtaio/exceptions'
+/** Typed events, and how users' callbacks are called. */
 import { isPromise, neededFunction, warn } from '../input/checks.js'
-import { setBackgroundTimer, systemClock, withTimeout } from './clock.js'
+import { scopes } from './scope.js'
 
 type Listener = (...args: any[]) => unknown
 
@@ -71,93 +70,14 @@ function reportFailure(error: unknown, what: string): void {
 }
 
 /** Calls a user's function; returns its promise if it is asynchronous, which then never rejects. */
-function callSafely(call: () => unknown, failed: (error: unknown) => void): Promise<unknown> | undefined {
+export function callSafely(call: () => unknown, failed: (error: unknown) => void): Promise<unknown> | undefined {
   try {
-    const answer = call()
+    // A load doesn't wait for the callbacks that it causes, so a callback that requests the load's key isn't a cycle.
+    const answer = scopes.load ? scopes.run({ ...scopes.current, load: undefined }, call) : call()
     if (!isPromise(answer)) return undefined
     return Promise.resolve(answer).catch(failed)
   } catch (error) {
     failed(error)
     return undefined
-  }
-}
-
-/** Callbacks in one turn of the event loop; further ones wait for a turn of their own. */
-const MAX_CALLBACKS = 100_000
-/** How long `flush` waits for asynchronous callbacks, ms: one that awaits the flush itself would never end. */
-const MAX_FLUSH = 10_000
-
-/**
- * Runs callbacks in order, after the call that caused them and never inside one another: a callback may use the cache.
- *
- * An `onEvicted` that stores again evicts again, for ever, and the event loop would never turn. An application that writes
- * 100,000 entries in one turn is no such loop. So after that many, the other callbacks run in a turn of their own.
- * Callbacks that are added in that turn were caused by callbacks, and are dropped once there are as many again.
- */
-export class CallbackQueue {
-  #waiting: (() => unknown)[] = []
-  readonly #running = new Set<Promise<unknown>>()
-  #isDraining = false
-  /** Callbacks that may still run in this turn. */
-  #left = MAX_CALLBACKS
-  #isOwnTurn = false
-
-  constructor(private readonly failed: (error: unknown) => void) {}
-
-  push(call: () => unknown): void {
-    this.#waiting.push(call)
-  }
-
-  /** Runs what waits. Inside a callback it returns at once: the outer call goes on. Never throws. */
-  drain(): void {
-    if (this.#isDraining || this.#waiting.length === 0) return
-    this.#isDraining = true
-    if (this.#left === MAX_CALLBACKS) setBackgroundTimer(() => this.#startTurn(), 0)
-    let done = 0
-    // The iterator also visits what is pushed meanwhile.
-    for (const call of this.#waiting) {
-      if (this.#left === 0) break
-      this.#left--
-      done++
-      const running = callSafely(call, this.failed)
-      if (running) {
-        this.#running.add(running)
-        void running.then(() => this.#running.delete(running))
-      }
-    }
-    this.#waiting.splice(0, done)
-    this.#isDraining = false
-    if (this.#isOwnTurn && this.#left === 0) {
-      this.#waiting = []
-      const text = 'callbacks without end: does onEvicted store again?'
-      this.failed(new CacheError(text, { code: 'CALLBACK_LOOP' }))
-    }
-  }
-
-  /** Runs a call of many steps; callbacks wait until it is over, and see all that it did. */
-  after(call: () => void): void {
-    if (this.#isDraining) return call()
-    this.#isDraining = true
-    try {
-      call()
-    } finally {
-      this.#isDraining = false
-      this.drain()
-    }
-  }
-
-  /** Runs what waits and resolves when the asynchronous callbacks under way have ended, after 10 s at the latest. */
-  async flush(): Promise<void> {
-    this.#left = MAX_CALLBACKS
-    this.drain()
-    const running = Promise.all(this.#running)
-    await withTimeout(systemClock, running, MAX_FLUSH, () => undefined).catch(() => undefined)
-  }
-
-  #startTurn(): void {
-    this.#isOwnTurn = this.#left === 0
-    this.#left = MAX_CALLBACKS + this.#waiting.length
-    if (this.#isOwnTurn) setBackgroundTimer(() => this.#startTurn(), 0)
-    this.drain()
   }
 }

@@ -1,6 +1,7 @@
 /** What the namespaces of one local cache share: options, the store, the sweeper and the queue of callbacks. */
 import { instantiatePolicy, type Policy } from '@mtaio/policies'
-import { CallbackQueue, type Emitter } from '../async/events.js'
+import { CallbackQueue } from '../async/callback-queue.js'
+import type { Emitter } from '../async/events.js'
 import { HandleCollector } from '../async/handle.js'
 import type { CacheEvents } from '../cache.js'
 import { type CheckedLoading, checkLoading } from '../loading/options.js'

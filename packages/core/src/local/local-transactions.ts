@@ -20,7 +20,7 @@ export function localBackend<T>(cache: SyncTTLCache<T>): TransactionBackend<T, F
     prepare: (key, given, options) =>
       andThen(cache.prepare(key, given, options), ({ value, weight }) => ({ value, payload: weight })),
     present: (key, value) => cache.present(key, value),
-    commit: (changes) => commit(cache, changes),
+    commit: (changes) => cache.shared.callbacks.throttle(commit(cache, changes)),
     release: (fence) => cache.fences.close(fence),
   }
 }

@@ -1,0 +1,96 @@
+/** Programs that cause more callbacks than one turn of the event loop runs. Each runs in a separate process. */
+import { describe, expect, it } from 'vitest'
+import { runWithCore } from '../../test-support/core-process.js'
+
+/** Expects a program to exit without warnings, and with this value in its `calls` variable. */
+async function expectCalls(calls: number, program: string): Promise<void> {
+  const counting = `let calls = 0; process.on('exit', () => console.log(calls)); ${program}`
+  expect(await runWithCore(counting, '--max-old-space-size=256')).toEqual({ code: 0, stdout: `${calls}\n`, stderr: '' })
+}
+
+describe('onEvicted receives every entry', () => {
+  it.each([
+    ['close() resolves', 'await cache.close(); process.exit()'],
+    ['the process exits', 'cache.sync.clear()'],
+    ['two bursts end', 'cache.sync.clear(); await new Promise((r) => setTimeout(r)); calls = 0; fill(); cache.clear()'],
+  ])('before %s', (_, end) =>
+    expectCalls(
+      250_000,
+      `const cache = new TTLCache({ evictionReasons: ['cleared'], onEvicted: () => { calls++ } })
+      const fill = () => { for (let i = 0; i < 250_000; i++) cache.sync.set('k' + i, i) }
+      fill()
+      cache.on('hit', () => {})
+      await cache.get('k0')
+      ${end}`,
+    ),
+  )
+
+  it('when each call causes one more event', () =>
+    expectCalls(
+      350_000,
+      `const cache = new TTLCache({ evictionReasons: ['cleared'], onEvicted: (key) => cache.sync.get(key) })
+      cache.on('miss', () => calls++)
+      for (let i = 0; i < 350_000; i++) cache.sync.set('k' + i, i)
+      cache.sync.clear()
+      await cache.flush()
+      process.exit()`,
+    ))
+})
+
+describe('the backlog stays bounded', () => {
+  it.each([
+    ['set', 'cache.sync.set(key, i)'],
+    ['set', 'await cache.set(key, i)'],
+    ['set', 'await cache.add(key, i)'],
+    ['set', 'await cache.increment(key)'],
+    ['set', 'await cache.setMany([[key, i]])'],
+    ['set', 'await cache.transaction((txn) => txn.set(key, i))'],
+    ['load', 'await cache.getOrSet(key, async () => i)'],
+    ['load', 'await cache.getOrSetMany([key], () => [[key, i]])'],
+    ['delete', 'cache.sync.set(key, i); await cache.delete(key)'],
+    ['delete', 'cache.sync.set(key, i); await cache.take(key)'],
+    ['miss', 'await cache.get(key)'],
+  ])('for %s events from %s', (event, step) =>
+    expectCalls(
+      105_000,
+      `const cache = new TTLCache({ maxSize: 10 })
+      cache.on('${event}', () => calls++)
+      for (let i = 0; i < 105_000; i++) {
+        const key = 'k' + i
+        ${step}
+        if (i - calls > 1000) throw new Error('the backlog is too long')
+      }`,
+    ),
+  )
+
+  it.each([
+    ['is synchronous', '() => { calls++ }'],
+    ['awaits a write', 'async (key) => { await cache.delete(key); calls++ }'],
+    ['sometimes never settles', '() => ++calls % 100 || new Promise(() => {})'],
+  ])('if onEvicted %s', (_, onEvicted) =>
+    expectCalls(
+      499_000,
+      `const cache = new TTLCache({ maxSize: 1000, onEvicted: ${onEvicted} })
+      for (let i = 0; i < 500_000; i++) await cache.set('k' + i, Array(128).fill(i))`,
+    ),
+  )
+})
+
+it.each([
+  ['writes twice', '() => { write(); write() }'],
+  ['awaits two writes', 'async () => { await null; await write(); await write() }'],
+  ['causes another event first', 'async (key) => { await cache.get(key); await write() }'],
+  ['writes through another cache', 'async (key) => { await null; await other.set(key, 1) }'],
+  ['returns no promise', '() => { Promise.resolve().then(write) }'],
+])('an endless loop is reported once and lets the process exit if onEvicted %s', async (_, onEvicted) => {
+  const outcome = await runWithCore(`
+    let writes = 0
+    const write = () => cache.set('k' + writes++, 1)
+    const cache = new TTLCache({ maxSize: 1, onEvicted: ${onEvicted} })
+    const other = new TTLCache({ maxSize: 1, onEvicted: async () => { await null; await write() } })
+    cache.on('miss', () => {})
+    for (const each of [cache, other]) each.on('error', (error) => console.log(error.code))
+    await Promise.all(Array.from({ length: 10 }, write))
+  `)
+  expect(outcome).toEqual({ code: 0, stdout: 'CALLBACK_LOOP\n', stderr: '' })
+})

@@ -1,0 +1,42 @@
+/** Callbacks during `close()`, during a load, and with fake timers. */
+import { afterEach, expect, it, vi } from 'vitest'
+import { TTLCache } from '../index.js'
+
+afterEach(() => void vi.useRealTimers())
+
+it('close() reports the callbacks that it stops waiting for', async () => {
+  vi.useFakeTimers()
+  const errors: unknown[] = []
+  const cache = new TTLCache({ evictionReasons: ['cleared'], onEvicted: () => new Promise(() => undefined) })
+  cache.on('error', (error) => errors.push(error))
+  await cache.setMany({ a: 1, b: 2 })
+  await Promise.all([cache.close(), vi.advanceTimersByTimeAsync(10_000)])
+  expect(errors).toMatchObject([{ code: 'TIMEOUT', message: expect.stringContaining('2 onEvicted') }])
+})
+
+it("writes don't wait for fake timers, and close() delivers the whole backlog", async () => {
+  vi.useFakeTimers()
+  let calls = 0
+  const cache = new TTLCache({ maxSize: 1, onEvicted: () => void calls++ })
+  for (let index = 0; index <= 210_000; index++) await cache.set(`k${index}`, index)
+  await cache.close()
+  expect(calls).toBe(210_000)
+})
+
+it.each(['onEvicted', 'a listener'])('%s can request the key whose loader caused the eviction', async (kind) => {
+  vi.useFakeTimers()
+  let requested: Promise<unknown> | undefined
+  const request = (): void => {
+    requested ??= cache.getOrSet('parent', () => 'second load').catch((error: unknown) => error)
+  }
+  const cache = new TTLCache<string>({ maxSize: 1, onEvicted: kind === 'onEvicted' ? request : undefined })
+  if (kind === 'a listener') cache.on('evict', request)
+  await cache.set('old', 'value')
+  const loading = cache.getOrSet('parent', async () => {
+    await cache.set('child', 'value')
+    await new Promise((resolve) => setTimeout(resolve, 2000))
+    return 'first load'
+  })
+  await vi.advanceTimersByTimeAsync(2000)
+  expect([await loading, await requested]).toEqual(['first load', 'first load'])
+})
