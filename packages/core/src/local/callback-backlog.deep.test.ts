@@ -1,6 +1,7 @@
-/** Programs that cause more callbacks than one turn of the event loop runs. Each runs in a separate process. */
-import { describe, expect, it } from 'vitest'
+/** Programs that cause more callbacks than one turn of the event loop runs. */
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { runWithCore } from '../../test-support/core-process.js'
+import { TTLCache } from '../index.js'
 
 /** Expects a program to exit without warnings, and with this value in its `calls` variable. */
 async function expectCalls(calls: number, program: string): Promise<void> {
@@ -74,6 +75,16 @@ describe('the backlog stays bounded', () => {
       for (let i = 0; i < 500_000; i++) await cache.set('k' + i, Array(128).fill(i))`,
     ),
   )
+})
+
+it("writes don't wait for fake timers, and close() delivers the whole backlog", async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  let calls = 0
+  const cache = new TTLCache({ maxSize: 1, onEvicted: () => void calls++ })
+  for (let index = 0; index <= 210_000; index++) await cache.set(`k${index}`, index)
+  await cache.close()
+  expect(calls).toBe(210_000)
 })
 
 it.each([

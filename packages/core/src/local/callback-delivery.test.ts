@@ -1,4 +1,4 @@
-/** Callbacks during `close()`, during a load, and with fake timers. */
+/** Callbacks during `close()` and during a load. */
 import { afterEach, expect, it, vi } from 'vitest'
 import { TTLCache } from '../index.js'
 
@@ -12,15 +12,6 @@ it('close() reports the callbacks that it stops waiting for', async () => {
   await cache.setMany({ a: 1, b: 2 })
   await Promise.all([cache.close(), vi.advanceTimersByTimeAsync(10_000)])
   expect(errors).toMatchObject([{ code: 'TIMEOUT', message: expect.stringContaining('2 onEvicted') }])
-})
-
-it("writes don't wait for fake timers, and close() delivers the whole backlog", async () => {
-  vi.useFakeTimers()
-  let calls = 0
-  const cache = new TTLCache({ maxSize: 1, onEvicted: () => void calls++ })
-  for (let index = 0; index <= 210_000; index++) await cache.set(`k${index}`, index)
-  await cache.close()
-  expect(calls).toBe(210_000)
 })
 
 it.each(['onEvicted', 'a listener'])('%s can request the key whose loader caused the eviction', async (kind) => {
