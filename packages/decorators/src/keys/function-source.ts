@@ -3,7 +3,6 @@
  * than searching the raw source, so each check does that only if it could change the result.
  */
 import { bareCodeOf } from '@mtaio/core/engine'
-import { sourceOf } from '../names/fingerprint.js'
 import type { AnyFunction } from '../types.js'
 
 /** An arrow function without parentheses. Compilers may write a non-ASCII name with escapes, such as `\u{20BB7}`. */
@@ -18,7 +17,7 @@ const THIS = /(?<!\p{ID_Continue})this(?!\p{ID_Continue})/u
 export function hasFixedParameters(fn: AnyFunction): boolean {
   const isFixed = (code: string): boolean =>
     (SINGLE_PARAMETER_ARROW.test(code) || FIXED_PARAMETERS.test(code)) && !READS_ANY_ARGUMENT.test(code)
-  const source = sourceOf(fn)
+  const source = Function.prototype.toString.call(fn)
   return isFixed(source) || isFixed(bareCodeOf(source))
 }
 
@@ -26,6 +25,6 @@ export function hasFixedParameters(fn: AnyFunction): boolean {
 export function readsThis(fn: AnyFunction): boolean {
   const reads = (code: string): boolean =>
     THIS.test(code) && !SINGLE_PARAMETER_ARROW.test(code) && !PARENTHESIZED_ARROW.test(code)
-  const source = sourceOf(fn)
+  const source = Function.prototype.toString.call(fn)
   return reads(source) && reads(bareCodeOf(source))
 }
