@@ -104,5 +104,5 @@ function splitPath(path: string): [root: string, ...names: string[]] {
 function tlsOf(values: ConnectionArguments['values']): ConnectionOptions | undefined {
   const { 'tls-key': key, 'tls-cert': cert, 'tls-ca': ca } = values
   if (key === undefined && cert === undefined && ca === undefined) return undefined
-  return readTlsFiles({ key, cert, ca }, '--tls-ca')
+  return readTlsFiles({ key, cert, ca }, 'client')
 }

@@ -28,11 +28,9 @@ describe.each([
   ['a server command', serverTls, 'tls-client-ca'],
   ['a client command', clientTls, 'tls-ca'],
 ])('%s', (_name, read, caOption) => {
-  it.each(['tls-key', 'tls-cert', caOption])('rejects an empty or invalid --%s file', (option) => {
+  it.each(['tls-key', 'tls-cert', caOption])('rejects a blank or invalid --%s file', (option) => {
     const [right, wrong] = option === 'tls-key' ? [key, cert] : [cert, key]
-    for (const content of ['', '\r\n', '\ufeff']) {
-      expect(() => read({ [option]: file(content) })).toThrow(new RegExp(`--${option} file .*tls.pem is empty`))
-    }
+    expect(() => read({ [option]: file('\r\n') })).toThrow(new RegExp(`--${option} file .*tls.pem is empty`))
     for (const content of ['text', wrong, right.slice(0, 200), new X509Certificate(cert).raw]) {
       expect(() => read({ [option]: file(content) })).toThrow(new RegExp(`--${option} file .*tls.pem .*PEM`))
     }
@@ -49,6 +47,16 @@ describe.each([
     const tls = read({ 'tls-key': path, 'tls-cert': path, [caOption]: path })
     expect(tls).toMatchObject({ key: text, cert: text, ca: text })
   })
+})
+
+it.each(['tls-key', 'tls-cert', 'tls-client-ca'])('a server command rejects an empty --%s file', (option) => {
+  for (const content of ['', '\ufeff']) {
+    expect(() => serverTls({ [option]: file(content) })).toThrow(new RegExp(`--${option} file .*tls.pem is empty`))
+  }
+})
+
+it('a client command uses TLS with the defaults if its files are empty placeholders', () => {
+  expect(clientTls({ 'tls-key': file(''), 'tls-cert': file(''), 'tls-ca': file('') })).toEqual({})
 })
 
 it('accepts an encrypted key only with its passphrase', () => {

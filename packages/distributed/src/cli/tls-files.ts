@@ -8,22 +8,31 @@ import { readOptionFile } from './option-file.js'
 
 type TlsFiles = { readonly [part in 'key' | 'cert' | 'ca']?: string | undefined }
 
-interface PemFile<T> {
+interface PemFile {
+  readonly option: string
+  readonly path: string
   readonly text: string
-  readonly parsed: T
 }
 
 /**
- * Returns the contents of the files.
+ * Returns the contents of the files. A client ignores empty files, because it can connect without a certificate or its own CA.
  *
- * @param caOption - the name of the command's option for the CA file
- * @throws CacheConfigError if a file is unreadable, empty, or invalid, or if the key doesn't match the certificate
+ * @throws CacheConfigError if a file is unreadable or invalid, or if the key doesn't match the certificate
  */
-export function readTlsFiles(paths: TlsFiles, caOption: string, passphrase?: string): TlsFiles {
-  const key = paths.key === undefined ? undefined : readKey(paths.key, passphrase)
-  const cert = paths.cert === undefined ? undefined : readCertificate(paths.cert, '--tls-cert')
-  const ca = paths.ca === undefined ? undefined : readCertificate(paths.ca, caOption)
-  if (key && cert && !cert.parsed.checkPrivateKey(key.parsed)) {
+export function readTlsFiles(paths: TlsFiles, side: 'client' | 'server', passphrase?: string): TlsFiles {
+  const read = (option: string, path: string | undefined): PemFile | undefined => {
+    if (path === undefined) return undefined
+    const text = readOptionFile(path, option)
+    return side === 'client' && text === '' ? undefined : { option, path, text }
+  }
+  const key = read('--tls-key', paths.key)
+  const cert = read('--tls-cert', paths.cert)
+  const ca = read(side === 'client' ? '--tls-ca' : '--tls-client-ca', paths.ca)
+
+  const privateKey = key && parseKey(key, passphrase)
+  const certificate = cert && parseCertificate(cert)
+  if (ca) parseCertificate(ca)
+  if (privateKey && certificate && !certificate.checkPrivateKey(privateKey)) {
     throw new CacheConfigError(
       `--tls-key doesn't match the first certificate in ${paths.cert}: use the key that the certificate was issued for`,
     )
@@ -31,22 +40,20 @@ export function readTlsFiles(paths: TlsFiles, caOption: string, passphrase?: str
   return { key: key?.text, cert: cert?.text, ca: ca?.text }
 }
 
-function readKey(path: string, passphrase: string | undefined): PemFile<KeyObject> {
-  const text = readOptionFile(path, '--tls-key')
+function parseKey({ option, path, text }: PemFile, passphrase: string | undefined): KeyObject {
   try {
-    return { text, parsed: createPrivateKey({ key: text, passphrase }) }
+    return createPrivateKey({ key: text, passphrase })
   } catch (cause) {
     const problem = text.includes('ENCRYPTED')
       ? 'is encrypted, and the passphrase is missing or wrong: decrypt the key, or give a server --tls-passphrase'
       : describeInvalid(text, 'private key')
-    throw new CacheConfigError(`the --tls-key file ${path} ${problem}`, { cause })
+    throw new CacheConfigError(`the ${option} file ${path} ${problem}`, { cause })
   }
 }
 
-function readCertificate(path: string, option: string): PemFile<X509Certificate> {
-  const text = readOptionFile(path, option)
+function parseCertificate({ option, path, text }: PemFile): X509Certificate {
   try {
-    return { text, parsed: new X509Certificate(text) }
+    return new X509Certificate(text)
   } catch (cause) {
     throw new CacheConfigError(`the ${option} file ${path} ${describeInvalid(text, 'certificate')}`, { cause })
   }

@@ -139,7 +139,7 @@ function tlsOf(given: (name: Setting) => string | undefined): TlsOptions | undef
   if (key === undefined || cert === undefined) throw new CacheConfigError('TLS needs both --tls-key and --tls-cert')
   const passphrase = given('tls-passphrase')
   return {
-    ...readTlsFiles({ key, cert, ca }, '--tls-client-ca', passphrase),
+    ...readTlsFiles({ key, cert, ca }, 'server', passphrase),
     passphrase,
     requestCert: ca !== undefined,
   }
