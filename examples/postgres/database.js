@@ -51,8 +51,9 @@ export function openPolls(url) {
 export async function openDatabase(url) {
   const { driver, cached, getStats } = cachedDriver(pg, { connectionString: url })
   const pool = new driver.Pool({ connectionString: url })
-  // Without a listener, a connection that breaks while it is idle ends the process.
+  // Without these listeners, a broken connection crashes the process, whether it's idle or in a transaction.
   pool.on('error', console.error)
+  pool.on('connect', (client) => client.on('error', console.error))
   await pool.query(MIGRATION)
   return { orm: drizzle(pool), cached, getQueryStats: getStats }
 }

@@ -13,6 +13,7 @@ import { type RedisServer, requireRedis, startRedisServer } from '#kit/servers/r
 import { gate, turn, until, warningsOf } from '../../promises/freshness/scopes/fixture.js'
 import { type Snippet, snippetsOf } from '../../repository/docs/snippets.js'
 import { typeCheck } from '../../repository/docs/type-check.js'
+import { terminateConnections, watchUncaughtErrors } from '../postgres/broken-connections.js'
 import { HAS_POSTGRES, openPool, requireFramework, usePostgres as startForThisFile } from '../postgres/database.js'
 
 const page = readFileSync(new URL('../../../docs/pools.md', import.meta.url), 'utf8')
@@ -161,6 +162,21 @@ describe.each(['memory', 'a file', ...(requireRedis() ? ['Redis'] : [])])('in %s
       const flagQueries = vi.spyOn(recipe.flagPool.$client, 'query')
       const answers = await Promise.all(range(30).map(() => recipe.transaction(() => recipe.isEnabled('sale'))))
       expect([new Set(answers), flagQueries.mock.calls.length]).toEqual([new Set([true]), 1])
+    })
+
+    it('survive connections that break in a transaction and while idle', async () => {
+      const uncaught = watchUncaughtErrors()
+      const database = await postgres.open(SHOP, {})
+      const recipe = await open(drizzle.code + flag.code, { DATABASE_URL: database.url })
+      const pools = [recipe.pool.$client, recipe.flagPool.$client]
+      for (const pool of pools) onTestFinished(() => pool.end())
+      await Promise.all([recipe.stockOf(1), recipe.stockOf(2), recipe.isEnabled('sale')])
+
+      const interrupted = recipe.transaction(() => recipe.sell(1).then(() => terminateConnections(database)))
+      await expect(interrupted).rejects.toThrow()
+      await until(() => expect(pools.map((pool) => pool.totalCount)).toEqual([0, 0]))
+      await recipe.order(1)
+      expect([await recipe.stockOf(1), await recipe.isEnabled('other'), uncaught]).toEqual([24, false, []])
     })
 
     async function openNest() {

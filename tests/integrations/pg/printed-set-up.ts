@@ -9,16 +9,24 @@ export const pg = requireFramework('pg')
 
 export const withoutImports = (code: string): string => code.replace(/^import .*/gm, '')
 
+/** Adds an application's own pool options where the page says to put them. */
+export function withPoolSettings(code: string, settings: object): string {
+  return code.replace('const poolConfig = {', `$& ...${JSON.stringify(settings)},`)
+}
+
 /** Returns the names that the set-up defines. */
-export async function runSetUp(url: string): Promise<Omit<CachedDriver<any>, 'close'> & { pool: any }> {
+export async function runSetUp(
+  url: string,
+  poolSettings: object = {},
+): Promise<Omit<CachedDriver<any>, 'close'> & { pool: any }> {
   function patientDriver(module: any, options: CachedDriverOptions): CachedDriver<any> {
     // On a busy machine, reads would not wait for a poll.
     const made = cachedDriver(module, { ...options, timeout: '30s' })
     onTestFinished(made.close)
     return made
   }
-  const code = withoutImports(blockWith('queries.md', 'cachedDriver('))
-  const body = `${code}\nreturn { driver, cached, uncached, ReadClient, sync, getStats, pool }`
+  const code = withPoolSettings(withoutImports(blockWith('queries.md', 'cachedDriver(')), poolSettings)
+  const body = `${code}\nreturn { driver, cached, uncached, ReadClient, sync, getStats, pool, poolConfig }`
   const setUp = await evaluate<any>(body, { cachedDriver: patientDriver, pg, url })
   onTestFinished(() => setUp.pool.end())
   return setUp

@@ -1,13 +1,15 @@
 /** The recipes for ORMs of docs/queries.md and docs/queries-reference.md, as they are printed. */
-import { memoryLimit, TTLCache } from '@mtaio/core'
+import { type Cache, memoryLimit, TTLCache } from '@mtaio/core'
 import { cacheQueries, type QueryStats } from '@mtaio/core/pg'
-import { followPostgres } from '@mtaio/core/postgres'
+import { followPostgres, type PostgresOptions } from '@mtaio/core/postgres'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { blockWith, evaluate, lineFor } from '../../repository/docs/printed.js'
-import { eventually, HAS_POSTGRES, openPool, usePostgres } from '../postgres/database.js'
+import { FaultProxy } from '#kit/faults/fault-proxy.js'
+import { blockWith, evaluate, linesFor } from '../../repository/docs/printed.js'
+import { SPARED, terminateConnections, watchUncaughtErrors } from '../postgres/broken-connections.js'
+import { eventually, HAS_POSTGRES, usePostgres } from '../postgres/database.js'
 import { outcomeBetween } from './cached-pool.js'
-import { pg, runSetUp, withoutImports } from './printed-set-up.js'
-import { SHOP, SHOP_ORMS, type ShopOrm } from './shop-orms.js'
+import { pg, runSetUp, withoutImports, withPoolSettings } from './printed-set-up.js'
+import { POOL_SETTINGS, SETTINGS, SHOP, SHOP_ORMS, type ShopOrm } from './shop-orms.js'
 
 /** It changes the answer to every read. */
 const CHANGE = `
@@ -20,7 +22,27 @@ const CHANGE = `
 const CROWD = 40
 
 /** The ORMs that take the option `Client` of `cacheQueries`. The others take its pool, by the guide's line. */
-const TAKE_CLIENT = ['Prisma', 'TypeORM', 'Sequelize']
+const TAKE_CLIENT = ['Prisma', 'Knex', 'TypeORM', 'Sequelize']
+
+const CURRENT_SETTINGS = `select current_schema::text as schema, current_setting('TimeZone') as "timeZone"`
+
+const BLOCKED_READS = `
+  select count(*)::int from pg_stat_activity
+  where datname = current_database() and wait_event_type = 'Lock' and query not like '%mtaio%'`
+
+/** A table with the same name as the shop's, in the schema that `SETTINGS` selects. */
+const OUTLET = `
+  create schema outlet;
+  create table outlet.products as select id, 'Used ' || name as name, added from products;`
+
+const TABLES = { products: [], prices: [], 'outlet.products': [] }
+
+interface Variant {
+  /** Whether the application configures `SETTINGS`. */
+  readonly hasSettings?: boolean
+  /** The port of a proxy in front of the database. */
+  readonly port?: number
+}
 
 type Read = ShopOrm['reads'][string]
 
@@ -32,11 +54,11 @@ interface Ways {
 }
 
 const postgres = usePostgres()
-const openShop = () => postgres.open(SHOP, { products: [], prices: [] })
 
-/** Runs a line that declares an instance of an ORM, and returns the instance. */
-async function instanceOf(shop: ShopOrm, line: string, names: object): Promise<any> {
-  return adopt(shop, await evaluate(`${line.replace(/^const \w+ =/, 'return')}\n`, { ...shop.names, ...names }))
+/** Runs code that declares an instance of an ORM, and returns the instance. */
+async function instanceOf(shop: ShopOrm, code: string, names: object): Promise<any> {
+  const [, variable] = /^const (\w+)/.exec(code)!
+  return adopt(shop, await evaluate(`${code}\nreturn ${variable}`, { ...shop.names, ...names }))
 }
 
 function adopt(shop: ShopOrm, orm: any): any {
@@ -94,11 +116,21 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
   /** Generating Prisma's client takes seconds, so the tests of an ORM share that. */
   const loadShop = async (): Promise<ShopOrm> => (loading ??= SHOP_ORMS[name]!())
 
-  async function openWithDriver() {
-    const [shop, database] = await Promise.all([loadShop(), openShop()])
-    const setUp = await runSetUp(database.url)
+  async function openShop({ hasSettings = false, port = postgres.server().port }: Variant) {
+    const [shop, database] = await Promise.all([loadShop(), postgres.open(SHOP + OUTLET, TABLES)])
+    return {
+      shop: hasSettings ? { ...shop, names: { ...shop.names, ...shop.namesWithSettings } } : shop,
+      database,
+      url: database.url.replace(/:\d+\//, `:${port}/`),
+      poolSettings: hasSettings && !shop.namesWithSettings ? POOL_SETTINGS : {},
+    }
+  }
+
+  async function openWithDriver(variant: Variant = {}) {
+    const { shop, database, url, poolSettings } = await openShop(variant)
+    const setUp = await runSetUp(url, poolSettings)
     const { cached, getStats } = setUp
-    const names = { ...shop.names, ...setUp, url: database.url }
+    const names = { ...shop.names, ...setUp, url }
     if (name === 'Prisma') {
       const body = `${blockWith('queries.md', 'cachedPrisma')}\nreturn { readPool, cachedPrisma, prisma }`
       const { readPool, cachedPrisma, prisma } = await evaluate<any>(body, names)
@@ -107,9 +139,30 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
       const ways: Ways = { getStats, cached: (read) => read(cachedPrisma), plain: (read) => read(prisma) }
       return { shop, database, setUp, ways }
     }
-    const orm = await instanceOf(shop, lineFor('queries.md', name), names)
+    const orm = await instanceOf(shop, linesFor('queries.md', name), names)
     const ways: Ways = { getStats, cached: (read) => cached(() => read(orm)), plain: (read) => read(orm) }
     return { shop, database, setUp, ways }
+  }
+
+  async function openWithFollower(variant: Variant = {}) {
+    const { shop, database, url, poolSettings } = await openShop(variant)
+    const code = withPoolSettings(withoutImports(blockWith('queries-reference.md', 'cacheQueries(')), poolSettings)
+    const body = `${code}\nreturn { follower, polls, pool, poolConfig, Client, getStats }`
+    const followOutletToo = (cache: Cache, options: PostgresOptions) =>
+      followPostgres(cache, { ...options, tables: TABLES })
+    const names = { TTLCache, memoryLimit, cacheQueries, followPostgres: followOutletToo, pg, url }
+    const { follower, polls, pool, poolConfig, Client, getStats } = await evaluate<any>(body, names)
+    const plainPool = new pg.Pool(poolConfig).on('error', () => {})
+    onTestFinished(async () => {
+      await follower.close()
+      await Promise.all([polls.end(), pool.end(), plainPool.end()])
+    })
+    const recipe = linesFor(TAKE_CLIENT.includes(name) ? 'queries-reference.md' : 'queries.md', name)
+    const extra = variant.hasSettings ? POOL_SETTINGS : {}
+    const cached = await instanceOf(shop, recipe, { pg, url, poolConfig, extra, pool, Client })
+    const plain = await instanceOf(shop, recipe, { pg, url, poolConfig, extra, pool: plainPool, Client: pg.Client })
+    const ways: Ways = { getStats, cached: (read) => read(cached), plain: (read) => read(plain) }
+    return { shop, database, follower, ways }
   }
 
   it('caches ordinary reads until a write, and no other reads on an exhausted pool', async () => {
@@ -137,23 +190,53 @@ describe.runIf(HAS_POSTGRES).each(Object.keys(SHOP_ORMS))('%s', (name) => {
   })
 
   it('caches a read through cacheQueries until a write, and refuses to write there', async () => {
-    const [shop, { url, query, value }] = await Promise.all([loadShop(), openShop()])
-    const code = withoutImports(blockWith('queries-reference.md', 'cacheQueries('))
-    const body = `${code}\nreturn { follower, polls, pool, Client, getStats }`
-    const names = { TTLCache, memoryLimit, cacheQueries, followPostgres, pg, url }
-    const { follower, polls, pool, Client, getStats } = await evaluate<any>(body, names)
-    onTestFinished(async () => {
-      await follower.close()
-      await Promise.all([polls.end(), pool.end()])
-    })
-    const line = lineFor(TAKE_CLIENT.includes(name) ? 'queries-reference.md' : 'queries.md', name)
-    const cached = await instanceOf(shop, line, { pg, url, pool, Client })
-    const plain = await instanceOf(shop, line, { pg, url, pool: openPool(url), Client: pg.Client })
-
-    const ways: Ways = { getStats, cached: (read) => read(cached), plain: (read) => read(plain) }
+    const { shop, database, follower, ways } = await openWithFollower()
     const reads = { 'by key': shop.reads['by key']!, join: shop.reads.join! }
-    await expectHitsUntilChange(ways, reads, () => query(CHANGE).then(() => follower.sync()))
-    await expectRefusal(shop.write(cached))
-    expect(await value('select name from products where id = 1')).toBe('Lamp XL')
+    await expectHitsUntilChange(ways, reads, () => database.query(CHANGE).then(() => follower.sync()))
+    await expectRefusal(ways.cached(shop.write))
+    expect(await database.value('select name from products where id = 1')).toBe('Lamp XL')
+  })
+
+  describe.each([
+    ['cachedDriver', openWithDriver],
+    ['cacheQueries', openWithFollower],
+  ])('with %s', (_api, open) => {
+    it("preserves the application's session settings", async () => {
+      const { shop, ways } = await open({ hasSettings: true })
+      const settings: Read = (orm) => shop.select(orm, CURRENT_SETTINGS)
+      expect([await ways.plain(settings), await ways.cached(settings)]).toEqual([[SETTINGS], [SETTINGS]])
+      const lamp: Read = (orm) => shop.select(orm, 'select name, added::text from products where id = 1')
+      expect(await readUntilHits(ways, { lamp })).toEqual({
+        lamp: [{ name: 'Used Lamp', added: '2030-01-01 19:00:00.123+09' }],
+      })
+    })
+
+    it('survives connections that break during a query, in a transaction, and while idle', async () => {
+      const uncaught = watchUncaughtErrors()
+      const proxy = await FaultProxy.open(postgres.server().port)
+      onTestFinished(() => proxy.close())
+      const { shop, database, ways } = await open({ port: proxy.port })
+      const read = shop.reads['by key']!
+      const before = await readUntilHits(ways, { read })
+      const recover = () => eventually(() => ways.cached(read)).toEqual(before.read)
+
+      for (const disconnect of [() => terminateConnections(database), async () => proxy.reset()]) {
+        const lock = await database.begin(`set application_name = '${SPARED}'; lock table prices`)
+        const blocked = Promise.allSettled([ways.cached(shop.reads.join!)])
+        await eventually(() => database.value(BLOCKED_READS)).toBeGreaterThan(0)
+        await disconnect()
+        await lock('rollback')
+        expect(await blocked).toMatchObject([{ status: 'rejected' }])
+        await recover()
+
+        await expect(ways.cached((orm) => shop.transaction(orm, disconnect))).rejects.toThrow()
+        await recover()
+
+        await disconnect()
+        await recover()
+      }
+      expect(await readUntilHits(ways, { read })).toStrictEqual(before)
+      expect(uncaught).toEqual([])
+    })
   })
 })

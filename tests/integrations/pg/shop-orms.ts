@@ -21,13 +21,31 @@ export const SHOP = `
 
 const FEBRUARY = new Date('2030-02-01T00:00Z')
 
+/** An application's own session settings. Each ORM receives them through its usual options and hooks. */
+export const SETTINGS = { schema: 'outlet', timeZone: 'Asia/Tokyo' }
+const SCHEMA_OPTION = `-c search_path=${SETTINGS.schema}`
+const SET_TIME_ZONE = `set time zone '${SETTINGS.timeZone}'`
+
+/** `SETTINGS` as options of a `pg` pool. */
+export const POOL_SETTINGS = { options: `${SCHEMA_OPTION} -c timezone=${SETTINGS.timeZone}` }
+
+interface Client {
+  query(text: string, done?: (error: Error) => void): unknown
+}
+
 export interface ShopOrm {
   /** The names that its recipe takes for granted. */
   readonly names: object
+  /** Replaces some of `names` with versions that add `SETTINGS`. Absent if the ORM takes them from its pool. */
+  readonly namesWithSettings?: object
   /** Each read takes an instance of the ORM. */
   readonly reads: Record<string, (orm: any) => PromiseLike<unknown>>
   /** Empties the name of product 1, at least. */
   write(orm: any): PromiseLike<unknown>
+  /** Returns the rows of a raw query. */
+  select(orm: any, text: string): Promise<unknown>
+  /** Holds a connection in an open transaction until `work` settles. */
+  transaction(orm: any, work: () => Promise<void>): Promise<unknown>
   /** Defines the models, if they belong to an instance. */
   prepare?(orm: any): void
   close?(orm: any): Promise<unknown>
@@ -82,12 +100,14 @@ function drizzle(): ShopOrm {
           .prepare('product')
           .execute({ id: 1 }),
     },
+    select: async (orm, text) => (await orm.execute(text)).rows,
     write: (orm) => orm.update(products).set({ name: '' }),
+    transaction: (orm, work) => orm.transaction(work),
   }
 }
 
 async function kysely(): Promise<ShopOrm> {
-  const { Kysely, PostgresDialect } = await import(requireFramework.resolve('kysely'))
+  const { CompiledQuery, Kysely, PostgresDialect } = await import(requireFramework.resolve('kysely'))
   const { jsonArrayFrom, jsonObjectFrom } = await import(requireFramework.resolve('kysely/helpers/postgres'))
   const products = (orm: any) => orm.selectFrom('products').selectAll('products').orderBy('products.id')
   const prices = (orm: any) => orm.selectFrom('prices').selectAll('prices').orderBy('prices.id')
@@ -115,7 +135,9 @@ async function kysely(): Promise<ShopOrm> {
       page: (orm) => products(orm).limit(2).offset(1).execute(),
       CTE: (orm) => orm.with('listed', products).selectFrom('listed').selectAll().orderBy('id').execute(),
     },
+    select: async (orm, text) => (await orm.executeQuery(CompiledQuery.raw(text))).rows,
     write: (orm) => orm.updateTable('products').set({ name: '' }).execute(),
+    transaction: (orm, work) => orm.transaction().execute(work),
   }
 }
 
@@ -183,15 +205,22 @@ async function prisma(): Promise<ShopOrm> {
       page: find({ take: 2, skip: 1 }),
       cursor: find({ take: 2, cursor: { id: 2 } }),
     },
+    select: (orm, text) => orm.$queryRawUnsafe(text),
     write: (orm) => orm.products.updateMany({ data: { name: '' } }),
+    transaction: (orm, work) => orm.$transaction(work, { maxWait: 60_000, timeout: 60_000 }),
     close: (orm) => orm.$disconnect(),
   }
 }
 
 function knex(): ShopOrm {
   const products = (orm: any) => orm('products').orderBy('products.id')
+  const createKnex = requireFramework('knex')
+  const afterCreate = (client: Client, done: (error: Error) => void) => client.query(SET_TIME_ZONE, done)
   return {
-    names: { createKnex: requireFramework('knex') },
+    names: { createKnex },
+    namesWithSettings: {
+      createKnex: (config: object) => createKnex({ searchPath: SETTINGS.schema, pool: { afterCreate }, ...config }),
+    },
     reads: {
       'by key': (orm) => products(orm).where({ id: 1 }).first(),
       join: (orm) => products(orm).join('prices', 'product_id', 'products.id').orderBy('prices.id'),
@@ -205,7 +234,9 @@ function knex(): ShopOrm {
       count: (orm) => orm('products').count(),
       page: (orm) => products(orm).limit(2).offset(1),
     },
+    select: async (orm, text) => (await orm.raw(text)).rows,
     write: (orm) => orm('products').update({ name: '' }),
+    transaction: (orm, work) => orm.transaction(work),
     close: (orm) => orm.destroy(),
   }
 }
@@ -234,6 +265,13 @@ function typeOrm(): ShopOrm {
   const find = (options: object) => (orm: any) => orm.manager.find(Product, { order, ...options })
   return {
     names: { DataSource, entities: [Product, Price] },
+    namesWithSettings: {
+      DataSource: class extends DataSource {
+        constructor(options: object) {
+          super({ extra: POOL_SETTINGS, ...options })
+        }
+      },
+    },
     reads: {
       'by key': (orm) => orm.manager.findOneBy(Product, { id: 1 }),
       join: find({ relations: { prices: true }, order: { ...order, prices: order } }),
@@ -250,7 +288,9 @@ function typeOrm(): ShopOrm {
       sum: (orm) => orm.manager.sum(Price, 'amount'),
       page: (orm) => orm.manager.findAndCount(Product, { relations: { prices: true }, order, take: 2, skip: 1 }),
     },
+    select: (orm, text) => orm.query(text),
     write: (orm) => orm.manager.update(Product, 1, { name: '' }),
+    transaction: (orm, work) => orm.transaction(work),
     close: (orm) => orm.destroy(),
   }
 }
@@ -272,6 +312,14 @@ function sequelize(): ShopOrm {
   const find = (options: object) => (orm: any) => orm.models.product.findAll({ order, ...options }).then(valuesOf)
   return {
     names: { Sequelize },
+    namesWithSettings: {
+      Sequelize: class extends Sequelize {
+        constructor(url: string, options: object) {
+          const hooks = { afterConnect: (client: Client) => client.query(SET_TIME_ZONE) }
+          super(url, { dialectOptions: { options: SCHEMA_OPTION }, hooks, ...options })
+        }
+      },
+    },
     prepare: defineModels,
     reads: {
       'by key': async (orm) => valuesOf([await orm.models.product.findByPk(1)]),
@@ -292,7 +340,9 @@ function sequelize(): ShopOrm {
         return [count, valuesOf(rows)]
       },
     },
+    select: (orm, text) => orm.query(text, { type: 'SELECT' }),
     write: (orm) => orm.models.product.update({ name: '' }, { where: { id: 1 } }),
+    transaction: (orm, work) => orm.transaction(work),
     close: (orm) => orm.close(),
   }
 }

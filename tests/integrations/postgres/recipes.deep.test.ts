@@ -14,6 +14,7 @@ import { FaultProxy } from '#kit/faults/fault-proxy.js'
 import { startPostgres } from '#kit/servers/postgres-server.js'
 import { blockWith, evaluate } from '../../repository/docs/printed.js'
 import { KINDS, sharedCaches } from '../adapters/shared-cache.js'
+import { watchUncaughtErrors } from './broken-connections.js'
 import {
   BLOG,
   BLOG_TABLES,
@@ -165,6 +166,32 @@ describe.runIf(HAS_POSTGRES).each(KINDS)('over %s', (kind) => {
     expect(await name()).toBe('Alan')
   })
 })
+
+it.runIf(HAS_POSTGRES).each(Object.keys(ORMS))(
+  '%s survives a connection that breaks during a poll',
+  async (heading) => {
+    const uncaught = watchUncaughtErrors()
+    const database = await postgres.open(`${BLOG} create table "User" as table users`, { ...BLOG_TABLES, User: ['id'] })
+    const proxy = await FaultProxy.open(postgres.server().port)
+    onTestFinished(() => proxy.close())
+    const { names } = await ORMS[heading]!(database.url)
+    const url = database.url.replace(/:\d+\//, `:${proxy.port}/`)
+    const cache = new TTLCache()
+    cache.on('error', () => {})
+    const { findUser } = await runRecipe(codeBelow(heading), { ...names, url, cache, tables: BLOG_TABLES })
+    const name = async () => [await findUser(1)].flat()[0].name
+    expect(await name()).toBe('Ada')
+
+    const lock = await database.begin('lock table mtaio.changes')
+    // A poll needs to read the locked change log only after a commit.
+    await database.query('select pg_current_xact_id()')
+    await eventually(() => database.value('select count(*)::int from pg_locks where not granted')).toBeGreaterThan(0)
+    proxy.reset()
+    await lock(`update users set name = 'Alan'; update "User" set name = 'Alan'; commit`)
+    await eventually(name).toBe('Alan')
+    expect(uncaught).toEqual([])
+  },
+)
 
 describe.runIf(HAS_POSTGRES && KINDS.includes('Redis'))('a Prisma row with a Decimal', () => {
   it('is cached on Redis with the classes of the recipe, and not without them', async () => {

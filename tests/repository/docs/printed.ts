@@ -20,6 +20,15 @@ export function lineFor(page: string, label: string): string {
     .find((line) => line.includes(comment))!
 }
 
+/** Returns the line that `lineFor` finds and the lines that continue it, up to a blank line or the next comment. */
+export function linesFor(page: string, label: string): string {
+  const first = lineFor(page, label)
+  const lines = blockWith(page, first).split('\n')
+  const rest = lines.slice(lines.indexOf(first) + 1)
+  const end = rest.findIndex((line) => line === '' || line.includes(' // '))
+  return [first, ...rest.slice(0, end)].join('\n')
+}
+
 /** Returns the rows of the table below a heading. Each cell is the list of its code spans. */
 export function tableBelow(page: string, heading: string): string[][][] {
   const section = read(page)
