@@ -100,3 +100,40 @@ describe.runIf(HAS_POSTGRES)('with a tracer that sets application_name before ev
     expect(await read(text, [2])).toBe('Grace')
   })
 })
+
+describe.runIf(HAS_POSTGRES)('with a tracer that calls set_config before every query', () => {
+  const NAME_BY_ID = 'select name from users where id = $1'
+
+  /** Warms up the query, then turns on the tracer. Unlike SET, its statement returns a row. */
+  async function open() {
+    let isTracing = false
+    class Client extends pg.Client {
+      query(...args: unknown[]): unknown {
+        if (isTracing) super.query("select set_config('application_name', 'span', false)").catch(() => {})
+        return super.query(...args)
+      }
+    }
+    const database = await postgres.open()
+    stopClocks()
+    const scoped = openScoped(database, { module: { ...pg, Client } })
+    await scoped.warm(NAME_BY_ID, [1])
+    isTracing = true
+    return { ...scoped, database }
+  }
+
+  it("doesn't add the tracer's row to a result", async () => {
+    const { read, outcomeOf } = await open()
+    const outcome = await outcomeOf(() => read(NAME_BY_ID, [2]))
+    expect(await read(NAME_BY_ID, [2])).toBe('Grace')
+    expect(outcome).toBe('its connection is busy')
+  })
+
+  it("doesn't cache the tracer's row for a query that times out", async () => {
+    const { database, read, cached, pool } = await open()
+    const locker = await database.begin('lock table users')
+    const query = { text: NAME_BY_ID, values: [2], query_timeout: 300 }
+    await expect(cached(() => pool.query(query))).rejects.toThrow('timeout')
+    await locker('rollback')
+    expect(await read(NAME_BY_ID, [2])).toBe('Grace')
+  })
+})

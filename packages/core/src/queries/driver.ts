@@ -115,6 +115,8 @@ export interface Recorded {
   readonly answer: Promise<unknown>
   /** `undefined` if the result is too large. */
   readonly text: TextResult | undefined
+  /** Whether `text` includes the rows of another statement, which a patch on pg's `query` method sent. */
+  readonly isMixed: boolean
 }
 
 /** Gets the calls of one client. */
@@ -327,9 +329,11 @@ export class Connection {
     let fields: TextResult['fields'] = []
     const rows: TextResult['rows'][number][] = []
     let leastSize = 0
+    let resultSets = 0
     let isComplete = false
     const listeners = Object.entries<(message: never) => void>({
       rowDescription(message: Pick<PgResult, 'fields'>) {
+        resultSets++
         fields = membersOf(message.fields)
       },
       dataRow({ fields: cells }: { fields: readonly (string | null)[] }) {
@@ -350,9 +354,14 @@ export class Connection {
     try {
       const answer = this.send([{ ...select, name: undefined }]) as Promise<unknown>
       await answer.catch((error: unknown) => {
-        if (!isComplete) throw error
+        // If the connection is still busy, the SELECT that completed may have been a tracer's.
+        if (!isComplete || !this.isIdle) throw error
       })
-      return { answer, text: isComplete && leastSize <= maxSize ? { fields, rows } : undefined }
+      return {
+        answer,
+        text: isComplete && leastSize <= maxSize ? { fields, rows } : undefined,
+        isMixed: resultSets > 1,
+      }
     } finally {
       for (const [event, listener] of listeners) this.client.connection.off(event, listener)
     }

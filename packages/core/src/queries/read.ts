@@ -201,14 +201,15 @@ export class Read {
     const { stats, results } = this.queryCache
     const { connection, session } = this.connectionState
     const sent = connection.sendAndRecord(this.#selectNow(), results.options.maxResultSize)
-    const { answer, text } = await sent.catch((error: unknown) => {
+    const { answer, text, isMixed } = await sent.catch((error: unknown) => {
       miss.fill(undefined)
       stats.countBypass(QUERY_HAS_FAILED)
       throw error
     })
     // The server applies reloaded settings just before a query, so the result may not be that of the session in the
     // key.
-    const refusal = session.isUnchanged(catalog) ? this.queryCache.follower.whyNotStored(tags) : CONNECTION_IS_BUSY
+    const refusal =
+      session.isUnchanged(catalog) && !isMixed ? this.queryCache.follower.whyNotStored(tags) : CONNECTION_IS_BUSY
     if (miss.fill(refusal === undefined ? text : undefined)) stats.misses++
     else stats.countBypass(refusal ?? 'its result is larger than maxResultSize')
     return answer
