@@ -42,6 +42,22 @@ describe.runIf(HAS_POSTGRES)('a session that changes on every request', () => {
     }
   })
 
+  it('sends no extra statement if every request sets and resets its search path with set_config', async () => {
+    const { cached, pool, sent } = await open()
+    const request = [
+      "select set_config('search_path', 'information_schema, public', false)",
+      'select id from users',
+      'reset search_path',
+    ]
+    await eventually(async () => {
+      sent.length = 0
+      await cached(async () => {
+        for (const text of request) await pool.query(text)
+      })
+      return sent
+    }).toEqual(request)
+  })
+
   it('gives a role that is exempt from row security its hits immediately', async () => {
     const { pool, read, outcomeOf, first } = await open()
     for (const change of ['reset role', 'SET ROLE APP', 'set role "app"', 'set role none', 'discard all']) {

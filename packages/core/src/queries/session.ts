@@ -62,6 +62,7 @@ export const CONNECTION_IS_BUSY = 'its connection is busy'
 
 export class Session {
   #latest: Asked | undefined
+  #previous: Reader | undefined
   #changes = 0
   #expectedRole: string | undefined
 
@@ -112,13 +113,24 @@ export class Session {
    */
   knownRefusal(catalog: CatalogSnapshot, statement: Statement): Refusal | undefined {
     const verdict = this.lastVerdictOn(catalog, statement)
-    if (verdict === undefined || verdict.kind === 'cacheable') return undefined
+    if (verdict === undefined) return this.#previousRefusal(catalog, statement)
+    if (verdict.kind === 'cacheable') return undefined
     if (this.isUnchanged(catalog)) return verdict
     if (this.#isCacheableForNewRole(catalog, statement)) return undefined
     // Another path could lead to a followed table, but only another role is likely to change a `may-write` verdict.
     const { role } = this.#latest!
     const mayDiffer = verdict.kind !== 'may-write' || (this.#expectedRole ?? role) !== role
     return mayDiffer && this.#age() >= PAUSE_AFTER_ASKING ? undefined : verdict
+  }
+
+  /**
+   * If every request sets and resets the search path, its call to `set_config` is only analyzed under the path that
+   * precedes it. Without that verdict, the session would ask for both states on every request.
+   */
+  #previousRefusal(catalog: CatalogSnapshot, statement: Statement): Refusal | undefined {
+    if (this.#previous === undefined || this.isUnchanged(catalog) || this.#age() >= PAUSE_AFTER_ASKING) return undefined
+    const verdict = this.database.analyses.known(catalog, statement, this.#previous)
+    return verdict?.kind === 'may-write' ? verdict : undefined
   }
 
   /** An expected role that the server has already disproved isn't new, or it would cost a statement on every request. */
@@ -160,6 +172,7 @@ export class Session {
         return { digest: '', path: '', role: '', refusal: unknown('its session is not known') }
       },
     )
+    this.#previous = this.#latest
     this.#latest = { ...state, catalog, changes, expectedRole, askedAt: systemClock.now() }
   }
 
