@@ -89,6 +89,9 @@ const FOR_CONTRIBUTORS: Group[] = [
     [
       ['contributing/architecture', 'Architecture'],
       ['contributing/replication', 'The cache on Redis'],
+      ['contributing/tests', 'Run and debug tests'],
+      ['contributing/compatibility', 'Backward compatibility'],
+      ['contributing/lua-scripts', 'Change a Lua script'],
       ['contributing/releasing', 'Releasing'],
     ],
   ],
