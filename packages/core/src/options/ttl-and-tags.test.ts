@@ -1,0 +1,65 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { checkLoading } from '../loading/options.js'
+import { checkSetOptions } from './options.js'
+import { checkTtlAndTags } from './ttl-and-tags.js'
+
+/** Returns new values each time, because an iterator can be read only once. */
+function valuesOf(name: string): unknown[] {
+  if (name === 'tags') return [undefined, null, [], ['a', 'b', 'a'], ['b'].values(), new Set('c'), [''], 'a']
+  return [undefined, null, 1, 0.5, '2m', Infinity, 0, 'soon']
+}
+
+const property = fc.record({
+  name: fc.constantFrom('ttl', 'ttl', 'ttl', 'tags', 'tags', 'tags', 'sliding', 'weight', 'negativeTtl', 'tll'),
+  variant: fc.nat(7),
+  enumerable: fc.boolean(),
+})
+const properties = fc.noBias(fc.uniqueArray(property, { selector: ({ name }) => name, maxLength: 3 }))
+const defaults = checkLoading({ ttl: 7, tags: ['default'], staleIfError: 3 })
+
+it.each<[string, (options: object) => unknown]>([
+  ['set', (options) => checkSetOptions(options, 7000)],
+  ['getOrSet', (options) => checkLoading(options, defaults)],
+])('the fast path of %s has the same results, errors, and reads as the general path', (_method, check) => {
+  for (const sample of fc.sample(properties, { seed: 1, numRuns: 400 })) {
+    function outcomeOf(options: object): unknown {
+      const reads: string[] = []
+      for (const { name, variant, enumerable } of sample) {
+        const value = valuesOf(name)[variant]
+        function get(): unknown {
+          reads.push(name)
+          return value
+        }
+        Object.defineProperty(options, name, { get, enumerable })
+      }
+      try {
+        return { reads, checked: check(options) }
+      } catch (error) {
+        return { reads, error: String(error) }
+      }
+    }
+    // A third option selects the general path, even if it's undefined.
+    expect(outcomeOf({}), JSON.stringify(sample)).toStrictEqual(outcomeOf({ fingerprint: undefined }))
+  }
+})
+
+it('handles ttl and tags in either order', () => {
+  expect(checkTtlAndTags({ ttl: 2, tags: ['a'] })).toEqual({ ttlMs: 2000, tags: ['a'] })
+  expect(checkTtlAndTags({ tags: ['a'], ttl: 2 })).toEqual({ ttlMs: 2000, tags: ['a'] })
+})
+
+it('leaves all other input to the general path', () => {
+  for (const given of [
+    undefined,
+    null,
+    2,
+    '2m',
+    [],
+    new Date(0),
+    Object.create({ ttl: 2 }),
+    { fingerprint: undefined },
+  ]) {
+    expect(checkTtlAndTags(given)).toBeUndefined()
+  }
+})
