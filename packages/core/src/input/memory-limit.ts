@@ -47,14 +47,12 @@ export function parseAmount(text: string, base: 1000 | 1024): number | undefined
 
 /** What an entry takes beside key and value: its columns, its place in the index and in the policy. */
 const ENTRY = 80
-/** What an entry with tags takes for their array and the object that holds the array. */
-const TAG_LIST = 72
-/** What each tag takes: a word in that array, and a place in a hash table of the index, which is about half full. */
-const TAG = 52
-/** What the `Set` of a tag's entries takes. A tag with one entry needs none. */
-const TAG_SET = 200
-/** What a tag with one entry takes instead. Such tags come and go, and their table keeps the places of deleted ones. */
-const OWN_TAG = 30
+/** Bytes per tagged entry: its array of tags, the object that holds the array, and its first link's offset. */
+const TAG_LIST = 78
+/** Bytes per tag of an entry: a word in that array, and a 20-byte link in a column that grows by doubling. */
+const TAG_LINK = 42
+/** Bytes per distinct tag, excluding its text: its columns and its position in the tag index's hash table. */
+const DISTINCT_TAG = 40
 /** Nodes that are looked at, roughly; how deep, and how many children of one. */
 const ALLOWANCE = 200
 const DEEPEST = 16
@@ -71,14 +69,14 @@ export function sizeOf(key: string, value: unknown): number {
 }
 
 /**
- * Returns the bytes that its tags add to an entry, estimated. The entries with a tag share the cost of its text and its `Set`.
+ * Returns the bytes that its tags add to an entry, estimated. The entries with a tag share the cost of its text and its columns.
  * The first entry does not pay that for all, because the tag may outlast that entry.
  */
 function sizeOfTags(tags: readonly string[], countOthers: (tag: string) => number): number {
   let total = TAG_LIST
   for (const tag of tags) {
     const others = countOthers(tag)
-    total += TAG + (sizeOfLeaf(tag)! + (others > 0 ? TAG_SET : OWN_TAG)) / (others + 1)
+    total += TAG_LINK + (sizeOfLeaf(tag)! + DISTINCT_TAG) / (others + 1)
   }
   return Math.round(total)
 }

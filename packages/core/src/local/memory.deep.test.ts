@@ -108,6 +108,35 @@ describe('nothing is left of', () => {
     expect(left).toBeLessThan(10)
   })
 
+  it.each([
+    ['deleted by tag', "cache.sync.deleteByTag('all')"],
+    ['cleared', 'cache.sync.clear()'],
+    ['expired', 'clock.advance(60_000)'],
+  ])('the tags of a million entries that were %s', async (_, remove) => {
+    const left = await megabytesLeftBy(`
+      const clock = new ManualClock()
+      const cache = new TTLCache({ clock })
+      for (let i = 0; i < (count ?? 1_000_000); i++) cache.sync.set('key ' + i, i, { ttl: 30, tags: ['all', 'row ' + i] })
+      ${remove}
+      for (let i = 0; i < 200; i++) clock.advance(1_000)
+      return cache
+    `)
+    expect(left).toBeLessThan(10)
+  })
+
+  it('a million tags whose entries were overwritten with fewer tags', async () => {
+    const left = await megabytesLeftBy(`
+      const clock = new ManualClock()
+      const cache = new TTLCache({ clock, defaultTtl: '1d' })
+      const tagsOf = (page) => Array.from({ length: (count ?? 1_000_000) / 1000 }, (_, row) => page + ':' + row)
+      for (let i = 0; i < 1000; i++) cache.sync.set('page ' + i, i, { tags: tagsOf(i) })
+      for (let i = 0; i < 1000; i++) cache.sync.set('page ' + i, i, { tags: ['pages'] })
+      for (let i = 0; i < 200; i++) clock.advance(1_000)
+      return cache
+    `)
+    expect(left).toBeLessThan(10)
+  })
+
   it('hung loads whose callers timed out', async () => {
     const left = await megabytesLeftBy(`
       const clock = new ManualClock()
