@@ -17,7 +17,7 @@ export class TriggerSource implements Source<TableState> {
   ) {}
 
   poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll> {
-    return this.queries.poll(since?.snapshot, relations)
+    return this.queries.poll(since, relations)
   }
 
   async catalogAt(poll: Poll, isDue: boolean): Promise<Catalog> {

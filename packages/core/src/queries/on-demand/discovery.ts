@@ -3,10 +3,12 @@
  * when the catalog changes. A check of the catalog shares the round trip of a poll.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
+import { systemClock } from '../../async/clock.js'
 import type { LogPosition, Source } from '../../follow/source.js'
 import type { Table } from '../../follow/tables.js'
 import { type Catalog, catalogOf, type TableState } from '../../postgres/catalog.js'
-import { arrayLiteral, checkPoll, identifiersOf, type Poll, type Queries } from '../../postgres/queries.js'
+import { arrayLiteral, identifiersOf, type Poll, pollSql, type Queries } from '../../postgres/queries.js'
+import { isUnchangedSql, SnapshotBackoff, validatorOf } from '../../postgres/snapshot-check.js'
 import { type CatalogCheck, type CheckAnswer, checkQuery, ifCommitted } from '../catalog-check.js'
 import { FOREIGN_KEYS, FOREIGN_KEYS_VERSION, type ForeignKey } from './cascades.js'
 
@@ -38,8 +40,16 @@ export interface Found {
 const POLL_AND_CHECK = checkQuery({
   digest: ifCommitted('mtaio.catalog_digest(array(select to_regclass(unnest($3::text::text[]))))'),
   foreignKeysVersion: ifCommitted(FOREIGN_KEYS_VERSION),
-  poll: "mtaio.poll(nullif($4::text, '')::pg_snapshot, $5::text::text[])",
+  poll: pollSql('$4', '$5'),
 })
+
+/** Parsing accounts for half the cost of `POLL_AND_CHECK`, so its snapshot check is a separate statement. */
+const IS_UNCHANGED = `select (${isUnchangedSql('$1')})::text as answer`
+/**
+ * `IS_UNCHANGED` adds a round trip when it misses, which would cost a high-latency database its cache hits. It's only
+ * sent if the previous catalog check took less than this fraction of the time budget.
+ */
+const FAST_CHECK_FRACTION = 0.25
 
 /** A materialized view has no triggers, so `mtaio.followed_tables` would miss it. */
 const RECORDED_TABLES = `select coalesce(json_agg(json_build_object(
@@ -58,18 +68,24 @@ export class DiscoveringSource implements Source<TableState> {
   #answer: Answer | undefined
   /** The messages of the problems that the tables have now, which have been reported. */
   #problems = new Set<string>()
+  readonly #backoff = new SnapshotBackoff()
+  #wasCheckFast = false
 
-  /** @param named - the tables of the option `tables` */
+  /**
+   * @param timeBudget - how long a poll can take before reads may bypass the cache, in milliseconds
+   * @param named - the tables in the `tables` option
+   */
   constructor(
     private readonly queries: Queries,
     private readonly check: CatalogCheck,
+    private readonly timeBudget: number,
     private readonly named: readonly Table[] | undefined,
     private readonly report: (problem: Error) => void,
   ) {}
 
   async poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll> {
-    this.#answer = this.isCheckDue ? await this.#pollAndCheck(since, relations) : undefined
-    const poll = this.#answer?.poll ?? (await this.queries.poll(since?.snapshot, relations))
+    this.#answer = this.isCheckDue ? await this.#checkIfChanged(since, relations) : undefined
+    const poll = this.#answer?.poll ?? (await this.queries.poll(since, relations))
     // Results have only the tags of whole tables, so the keys that triggers record for others need no invalidation.
     const changes = poll.changes && Object.fromEntries(Object.keys(poll.changes).map((relation) => [relation, []]))
     return { ...poll, changes }
@@ -95,10 +111,30 @@ export class DiscoveringSource implements Source<TableState> {
     return this.found.catalog
   }
 
+  /** Polls and checks the catalog, or reuses the previous response if a snapshot check shows that it's still current. */
+  async #checkIfChanged(since: LogPosition | undefined, relations: readonly string[]): Promise<Answer> {
+    const previous = this.found?.answer
+    const isWorthChecking = this.#wasCheckFast && !this.#backoff.isPaused
+    // The catalog is read before the poll takes its snapshot, so DDL can commit between the two.
+    const isReusable =
+      previous !== undefined && previous.snapshot === previous.poll.snapshot && !previous.poll.isStandby
+    const validator = isWorthChecking && isReusable ? validatorOf(previous.poll, since) : undefined
+    if (validator !== undefined && (await this.queries.ask<boolean>(IS_UNCHANGED, [validator]))) {
+      this.#backoff.recordSkip()
+      return { ...previous!, digest: null, poll: { ...previous!.poll, changes: {} } }
+    }
+    const began = systemClock.now()
+    const answer = await this.#pollAndCheck(since, relations)
+    this.#wasCheckFast = systemClock.now() - began < FAST_CHECK_FRACTION * this.timeBudget
+    const foundCommit = answer.snapshot !== previous?.snapshot
+    this.#backoff.recordFullPoll({ foundCommit, wasChecked: validator !== undefined })
+    return answer
+  }
+
   async #pollAndCheck(since: LogPosition | undefined, relations: readonly string[]): Promise<Answer> {
     const values = [identifiersOf(this.found?.tables ?? []), since?.snapshot ?? '', arrayLiteral(relations)]
     const answer = await this.check.ask<Answer>(POLL_AND_CHECK, values)
-    checkPoll(answer.poll, this.named ?? [])
+    this.queries.accept(answer.poll)
     return answer
   }
 

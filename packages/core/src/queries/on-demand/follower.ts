@@ -74,8 +74,12 @@ export class OnDemandFollower implements QueryFollower {
     this.queries = new Queries(connection.query, tables, 2 * QUERY_TIMEOUT, { measure: (query) => query() })
     this.#schedule = new Schedule(interval, timeout)
     this.#check = new CatalogCheck(this.queries, cache, tables, problems)
-    this.#source = new DiscoveringSource(this.queries, this.#check, settings.tables, (error) =>
-      namespace.reportError(error),
+    this.#source = new DiscoveringSource(
+      this.queries,
+      this.#check,
+      Math.min(interval, timeout),
+      settings.tables,
+      (error) => namespace.reportError(error),
     )
     this.#pruner = new Pruner(
       this.queries,
