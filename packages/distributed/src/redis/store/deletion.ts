@@ -27,7 +27,7 @@ export async function removeEntry(
   space: KeySpace,
   name: string,
   call: Call,
-  isWanted?: (found: RedisLookup) => boolean | Promise<boolean>,
+  isWanted?: (found: RedisLookup) => boolean,
 ): Promise<boolean> {
   const { replicas, sweeper } = context
   try {
@@ -40,7 +40,7 @@ export async function removeEntry(
       await overwrite(replicas, space, name, DELETION, call)
       return false
     }
-    if (isWanted !== undefined && !(await isWanted(found))) return false
+    if (isWanted?.(found) === false) return false
     sweeper.noteReplaced(space, found.entry)
     if (found.isLive) return await deleteLive(replicas, space, name, found, call)
     await overwrite(replicas, space, name, DELETION, call)
@@ -53,11 +53,11 @@ export async function removeEntry(
   }
 }
 
-/** Cleans up after a rejected write. If no reachable server holds a value, they get no tombstone, so a full server doesn't grow. */
+/** Cleans up after a rejected write. A key that no owner can hold a value for gets no tombstone, so a full server doesn't grow. */
 export function removeIfPresent(context: RedisContext, space: KeySpace, name: string, call: Call): Promise<boolean> {
-  return removeEntry(context, space, name, call, async (found) => {
+  return removeEntry(context, space, name, call, (found) => {
     if (mayHoldValue(found)) return true
-    await queueForUnreachableOwners(context.replicas, space, name, found, call)
+    queueForUnreachableOwners(context.replicas, space, name, found)
     return false
   })
 }

@@ -3,10 +3,9 @@
  * Reads that it concerns skip a server until the server has it.
  */
 
-import { CacheQuorumError } from '@mtaio/exceptions'
+import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { ReplicaSet } from '../replicas/replica-set.js'
-import type { Call } from '../server/call.js'
 import type { RedisLookup } from '../server/found.js'
 import { MAX_MISSED_WRITES } from '../server/health/missed-writes.js'
 import type { Replica } from '../server/replica.js'
@@ -24,44 +23,54 @@ export function isDeliverableLater(error: unknown): boolean {
 
 /** Queues a deletion that has failed, if it can be delivered later. */
 export function queueDeletion(replicas: ReplicaSet, space: KeySpace, name: string, error: unknown): void {
-  if (isDeliverableLater(error)) queueDeletionOn(replicas, replicas.routing.routeOf(name).owners, space.keyOf(name))
+  if (!isDeliverableLater(error)) return
+  const key = space.keyOf(name)
+  const change = new FailedChange(replicas)
+  for (const replica of replicas.routing.routeOf(name).owners) {
+    replica.missedWrites.add({ id: key, lane: 'failed', send: () => change.deleteOn(replica, key) })
+  }
 }
 
 /**
- * Queues a deletion for the owners that a read couldn't reach, because they may hold a value that the other servers lack. A note
- * tells other clients not to trust those owners, even after this process exits. Returns a promise if the note has to be written.
+ * Queues a deletion for the owners that a read couldn't reach, because they may hold a value that the other servers lack.
+ * It leaves no note, because other clients would then discard every entry that only those owners hold, including sessions.
  */
 export function queueForUnreachableOwners(
   replicas: ReplicaSet,
   space: KeySpace,
   name: string,
   found: RedisLookup,
-  call: Call,
-): Promise<void> | undefined {
-  const hasResponded = (replica: Replica): boolean => found.copyOn(replica) !== undefined
+): void {
+  const { owners } = replicas.routing.routeOf(name)
   // A read that finds a record may stop before it has asked every healthy owner.
-  const wasSkipped = (replica: Replica): boolean => found.record !== undefined && replica.isAvailable
-  const lacking = replicas.routing.routeOf(name).owners.filter((owner) => !hasResponded(owner) && !wasSkipped(owner))
-  if (lacking.length === 0) return undefined
-  queueDeletionOn(replicas, lacking, space.keyOf(name))
-  const takers = replicas.all.filter(hasResponded)
-  return replicas.ownNote.leave({ lacking, takers, needed: takers.length, time: replicas.time.now() }, call)
-}
-
-function queueDeletionOn(replicas: ReplicaSet, servers: readonly Replica[], key: string): void {
+  const wasSkipped = (owner: Replica): boolean => found.record !== undefined && owner.isAvailable
+  const unreachable = owners.filter((owner) => found.copyOn(owner) === undefined && !wasSkipped(owner))
+  if (unreachable.length === 0) return
+  const key = space.keyOf(name)
   const change = new FailedChange(replicas)
-  for (const replica of servers) {
-    replica.missedWrites.add({ id: key, lane: 'failed', send: () => change.deleteOn(replica, key) })
+  const repeatOn = async (owner: Replica): Promise<void> => {
+    if (!owner.isUp || (await change.deleteOn(owner, key)) !== undefined) queueTombstone(replicas, owner, key, change)
+  }
+  for (const replica of unreachable) {
+    const send = async (): Promise<CacheError | undefined> => {
+      const error = await change.deleteOn(replica, key)
+      // A client that reconnected sooner may have copied the value to the other owners, or may be about to.
+      if (error === undefined) await Promise.all(owners.filter((owner) => owner !== replica).map(repeatOn))
+      return error
+    }
+    replica.missedWrites.add({ id: key, lane: 'failed', send })
   }
 }
 
 /**
- * Queues the tombstone of a key whose value is gone already. It only keeps out the loads that are under way, so it holds back no read,
- * and is left out before it could make the queue overflow.
+ * Queues a tombstone for a server that was last seen without a value for the key. It only guards against in-flight loads and read
+ * repairs, so it doesn't block reads, and it's skipped before it could make the queue overflow.
+ *
+ * @param earlier - the deletion that the tombstone repeats, so that values written since then survive
  */
-export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: string): void {
+export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: string, earlier?: FailedChange): void {
   if (replica.missedWrites.size >= MAX_MISSED_WRITES / 2) return
-  const change = new FailedChange(replicas)
+  const change = earlier ?? new FailedChange(replicas)
   replica.missedWrites.add({ id: `tombstone of ${key}`, send: () => change.deleteOn(replica, key) })
 }
 
