@@ -47,7 +47,7 @@ export class TagLinks implements KeyColumns {
   used = 0
   /** The number of links that are in use or on the free list. */
   allocated = 0
-  #links: Int32Array = new Int32Array(FIRST_CAPACITY)
+  #links: Int32Array = new Int32Array(FIRST_CAPACITY * FIELDS)
   #firstBySlot: Int32Array = new Int32Array(FIRST_CAPACITY)
   #freeId = 0
   #freeLink = 0
