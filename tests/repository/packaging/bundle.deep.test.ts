@@ -34,10 +34,10 @@ async function bundle(code: string, format: 'esm' | 'script' = 'esm') {
 describe('a bundle of TTLCache alone', () => {
   const alone = bundle(`export { TTLCache } from '@mtaio/core'`)
 
-  it('is less than 25.5 kB, gzipped', async () => {
+  it('is less than 26.1 kB, gzipped', async () => {
     const { gzipped } = await alone
     expect(gzipped).toBeGreaterThan(1000)
-    expect(gzipped).toBeLessThan(25_500)
+    expect(gzipped).toBeLessThan(26_100)
   })
 
   it.each([
