@@ -32,6 +32,8 @@ const ARGUMENTS: (() => unknown[])[] = [
   () => [() => 'no key'],
 ]
 
+const SINGLE_ARGUMENTS = ['7', 7, '(7)', 0, -0, 'seven'].map((only) => () => [only])
+
 const OPTIONS: unknown[] = [
   undefined,
   { ttl: 2 },
@@ -57,9 +59,16 @@ function decorate(prototype: object, decorator: any) {
 }
 
 /** An application that logs all that it can observe. */
-function application(Cache: typeof TTLCache, inheritTags: boolean, refreshAhead: number) {
+function application(
+  Cache: typeof TTLCache,
+  inheritTags: boolean,
+  refreshAhead: number,
+  argumentLists: typeof ARGUMENTS,
+) {
   const clock = new ManualClock()
   const cache = new Cache({ clock, inheritTags, maxSize: 12, defaultTtl: 4, loading: { refreshAhead } })
+  // Passing the cache through a function turns off the fast path for one string or number.
+  const source = Cache === PreparingCache ? () => cache : cache
   const log: unknown[] = []
   for (const event of ['hit', 'miss', 'set', 'delete'] as const) cache.on(event, (...[key]) => log.push([event, key]))
   let loads = 0
@@ -82,23 +91,25 @@ function application(Cache: typeof TTLCache, inheritTags: boolean, refreshAhead:
       return load(...args)
     }
   }
-  decorate(Users.prototype, withCache(cache, { ttl: 2, tags: () => ['a'] }))
-  decorate(Guests.prototype, withCache(cache))
-  decorate(Tenants.prototype, withCache(cache, { keyThis: (self: Users) => self.tenant }))
+  decorate(Users.prototype, withCache(source, { ttl: 2, tags: () => ['a'] }))
+  decorate(Guests.prototype, withCache(source))
+  decorate(Tenants.prototype, withCache(source, { keyThis: (self: Users) => self.tenant }))
   const instances = [new Users(), new Admins(), new Guests(), new Tenants('one'), new Tenants('two')]
   const minified = Object.defineProperty((...args: unknown[]) => load(...args), 'name', { value: 'f' })
   const functions: any[] = [
-    withCache(cache, { namespace: 'plain', tags: (first: unknown) => ['b', typeof first] })(load),
-    withCache(cache, { namespace: 'stale', ttl: 1, staleWhileRevalidate: 2 })(load),
-    withCache(cache, { namespace: 'ahead', ttl: 3, refreshAhead: 2 })(load),
-    withCache(cache, { namespace: 'keyed', key: (first: unknown) => typeof first, when: (first) => first !== 7 })(load),
-    withCache(cache)(minified),
+    withCache(source, { namespace: 'plain', tags: (first: unknown) => ['b', typeof first] })(load),
+    withCache(source, { namespace: 'stale', ttl: 1, staleWhileRevalidate: 2 })(load),
+    withCache(source, { namespace: 'ahead', ttl: 3, refreshAhead: 2 })(load),
+    withCache(source, { namespace: 'keyed', key: (first: unknown) => typeof first, when: (first) => first !== 7 })(
+      load,
+    ),
+    withCache(source)(minified),
     ...instances.map((each) => Object.assign((...args: unknown[]) => each.find(...args), cachedMethod(each, 'find'))),
   ]
 
   async function step({ action, target, variant }: Step): Promise<unknown> {
     const find = functions[target % functions.length]
-    const args: any[] = ARGUMENTS[variant % ARGUMENTS.length]!()
+    const args: any[] = argumentLists[variant % argumentLists.length]!()
     const getOrSet = (options: any) => cache.getOrSet(`key${target % 2}`, () => load(), options)
     const call = () => (target % 3 === 0 ? getOrSet(OPTIONS[variant % OPTIONS.length]) : find(...args))
     if (action === 'wait') return clock.advance(500)
@@ -135,15 +146,20 @@ interface Step {
   variant: number
 }
 
-it.each([1, 2, 3, 4, 5, 6, 7, 8])('law: looking for the hit first changes no outcome (seed %i)', async (seed) => {
-  const number = (max: number) => fc.noBias(fc.nat(max))
-  const step = fc.record({ action: fc.noBias(fc.constantFrom(...ACTIONS)), target: number(29), variant: number(59) })
-  const steps = fc.sample(step, { seed, numRuns: 500 })
-  const outcomeOf = (Cache: typeof TTLCache) => application(Cache, seed % 2 === 0, seed > 6 ? 1 : 0)(steps)
-  const outcome = await outcomeOf(TTLCache)
-  expect(outcome).toEqual(await outcomeOf(PreparingCache))
-  expect(outcome.hits).toBeGreaterThan(100)
-})
+it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
+  'law: looking for the hit first changes no outcome (seed %i)',
+  async (seed) => {
+    const number = (max: number) => fc.noBias(fc.nat(max))
+    const step = fc.record({ action: fc.noBias(fc.constantFrom(...ACTIONS)), target: number(29), variant: number(59) })
+    const steps = fc.sample(step, { seed, numRuns: 500 })
+    const argumentLists = seed > 8 ? SINGLE_ARGUMENTS : ARGUMENTS
+    const refreshAhead = seed === 7 || seed === 8 ? 1 : 0
+    const outcomeOf = (Cache: typeof TTLCache) => application(Cache, seed % 2 === 0, refreshAhead, argumentLists)(steps)
+    const outcome = await outcomeOf(TTLCache)
+    expect(outcome).toEqual(await outcomeOf(PreparingCache))
+    expect(outcome.hits).toBeGreaterThan(100)
+  },
+)
 
 describe('a hit of withCache', () => {
   async function warm(cache: TTLCache) {

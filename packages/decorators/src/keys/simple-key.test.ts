@@ -1,0 +1,13 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { argumentKey, ClassNames, simpleKey } from './argument-key.js'
+
+it('a simple key equals the key that the general path derives', () => {
+  const edgeCases = [0, -0, Number.NaN, Infinity, 1e21, 7n, '', '(7)', '#7', '\ud800', '😀']
+  const everyLength = Array.from({ length: 600 }, (_, length) => 'a'.repeat(length))
+  const random = fc.oneof(fc.double(), fc.integer(), fc.string(), fc.boolean())
+  const values = [...edgeCases, ...everyLength, ...fc.sample(random, { seed: 1, numRuns: 300 })]
+  const simple = values.filter((value) => simpleKey(value) !== undefined)
+  expect(simple.length).toBeGreaterThan(500)
+  expect(simple.map(simpleKey)).toEqual(simple.map((value) => argumentKey([value], new ClassNames())))
+})
