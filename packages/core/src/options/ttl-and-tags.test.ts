@@ -13,7 +13,7 @@ function valuesOf(name: string): unknown[] {
 const property = fc.record({
   name: fc.constantFrom('ttl', 'ttl', 'ttl', 'tags', 'tags', 'tags', 'sliding', 'weight', 'negativeTtl', 'tll'),
   variant: fc.nat(7),
-  enumerable: fc.boolean(),
+  enumerable: fc.constantFrom(true, true, true, false),
 })
 const properties = fc.noBias(fc.uniqueArray(property, { selector: ({ name }) => name, maxLength: 3 }))
 const defaults = checkLoading({ ttl: 7, tags: ['default'], staleIfError: 3 })

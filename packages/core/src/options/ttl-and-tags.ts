@@ -1,6 +1,6 @@
 /** A fast path for the two options that most calls pass. It must return and throw exactly what `assignOptions` would. */
 import type { Duration } from '../cache.js'
-import { isObjectLiteral, tagsOf } from '../input/checks.js'
+import { tagsOf } from '../input/checks.js'
 import { parseDuration } from '../input/duration.js'
 
 interface TtlAndTags {
@@ -15,18 +15,11 @@ interface TtlAndTags {
  * @throws CacheConfigError for the first invalid option
  */
 export function checkTtlAndTags(given: unknown): TtlAndTags | undefined {
-  if (typeof given !== 'object') return undefined
-  // This loop skips non-enumerable options, but it's cheap, so calls with other options don't pay for the checks below.
-  for (const name in given) if (!isTtlOrTags(name)) return undefined
-  if (!isObjectLiteral(given)) return undefined
-  const names = Object.getOwnPropertyNames(given)
-  if (!names.every(isTtlOrTags)) return undefined
-
+  if (!hasOnlyTtlAndTags(given)) return undefined
   let ttlMs: number | undefined
   let tags: string[] | undefined
-  for (const name of names) {
-    // V8 reads a property faster when its name is a constant.
-    const value = name === 'ttl' ? given.ttl : given.tags
+  for (const name in given) {
+    const value = given[name]
     if (value === undefined) continue
     if (name === 'ttl') ttlMs = parseDuration(value as Duration, name)
     else tags = tagsOf(value)
@@ -34,6 +27,13 @@ export function checkTtlAndTags(given: unknown): TtlAndTags | undefined {
   return { ttlMs, tags }
 }
 
-function isTtlOrTags(name: string): boolean {
-  return name === 'ttl' || name === 'tags'
+function hasOnlyTtlAndTags(given: unknown): given is Record<string, unknown> {
+  if (given?.constructor !== Object) return false
+  let count = 0
+  for (const name in given) {
+    if (name !== 'ttl' && name !== 'tags') return false
+    count++
+  }
+  // The loop misses non-enumerable options. These slower checks come last, so that calls with other options skip them.
+  return Object.getPrototypeOf(given) === Object.prototype && Object.getOwnPropertyNames(given).length === count
 }
