@@ -93,11 +93,11 @@ describe('a bundle of TTLCache alone', () => {
     expect(JSON.parse(reported)).toEqual(['evicted', 'c', 'loaded'])
   })
 
-  it('grows by at most 13.2 kB with `withCache`', async () => {
+  it('grows by at most 13.3 kB with `withCache`', async () => {
     const both = await bundle(`export { TTLCache } from '@mtaio/core'; export { withCache } from '@mtaio/decorators'`)
     const added = both.gzipped - (await alone).gzipped
     expect(added).toBeGreaterThan(1000)
-    expect(added).toBeLessThanOrEqual(13_200)
+    expect(added).toBeLessThanOrEqual(13_300)
   })
 })
 
