@@ -1,31 +1,47 @@
-/** The option `classes`: which classes are known, under which names, and how their instances become data and come back. */
+/** Implements the `classes` option: a registry of named classes whose instances can be serialized and restored. */
 import { checkKnownOptions, privateStateOf, quoted, valid } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { copiedClass, messageOf, Refusal, unknownClass } from './refusal.js'
 
-/** A class, also one with a private constructor, or a function whose `prototype` its results have, such as `dayjs`. */
+/**
+ * A class (even one with a private constructor), or a factory function such as `dayjs` whose results inherit from its
+ * `prototype`.
+ */
 export interface ClassOf<I = any> {
   readonly prototype: I
 }
 
-/** A class, with how its instances are stored. `I`: an instance; `D`: what is stored of it. */
+/**
+ * Defines how instances of a class are serialized, for the `classes` option. `I` is the instance type, and `D` is the
+ * type of the stored data.
+ */
 export interface ClassCodec<I = any, D = any> {
+  /** The class to serialize. Subclasses must be registered separately. */
   class: ClassOf<I>
-  /** Returns what is stored: any value that the cache takes, other instances included. @defaultValue the own properties */
+  /**
+   * Converts an instance to the data to store. With `decode`, this can be any value that the cache accepts, including
+   * other instances; without it, it must be a plain object. @defaultValue the instance's own properties
+   */
   encode?: ((instance: I) => D) | undefined
-  /** Returns the instance. @defaultValue an object of the class with the stored properties; the constructor does not run */
+  /**
+   * Restores an instance from the stored data. It's required if the class has private fields or extends a built-in
+   * class. @defaultValue an instance with the stored properties, created without calling the constructor
+   */
   decode?: ((data: D) => I) | undefined
 }
 
-/** Classes by the names under which they are stored. The names are property keys, so minifiers keep them. */
+/**
+ * Maps the names used in stored values to their classes, as in `{ User, Money }`. The names are property keys, so they
+ * survive minification.
+ */
 export type Classes = Readonly<Record<string, ClassOf | ClassCodec>>
 
-/** The kinds of special value for instances: stored by their properties, or as what `encode` returned. */
+/** Stored type tags that say whether an instance was serialized as its properties or as the result of `encode`. */
 export const BY_PROPERTIES = 'instance'
 export const BY_ENCODE = 'encoded'
 
 const CONSTRUCTOR: string = 'constructor'
-/** Names of one or two characters, as minifiers choose them, each with the space before it. */
+/** Matches identifiers of one or two characters, which minifiers generate, and any whitespace before them. */
 const MINIFIED_NAMES = /\s*(?<![\w$])[\w$]{1,2}(?![\w$])/g
 
 export class RegisteredClass {
@@ -33,7 +49,7 @@ export class RegisteredClass {
   readonly kind: typeof BY_PROPERTIES | typeof BY_ENCODE
   readonly #codec: ClassCodec
 
-  /** @throws CacheConfigError if it is no class, or its instances would lose state */
+  /** @throws CacheConfigError if `given` isn't a class or a valid class codec, or if instances would lose state */
   constructor(
     readonly name: string,
     given: ClassOf | ClassCodec,
@@ -69,7 +85,9 @@ export class RegisteredClass {
     this.#codec = codec
   }
 
-  /** Returns what is stored of an instance. @throws Refusal if that would lose a part of it, or `encode` throws */
+  /**
+   * Returns the data to store for an instance. @throws Refusal if state would be lost, or if the user's `encode` throws
+   */
   encode(instance: object): unknown {
     const codec = this.#codec
     if (codec.encode === undefined) return this.#propertiesOf(instance)
@@ -85,7 +103,9 @@ export class RegisteredClass {
     )
   }
 
-  /** Returns the instance, which may be `data` itself with another prototype. @throws Error if it cannot be restored */
+  /**
+   * Restores an instance, possibly by changing the prototype of `data` in place. @throws Error if it can't be restored
+   */
   decode(kind: string, data: unknown): object {
     const codec = this.#codec
     if (kind !== this.kind || (codec.decode === undefined && !isPlainObject(data))) {
@@ -98,7 +118,8 @@ export class RegisteredClass {
   }
 
   #propertiesOf(instance: object): object {
-    // A `decode` may set hidden properties again, as a constructor does.
+    // Hidden properties are allowed with a custom `decode`, which can recreate them, for example by calling the
+    // constructor.
     const hidden = this.#codec.decode === undefined ? hiddenPropertyOf(instance) : undefined
     if (hidden !== undefined) {
       throw new Refusal(
@@ -106,13 +127,17 @@ export class RegisteredClass {
       )
     }
     const properties: Record<string, unknown> = { ...instance }
-    // Instances of decimal.js and big.js have their class as an own property. It is stored as `undefined`.
+    // decimal.js and big.js instances have an own `constructor` property. Functions can't be serialized, so it's stored
+    // as `undefined` and restored when decoding.
     if (Object.hasOwn(properties, CONSTRUCTOR) && properties[CONSTRUCTOR] === this.class)
       properties[CONSTRUCTOR] = undefined
     return properties
   }
 
-  /** Changes the prototype, because assignments would run the setters of the class. */
+  /**
+   * Turns the properties into an instance by setting their prototype. Assigning them to a new instance would run its
+   * setters.
+   */
   #instanceOf(properties: Record<string, unknown>): object {
     if (properties[CONSTRUCTOR] === undefined) properties[CONSTRUCTOR] = this.class
     return Object.setPrototypeOf(properties, this.class.prototype)
@@ -140,7 +165,9 @@ export class ClassRegistry {
     return this.#byName.size
   }
 
-  /** Returns the class of an instance, by the first of its names. A subclass is not its base class. */
+  /**
+   * Returns the first registration of an instance's exact class. Registering a base class doesn't cover its subclasses.
+   */
   classOf(instance: object, prototype: object): RegisteredClass | undefined {
     const candidates = this.#byPrototype.get(prototype)
     if (candidates === undefined) return undefined
@@ -148,7 +175,7 @@ export class ClassRegistry {
     return typeof own === 'function' ? candidates.find((candidate) => candidate.class === own) : candidates[0]
   }
 
-  /** Returns why an instance without a registered class cannot be stored. */
+  /** Returns the error for an instance whose class isn't registered. */
   refusalOf(instance: object): Refusal {
     const type: unknown = instance.constructor
     const similar =
@@ -156,7 +183,7 @@ export class ClassRegistry {
     return similar ? copiedClass(similar.name) : unknownClass(instance)
   }
 
-  /** Returns the instance that `[name, data]` stands for. @throws Error if this client cannot restore it */
+  /** Restores an instance from its stored `[name, data]` pair. @throws Error if this client can't restore it */
   restore(kind: string, content: unknown): object {
     const [name, data] = content as [string, unknown]
     const registered = this.#byName.get(name)
@@ -167,24 +194,29 @@ export class ClassRegistry {
   }
 }
 
-/** Whether two classes may come from one declaration. The answer only chooses a message, because it can be wrong. */
+/**
+ * Guesses whether two classes are copies of one declaration. The guess can be wrong, so it only selects an error
+ * message.
+ */
 function mayBeCopies(one: ClassOf & { name?: string }, other: ClassOf & { name?: string }): boolean {
   if (one.prototype === other.prototype || Object.prototype.isPrototypeOf.call(one.prototype, other.prototype))
     return false
   const [name, otherName] = [one, other].map((type) => String(type.name).replace(MINIFIED_NAMES, ''))
   if (name && otherName) return name === otherName
-  // A minifier gives a class and its variables other names in each bundle.
+  // Minified names differ between bundles, so compare the source code without them.
   const [source, otherSource] = [one, other].map((type) =>
     Function.prototype.toString.call(type).replace(MINIFIED_NAMES, ''),
   )
   return source === otherSource
 }
 
-/** Whether the class or one above it keeps state outside of properties, as far as its source shows. */
+/**
+ * Whether the source code of the class or a superclass shows state that isn't in properties, such as private fields.
+ */
 function hasHiddenState({ prototype }: ClassOf): boolean {
   for (let at = prototype; at !== null && Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at)) {
     if (!Object.hasOwn(at, 'constructor') || typeof at.constructor !== 'function') continue
-    // Many classes pass `this` to a function and have no private state, so a doubt does not overrule the user who lists one.
+    // Many classes pass `this` to a function without having private state, so only reject a class when we're certain.
     if (privateStateOf(at.constructor) === 'certain') return true
   }
   return false
@@ -196,7 +228,7 @@ function hiddenPropertyOf(instance: object): string | symbol | undefined {
   return Reflect.ownKeys(instance).find((key) => typeof key === 'symbol' || !isEnumerable(key))
 }
 
-/** Whether it was made by `{}` or `Object.create(null)`, in this realm or in another one, as under Jest. */
+/** Whether the value was created by `{}` or `Object.create(null)`, even in another realm (as happens under Jest). */
 export function isPlainObject(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false
   const prototype = Object.getPrototypeOf(value)

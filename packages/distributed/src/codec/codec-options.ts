@@ -1,47 +1,62 @@
-/** The options that say how values become bytes, and their checks. */
+/** The serialization options and their validation. */
 import { valid } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type Classes, ClassRegistry } from './classes.js'
 
-/** A codec of your own that returns bytes. All clients of a cache need it. */
+/** A custom codec that serializes values to bytes. Every client of the cache must use the same codec. */
 export interface Codec {
   /** @deprecated Has no effect. */
   readonly id?: number | undefined
+  /** Serializes a value to bytes. Numbers bypass the codec so that `increment` can update them. */
   encode(value: unknown): Uint8Array
-  /** The bytes are yours to keep. */
+  /** Deserializes the output of `encode`. `bytes` is a copy, so you can keep or modify it. */
   decode(bytes: Uint8Array): unknown
 }
 
-/** A codec of your own that returns text, such as `{ encode: superjson.stringify, decode: superjson.parse }`. */
+/**
+ * A custom codec that serializes values to text, such as `{ encode: superjson.stringify, decode: superjson.parse }`.
+ * Every client of the cache must use the same codec.
+ */
 export interface TextCodec {
+  /** Serializes a value to a string, which must not contain lone surrogates. Numbers bypass the codec. */
   encode(value: unknown): string
+  /** Deserializes the output of `encode`. */
   decode(text: string): unknown
 }
 
 /**
- * A {@link Codec} or a {@link TextCodec}: `decode` gets what `encode` returned. It is one type, because with a union
- * TypeScript would not infer the parameter of a `decode` that is written in place.
+ * A custom codec that produces either bytes ({@link Codec}) or text ({@link TextCodec}). It isn't a union of those
+ * types because TypeScript couldn't then infer the parameter type of an inline `decode` function.
  */
 export interface CustomCodec {
   /** @deprecated Has no effect. */
   readonly id?: number | undefined
+  /** Serializes a value to bytes or text. Numbers bypass the codec so that `increment` can update them. */
   encode(value: unknown): Uint8Array | string
+  /** Deserializes a value. It receives bytes if `encode` returned bytes, and a string if `encode` returned a string. */
   decode(encoded: Uint8Array & string): unknown
 }
 
-/** The value of the option `codec`. */
+/** The type of the `codec` option: the name of a built-in format, or a custom codec. */
 export type CodecChoice = 'msgpack' | 'json' | CustomCodec
 
-/** How values become bytes. */
+/** Options that control how values are serialized. */
 export interface CodecOptions {
   /**
-   * `'json'` stores what `JSON.stringify` makes of a value, so `toJSON` counts. A codec of your own returns bytes or text.
-   * @defaultValue 'msgpack', which keeps `Date`, `Map`, `Set` and bytes, but not `URL` or `AggregateError`
+   * The serialization format: `'msgpack'`, `'json'`, or a custom codec that returns bytes or text. `'json'` uses
+   * `JSON.stringify`, so it calls `toJSON` methods.
+   * @defaultValue 'msgpack', which preserves `Date`, `Map`, `Set`, and binary data, but not `URL` or `AggregateError`
    */
   codec?: CodecChoice | undefined
-  /** Classes whose instances come back as instances, by the names that they are stored under: `{ User, Money }`. @defaultValue none */
+  /**
+   * Classes whose instances are restored with their methods, keyed by the name to store them under: `{ User, Money }`.
+   * Requires the default codec. @defaultValue none
+   */
   classes?: Classes | undefined
-  /** Compresses values from 1 KiB on, off the main thread. Readers need no setting. @defaultValue false */
+  /**
+   * Compresses values of 1 KiB or more, off the main thread. Clients can read compressed values without this option.
+   * @defaultValue false
+   */
   compression?: boolean | undefined
 }
 
@@ -51,7 +66,7 @@ export interface CheckedCodecOptions {
   readonly compression: boolean
 }
 
-/** @throws CacheConfigError naming the option and its value */
+/** Validates the serialization options and applies defaults. @throws CacheConfigError for an invalid option */
 export function checkCodecOptions({
   codec = 'msgpack',
   classes,

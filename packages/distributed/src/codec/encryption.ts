@@ -1,26 +1,33 @@
 /**
- * Encrypts payloads with AES-256-GCM. An attacker who reads a store or its network learns only lengths. One who writes there cannot
- * make up a sealed value, move it to another key, or change its expiry or tags. Counters are not sealed, because servers add to them.
+ * Encrypts payloads with AES-256-GCM. An attacker who can read the store or its traffic learns only the length of a
+ * payload. One who can write to it can't forge an encrypted value, move it to another key, or change its expiration or
+ * tags. Counters aren't encrypted, because servers increment them.
  *
- *   seal      8 bytes id of the secret, 16 salt, 16 of an HMAC-SHA-256 over the key, the lifetime, the tags and the fingerprint
- *   payload   the ciphertext, 16 bytes tag of GCM
+ * An encrypted entry has two parts. The *seal* authenticates its metadata:
  *
- * The seal is apart from the payload, so a new TTL needs a new seal and no new ciphertext. The salt ties the two together.
+ *   seal      secret ID (8 bytes), salt (16), HMAC-SHA-256 of the key, lifetime, tags, and fingerprint (16)
+ *   payload   ciphertext, GCM authentication tag (16 bytes)
  *
- * GCM is broken by a nonce that is used twice with one key. So each value has a key and a nonce of its own: HMAC-SHA-512 of a random
- * salt under the secret gives the key, the nonce, and the key of the seal.
+ * The parts are separate so that changing the TTL only requires a new seal, without re-encrypting. The salt ties them
+ * together.
+ *
+ * Reusing a nonce with the same key breaks GCM, so each value gets its own key, nonce, and seal key. They're derived
+ * from the secret and a random salt with HMAC-SHA-512.
  */
 import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto'
 import types from 'node:util/types'
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import type { StoredEntry } from '../store/cache-store.js'
 
-/** 32 random bytes, or their base64: `openssl rand -base64 32`. A string may list several, separated by commas or spaces. */
+/**
+ * An encryption key: 32 random bytes, either raw or base64-encoded. Generate one with `openssl rand -base64 32`. A
+ * string can contain several keys separated by commas or spaces.
+ */
 export type EncryptionKey = Uint8Array | string
 
-/** The keys of one value. */
+/** The cryptographic keys derived for a single value. */
 export interface ValueKeys {
-  /** The id of the secret and the salt, from which they are derived. */
+  /** The secret's ID followed by the salt. Together, they determine the other fields. */
   readonly source: Uint8Array
   readonly key: Uint8Array
   readonly nonce: Uint8Array
@@ -28,7 +35,7 @@ export interface ValueKeys {
 }
 
 const CIPHER = 'aes-256-gcm'
-/** The characters of a key in base64, without padding. */
+/** The length of a base64-encoded key, without padding. */
 const BASE64_LENGTH = 43
 const ID_BYTES = 8
 export const SOURCE_BYTES = ID_BYTES + 16
@@ -36,12 +43,12 @@ const TAG_BYTES = 16
 const MAC_BYTES = 16
 
 export class Encryption {
-  /** By their ids. The first one encrypts. */
+  /** The configured secrets by ID. The first one encrypts new values. */
   readonly #secrets = new Map<string, Uint8Array>()
 
   /**
-   * @param keys - the first encrypts, all of them decrypt; `undefined` leaves entries as they are
-   * @throws CacheConfigError for an invalid key; the message does not contain it
+   * @param keys - The first key encrypts, and any of them can decrypt. `undefined` disables encryption.
+   * @throws CacheConfigError for an invalid key. The message never contains the key.
    */
   constructor(keys: EncryptionKey | readonly EncryptionKey[] | undefined) {
     for (const secret of keys === undefined ? [] : [keys].flat().flatMap(secretsIn)) {
@@ -60,19 +67,19 @@ export class Encryption {
     return this.#secrets.size > 0
   }
 
-  /** For records of format 0, which name their secret in another way. */
+  /** The raw secrets, for decrypting format 0 records, which identify their secret differently. */
   get secrets(): Iterable<Uint8Array> {
     return this.#secrets.values()
   }
 
-  /** @param key - with the names of the cache and its namespaces, as in `mtaio/users:7` */
+  /** @param key - The full key, including the cache and namespace names, as in `mtaio/users:7`. */
   encrypt(key: string, entry: StoredEntry): StoredEntry {
     if (!this.isOn) return entry
     const keys = this.newKeys()
     return { ...entry, seal: sealOf(keys, key, entry), payload: encryptBytes(keys, entry.payload, Buffer.from(key)) }
   }
 
-  /** @throws CacheSerializationError as `verify` does, and if the payload was changed */
+  /** @throws CacheSerializationError if `verify` fails or the payload was modified */
   decrypt(key: string, entry: StoredEntry): StoredEntry {
     const keys = this.verify(key, entry)
     if (keys === undefined) return entry
@@ -80,9 +87,9 @@ export class Encryption {
   }
 
   /**
-   * Checks all of an entry but its payload. Returns its keys, if it is encrypted.
+   * Authenticates an entry's metadata, but not its payload. Returns the derived keys if the entry is encrypted.
    *
-   * @throws CacheSerializationError if it is not encrypted although it has to be, was changed, or its key is missing here
+   * @throws CacheSerializationError if the entry should be encrypted but isn't, was modified, or uses an unknown secret
    */
   verify(key: string, entry: StoredEntry): ValueKeys | undefined {
     const { seal } = entry
@@ -97,7 +104,10 @@ export class Encryption {
     throw unreadable(key, CHANGED)
   }
 
-  /** The seal of `changed`, which is `entry` with another lifetime. @throws CacheSerializationError as `verify` does */
+  /**
+   * Returns the seal for `changed`, a copy of `entry` with a new lifetime. @throws CacheSerializationError if `verify`
+   * fails
+   */
   reseal(key: string, entry: StoredEntry, changed: StoredEntry): Uint8Array | undefined {
     const keys = entry.seal && this.verify(key, entry)
     return keys && sealOf(keys, key, changed)
@@ -108,7 +118,7 @@ export class Encryption {
     return this.keysFrom(Buffer.concat([Buffer.from(id!, 'hex'), randomBytes(SOURCE_BYTES - ID_BYTES)]), '')
   }
 
-  /** @throws CacheSerializationError that names `key` if the secret is missing here */
+  /** Derives a value's keys. @throws CacheSerializationError for `key` if this client doesn't have the secret */
   keysFrom(source: Uint8Array, key: string): ValueKeys {
     const secret = this.#secrets.get(idIn(source))
     if (secret === undefined) {
@@ -119,7 +129,10 @@ export class Encryption {
   }
 }
 
-/** Base64 ends at its padding, so a decoder would silently drop the keys after the first. */
+/**
+ * Splits a list of keys and decodes each one. A base64 decoder stops at padding, so decoding the whole list would
+ * silently drop all keys but the first.
+ */
 function secretsIn(key: EncryptionKey): Uint8Array[] {
   if (typeof key !== 'string') return [key]
   const parts = key.split(/[,;\s]+|(?<==)(?!=)/).filter((part) => part !== '')
@@ -130,7 +143,7 @@ function secretsIn(key: EncryptionKey): Uint8Array[] {
 
 const CHANGED = 'it was changed, or moved from another key'
 
-/** @param context - is authenticated, too */
+/** @param context - Additional data that's authenticated but not encrypted. */
 export function encryptBytes({ key, nonce }: ValueKeys, bytes: Uint8Array, context: Uint8Array): Uint8Array {
   const cipher = createCipheriv(CIPHER, key, nonce)
   cipher.setAAD(context)
@@ -139,7 +152,7 @@ export function encryptBytes({ key, nonce }: ValueKeys, bytes: Uint8Array, conte
   return Buffer.concat([text, cipher.getAuthTag()])
 }
 
-/** @throws CacheSerializationError that names `name` if the bytes or their context were changed */
+/** @throws CacheSerializationError for the key `name` if the ciphertext or its context was modified */
 export function decryptBytes(keys: ValueKeys, bytes: Uint8Array, context: Uint8Array, name: string): Uint8Array {
   try {
     const end = bytes.length - TAG_BYTES
@@ -157,7 +170,7 @@ export function decryptBytes(keys: ValueKeys, bytes: Uint8Array, context: Uint8A
 function sealOf({ source, sealKey }: ValueKeys, key: string, entry: StoredEntry): Uint8Array {
   const { codec, compressed, expiresAt, sliding, tags, fingerprint = '' } = entry
   const mac = createHmac('sha256', sealKey)
-  // Each with its length, so that no two lists give the same bytes.
+  // Prefix each part with its length so that different lists can't produce the same HMAC input.
   for (const part of [
     key,
     `${[codec, compressed, expiresAt, sliding?.window, sliding?.limit]}`,

@@ -1,4 +1,4 @@
-/** The embedded node: its options, its server and its connections. */
+/** The embedded cache server: option validation, the listening socket, and client connections. */
 
 import { type AddressInfo, createServer, isIP, isIPv6, type Server, type Socket } from 'node:net'
 import type { TlsOptions } from 'node:tls'
@@ -28,44 +28,57 @@ import { NodeEngine } from './engine.js'
 import { RequestReader } from './protocol.js'
 import type { Client } from './tracking.js'
 
+/** Options for {@link CacheNode}, the embedded cache server. */
 export interface CacheNodeOptions extends DeprecatedNodeOptions {
   /**
-   * Where to listen. Every address but loopback needs a `password`, or `tls` that refuses clients without a certificate.
+   * The host name or IP address to listen on. A non-loopback address requires either a `password` or `tls` settings
+   * that require a client certificate.
    *
    * @defaultValue '127.0.0.1'
    */
   readonly host?: string | undefined
-  /** The port to listen on, up to 65535. With 0 the server takes a free port. @defaultValue 5000 */
+  /** The port to listen on, up to 65535. Pass 0 to use any free port. @defaultValue 5000 */
   readonly port?: number | undefined
   /** Maximum number of entries. @defaultValue as many as fit into `maxMemory` */
   readonly maxSize?: number | undefined
-  /** Maximum memory of all entries: bytes, or `'256mb'` (b, kb, mb, gb). At least 1 MB. @defaultValue '256mb' */
+  /**
+   * The memory limit for all entries, in bytes or as a string such as `'256mb'` (b, kb, mb, or gb). The minimum is 1
+   * MiB. @defaultValue '256mb'
+   */
   readonly maxMemory?: Bytes | undefined
-  /** Which entries are evicted when the node is full: a policy that `@mtaio/core` exports, or its name. @defaultValue EvictionPolicy.LRU */
+  /**
+   * Determines which entries are evicted when the server is full. Pass a policy from `@mtaio/core`, or its name.
+   * @defaultValue EvictionPolicy.LRU
+   */
   readonly evictionPolicy?: EvictionPolicy | PolicyName | undefined
   /** The password that clients must send with `AUTH`. @defaultValue none */
   readonly password?: string | undefined
   /**
-   * Makes the server accept only TLS connections. It takes the settings of `tls.createServer`: `{ key, cert }`, and `{
-   * ca, requestCert: true }` for mutual TLS.
+   * Makes the server accept only TLS connections. Takes the same options as `tls.createServer`: pass `{ key, cert }`,
+   * and add `{ ca, requestCert: true }` for mutual TLS.
    */
   readonly tls?: TlsOptions | NodeTlsOptions | undefined
 }
 
-/** Counted since the start. Frozen. */
+/** A frozen snapshot of a {@link CacheNode}'s statistics. The counters reset when the server stops. */
 export interface CacheNodeStats {
+  /** The number of keys that `GET` and similar commands found, including a cache's internal keys. */
   readonly hits: number
+  /** The number of keys that `GET` and similar commands didn't find, including a cache's internal keys. */
   readonly misses: number
-  /** hits ÷ (hits + misses); 0 before the first read. */
+  /** `hits / (hits + misses)`, or 0 before the first read. */
   readonly hitRate: number
+  /** The number of entries evicted to stay within `maxSize` or `maxMemory`. */
   readonly evictions: number
+  /** The number of entries removed because they expired. */
   readonly expirations: number
-  /** Entries, among them expired ones that are not removed yet. */
+  /** The number of stored entries, including expired ones that haven't been removed yet. */
   readonly items: number
   /** Bytes allocated for entries. */
   readonly memory: number
-  /** Connected clients. */
+  /** The number of open client connections. */
   readonly clients: number
+  /** The number of commands processed. */
   readonly commands: number
 }
 
@@ -73,17 +86,19 @@ const OPTIONS = ['host', 'port', 'maxSize', 'maxMemory', 'evictionPolicy', 'pass
 const MIN_MEMORY = 2 ** 20
 const MAX_CLIENTS = 10_000
 const SWEEP_INTERVAL = 250
-/** How long clients have to receive their last replies when the node stops, ms. */
+/** How long clients have to receive their final replies when the server stops, in ms. */
 const CLOSE_TIMEOUT = 1000
-/** Replies that wait for a client before no more of its requests are run. */
+/** Once this many bytes of replies are buffered for a client, the server stops running its requests (backpressure). */
 const MAX_WAITING_BYTES = 2 ** 20
-/** Invalidation messages that wait for a client before it is disconnected. */
+/** A client is disconnected if an invalidation message is due while more than this many bytes are buffered for it. */
 const MAX_WAITING_MESSAGES = 64 * 2 ** 20
 
 /**
- * A cache server inside this process, for tests, development and small set-ups. `DistributedCache` and the clients of Redis
- * and Valkey connect to it (RESP2 and RESP3); it has the commands that caches need. Its entries live in memory, outside the
- * JavaScript heap, and are gone after `stop()`.
+ * An embedded cache server that runs in your process, for tests, development, and small deployments.
+ *
+ * It implements a subset of the Redis commands over RESP2 and RESP3, so both `DistributedCache` and Redis or Valkey
+ * clients can connect to it. Entries are kept in memory, outside the JavaScript heap, and are lost when you call
+ * `stop()`.
  *
  * @example
  * const node = new CacheNode({ port: 5000, maxMemory: '256mb' })
@@ -98,10 +113,20 @@ export class CacheNode {
   #port: number
   #sockets = new Set<Socket>()
   #sweeper: NodeJS.Timeout | undefined
-  /** The last start or stop: the next one waits for it. */
+  /** The most recent `start()` or `stop()` call. The next call waits for it, so they never overlap. */
   #turn: Promise<void> = Promise.resolve()
 
-  /** @throws CacheConfigError naming the wrong option */
+  /**
+   * Creates an embedded cache server. It doesn't accept connections until you call {@link CacheNode.start}. By default,
+   * it listens on `127.0.0.1:5000` and uses up to 256 MiB for entries.
+   *
+   * @throws `CacheConfigError` if an option is invalid. The code is `PROTECTED_MODE` if `host` isn't a loopback address
+   *   and neither a password nor a client certificate is required.
+   * @example
+   * const node = new CacheNode({ port: 0 }) // any free port
+   * await node.start()
+   * const shared = new DistributedCache({ nodes: [node.address] })
+   */
   constructor(options: CacheNodeOptions = {}) {
     this.#options = checkOptions(options)
     this.#port = this.#options.port
@@ -109,9 +134,10 @@ export class CacheNode {
   }
 
   /**
-   * Starts to listen. Does nothing if the node is listening already.
+   * Starts the server and resolves once it's listening. Does nothing if it's already running.
    *
-   * @throws CacheConfigError when the port is in use (`code: 'PORT_IN_USE'`) or the host is not an address of this machine
+   * @throws `CacheConfigError` if the server can't listen, for example because the port is in use (code `PORT_IN_USE`)
+   *   or `host` isn't a local address.
    */
   start(): Promise<void> {
     return this.#after(async () => {
@@ -119,7 +145,7 @@ export class CacheNode {
       const { host, tls } = this.#options
       const serve = (socket: Socket): Connection => new Connection(socket, this.#engine)
       const server = tls === undefined ? createServer(serve) : builtin('node:tls').createServer(tls, serve)
-      // With TLS there are sockets before the handshake, which may never end.
+      // Track raw sockets so that `stop()` can also close those that never finish the TLS handshake.
       server.on('connection', (socket: Socket) => this.#accept(socket))
       server.maxConnections = MAX_CLIENTS
       await new Promise<void>((resolve, reject) => {
@@ -127,21 +153,24 @@ export class CacheNode {
         server.listen({ host, port: this.#port, exclusive: true }, resolve)
       })
       this.#port = (server.address() as AddressInfo).port
-      // Accepting a client can fail later, when there are no file descriptors left; the node continues.
+      // Accepting a connection can fail if file descriptors run out. Ignore the error so that the server keeps running.
       server.on('error', () => {})
       this.#server = server
       this.#sweeper = realSetInterval(() => this.#engine.sweep(), SWEEP_INTERVAL).unref()
     })
   }
 
-  /** Disconnects all clients and deletes all entries, within a second. The node can be started again. */
+  /**
+   * Stops the server, disconnects all clients, and deletes all entries. Clients get up to one second to receive pending
+   * replies. You can call `start()` again afterward.
+   */
   stop(): Promise<void> {
     return this.#after(async () => {
       const server = this.#server
       if (server === undefined) return
       realClearInterval(this.#sweeper)
       const closed = new Promise((resolve) => server.close(resolve))
-      // Replies of this turn leave first.
+      // Let the replies buffered in this event loop iteration go out before ending the sockets.
       await new Promise<void>((resolve) => realSetImmediate(resolve))
       for (const socket of this.#sockets) socket.end()
       const timer = realSetTimeout(() => {
@@ -154,17 +183,24 @@ export class CacheNode {
     })
   }
 
-  /** The port that the node listens on. If that is a free one, the first `start()` chooses it, and later ones keep it. */
+  /**
+   * The port that the server listens on. With `port: 0`, this is 0 until the first `start()` picks a free port, which
+   * restarts then reuse.
+   */
   get port(): number {
     return this.#port
   }
 
-  /** `host:port`, as `DistributedCache` takes it. */
+  /**
+   * The server's address as `host:port`, which you can pass to `DistributedCache`. With `port: 0`, read it after
+   * `start()`.
+   */
   get address(): string {
     const { host } = this.#options
     return `${isIPv6(host) ? `[${host}]` : host}:${this.port}`
   }
 
+  /** Returns a snapshot of the server's statistics, such as hits, evictions, and memory usage. */
   getStats(): CacheNodeStats {
     const { store, hits, misses, commands, clients } = this.#engine
     return Object.freeze({
@@ -180,6 +216,7 @@ export class CacheNode {
     })
   }
 
+  /** Stops the server when an `await using` variable goes out of scope. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop()
   }
@@ -197,14 +234,14 @@ export class CacheNode {
   }
 }
 
-/** The most that one read of a socket returns. */
+/** The maximum number of bytes that a single socket read returns. */
 const READ_BYTES = 2 ** 16
 
-/** One client: bytes in, requests to the engine, the replies of all of them out in one write. */
+/** A client connection. It parses incoming requests, runs them, and batches their replies into one write. */
 class Connection {
   private readonly requests = new RequestReader()
   private readonly client: Client
-  /** The client does not read its replies: its requests wait. */
+  /** Whether request processing is paused because the client isn't reading its replies. */
   private isBlocked = false
 
   constructor(
@@ -224,14 +261,15 @@ class Connection {
   }
 
   private read(chunk: Buffer): void {
-    // What a client still sends after its connection was ended would be kept, and never be read.
+    // Drop data that arrives on a closing connection, because it would be buffered and never parsed.
     if (this.client.isClosing) return
-    // Views of a Buffer cost several times those of plain bytes.
+    // Creating views of a Buffer is several times slower than creating views of a plain Uint8Array.
     this.requests.push(new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length))
     if (!this.isBlocked) this.run()
     this.requests.keep()
     if (chunk.length < READ_BYTES) return
-    // Node would read this socket again at once, up to 2 MB. Other clients have their turn first.
+    // After a full chunk, Node.js would keep reading up to 2 MB from this socket. Pause it so that other clients get a
+    // turn.
     this.socket.pause()
     realSetImmediate(() => this.isBlocked || this.socket.resume())
   }
@@ -246,7 +284,7 @@ class Connection {
         if (out.length > MAX_WAITING_BYTES) this.flush()
       }
     } catch (error) {
-      // Ends this connection and no other.
+      // Close only this connection, so that one bad request doesn't affect other clients.
       if (!(error instanceof ProtocolError)) process.emitWarning(error as Error)
       out.error(error instanceof ProtocolError ? error.message : 'ERR internal error')
       client.isClosing = true
@@ -256,7 +294,10 @@ class Connection {
     if (client.isClosing) this.socket.end()
   }
 
-  /** Replies leave when the requests of all clients are read: each one wakes a client, which costs time. */
+  /**
+   * Writes pending replies. The socket stays corked until all clients' requests have been read, because each write
+   * wakes the client, which is expensive.
+   */
   private flush(): void {
     const { socket } = this
     const { out } = this.engine
@@ -281,7 +322,7 @@ class Connection {
   }
 }
 
-/** The options with all defaults. @throws CacheConfigError naming what is wrong */
+/** Validates the options and applies defaults. @throws CacheConfigError for an invalid option */
 function checkOptions(options: CacheNodeOptions) {
   checkKnownOptions(withoutEarlierNodeOptions(options), OPTIONS, 'CacheNode')
   const { host = '127.0.0.1', maxMemory = '256mb', evictionPolicy: policy = lru, password } = options
@@ -289,7 +330,7 @@ function checkOptions(options: CacheNodeOptions) {
   const tls = currentTlsOptions(options.tls)
   const bytes = parseBytes(maxMemory, 'maxMemory')
   if (typeof host !== 'string' || host === '') throw invalid('host', "a name or an address such as '127.0.0.1'", host)
-  // Later messages name the host, and a URL may have a password.
+  // Reject URLs early, because they can contain a password and later error messages include the host.
   if (/[@/]/.test(host)) throw new CacheConfigError("host must be a name or an address such as '127.0.0.1', not a URL")
   const port = checkInteger(options.port === undefined ? 5000 : normalizePort(options.port), 'port', 0, 65535)
   const maxSize = options.maxSize === undefined ? undefined : checkInteger(options.maxSize, 'maxSize', 1)
@@ -304,7 +345,7 @@ function checkOptions(options: CacheNodeOptions) {
       throw new CacheConfigError('tls needs a certificate: { key, cert }, both PEM and not empty')
   }
   const isLoopback = host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
-  // With any false value of `rejectUnauthorized`, a client needs no valid certificate.
+  // Any falsy `rejectUnauthorized` other than `undefined` lets clients connect without a valid certificate.
   const needsCertificate = tls?.requestCert === true && (tls.rejectUnauthorized === undefined || tls.rejectUnauthorized)
   if (!isLoopback && password === undefined && !needsCertificate) {
     const text = `a node on ${host} can be reached from other machines and needs a password: set password, or listen on '127.0.0.1'`

@@ -1,11 +1,11 @@
-/** Turns the options that `CacheNode` had in release 0.1 into those of today. */
+/** Converts, ignores, or rejects the deprecated `CacheNode` options. */
 import type { TlsOptions } from 'node:tls'
 import type { Duration } from '@mtaio/core'
 import { isRecord } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { removedError, withoutIgnored } from '../front/removed.js'
 
-/** Earlier options of `CacheNode`: see CHANGELOG.md. */
+/** Deprecated `CacheNode` options, which are accepted but ignored. */
 export interface DeprecatedNodeOptions {
   /** @deprecated Has no effect. */
   readonly maxClients?: number | undefined
@@ -17,12 +17,18 @@ export interface DeprecatedNodeOptions {
   readonly logger?: object | undefined
 }
 
-/** @deprecated Write `{ key, cert, ca, requestCert: true }`. */
+/** @deprecated Use the Node.js TLS options instead: `{ key, cert, ca, requestCert: true }`. */
 export interface NodeTlsOptions {
+  /** The server's private key, in PEM format. */
   readonly key: string | Uint8Array
+  /** The server's certificate, in PEM format. */
   readonly cert: string | Uint8Array
-  /** The authorities whose clients are let in. Every client has to show a certificate. */
+  /**
+   * The trusted certificate authorities, in PEM format. If set, every client must present a certificate signed by one
+   * of them.
+   */
   readonly clientCa?: string | Uint8Array | undefined
+  /** The passphrase for an encrypted `key`. */
   readonly passphrase?: string | undefined
 }
 
@@ -40,20 +46,26 @@ const REMOVED = {
   clock: 'a node reads Date.now(); fake that in tests',
 }
 
-/** Returns what the check of names is to see. @throws CacheConfigError for an option whose machinery is gone */
+/**
+ * Strips deprecated options so that they aren't reported as unknown. @throws CacheConfigError if one enables a removed
+ * feature
+ */
 export function withoutEarlierNodeOptions<O extends object>(given: O): Omit<O, keyof typeof IGNORED>
 export function withoutEarlierNodeOptions(given: object): object {
   if (!isRecord(given)) return given
   const options: Record<string, unknown> = { ...withoutIgnored(given, IGNORED) }
   for (const [name, wayOut] of Object.entries(REMOVED)) {
-    // `workers: 0` was the default.
+    // Falsy values, such as `workers: 0`, leave the removed feature off, so they're still accepted.
     if (options[name]) throw removedError(`the option \`${name}\` of CacheNode`, wayOut)
     delete options[name]
   }
   return options
 }
 
-/** Node would ignore `clientCa`, and let in clients without a certificate. @throws CacheConfigError if it is empty */
+/**
+ * Converts `clientCa` to standard TLS options. Node.js would ignore it and accept clients without a certificate.
+ * @throws CacheConfigError if `clientCa` is empty
+ */
 export function currentTlsOptions(given: TlsOptions | NodeTlsOptions | undefined): TlsOptions | undefined {
   if (!isRecord(given) || !('clientCa' in given) || given.clientCa === undefined) return given as TlsOptions | undefined
   const { clientCa, ...options } = given
@@ -61,7 +73,7 @@ export function currentTlsOptions(given: TlsOptions | NodeTlsOptions | undefined
   return { ...(options as TlsOptions), ca: Buffer.from(clientCa), requestCert: true, rejectUnauthorized: true }
 }
 
-/** @deprecated Throws. Use `CacheNode`. */
+/** @deprecated The constructor always throws. Use `CacheNode` instead. */
 export class NodeEngine {
   constructor(_options?: object) {
     throw removedError('NodeEngine', 'start a CacheNode with `port: 0`, and connect to its address')

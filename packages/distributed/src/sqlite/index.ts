@@ -1,3 +1,3 @@
-/** `@mtaio/distributed/sqlite`: a cache in a file. */
+/** The `@mtaio/distributed/sqlite` entry point: a cache stored in an SQLite file. */
 export type { SqliteCacheOptions } from './options.js'
 export { SqliteCache } from './sqlite-cache.js'

@@ -1,4 +1,4 @@
-/** The options of `SqliteCache`, with all defaults. */
+/** The `SqliteCache` options, with their validation and defaults. */
 import type { Bytes } from '@mtaio/core'
 import { checkBoolean, checkKnownOptions, parseBytes } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -12,27 +12,31 @@ import type { CacheFileOptions } from './file/cache-file.js'
 import { filePathOf } from './file/file-path.js'
 import { limitsOf } from './file/limits.js'
 
-/** Options of `SqliteCache`. Only `path` is needed. */
+/** Options for `SqliteCache`. Only `path` is required. */
 export interface SqliteCacheOptions<T = any> extends SharedCacheOptions<T> {
   /**
-   * The file, on a local disk: a path, or a `file:` or `sqlite:` URL. The cache creates the file and its folders,
-   * accessible only to their owner.
+   * The path to the cache file, or a `file:` or `sqlite:` URL. It must be on a local disk. If the file or its
+   * directories are missing, they're created with owner-only permissions.
    */
   path: string | URL
   /**
-   * The approximate size limit of the file and its log: bytes, or a string such as `'64mb'`. A smaller limit than 256
-   * KiB is raised to 256 KiB. The least recently used entries are evicted first. Use the same limit in all processes.
+   * The approximate size limit for the file and its write-ahead log, in bytes or as a string such as `'64mb'` (values
+   * below 256 KiB are raised to 256 KiB). The least recently used entries are evicted first. Use the same limit in all
+   * processes.
    *
    * @defaultValue '1gb'
    */
   maxBytes?: Bytes | undefined
-  /** With `true` no file is created: calls fail with the code `FILE_NOT_FOUND` until there is one. @defaultValue false */
+  /**
+   * If `true`, a missing cache file isn't created, and operations fail with the code `FILE_NOT_FOUND` until it exists.
+   * @defaultValue false
+   */
   mustExist?: boolean | string | undefined
 }
 
 export type CheckedSqliteOptions<T> = CheckedSharedOptions<T> & CacheFileOptions
 
-/** @throws CacheConfigError naming the option */
+/** Validates the options and applies defaults. @throws CacheConfigError for an invalid option */
 export function checkSqliteOptions<T>(raw: SqliteCacheOptions<T>): CheckedSqliteOptions<T> {
   if (typeof raw === 'string') throw new CacheConfigError('SqliteCache takes options: write new SqliteCache({ path })')
   checkKnownOptions(raw, ['path', 'maxBytes', 'mustExist', ...SHARED_OPTIONS], 'SqliteCache')

@@ -1,4 +1,4 @@
-/** The cache that users make: options checked, and the front put over a file. */
+/** The public `SqliteCache` class, which connects the shared cache API (`../front`) to an `SqliteStore`. */
 import type { Clock } from '@mtaio/core'
 import { type FrontDependencies, rootOf } from '../front/front.js'
 import type { CheckedSharedOptions } from '../front/options.js'
@@ -8,23 +8,35 @@ import { checkSqliteOptions, type SqliteCacheOptions } from './options.js'
 import { SqliteStore } from './sqlite-store.js'
 
 /**
- * A cache in an SQLite file. It survives restarts, and the processes of one machine share it.
+ * A cache stored in an SQLite file. Entries survive restarts, and processes on the same machine can share them without
+ * a server.
  *
- * It has the calls of `TTLCache`. Values are copied; times are seconds. The file is opened by the first call, or by `start()`, and
- * keeps no process alive. When it cannot be used, `getOrSet` returns the loader's value, and other calls reject with a
- * `CacheConnectionError` that names it.
+ * It implements the same `Cache` interface as `TTLCache`, but stores serialized copies of values. Numeric durations are
+ * in **seconds**. The file is opened on first use or by `start()`, and doesn't keep the process alive.
+ *
+ * If the file is unavailable, `getOrSet` falls back to the loader. Other operations reject with a
+ * `CacheConnectionError` that includes the path.
  *
  * @example
  * const cache = new SqliteCache({ path: '.cache/app.db', maxBytes: '256mb' })
  * await cache.set('key', 'value', '5m')
  * await cache.get('key') // 'value'
- *
- * @throws CacheConfigError that names an invalid option, or says what to install where Node has no `node:sqlite`
  */
 export class SqliteCache<T = any> extends SharedCacheBase<T> {
-  /** The file, as an absolute path. */
+  /** The absolute path to the cache file. */
   readonly path: string
 
+  /**
+   * Creates a cache stored in the SQLite file at `path`, limited to about 1 GiB unless you set `maxBytes`. The file
+   * isn't opened or created until the first operation or `start()`.
+   *
+   * @throws `CacheConfigError` if an option is invalid, or with the code `NO_SQLITE` if neither `node:sqlite` (Node.js
+   *   22.13 or later) nor a supported version of `better-sqlite3` is available.
+   * @example
+   * const cache = new SqliteCache({ path: '.cache/app.db', defaultTtl: '1d' })
+   * const user = await cache.getOrSet('user:7', () => db.findUser(7))
+   * await cache.close()
+   */
   constructor(options: SqliteCacheOptions<T>) {
     const checked = checkSqliteOptions(options)
     const { path, mustExist, limits, clock, namespace } = checked
@@ -46,7 +58,10 @@ export class SqliteCache<T = any> extends SharedCacheBase<T> {
   }
 }
 
-/** When each test clock stood at 0. Caches that share a clock share their time, also one that is opened after it was moved. */
+/**
+ * The epoch time at which each test clock read 0. This lets caches that share a clock agree on the time, even if one is
+ * created after the clock has advanced.
+ */
 const origins = new WeakMap<Clock, number>()
 
 function epochTimeOf(clock: Clock | undefined): () => number {
