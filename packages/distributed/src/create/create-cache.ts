@@ -1,4 +1,4 @@
-/** Chooses memory, a file or Redis by one setting. */
+/** `createCache` selects the backend (memory, SQLite, or Redis) from a single address setting. */
 import type { Cache } from '@mtaio/core'
 import { checkKnownOptions, checkLimit, isRecord, parseBytes, typeTagOf } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -10,26 +10,29 @@ import { kindOf } from './cache-kind.js'
 import { memoryCache } from './memory-cache.js'
 import { ALL_OPTIONS, type CreateCacheOptions, FILE_OPTIONS, pick, REDIS_OPTIONS } from './options.js'
 
-/** Where a cache is: see {@link createCache}. */
+/** The address of a cache, such as `'memory:'`, `'file:./cache.db'`, or a Redis URL. See {@link createCache}. */
 export type CacheUrl = string | URL | NodeInput | readonly NodeInput[] | null | undefined
 
 /**
- * Returns the cache for an address. It opens no connection and no file: the first call does.
+ * Creates an in-memory, SQLite, or Redis cache, depending on the address. The connection or file is opened on first
+ * use.
  *
- * - `undefined`, `''` or `'memory:'`: a `TTLCache`
- * - `'file:./cache.db'`, `'sqlite:///var/cache/app.db'`, or a path that ends in `.db`, `.db3`, `.sqlite` or `.sqlite3`: a `SqliteCache`
- * - all that the option `nodes` takes, such as `'redis://localhost:6379'`: a `DistributedCache`
+ * - `undefined`, `''`, or `'memory:'` creates a `TTLCache`.
+ * - `'file:./cache.db'`, `'sqlite:///var/cache/app.db'`, or a path ending in `.db`, `.db3`, `.sqlite`, or `.sqlite3`
+ *   creates a `SqliteCache`.
+ * - Anything that the `nodes` option accepts, such as `'redis://localhost:6379'`, creates a `DistributedCache`.
  *
- * Each kind ignores the options that it has no use for.
- *
+ * @param options - Each backend ignores the options that don't apply to it. Numeric durations are in **seconds**.
+ * @throws `CacheConfigError` if an option is invalid or the address isn't recognized. An unrecognized address is left
+ *   out of the message because it may contain a secret.
  * @example
- * const cache = createCache(process.env.CACHE_URL, { defaultTtl: '5m', maxBytes: '256mb' })
- *
- * @throws CacheConfigError for any other address, without quoting it, and for an invalid option
+ * const users = createCache(process.env.CACHE_URL, { defaultTtl: '5m', maxBytes: '256mb' })
+ * const user = await users.getOrSet('user:7', () => db.findUser(7))
  */
 export function createCache<T = any>(url?: CacheUrl, options: CreateCacheOptions<T> = {}): Cache<T> {
   checkKnownOptions(options, ALL_OPTIONS, 'createCache')
-  // Also where they are ignored: a mistake should show on the developer's machine, not first in production.
+  // Validate these options even if the backend ignores them, so that mistakes show up in development and not in
+  // production.
   const { codec } = checkSharedOptions(options)
   if (options.maxBytes !== undefined) parseBytes(options.maxBytes, 'maxBytes')
   checkLimit(options.maxSize, 'maxSize')
@@ -56,7 +59,7 @@ function redisCache<T>(nodes: NodeInput | readonly NodeInput[], options: CreateC
   return new DistributedCache<T>({ ...pick(options, REDIS_OPTIONS), nodes })
 }
 
-/** Under jsdom, the global `URL` is another class than that of `node:url`. */
+/** Avoids `instanceof`, because under jsdom the global `URL` is a different class from the one in `node:url`. */
 function isUrl(value: unknown): value is URL {
   return typeTagOf(value) === 'URL'
 }

@@ -1,25 +1,25 @@
-/** The options of `createCache`: those of all shared caches, and those of one kind, which the other kinds ignore. */
+/** The options of `createCache`, and which of them each backend receives. */
 import type { Bytes, TTLCacheOptions } from '@mtaio/core'
 import { SHARED_OPTIONS, type SharedCacheOptions } from '../front/options.js'
 import type { SharedAndDeprecatedOptions } from '../redis/cache/compat/options.js'
 import type { DistributedCacheOptions } from '../redis/cache/options.js'
 
-/** Options of `createCache`, all optional. It also takes those of `DistributedCache` except `nodes`. */
+/** Options for `createCache`, all optional. It also accepts every `DistributedCache` option except `nodes`. */
 export interface CreateCacheOptions<T = any>
   extends SharedCacheOptions<T>,
     Omit<DistributedCacheOptions<T>, 'nodes' | keyof SharedAndDeprecatedOptions<T>> {
   /**
-   * The approximate size limit of the file, or of the entries in memory: bytes, or a string such as `'64mb'`. Redis has
-   * its own `maxmemory`.
+   * The approximate size limit for a SQLite file or an in-memory cache, in bytes or as a string such as `'64mb'`. For
+   * Redis, configure the server's `maxmemory` instead.
    *
    * @defaultValue '1gb' for a file, no limit in memory
    */
   maxBytes?: Bytes | undefined
-  /** Maximum number of entries in memory. @defaultValue no limit */
+  /** The maximum number of entries in an in-memory cache. @defaultValue no limit */
   maxSize?: number | string | undefined
-  /** Chooses the entry to evict when a cache in memory is full. @defaultValue 'lru' */
+  /** Determines which entry is evicted when an in-memory cache is full. @defaultValue 'lru' */
   evictionPolicy?: TTLCacheOptions['evictionPolicy']
-  /** With `true` no file is created. @defaultValue false */
+  /** If `true`, the SQLite file must already exist and is never created. @defaultValue false */
   mustExist?: boolean | string | undefined
 }
 
@@ -55,7 +55,7 @@ export const ALL_OPTIONS = [
   ...new Set([...FILE_OPTIONS, ...MEMORY_OPTIONS, ...REDIS_OPTIONS]),
 ] as const satisfies readonly OptionName[]
 
-/** Those of the options that are named. */
+/** Returns a copy of `options` with only the given properties. */
 export function pick<O extends object, Name extends keyof O>(options: O, names: readonly Name[]): Pick<O, Name> {
   return Object.fromEntries(names.map((name) => [name, options[name]])) as Pick<O, Name>
 }

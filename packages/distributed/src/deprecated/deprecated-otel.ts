@@ -1,4 +1,4 @@
-/** `@mtaio/distributed/otel`, for programs of release 0.1. `@mtaio/core/otel` measures and traces every cache. */
+/** The deprecated `@mtaio/distributed/otel` entry point. Its replacement, `@mtaio/core/otel`, supports every cache. */
 import { TTLCache } from '@mtaio/core'
 import {
   type MeterCachesOptions,
@@ -14,13 +14,16 @@ import { EARLIER_MEASURES, type MeasuredDistributedCache } from './deprecated-me
 
 export type { MeterCachesOptions, TracedCalls } from '@mtaio/core/otel'
 
-/** @deprecated Use `TraceCachesOptions` of `@mtaio/core/otel`. */
+/** @deprecated Use `TraceCachesOptions` from `@mtaio/core/otel`. */
 export type TraceCachesOptions = TraceAllCachesOptions
 
 /** @deprecated Commands are no longer traced. */
 export type TraceNodesOptions = Pick<TraceAllCachesOptions, 'tracerProvider' | 'requireParent'>
 
-/** @deprecated Use `meterCaches` of `@mtaio/core/otel`. This one adds metrics of latency, repairs and the near cache. */
+/**
+ * @deprecated Use `meterCaches` from `@mtaio/core/otel`. This version also reports latency, repair, and near cache
+ *   metrics.
+ */
 export function meterCaches(
   caches: Readonly<Record<string, MeasuredDistributedCache>>,
   options: MeterCachesOptions = {},
@@ -34,14 +37,16 @@ export function meterCaches(
   }
 }
 
-/** @deprecated Traces every cache of the process. Use `traceCaches({ users })` of `@mtaio/core/otel`. */
+/** @deprecated Use `traceCaches({ users })` from `@mtaio/core/otel`. This version traces every cache in the process. */
 export function traceCaches(options?: TraceAllCachesOptions): () => void {
-  // The calls are those of the base classes, which namespaces have, too.
+  // Patch the base classes, which define the cache methods, so that namespaces are traced too.
   const prototypes = [TTLCache, DistributedCache].map(({ prototype }) => Object.getPrototypeOf(prototype))
   return traceAllCaches(options, prototypes)
 }
 
-/** @deprecated Has no effect. Use `traceCaches({ users })` of `@mtaio/core/otel` for a span per call. */
+/**
+ * @deprecated Has no effect. To get a span for each operation, use `traceCaches({ users })` from `@mtaio/core/otel`.
+ */
 export function traceNodes(_options?: TraceNodesOptions): () => void {
   warnIgnored('traceNodes', 'traceCaches({ users }) of @mtaio/core/otel makes a span of each call')
   return () => {}

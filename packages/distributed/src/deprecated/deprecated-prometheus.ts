@@ -1,11 +1,17 @@
-/** `@mtaio/distributed/prometheus`, for programs of release 0.1. `@mtaio/core/prometheus` measures every cache. */
+/**
+ * The deprecated `@mtaio/distributed/prometheus` entry point. Its replacement, `@mtaio/core/prometheus`, supports every
+ * cache.
+ */
 import { type CollectCachesOptions, collect, collectCaches as collectAnyCaches } from '@mtaio/core/prometheus'
 import { register } from 'prom-client'
 import { EARLIER_MEASURES, type MeasuredDistributedCache } from './deprecated-measures.js'
 
 export type { CollectCachesOptions } from '@mtaio/core/prometheus'
 
-/** @deprecated Use `collectCaches` of `@mtaio/core/prometheus`. This one adds metrics of latency, repairs and the near cache. */
+/**
+ * @deprecated Use `collectCaches` from `@mtaio/core/prometheus`. This version also reports latency, repair, and near
+ *   cache metrics.
+ */
 export function collectCaches(
   caches: Readonly<Record<string, MeasuredDistributedCache>>,
   options: CollectCachesOptions = {},

@@ -1,4 +1,4 @@
-/** The options that every shared cache has, whatever its store, with all defaults. */
+/** Types, defaults, and validation for the options that all shared caches accept. */
 import type { Clock, Duration, Load, LoadingOptions, LoadMany } from '@mtaio/core'
 import {
   checkBoolean,
@@ -16,59 +16,80 @@ import { Encryption, type EncryptionKey } from '../codec/encryption.js'
 import { type Classes, type CodecChoice, ValueCodec } from '../codec/value-codec.js'
 import { type CheckedNearOptions, checkNearOptions, type NearCacheOptions } from './near/options.js'
 
+/** Options that every shared cache accepts, regardless of its backend. */
 export interface SharedCacheOptions<T = any> {
   /**
-   * The name of the cache, which every key in the store starts with. It must not be empty or contain `/`.
+   * The name of the cache, used as a prefix for every key in the store. It can't be empty or contain `/`.
    *
    * @defaultValue 'mtaio'
    */
   namespace?: string | undefined
-  /** Time to live of entries stored without one: seconds, or a string with a unit. @defaultValue 300 */
+  /** The time to live for entries stored without one, in seconds or as a string such as `'5m'`. @defaultValue 300 */
   defaultTtl?: Duration | undefined
   /**
-   * The time limit of one call: seconds, or a string with a unit. The time spent in a loader does not count.
+   * The timeout for each cache operation, in seconds or as a string such as `'500ms'`. Time spent in a loader doesn't
+   * count.
    *
    * @defaultValue 2
    */
   operationTimeout?: Duration | undefined
-  /** Loads what `getOrSet(key)` does not find. */
+  /** The default loader, which `getOrSet(key)` calls on a cache miss. */
   load?: Load<T> | undefined
-  /** Loads what `getOrSetMany(keys)` does not find. Loads that begin together share one call. */
+  /**
+   * The default batch loader, which `getOrSetMany(keys)` calls for missing keys. Loads that start together are batched
+   * into one call.
+   */
   loadMany?: LoadMany<T> | undefined
   /**
-   * Maximum number of keys in one call of the constructor's `loadMany`. More keys are split into concurrent calls.
+   * The maximum number of keys per call to the constructor's `loadMany`. Larger batches are split into concurrent
+   * calls.
    *
    * @defaultValue no limit
    */
   maxBatchSize?: number | string | undefined
-  /** Defaults for all calls that load. */
+  /** Default options for every operation that loads values, such as `getOrSet`. */
   loading?: LoadingOptions | undefined
-  /** With `true` a loaded value also gets the tags of the cached calls that its loader makes. Needs `AsyncLocalStorage`. @defaultValue false */
+  /**
+   * If `true`, a loaded value inherits the tags of the cached calls that its loader makes. Requires
+   * `AsyncLocalStorage`. @defaultValue false
+   */
   inheritTags?: boolean | string | undefined
-  /** With `false` a miss returns the loaded value while it is still being stored. Other processes may then miss for one more round trip. @defaultValue true */
+  /**
+   * If `false`, a cache miss returns the loaded value without waiting for it to be stored. Other processes may then
+   * miss for one more round trip. @defaultValue true
+   */
   waitForWrite?: boolean | string | undefined
-  /** With `false` the store is never used: reads miss, each `getOrSet` loads, and deletions reach no other process. @defaultValue true */
+  /**
+   * If `false`, the store is never used: reads miss, `getOrSet` always loads, and deletions don't reach other
+   * processes. @defaultValue true
+   */
   enabled?: boolean | string | undefined
   /**
-   * Keeps a copy of the entries that this process reads in its memory, until the store reports a change.
+   * Keeps an in-process copy of the entries that this process reads, and drops a copy when the store reports a change.
    *
    * @defaultValue off
    */
   nearCache?: NearCacheOptions | boolean | string | undefined
   /**
-   * How values are serialized. `'json'` stores the result of `JSON.stringify`, which calls `toJSON`. A codec of your
-   * own returns bytes or text.
+   * How values are serialized. `'json'` uses `JSON.stringify`, which calls `toJSON`. A custom codec can produce bytes
+   * or text.
    *
    * @defaultValue 'msgpack', which keeps `Date`, `Map`, `Set` and bytes, but not `URL` or `AggregateError`
    */
   codec?: CodecChoice | undefined
-  /** Classes whose instances come back as instances, by the names that they are stored under: `{ User, Money }`. @defaultValue none */
+  /**
+   * Classes whose instances are restored on read, keyed by the name to store them under, such as `{ User, Money }`.
+   * @defaultValue none
+   */
   classes?: Classes | undefined
-  /** Compresses values of 1 KiB or more, off the main thread. Readers need no setting. @defaultValue false */
+  /**
+   * Compresses values of 1 KiB or more, off the main thread. Clients can read compressed values without this option.
+   * @defaultValue false
+   */
   compression?: boolean | string | undefined
   /**
-   * Encrypts values with AES-256-GCM. A key is 32 bytes, or their base64. If you give several keys, the first encrypts
-   * and any of them decrypts. Cache keys, tags and counters are not encrypted.
+   * Encrypts values with AES-256-GCM, using a 32-byte key given as bytes or base64. If you pass several keys, the first
+   * is used to encrypt and any of them can decrypt. Cache keys, tags, and counters aren't encrypted.
    *
    * @defaultValue none
    */
@@ -96,7 +117,7 @@ export const SHARED_OPTIONS = [
   'clock',
 ] as const satisfies readonly (keyof SharedCacheOptions)[]
 
-/** Times in ms. */
+/** The validated options, with defaults applied. Durations are in milliseconds. */
 export interface CheckedSharedOptions<T> {
   readonly namespace: string
   readonly defaultTtl: number

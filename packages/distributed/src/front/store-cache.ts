@@ -1,4 +1,4 @@
-/** The front over a store that the user has written. */
+/** Connects `Front`, the shared `Cache` implementation, to a custom store. */
 import { checkKnownOptions } from '@mtaio/core/engine'
 import type { CacheStore } from '../store/cache-store.js'
 import { Front, rootOf } from './front.js'
@@ -6,27 +6,35 @@ import { checkStore, guardStore } from './guarded-store.js'
 import { type CheckedSharedOptions, checkSharedOptions, SHARED_OPTIONS, type SharedCacheOptions } from './options.js'
 import type { SharedCache } from './types.js'
 
-/** Options of `StoreCache`. There is no `namespace`: keeping applications apart is up to the store. */
+/**
+ * Options for `StoreCache`. There's no `namespace` option, because isolating applications is the store's
+ * responsibility.
+ */
 export interface StoreCacheOptions<T = any> extends Omit<SharedCacheOptions<T>, 'namespace'> {
-  /** Where the entries are. Closing the cache closes it. */
+  /** The store that holds the entries. Closing the cache also closes the store. */
   store: CacheStore
 }
 
 const KNOWN = ['store', ...SHARED_OPTIONS.filter((name) => name !== 'namespace')] as const
 
-// Typed by the contract alone, so that the published declarations have its overloads and nothing internal.
+// Cast to the public interface, so that the published declarations expose its overloads and none of `Front`'s
+// internals.
 export const SharedCacheBase = Front as new <T>(root: object) => SharedCache<T>
 
 /**
- * A cache over a `CacheStore` of your own, with all that `DistributedCache` does above its servers: loading, namespaces, transactions,
- * codecs, encryption, statistics, and the near cache if the store has `watch`.
- *
- * @example
- * const cache = new StoreCache({ store: new PostgresStore(pool), defaultTtl: '5m' })
- *
- * @throws CacheConfigError that names an invalid option, or the methods that the store lacks
+ * A cache backed by your own `CacheStore`. It adds the backend-independent features of `DistributedCache`: loading,
+ * namespaces, transactions, serialization, encryption, statistics, and a near cache if the store implements `watch`.
  */
 export class StoreCache<T = any> extends SharedCacheBase<T> {
+  /**
+   * Creates a cache backed by a custom store. Numeric durations are in **seconds**.
+   *
+   * @throws `CacheConfigError` if an option is invalid or the store is missing a required method.
+   * @example
+   * function openCache(store: CacheStore) {
+   *   return new StoreCache({ store, defaultTtl: '5m' })
+   * }
+   */
   constructor(options: StoreCacheOptions<T>) {
     checkKnownOptions(options, KNOWN, 'StoreCache')
     checkStore(options.store)

@@ -1,17 +1,23 @@
-/** What a shared cache offers beyond `Cache<T>`. */
+/** The public types that shared caches add to `Cache<T>`. */
 import type { Cache, CacheStats, Duration, NamespaceOptions, StandardSchema } from '@mtaio/core'
 
-/** Options of `cache.with(…)`, for every call of the cache that it returns. */
+/** Options for `cache.with()`. They apply to every operation on the returned cache. */
 export interface CallOptions {
-  /** Ends a call with the signal's reason. Commands that were sent may still take effect. */
+  /**
+   * Aborts an operation, which then rejects with the signal's reason. Commands that were already sent may still take
+   * effect.
+   */
   signal?: AbortSignal | undefined
-  /** How long a call takes at most, instead of `operationTimeout`. */
+  /** The timeout for each operation, in seconds or as a string such as `'200ms'`. Overrides `operationTimeout`. */
   timeout?: Duration | undefined
-  /** How many replicas a call waits for: one, the majority, or every one. With fewer, the last two are a `CacheQuorumError`. */
+  /**
+   * How many replicas an operation waits for: one, a majority, or all. `'quorum'` and `'all'` reject with a
+   * `CacheQuorumError` if too few respond. Setting this option bypasses the near cache.
+   */
   consistency?: 'one' | 'quorum' | 'all' | undefined
 }
 
-/** Statistics of the near cache for one namespace. Its hits count as `hits`, too. */
+/** Near cache statistics for one namespace. Near cache hits are also included in the cache's overall `hits`. */
 export interface NearStats {
   readonly hits: number
   readonly misses: number
@@ -20,31 +26,59 @@ export interface NearStats {
   readonly items: number
 }
 
-/** `items` and `weight` are `NaN`: a client does not count them. */
+/**
+ * Statistics for a shared cache, as seen by this client. `items` and `weight` are `NaN` because clients don't track
+ * them.
+ */
 export interface SharedCacheStats extends CacheStats {
-  /** Calls that loaded a value because the store did not answer. */
+  /**
+   * The number of cache failures that didn't fail an operation, such as when `getOrSet` falls back to its loader during
+   * an outage.
+   */
   readonly degraded: number
+  /** Near cache statistics, or `undefined` if the near cache is off. */
   readonly near: NearStats | undefined
 }
 
-/** A cache whose entries are in a `CacheStore`, or a namespace of one. */
+/** A cache backed by a `CacheStore`, such as Redis or SQLite, or a namespace of such a cache. */
 export interface SharedCache<T = any, Input = T> extends Cache<T, Input> {
   /**
-   * Returns the same cache with options for its calls. Costs an object: statistics, listeners and loads are shared.
+   * Returns a view of this cache that applies a timeout, abort signal, or consistency level to each operation. Views
+   * are cheap to create, and they share the cache's statistics, listeners, and in-flight loads.
    *
+   * @throws `CacheConfigError` if an option is invalid.
    * @example
-   * await cache.with({ signal: request.signal, timeout: '200ms' }).get('key')
+   * const shared = new DistributedCache({ nodes: 'localhost:6379' })
+   * await shared.with({ timeout: '200ms' }).get('user:7')
    */
   with(options: CallOptions): SharedCache<T, Input>
+  /**
+   * Opens a namespace: a cache with its own keys, tags, and statistics in the same store. `schema` validates its values
+   * and determines their type. A cached value that fails validation counts as a miss.
+   */
   namespace<I, O extends T>(
     name: string,
     options: { schema: StandardSchema<I, O>; originals?: boolean | undefined },
   ): SharedCache<O, I>
+  /**
+   * Opens a namespace: a cache with its own keys, tags, and statistics in the same store. For data that you can't
+   * reload, such as sessions, pass `originals: true`.
+   *
+   * @example
+   * const users = cache.namespace('users')
+   * await users.clear() // doesn't affect the rest of the cache
+   */
   namespace(name: string, options?: NamespaceOptions<T>): SharedCache<T>
+  /** Opens a namespace for values of type `V`: a cache with its own keys, tags, and statistics in the same store. */
   namespace<V extends T>(name: string, options?: NamespaceOptions<V>): SharedCache<V>
+  /** Returns a snapshot of this client's statistics for the cache or namespace, without contacting the store. */
   getStats(): SharedCacheStats
-  /** Reaches the store, which the first call does otherwise. @throws CacheConnectionError when it cannot */
+  /**
+   * Connects to the store now instead of on first use. Calling this is optional, but it lets you fail fast at startup.
+   *
+   * @throws `CacheConnectionError` if the store is unreachable.
+   */
   start(): Promise<void>
-  /** Does nothing: it exists for code that works with every `Cache`. */
+  /** Does nothing on a shared cache, and exists for compatibility with `Cache`. To disconnect, call `close`. */
   stop(): Promise<void>
 }

@@ -1,186 +1,232 @@
 /**
- * What a shared cache needs of the place where its entries are.
+ * The interface between a shared cache and its storage backend.
  *
- * The front (`../front`) checks arguments, encodes and encrypts values, shares loads, stages transactions and keeps statistics and
- * the near cache. A store keeps bytes, and decides which of two concurrent changes wins. A read returns a `Lookup`, and a later
- * fill, replacement or commit passes it back: a store puts into it whatever it needs to tell whether the key has changed since.
+ * The cache layer (`../front`) validates arguments, serializes and encrypts values, coalesces loads, stages
+ * transactions, and maintains statistics and the near cache. A store holds bytes and decides which of two concurrent
+ * changes wins. A read returns a `Lookup`, which the cache passes back to `fill`, `replace`, or `commit`. A store can
+ * add whatever it needs to the `Lookup` to detect whether the key has changed since the read.
  *
- * Times are milliseconds: instants since the epoch by `CacheStore.now`, deadlines by `CacheStore.clock`.
+ * All times are in milliseconds. Timestamps count from the epoch and use `CacheStore.now`, while deadlines use
+ * `CacheStore.clock`.
  */
 import type { Clock } from '@mtaio/core'
 import type { KeyReport, ReportOptions } from './key-report.js'
 
-/** A value as bytes. */
+/** A serialized value. */
 export interface EncodedValue {
-  /** Which format the payload has, 0–15. Number 4 is a big-endian float64, which `increment` adds to. */
+  /** The payload's format ID, from 0 to 15. Format 4 is a big-endian float64, which `increment` operates on. */
   readonly codec: number
   readonly compressed: boolean
   readonly payload: Uint8Array
 }
 
-/** The expiry of an entry that lives as long as it is read. */
+/** Sliding expiration settings, for an entry whose lifetime is extended by reads. */
 export interface SlidingExpiry {
-  /** How long it lives after a read. */
+  /** How long the entry lives after a read, in milliseconds. */
   readonly window: number
-  /** When it expires at the latest; `Infinity` without a limit. */
+  /** The latest possible expiration time, in milliseconds since the epoch, or `Infinity` if there's no limit. */
   readonly limit: number
 }
 
-/** How long an entry lives: what `touch` changes. All are integers or `Infinity`. */
+/** The fields of an entry that `touch` updates. Times are whole milliseconds or `Infinity`. */
 export interface Lifetime {
   readonly expiresAt: number
-  /** How long it is kept after that as a stale value. A store may round it up, and may cap it at 45 days. */
+  /**
+   * How long the entry is kept as a stale value after `expiresAt`, in milliseconds. A store may round this up, and may
+   * cap it at 45 days.
+   */
   readonly staleFor: number
   readonly sliding: SlidingExpiry | undefined
-  /** For an encrypted entry: 40 bytes that authenticate all but its payload. */
+  /** For an encrypted entry, 40 bytes that authenticate everything except the payload. */
   readonly seal: Uint8Array | undefined
 }
 
-/** An entry as a store keeps it. A store returns every field as it was given. */
+/** A serialized value and its metadata. A store must return every field as it was written. */
 export interface StoredEntry extends EncodedValue, Lifetime {
   readonly tags: readonly string[]
   readonly fingerprint: string | undefined
-  /** The TTL that it was loaded with, where `refreshAhead` needs to know that. */
+  /** The TTL that the entry was loaded with, in milliseconds. Set only if `refreshAhead` needs it. */
   readonly loadedTtl: number | undefined
 }
 
-/** What a read found under a key. */
+/** The result of reading a key. A store can add fields, such as a version, to detect later changes to the key. */
 export interface Lookup {
-  /** The entry, unless it is absent, deleted or past its stale time. Its payload may be empty where the value was not asked for. */
+  /**
+   * The entry, or `undefined` if it's missing, deleted, or past its stale window. The payload may be empty if
+   * `withValue` was `false`.
+   */
   readonly entry: StoredEntry | undefined
-  /** Since when the entry is stale, by its TTL or by a tag; `undefined` while it is live. */
+  /**
+   * When the entry became stale through its TTL or a tag, in milliseconds since the epoch. `undefined` while it's live.
+   */
   readonly staleSince: number | undefined
-  /** Why what is stored cannot be read: another application wrote it, or it is damaged. */
+  /** Set if the stored data is unreadable, because it's corrupt or another application wrote it. */
   readonly error: Error | undefined
   /**
-   * True if the read has begun a forced load that the store refuses as `'changed'` only if the old value is gone. Otherwise the cache
-   * looks for that value after such a refusal, and removes it.
+   * Set this on the read that starts a forced load if `fill` returns `'changed'` only when the previous value is gone.
+   * Otherwise, the cache follows a `'changed'` result by checking for the previous value and deleting it.
    */
   readonly isForced?: boolean | undefined
 }
 
-/** The limits of one call of the cache. */
+/** The deadline and other settings for one cache operation. */
 export interface StoreCall {
-  /** When it must have ended. */
+  /** When the operation must finish, in milliseconds on `CacheStore.clock`. */
   readonly deadline: number
-  /** How long it may take. Each step of a walk over all keys has that long. */
+  /** The operation's timeout, in milliseconds. In a scan over all keys, it applies to each step. */
   readonly timeout: number
-  /** The caller goes on without the store, so a store that is known to be down fails at once. */
+  /**
+   * Whether the caller can continue without the store. If so, a store that's known to be down should fail immediately.
+   */
   readonly isOptional: boolean
-  /** How many replicas it waits for, in stores that have them. */
+  /** How many replicas the operation waits for, if the store is replicated. */
   readonly consistency: 'one' | 'quorum' | 'all' | undefined
-  /** Ends a walk over all keys. The front stops waiting for other calls by itself. */
+  /** Aborts a scan over all keys. Other operations can ignore this signal, because the cache stops waiting for them. */
   readonly signal: AbortSignal | undefined
-  /** The value has no source from which it could be loaded again, such as a session. A write that fails must leave the old value. */
+  /**
+   * Whether the value is data that can't be reloaded, such as a session. If so, a failed write must keep the previous
+   * value.
+   */
   readonly isOriginal?: boolean | undefined
   /**
-   * When the first of the callers leaves who share a write. A store that could not send the write by then should give up, so that this
-   * caller learns that nothing was changed. @defaultValue `deadline`
+   * The earliest deadline among the callers that share this write. A store that can't send the write by then should
+   * give up, so that the first caller to time out learns that nothing changed. @defaultValue `deadline`
    */
   readonly sendBy?: number | undefined
 }
 
+/** Options for {@link StoreNamespace.remove}. */
 export interface RemoveOptions {
-  /** The store has just refused a write, and may be full. If the key is absent, the store need not keep a trace of the deletion. */
+  /**
+   * If `true`, the store doesn't need to write a tombstone for a missing key. Set after the store rejects a write,
+   * because it may be full.
+   */
   readonly ifPresent?: boolean | undefined
 }
 
+/** Options for {@link StoreNamespace.read}. */
 export interface ReadOptions {
   /** Whether the payload is needed. */
   readonly withValue: boolean
-  /** What the lookup is for: only to be looked at, for a `fill`, or for `replace`, `touch` or `commit`. */
+  /**
+   * Why the key is being read: `'look'` for a plain read, `'load'` before `fill`, or `'change'` before `replace`,
+   * `touch`, or `commit`.
+   */
   readonly purpose: 'look' | 'load' | 'change'
-  /** The tags that the entry probably has, or is going to get. */
+  /** A hint: the tags that the entry probably has or is about to get. */
   readonly tags?: readonly string[] | undefined
   /**
-   * The read begins a forced load, which wins over the loads that began before it. From now on the store refuses the fills of earlier
-   * reads of the key that were not forced. The entry stays as it is.
+   * Whether this read starts a forced load, which takes precedence over earlier loads. From now on, the store must
+   * reject any `fill` that's based on an earlier, unforced read of the key. The read doesn't modify the entry.
    *
-   * An earlier forced load should still be stored until a later load is, and the later one then replaces its value: by `fill`, or by
-   * `replace` with `undefined`. A store may refuse it instead, but then stores nothing for as long as forced loads of the key overlap.
+   * The store should still accept an earlier forced load until a later load is stored. The later load then overwrites
+   * that value, through `fill` or through `replace` with `undefined`. A store may reject the earlier load instead, but
+   * then nothing is cached for as long as forced loads of the key keep overlapping.
    */
   readonly isForced?: boolean | undefined
 }
 
-/** `'changed'`: the key was written or deleted since the read. `'invalidated'`: by a tag, a prefix or `clear`. */
+/**
+ * The result of storing a loaded value. `'changed'` means that the key was written or deleted after it was read, and
+ * `'invalidated'` means that it was invalidated by a tag, a prefix, or `clear`.
+ */
 export type FillResult = 'stored' | 'changed' | 'invalidated'
 
+/** Describes which entries {@link StoreNamespace.invalidate} must delete or expire. */
 export type Invalidation =
-  /** All entries of the namespace and of those within it. */
+  /** Deletes all entries in the namespace and its nested namespaces. */
   | { readonly kind: 'clear' }
-  /** The entries that carry one of the tags: they are deleted, or become stale. */
+  /** Deletes or expires the entries that have any of the tags. */
   | { readonly kind: 'delete-tags' | 'expire-tags'; readonly tags: readonly string[] }
-  /** @param onDeleted - called for each live entry that was deleted */
+  /** Deletes the keys that start with `prefix`. The store calls `onDeleted` for each live entry that it deletes. */
   | { readonly kind: 'prefix'; readonly prefix: string; onDeleted(key: string): void }
 
 /** Lets a store tell the cache that later calls need not wait for the end of a long invalidation. */
 export interface InvalidationProgress {
-  /** Says that reads and writes see the invalidation. What remains only frees space. */
+  /** Signals that the invalidation is visible to reads and writes, and that any remaining work only frees space. */
   tookEffect(): void
   /**
-   * For a prefix: says that the loads under way are fenced, and that the keys are now deleted one by one. Each deletion has to go
-   * through the returned function, which skips a key that this client has deleted ahead of the walk, and may have written since.
+   * Signals that a prefix invalidation has blocked in-flight loads from being stored, and is now deleting keys one by
+   * one. Each deletion must go through the returned function. It skips keys that this client deleted ahead of the scan,
+   * because they may have been rewritten since.
    */
   beginWalk(): (key: string, remove: () => Promise<void>) => Promise<void>
 }
 
+/** A counter's value after an increment, and its expiration time in milliseconds since the epoch. */
 export interface Counter {
   readonly value: number
   readonly expiresAt: number
 }
 
 /**
- * The entries of one namespace. A store need not keep calls in order: the cache makes a call only after the store has answered the
- * earlier changes that concern the same entries. The exception is `increment`: concurrent increments of a key count in their order.
+ * The storage operations for one namespace. A store doesn't need to preserve call order, because the cache waits for
+ * earlier changes to the same entries before it makes a call. The exception is `increment`: concurrent increments of a
+ * key must be applied in order.
  *
- * Failures are `CacheError`s; a store that cannot be reached fails with `CacheConnectionError`.
+ * Methods must fail with a `CacheError`, and specifically with a `CacheConnectionError` if the store is unreachable.
  */
 export interface StoreNamespace<Found extends Lookup = Lookup> {
+  /** Reads a key's live or stale entry. The cache passes the result back to conditional writes such as `fill`. */
   read(key: string, options: ReadOptions, call: StoreCall): Promise<Found>
-  /** Stores an entry, whatever the key holds. */
+  /** Stores an entry unconditionally, overwriting any existing one. */
   write(key: string, entry: StoredEntry, call: StoreCall): Promise<void>
   /**
-   * Stores a loaded entry, unless one of these has happened since `found` was read: the key was written or deleted, its namespace
-   * was cleared, a prefix of it was deleted, or a tag of the new entry or of the one that was found was invalidated. A write
-   * counts also if its entry has gone again. Any client's change counts, and no other: but a store may refuse what it no longer knows.
+   * Stores a loaded entry, unless any client has done one of the following since `found` was read:
    *
-   * A `touch` is no write, because the value stays. Nor is the fill of another load. Either value may stay, and the result is `'stored'` for both: any other makes the callers
-   * who have joined the load wait for a second one.
+   * - Written or deleted the key, even if the written entry is already gone.
+   * - Cleared the namespace, or deleted a prefix that matches the key.
+   * - Invalidated a tag of the new entry or of the entry in `found`.
+   *
+   * Unrelated changes must not block the write, but a store may reject it if it no longer has the history to decide.
+   *
+   * Neither `touch` nor another load's `fill` counts as a write. When two loads overlap, keep either value and return
+   * `'stored'` for both. Any other result makes the callers that joined the load wait for a second one.
    */
   fill(key: string, entry: StoredEntry, found: Found, call: StoreCall): Promise<FillResult>
   /**
-   * For stores that forget a write soon after its entry has expired: looks for writes while the load that follows `found` is running.
+   * Watches for writes to a key during the load that follows the read `found`. Implement this if the store forgets a
+   * write soon after its entry expires.
    *
-   * @returns what the front calls when the load has ended
+   * @returns A function that the cache calls when the load ends.
    */
   watchLoad?(key: string, found: Found): () => void
-  /** Whether two reads of a key show that it was filled in between, or that a fill would be refused. If in doubt, `false`. */
+  /**
+   * Returns whether, between two reads, the key was filled or changed in a way that would reject a `fill`. If in doubt,
+   * return `false`.
+   */
   hasChanged(key: string, earlier: Found, later: Found): boolean
   /** Deletes a key; returns whether it held a live entry. */
   remove(key: string, call: StoreCall, options?: RemoveOptions): Promise<boolean>
-  /** Stores an entry, or deletes the key for `undefined`, if it is still as it was found. Of concurrent calls one returns `true`. */
+  /**
+   * Compare-and-set: stores `entry`, or deletes the key if it's `undefined`, provided that the key hasn't changed since
+   * `found` was read. Only one of several concurrent calls returns `true`.
+   */
   replace(key: string, entry: StoredEntry | undefined, found: Found, call: StoreCall): Promise<boolean>
-  /** Gives the live entry that was found another lifetime; returns `false` if the key has changed since. */
+  /** Updates the lifetime of the live entry in `found`. Returns `false` if the key has changed since that read. */
   touch(key: string, lifetime: Lifetime, found: Found, call: StoreCall): Promise<boolean>
   /**
-   * Adds to a number in one step. Without this method, and where it returns `undefined` as the entry is no plain number, the front
-   * uses `replace`.
+   * Atomically increments a counter, or returns `undefined` if the entry isn't a plain number. In that case, or if this
+   * method isn't implemented, the cache falls back to `replace`.
    *
-   * @param expiresAt - of a counter that does not exist yet
+   * @param expiresAt - The expiration time for a new counter, in milliseconds since the epoch.
    */
   increment?(key: string, by: number, expiresAt: number, call: StoreCall): Promise<Counter | undefined>
   /**
-   * Adds to a live plain number and gives it another expiry, in one step. Otherwise it returns `undefined`, and the front uses `replace`.
+   * Atomically increments a counter and updates its expiration time. Returns `undefined` if the entry isn't a live
+   * plain number, in which case the cache falls back to `replace`.
    *
-   * @internal Only the Redis store is asked.
+   * @internal Only called on the Redis store.
    */
   incrementAndTouch?(key: string, by: number, expiresAt: number, call: StoreCall): Promise<Counter | undefined>
   /**
-   * Applies all writes at once, `undefined` for a deletion, if every key that was read is still as it was found. A `touch` or the start
-   * of a forced load since then should not count as a change.
+   * Atomically applies all writes, provided that no key in `reads` has changed since it was read. Neither `touch` nor
+   * the start of a forced load should count as a change.
    *
-   * @param touched - the written keys that only get a new lifetime. As with `touch`, these writes should refuse no fill
-   * @returns `undefined` if it did; else the keys that have changed, as far as they are known
+   * @param writes - The entries to store. `undefined` deletes a key.
+   * @param touched - The keys in `writes` that only get a new lifetime. Like `touch`, these writes shouldn't block a
+   *   `fill`.
+   * @returns `undefined` on success, or the keys that are known to have changed.
    */
   commit(
     reads: ReadonlyMap<string, Found>,
@@ -188,76 +234,100 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
     call: StoreCall,
     touched?: ReadonlySet<string>,
   ): Promise<readonly string[] | undefined>
+  /**
+   * Deletes or expires entries by tag, prefix, or namespace, and blocks matching in-flight loads from being stored by
+   * `fill`.
+   */
   invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void>
-  /** The keys that start with `prefix`, in batches. It may name a key twice, and keys that hold no live entry. */
+  /**
+   * Yields the keys that start with `prefix`, in batches. The results may include duplicates and keys without a live
+   * entry.
+   */
   scan(prefix: string, call: StoreCall): AsyncIterable<readonly string[]>
   /**
-   * Splits a batch of `scan` into slices whose values are small enough to be read at once.
+   * Splits a batch from `scan` into slices whose values are small enough to read together.
    *
-   * @internal Only the Redis store is asked.
+   * @internal Only called on the Redis store.
    */
   slicesOf?(keys: readonly string[], call: StoreCall): Promise<(readonly string[])[]>
-  /** Takes the right to load a key for at most `ttl`. Returns what gives it back, or `undefined` while another client has it. */
+  /**
+   * Acquires a lease to load a key, for up to `ttl` milliseconds. Returns a function that releases it, or `undefined`
+   * if another client holds it.
+   */
   lease(key: string, ttl: number, call: StoreCall): Promise<(() => Promise<void>) | undefined>
-  /** Tells why a key has an entry or none. Changes nothing, and repairs nothing. */
+  /** Reports why a key is a hit or a miss. Must not modify or repair anything. */
   explain?(key: string, options: ReportOptions, call: StoreCall): Promise<KeyReport<StoredEntry>>
 }
 
-/** How long a `ChangeFeed` that has fallen silent may hide changes, ms. */
+/** The maximum time, in milliseconds, that changes can go unnoticed after a `ChangeFeed` stops responding. */
 export const MAX_STALENESS = 2000
 
-/** Receives the changes that any client makes. `path` is the names of a namespace, joined by `/`: `''` for the cache itself. */
+/** Receives the changes made by any client. `path` is the namespace names joined by `/`, or `''` for the root cache. */
 export interface ChangeListener {
+  /** Reports that a key was written or deleted. */
   onKey(path: string, key: string): void
+  /** Reports that a tag was deleted or expired. */
   onTag(path: string, tag: string): void
-  /** For a store that does not report each key that a prefix has deleted. */
+  /** Reports a deletion by prefix. Only needed if the store doesn't report each deleted key through `onKey`. */
   onPrefix(path: string, prefix: string): void
-  /** For the namespaces within it, too. */
+  /** Reports that a namespace was cleared, along with its nested namespaces. */
   onClear(path: string): void
   /**
-   * Says until when no change can be missing, on the monotonic clock that also runs while the event loop is blocked.
+   * Reports the result of checking the change feed.
    *
-   * @param isGap - changes may have been missed before
+   * @param completeUntil - The time until which the near cache can trust the feed, in milliseconds on a monotonic clock
+   *   that keeps running while the event loop is blocked.
+   * @param isGap - Whether earlier changes may have been missed.
    */
   onVerified(completeUntil: number, isGap: boolean): void
-  /** The store cannot report changes. */
+  /** Reports that the store can't provide change notifications. */
   onRefused(error: Error): void
 }
 
 /** A subscription to the changes of a store. */
 export interface ChangeFeed {
   /**
-   * Subscribes, or checks that no change is missing; called twice a second while the near cache is read. Before it resolves it reports
-   * the changes that were complete when it was called, and calls `onVerified`. Never rejects.
+   * Subscribes to changes, or checks that none were missed. The cache calls this twice a second while the near cache is
+   * in use. Before resolving, it must report all changes that completed before the call, and call `onVerified`. It must
+   * never reject.
    *
-   * @param isRoutine - nobody waits for this check, so it may be left out while the last one still holds
-   * @returns why the store cannot report changes, if it cannot
+   * @param isRoutine - Whether this is a background check, which can be skipped while the previous one is still valid.
+   * @returns An error if the store can't report changes, otherwise `undefined`.
    */
   verify(isRoutine?: boolean): Promise<Error | undefined>
   close(): void
 }
 
+/**
+ * A storage backend for `StoreCache`. It holds serialized entries and decides which of two concurrent changes wins. To
+ * test an implementation, use `storeContract` from `@mtaio/distributed/testing`.
+ */
 export interface CacheStore<Found extends Lookup = Lookup> {
-  /** Monotonic time for deadlines and pauses. */
+  /** A monotonic clock for deadlines and delays, in milliseconds. */
   readonly clock: Required<Clock>
   /**
-   * Set this if the store keeps names as UTF-8. The cache then refuses namespaces, tags, prefixes and fingerprints with half of a
-   * surrogate pair, as it does for keys in any case.
+   * Set this if the store encodes names as UTF-8. The cache then rejects namespaces, tags, prefixes, and fingerprints
+   * that contain a lone surrogate, as it always does for keys.
    */
   readonly needsWellFormedNames?: boolean | undefined
-  /** The time that all clients of the store share. */
+  /** Returns the current time that all of the store's clients share, in milliseconds since the epoch. */
   now(): number
   /**
-   * Returns a promise if the store must prepare first, as `now` is not valid before that. It is awaited before each call; `remove` and
-   * `invalidate` are also called if it rejects, with a deadline that has passed, so that the store can queue them.
+   * Returns a promise if the store must initialize before `now` is valid. The cache awaits it before each operation. If
+   * it rejects, the cache still calls `remove` and `invalidate`, with an expired deadline, so that the store can queue
+   * them.
    */
   ready?(call: StoreCall): Promise<void> | undefined
   /** Checks that the store can be reached. */
   start(call: StoreCall): Promise<void>
-  /** @param names - from the outermost namespace inward; none for the cache itself */
+  /**
+   * Returns the storage operations for a namespace.
+   *
+   * @param names - The namespace's path, outermost name first. Empty for the root cache.
+   */
   namespace(names: readonly string[]): StoreNamespace<Found>
-  /** For the near cache. */
+  /** Subscribes to the changes made by any client. Required for the `nearCache` option. */
   watch?(listener: ChangeListener): ChangeFeed
-  /** Called once the changes under way have ended. */
+  /** Releases the store's resources. The cache calls this after in-flight changes have finished. */
   close(): void | Promise<void>
 }

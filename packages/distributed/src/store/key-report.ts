@@ -1,17 +1,19 @@
-/** What a store can tell about a key beyond what a read needs: why it has no entry, and where the copies are. */
+/** The diagnostics that a store provides for `explain`: why a key is a miss, and what each replica holds. */
 
 /**
- * - `'live'`: reads return it.
- * - `'stale'`: past its TTL or expired by a tag, and kept for `staleWhileRevalidate` and `staleIfError`.
- * - `'expired'`: past that time, too.
- * - `'deleted'`: by its key or by a prefix.
- * - `'invalidated'`: by a tag, by `clear`, or because the evidence that it is valid was lost.
- * - `'unreadable'`: something is stored that cannot be decoded.
- * - `'absent'`: nothing is stored. An entry that has ended becomes absent when the store removes what is left of it.
+ * The state of a key, as reported by `explain`.
+ *
+ * - `'live'`: Reads return the entry.
+ * - `'stale'`: It expired through its TTL or a tag, but is kept for `staleWhileRevalidate` and `staleIfError`.
+ * - `'expired'`: It expired and can no longer be served as a stale value.
+ * - `'deleted'`: It was deleted by key or by prefix.
+ * - `'invalidated'`: It was invalidated by a tag or `clear`, or the marker that proves its validity was lost.
+ * - `'unreadable'`: The stored data can't be decoded.
+ * - `'absent'`: Nothing is stored. Expired, deleted, and invalidated entries become absent once the store purges them.
  */
 export type EntryState = 'live' | 'stale' | 'expired' | 'deleted' | 'invalidated' | 'unreadable' | 'absent'
 
-/** What has ended an entry before its TTL. A `namespace` begins with the name of the cache, as in `mtaio/users`. */
+/** The cause of an entry's invalidation. `namespace` starts with the cache name, as in `mtaio/users`. */
 export type InvalidatedBy =
   | { readonly kind: 'tag'; readonly tag: string }
   | { readonly kind: 'clear'; readonly namespace: string }
@@ -19,35 +21,36 @@ export type InvalidatedBy =
   /** The server has lost the marker of a tag or of a namespace, so it cannot tell whether the entry was invalidated. */
   | { readonly kind: 'lost-marker'; readonly tag?: string; readonly namespace?: string }
 
-/** What one node has under a key. */
+/** The state of a key on one server. */
 export interface ReplicaReport {
   readonly node: string
-  /** What a read of this node alone finds. */
+  /** The state that a read from only this server would find. */
   readonly state: EntryState | 'unreachable'
-  /** Whether it holds an older write than another node. */
+  /** Whether this server holds an older write than another replica. */
   readonly isBehind: boolean
-  /** Why it is unreachable, or the entry unreadable. */
+  /** The error message, if the server is unreachable or the entry is unreadable. */
   readonly error: string | undefined
 }
 
+/** Options for a store's `explain` method. */
 export interface ReportOptions {
   /** Whether the payload is needed. */
   readonly withValue: boolean
-  /** Whether each replica is to be looked at by itself. */
+  /** Whether to inspect each replica individually. */
   readonly withReplicas: boolean
 }
 
-/** Times are ms since the epoch. */
+/** The diagnostics for one key, as returned by a store's `explain` method. */
 export interface KeyReport<Entry> {
   readonly state: EntryState
-  /** What is stored, valid or not. */
+  /** The stored entry, even if it's no longer valid. */
   readonly entry?: Entry | undefined
   readonly by?: InvalidatedBy | undefined
-  /** When it stopped being live. */
+  /** When the entry expired or was invalidated, in milliseconds since the epoch. */
   readonly endedAt?: number | undefined
-  /** The number of its record format. */
+  /** The version of the entry's record format. */
   readonly format?: number | undefined
-  /** A sentence on what the other fields leave out, such as why it is unreadable. */
+  /** A sentence with any additional detail, such as why the entry is unreadable. */
   readonly remark?: string | undefined
   readonly replicas?: readonly ReplicaReport[] | undefined
 }

@@ -1,26 +1,33 @@
 /**
- * How a change that has failed has ended. The error classes say why a call failed, and not whether it took effect: a
- * `CacheConnectionError` stands for a full server as well as for a lost answer. So a store marks the errors after which it knows
- * that nothing was changed.
+ * Determines whether a failed change took effect. The error class isn't enough, because a `CacheConnectionError` can
+ * mean either a full server or a lost reply. A store therefore marks an error when it knows that nothing changed.
  */
 import { CacheConnectionError, CacheError, CacheQuorumError } from '@mtaio/exceptions'
 
 /**
- * - `'refused'`: nothing was changed, because the store said no or nothing was sent.
- * - `'partial'`: too few replicas have the change, and the store passes it on to the others.
- * - `'unknown'`: the change may have been applied, or may still arrive.
+ * The outcome of a failed change.
+ *
+ * - `'refused'`: Nothing changed, because the store rejected the change or it was never sent.
+ * - `'partial'`: Too few replicas have the change, and the store will propagate it to the others.
+ * - `'unknown'`: The change may have been applied, or may still arrive.
  */
 export type FailedOutcome = 'refused' | 'partial' | 'unknown'
 
-/** Registered, because a user's store may mark its errors with the CommonJS build while the cache is from the ES module. */
+/** A global symbol, because a custom store may use the CommonJS build while the cache uses the ES module build. */
 const REFUSED = Symbol.for('@mtaio/refused')
 
-/** Says that the call which fails with this error has changed nothing. Calls with other outcomes must not share the error object. */
+/**
+ * For custom stores: marks an error to tell the cache that the failed operation changed nothing, and returns that
+ * error. Don't reuse the error object for operations that may have taken effect.
+ */
 export function markRefused<E extends Error>(error: E): E {
   return Object.defineProperty(error, REFUSED, { value: true })
 }
 
-/** A connection error without a mark counts as unknown, so a store that marks nothing is safe. */
+/**
+ * Classifies a failure. Unmarked connection errors count as `'unknown'`, which is safe for stores that never call
+ * `markRefused`.
+ */
 export function outcomeOf(error: unknown): FailedOutcome {
   if (!(error instanceof CacheError) || REFUSED in error) return 'refused'
   if (error.code === 'UNKNOWN_OUTCOME') return 'unknown'
@@ -28,10 +35,13 @@ export function outcomeOf(error: unknown): FailedOutcome {
   return error instanceof CacheConnectionError ? 'unknown' : 'refused'
 }
 
-/** The codes with which a store that works says no at once. Hosted services say `ERR` when they are full. */
+/** Error codes with which a reachable store rejects a command. Hosted services reply with `ERR` when they're full. */
 const REFUSALS = new Set(['OOM', 'MISCONF', 'DISK_FULL', 'ERR', 'NOPERM', 'UNKNOWN_COMMAND', 'CROSSSLOT'])
 
-/** Whether the store has answered the call that fails with this error. A refusal is an answer, and so is no sign of an outage. */
+/**
+ * Whether the store responded to the operation that failed. A rejection is a response, so it doesn't indicate an
+ * outage.
+ */
 export function isAnswer(error: unknown): boolean {
   if (!(error instanceof CacheConnectionError)) return true
   return error.causes.size > 0 ? [...error.causes.values()].every(isAnswer) : REFUSALS.has(error.code)

@@ -1,4 +1,4 @@
-/** What every `CacheStore` guarantees, as cases for any test runner. */
+/** The `CacheStore` conformance suite, which works with any test runner. */
 
 import type { Clock } from '@mtaio/core'
 import { type ContractCase, cacheContract } from '@mtaio/core/testing'
@@ -11,31 +11,39 @@ import { loadChecks } from './load-checks.js'
 import { raceChecks } from './race-checks.js'
 import { callTo, type StoreCheck, StoreClient, TIMEOUT } from './store-client.js'
 
-/** Two clients of one new and empty store. The suite closes both. */
+/** Two clients connected to the same new, empty store. The suite closes both. */
 export interface StoreFixture {
   readonly store: CacheStore
   readonly second: CacheStore
 }
 
+/** Describes the store that `storeContract` tests. */
 export interface StoreContractSubject {
-  /** @param clock - ms since the epoch. The suite moves it forward, and `now()` of both clients has to move with it */
+  /**
+   * Creates an empty store with two clients. Called for each test case.
+   *
+   * @param clock - The time in milliseconds since the epoch. The suite advances it, and both clients' `now()` must
+   *   follow it.
+   */
   create(clock: Clock): StoreFixture | Promise<StoreFixture>
-  /** Whether the cases for caches use a near cache, which needs `watch`. @defaultValue false */
+  /**
+   * Whether the cache-level tests enable the near cache, which requires the store to implement `watch`. @defaultValue
+   * false
+   */
   readonly nearCache?: boolean | undefined
 }
 
 /**
- * Returns one case for each guarantee: first those that call the store itself, then the contract of every cache for two `StoreCache`s
- * over it. Cases are independent and never sleep.
+ * Returns conformance tests for a custom `CacheStore`, for use with any test runner. The first cases call the store
+ * directly, and the rest run `cacheContract` on two `StoreCache` instances backed by it. Cases are independent and
+ * never sleep.
  *
  * @example
- * const cases = storeContract({
- *   create: (clock) => {
- *     const data = new Data()
- *     return { store: new MyStore(data, clock), second: new MyStore(data, clock) }
- *   },
- * })
- * for (const { name, run } of cases) test(name, run)
+ * import { test } from 'node:test'
+ *
+ * function testStore(create: StoreContractSubject['create']) {
+ *   for (const { name, run } of storeContract({ create })) test(name, run)
+ * }
  */
 export function storeContract(subject: StoreContractSubject): ContractCase[] {
   const checks = Object.entries({ ...entryChecks, ...fenceChecks, ...raceChecks, ...loadChecks, ...changeChecks })
@@ -46,7 +54,10 @@ export function storeContract(subject: StoreContractSubject): ContractCase[] {
   return cases.map(({ name, run }) => ({ name, run: () => keptAlive(run) }))
 }
 
-/** The timers of a test's clock keep no process alive, so a script that waits for one would end in the middle of a case. */
+/**
+ * Keeps the process alive during a test case. The test clock's timers don't, so a script could otherwise exit partway
+ * through.
+ */
 async function keptAlive(run: () => Promise<void>): Promise<void> {
   const timer = setTimeout(() => undefined, TIMEOUT)
   try {
@@ -77,7 +88,7 @@ function cacheCases(subject: StoreContractSubject): ContractCase[] {
       const options = { operationTimeout: TIMEOUT / 1000, nearCache, clock, ...given }
       const cache = new StoreCache({ ...options, store: stores.store })
       const second = new StoreCache({ ...options, store: stores.second })
-      // `start` waits for `ChangeFeed.verify`, after which a near cache has heard of all completed changes.
+      // `start` waits for `ChangeFeed.verify`, which delivers all completed changes to the near cache.
       const start = async (): Promise<void> => void (await Promise.all([cache.start(), second.start()]))
       await start()
       return { cache, second, advance, settle: async () => (nearCache ? start() : undefined) }

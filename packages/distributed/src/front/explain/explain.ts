@@ -1,4 +1,4 @@
-/** `explain`: why a key of a cache has an entry or none. */
+/** Implements `explain`, which diagnoses why a key is a cache hit or a miss. */
 import { type Cache, inspect } from '@mtaio/core'
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { StoreCall, StoredEntry } from '../../store/cache-store.js'
@@ -10,15 +10,17 @@ import { type Explanation, explanationOf } from './explanation.js'
 export const EVERYTHING: ReportOptions = { withValue: true, withReplicas: true }
 
 /**
- * Tells why a key has an entry or none, with its TTL, tags and size, and what each server has.
+ * Explains why a key is a cache hit or a miss. The result includes the entry's TTL, tags, and size, and its state on
+ * each server.
  *
- * It counts no read, renews no sliding entry and repairs no replica. It asks the store, not the near cache, and applies no `schema`.
- * Of a local cache it tells what `inspect` does.
+ * This doesn't count as a read, renew a sliding TTL, or repair replicas. It bypasses the near cache and doesn't apply a
+ * `schema`. For an in-memory cache, it returns the state, TTL, and tags that `inspect` reports.
  *
- * @throws CacheConnectionError if no replica answers; CacheKeyError for an invalid key
- *
+ * @throws `CacheConnectionError` if no replica responds.
+ * @throws `CacheKeyError` if the key is invalid.
  * @example
- * const { state, by } = await explain(cache, 'user:7') // 'invalidated', { kind: 'tag', tag: 'team:1' }
+ * const { state, by } = await explain(cache, 'user:7')
+ * // On a shared cache, for example: 'invalidated', { kind: 'tag', tag: 'team:1' }
  */
 export async function explain(cache: Cache<any, any>, key: string): Promise<Explanation> {
   if (Object(cache).sync !== undefined) {
@@ -33,7 +35,7 @@ export async function explain(cache: Cache<any, any>, key: string): Promise<Expl
   return explanationOf(key, pathOf(entries), checked, entries.now())
 }
 
-/** Returns the store's report, or what a read shows if the store makes no reports. */
+/** Returns the store's report on a key. If the store doesn't implement `explain`, builds one from an ordinary read. */
 export function reportOn(
   entries: Entries<unknown>,
   key: string,
@@ -53,7 +55,7 @@ export function reportOn(
   return client.keepAlive(report())
 }
 
-/** Returns the report, changed to `'unreadable'` if a read would return a value that `decode` refuses. */
+/** Returns the report, with its state changed to `'unreadable'` if its live or stale value can't be decoded. */
 export async function checkValue(
   report: KeyReport<StoredEntry>,
   decode: (entry: StoredEntry) => unknown,
@@ -70,7 +72,7 @@ export async function checkValue(
   }
 }
 
-/** The name of the cache and those of the namespace, joined by `/`. */
+/** Returns the cache name and the namespace names joined by `/`, such as `mtaio/users`. */
 export function pathOf(entries: Entries<unknown>): string {
   return entries.fullKeyOf('').slice(0, -1)
 }

@@ -1,36 +1,41 @@
-/** What `explain` returns, made of a store's report. Pure. */
+/** Pure functions that convert a store's `KeyReport` into the result of `explain`. */
 import * as format from '../../codec/encoded.js'
 import type { StoredEntry } from '../../store/cache-store.js'
 import type { EntryState, InvalidatedBy, KeyReport, ReplicaReport } from '../../store/key-report.js'
 
-/** Why a key has an entry or none. The fields from `ttl` to `format` describe what is stored, also if it is no longer valid. */
+/**
+ * The result of `explain`. The fields from `ttl` to `format` describe the stored entry, even if it's no longer valid.
+ */
 export interface Explanation {
   readonly key: string
-  /** The name of the cache and those of the namespaces within it, as in `mtaio/users`; `''` for a local cache. */
+  /** The cache name followed by any namespace names, such as `mtaio/users`. Empty for an in-memory cache. */
   readonly namespace: string
   readonly state: EntryState
-  /** The state in words, for people. */
+  /** A human-readable explanation of `state`. */
   readonly reason: string
-  /** What has invalidated, deleted or expired it, if that was not its TTL or a call for its own key. */
+  /**
+   * The cause of the invalidation, such as a tag. `undefined` if the TTL elapsed or the key was deleted or expired
+   * directly.
+   */
   readonly by: InvalidatedBy | undefined
-  /** When it stopped being live, if that is known. */
+  /** When the entry expired or was invalidated, if known. */
   readonly endedAt: Date | undefined
-  /** Seconds until its TTL ends: negative once it has, `Infinity` without one. */
+  /** The seconds until the entry expires. Negative if it has already expired, and `Infinity` if it never does. */
   readonly ttl: number | undefined
-  /** Seconds after its TTL for which it is kept as a stale value. */
+  /** How long the entry is kept as a stale value after it expires, in seconds. */
   readonly staleFor: number | undefined
-  /** Seconds that it lives after each read, if its expiry slides. */
+  /** With sliding expiration, how long the entry lives after each read, in seconds. */
   readonly sliding: number | undefined
   readonly tags: readonly string[]
-  /** Bytes of the value, after compression and encryption. */
+  /** The size of the value in bytes, after compression and encryption. */
   readonly size: number | undefined
   /** How the value is encoded: counters are `'number'`, and `'custom'` is a `codec` of your own. */
   readonly encoding: 'text' | 'number' | 'bytes' | 'msgpack' | 'json' | 'custom' | undefined
   readonly isCompressed: boolean
   readonly isEncrypted: boolean
-  /** The number of its record format on Redis. */
+  /** The version of the record format that the entry uses in Redis. */
   readonly format: number | undefined
-  /** What each server has. Empty for a cache without servers. */
+  /** The key's state on each replica. Empty if the cache doesn't use servers. */
   readonly replicas: readonly ReplicaReport[]
 }
 
@@ -48,7 +53,7 @@ const ENCODINGS: Readonly<Record<number, Explanation['encoding']>> = {
   [format.CUSTOM_BYTES]: 'custom',
 }
 
-/** @param now - ms since the epoch */
+/** @param now - The current time, in milliseconds since the epoch. */
 export function explanationOf(
   key: string,
   namespace: string,

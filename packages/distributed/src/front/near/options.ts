@@ -1,4 +1,4 @@
-/** The option `nearCache`, with all defaults. */
+/** Types, defaults, and validation for the `nearCache` option. */
 import type { Bytes, Duration, TTLCacheOptions } from '@mtaio/core'
 import {
   checkBoolean,
@@ -11,12 +11,14 @@ import {
   parseDurationOrZero,
 } from '@mtaio/core/engine'
 
-/** All are optional: `nearCache: true` takes the defaults. */
+/**
+ * Options for the near cache, an in-process cache in front of the shared store. `nearCache: true` uses the defaults.
+ */
 export interface NearCacheOptions {
-  /** Maximum number of entries in all namespaces. @defaultValue 10,000; no limit with `maxMemory` */
+  /** The maximum number of entries across all namespaces. @defaultValue 10,000; no limit with `maxMemory` */
   maxSize?: number | string | undefined
   /**
-   * The approximate memory limit of the decoded entries of all namespaces: bytes, or a string such as `'64mb'`.
+   * The approximate memory limit for decoded entries across all namespaces, in bytes or as a string such as `'64mb'`.
    *
    * @defaultValue no limit
    */
@@ -24,25 +26,27 @@ export interface NearCacheOptions {
   /** Chooses the entry to evict when the near cache is full, as for `TTLCache`. @defaultValue 'lru' */
   evictionPolicy?: TTLCacheOptions['evictionPolicy']
   /**
-   * How long a copy is kept at most: seconds, or a string with a unit. A copy never outlives the entry's own TTL.
+   * The maximum time to keep a local copy, in seconds or as a string such as `'30s'`. A copy never outlives the entry's
+   * own TTL.
    *
    * @defaultValue 60
    */
   ttl?: Duration | undefined
   /**
-   * How long the near cache keeps returning its entries while the store cannot be reached, including entries loaded
-   * during the outage. An expired entry is returned only as long as `staleIfError` or `staleWhileRevalidate` allows.
+   * How long the near cache keeps serving entries while the store is unreachable, in seconds or as a string such as
+   * `'5m'`. This includes entries loaded during the outage. Expired entries are served only as long as `staleIfError`
+   * or `staleWhileRevalidate` allows.
    *
    * @defaultValue false
    */
   serveStaleOnOutage?: Duration | false | undefined
 }
 
-/** Times in ms. */
+/** The validated near cache options. Durations are in milliseconds. */
 export interface CheckedNearOptions {
   readonly maxSize: number | undefined
   readonly maxMemory: number
-  /** The local cache checks this option. */
+  /** Passed through unchecked, because the underlying `TTLCache` validates it. */
   readonly evictionPolicy: TTLCacheOptions['evictionPolicy']
   readonly ttl: number
   readonly serveStaleOnOutage: number

@@ -1,18 +1,19 @@
-/** A client of one server: connect, a few calls, disconnect. */
+/** A minimal single-server wrapper around `DistributedCache`. */
 import type { Duration } from '@mtaio/core'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { NodeInput } from '../transport/node-address.js'
 import { DistributedCache } from './distributed-cache.js'
 import type { DistributedCacheOptions } from './options.js'
 
-/** Options of `DistributedCache` that concern a single server. */
+/** Options for `CacheClient`: the `DistributedCache` options that apply to a single server. */
 export type CacheClientOptions<T = any> = Omit<
   DistributedCacheOptions<T>,
   'nodes' | 'replicationFactor' | 'readQuorum' | 'writeQuorum' | 'quorum'
 >
 
 /**
- * Talks to one server, which holds the same entries as for a `DistributedCache` of the same namespace.
+ * A minimal client for a single server. It shares its entries with any `DistributedCache` that uses the same server and
+ * `namespace` option. Until you call `connect`, operations reject with a `CacheConnectionError` (code `NOT_CONNECTED`).
  *
  * @example
  * const client = new CacheClient<string>()
@@ -24,11 +25,16 @@ export class CacheClient<T = any> {
   readonly #options: CacheClientOptions<T>
   #cache: DistributedCache<T> | undefined
 
+  /** Creates a disconnected client. The options are validated when you call `connect`. */
   constructor(options: CacheClientOptions<T> = {}) {
     this.#options = options
   }
 
-  /** Connects to a server, and disconnects from the previous one. @throws CacheConnectionError when it does not answer in time */
+  /**
+   * Closes the current connection, if any, and connects to the given server.
+   *
+   * @throws `CacheConnectionError` if the server doesn't respond in time.
+   */
   async connect(address: NodeInput): Promise<void> {
     await this.disconnect()
     const cache = new DistributedCache<T>({ ...this.#options, nodes: [address] })
@@ -41,6 +47,7 @@ export class CacheClient<T = any> {
     await this.#use(cache)
   }
 
+  /** Waits for in-flight writes and closes the connection. You can call `connect` again afterward. */
   disconnect(): Promise<void> {
     return this.#use(undefined)
   }
@@ -51,33 +58,43 @@ export class CacheClient<T = any> {
     await previous?.close()
   }
 
-  /** Returns the value, else `fallback`, else `undefined`. */
+  /** Returns the cached value for a key, or `undefined` on a cache miss. */
   get(key: string): Promise<T | undefined>
+  /** Returns the cached value for a key, or `fallback` on a cache miss. */
   get<D>(key: string, fallback: D): Promise<T | D>
   async get(key: string, fallback?: unknown): Promise<unknown> {
     return this.#connected.get(key, fallback)
   }
 
-  /** Stores a value for `ttl`: seconds, or a string with a unit. */
+  /**
+   * Stores a value, overwriting any existing entry for the key.
+   *
+   * @param ttl - The time to live, in **seconds** or as a string such as `'5m'`. Defaults to `defaultTtl`.
+   */
   async set(key: string, value: T, ttl?: Duration): Promise<void> {
     await this.#connected.set(key, value, ttl)
   }
 
-  /** Removes a key; returns whether it was there. */
+  /** Deletes a key, and returns whether it existed. */
   async delete(key: string): Promise<boolean> {
     return this.#connected.delete(key)
   }
 
-  /** Starts a new TTL; returns `false` if the key is absent. */
+  /**
+   * Resets an entry's TTL without changing its value. Returns `false` if the key is missing.
+   *
+   * @param ttl - The new time to live, in **seconds** or as a string such as `'5m'`. Defaults to `defaultTtl`.
+   */
   async touch(key: string, ttl?: Duration): Promise<boolean> {
     return this.#connected.touch(key, ttl)
   }
 
-  /** Removes all entries of the namespace. */
+  /** Deletes all entries in the client's namespace. */
   async clear(): Promise<void> {
     await this.#connected.clear()
   }
 
+  /** Disconnects at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.disconnect()
   }

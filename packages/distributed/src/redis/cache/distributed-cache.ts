@@ -1,4 +1,4 @@
-/** The cache that users make: options checked, real connections opened, nodes added and removed. */
+/** The public Redis cache class, which validates options, sets up real connections, and manages the server list. */
 import { randomInt } from 'node:crypto'
 import type { NamespaceOptions, StandardSchema } from '@mtaio/core'
 import { systemClock } from '@mtaio/core/engine'
@@ -15,49 +15,82 @@ import { type MembersView, membersOf, rebalancingError } from './compat/membersh
 import { checkDistributedOptions, type DistributedCacheOptions } from './options.js'
 import type { DistributedCacheEvents, DistributedCacheStats } from './statistics.js'
 
-/** A cache on servers: a `DistributedCache`, or a namespace of one. */
+/** A `DistributedCache` or one of its namespaces. Despite the name, this type isn't specific to Redis Cluster. */
 export interface ClusterCache<T = any, Input = T> extends SharedCache<T, Input> {
   /**
-   * Returns the same cache with options for its calls. Costs an object: statistics, listeners and loads are shared.
+   * Returns a view of this cache that applies a timeout, abort signal, or consistency level to each operation. Views
+   * are cheap to create, and they share the cache's statistics, listeners, and in-flight loads.
    *
+   * @throws `CacheConfigError` if an option is invalid.
    * @example
-   * await cache.with({ signal: request.signal, consistency: 'quorum' }).get('key')
+   * const shared = new DistributedCache({ nodes: ['cache-1:6379', 'cache-2:6379'] })
+   * await shared.with({ timeout: '200ms', consistency: 'quorum' }).get('user:7')
    */
   with(options: CallOptions): ClusterCache<T, Input>
+  /**
+   * Opens a namespace: a cache with its own keys, tags, and statistics in the same store. `schema` validates its values
+   * and determines their type. A cached value that fails validation counts as a miss.
+   */
   namespace<I, O extends T>(
     name: string,
     options: { schema: StandardSchema<I, O>; originals?: boolean | undefined },
   ): ClusterCache<O, I>
+  /**
+   * Opens a namespace: a cache with its own keys, tags, and statistics in the same store. For data that you can't
+   * reload, such as sessions, pass `originals: true`.
+   *
+   * @example
+   * const users = cache.namespace('users')
+   * await users.clear() // doesn't affect the rest of the cache
+   */
   namespace(name: string, options?: NamespaceOptions<T>): ClusterCache<T>
+  /** Opens a namespace for values of type `V`: a cache with its own keys, tags, and statistics in the same store. */
   namespace<V extends T>(name: string, options?: NamespaceOptions<V>): ClusterCache<V>
+  /**
+   * Returns a snapshot of this client's statistics, including each server's health and latency. It doesn't contact the
+   * servers.
+   */
   getStats(): DistributedCacheStats
+  /**
+   * Adds a listener for this client's events, and returns a function that removes it. In addition to the standard cache
+   * events, a `DistributedCache` emits `'node-down'` and `'node-up'`.
+   */
   on<E extends keyof DistributedCacheEvents<T>>(
     event: E,
     listener: (...args: DistributedCacheEvents<T>[E]) => unknown,
   ): () => void
 }
 
-// Typed by the contract alone, so that the published declarations have its overloads and nothing internal.
+// Cast to the public interface, so that the published declarations expose its overloads and none of `Front`'s
+// internals.
 const ClusterCacheBase = Front as unknown as new <T>(root: object) => ClusterCache<T>
 
 /**
- * A cache on one or several servers: Redis 6.0 or later, Valkey, or `CacheNode`s.
+ * A shared cache backed by one or more servers: Redis 6.0 or later, Valkey, or `CacheNode`.
  *
- * It has the calls of `TTLCache`. Values are copied; times are seconds. Connections open with the first call and keep no process
- * alive. Every call ends within `operationTimeout`; when no server can be reached, `getOrSet` returns the loader's value, and other
- * calls reject with `CacheConnectionError`.
+ * It implements the same `Cache` interface as `TTLCache`, but stores serialized copies of values. If no server responds
+ * within `operationTimeout`, `getOrSet` falls back to its loader, while operations such as `get` and `set` reject with
+ * a `CacheConnectionError`.
  *
  * @example
- * const cache = new DistributedCache({ nodes: ['localhost:6379'] })
- * await cache.set('key', 'value', '5m')
- * await cache.get('key') // 'value'
- *
- * @throws CacheConfigError that names an invalid option
+ * const shared = new DistributedCache({ nodes: ['localhost:6379'] })
+ * await shared.set('key', 'value', '5m')
+ * await shared.get('key') // 'value'
  */
 export class DistributedCache<T = any> extends ClusterCacheBase<T> {
   readonly #replicas: ReplicaSet
   readonly #options: DistributedCacheOptions<T>
 
+  /**
+   * Creates a cache backed by one or more Redis or Valkey servers. Connections open on first use and don't keep an idle
+   * process alive.
+   *
+   * @param options - Only `nodes` is required. Numeric durations are in **seconds**.
+   * @throws `CacheConfigError` if an option is invalid.
+   * @example
+   * const users = new DistributedCache({ nodes: 'redis://localhost:6379', defaultTtl: '5m' })
+   * const user = await users.getOrSet('user:7', () => db.findUser(7))
+   */
   constructor(options: DistributedCacheOptions<T>) {
     const checked = checkDistributedOptions(options)
     const given = checked.clock
@@ -70,16 +103,18 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
     this.#options = options
   }
 
-  /** The nodes, as `host:port` or by the names that they were given. */
+  /** The servers that this client uses, as `host:port` or the names that you gave them. */
   get nodes(): readonly string[] {
     return this.#replicas.all.map(({ id }) => id)
   }
 
   /**
-   * Adds a node, for this client: call it in every process, or start them with the new list. The node starts empty; for five
-   * minutes reads also ask the nodes that had its keys before. `repair()` moves the entries at once.
+   * Adds a server for this client only. Call it in every process, or restart them with the new list.
    *
-   * @throws CacheConfigError for an invalid node, or one that is used already
+   * The new server starts empty, so for five minutes, reads also check the servers that previously held its keys. To
+   * move the entries immediately, call `repair()`.
+   *
+   * @throws `CacheConfigError` if the address is invalid or the cache already uses that server.
    */
   addNode(node: NodeInput): void {
     const address = parseNode(node, this.#options)
@@ -90,10 +125,13 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
   }
 
   /**
-   * Removes a node, for this client. It may be down. If it is up, reads also ask it for five minutes, and `repair()` moves its
-   * entries to the others.
+   * Removes a server for this client only, so call it in every process.
    *
-   * @throws CacheConfigError if too few nodes would remain
+   * The server doesn't have to be reachable. If it is, reads keep checking it for five minutes, and `repair()` moves
+   * its entries to the remaining servers.
+   *
+   * @throws `CacheConfigError` if the cache doesn't use that server, or fewer than `replicationFactor` servers would
+   *   remain.
    */
   removeNode(node: NodeInput): void {
     const { id } = parseNode(node, this.#options)
@@ -109,10 +147,12 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
   }
 
   /**
-   * Compares all copies, sends the missing ones and removes entries from nodes where they do not belong. It reads all
-   * entries. Call it after a node was added, removed or restarted. When it resolves, the next node may be stopped.
+   * Resyncs the replicas by scanning every entry, restoring missing copies, and removing entries from servers that no
+   * longer own them. Call it after adding, removing, or restarting a server. Once it resolves, you can stop the next
+   * server.
    *
-   * @throws CacheConnectionError if a node is down, refuses copies, or makes no progress in catching up for ten seconds
+   * @throws `CacheConnectionError` if a server is down, rejects the writes, or makes no progress resyncing for ten
+   *   seconds.
    */
   repair({ signal }: { signal?: AbortSignal | undefined } = {}): Promise<RepairReport> {
     return this.#replicas.timers.keptAlive(() => repair(this.#replicas, signal))

@@ -1,4 +1,4 @@
-/** The options of `DistributedCache`, with all defaults. */
+/** Types and validation for the `DistributedCache` options. */
 import type { ConnectionOptions } from 'node:tls'
 import { checkKnownOptions } from '@mtaio/core/engine'
 import { type CheckedSharedOptions, SHARED_OPTIONS } from '../../front/options.js'
@@ -12,19 +12,19 @@ import {
 } from './compat/options.js'
 import type { DeprecatedNodes } from './compat/types.js'
 
-/** Options of `DistributedCache`. Only `nodes` is needed. */
+/** Options for `DistributedCache`. Only `nodes` is required. */
 export interface DistributedCacheOptions<T = any> extends SharedAndDeprecatedOptions<T> {
   /**
-   * The servers, the same in every process: one, an array, or a comma-separated string. Each is `'localhost:5000'`,
-   * `['localhost', 5000]`, a `redis://`, `rediss://` or `redis+sentinel://` URL, or a client of node-redis, ioredis or iovalkey.
-   * A Redis Cluster is one node, and so is a master with its Sentinels.
+   * A server, an array of servers, or a comma-separated list, which must be the same in every process. Specify each as
+   * `'localhost:5000'`, `['localhost', 5000]`, a URL (`redis://`, `rediss://`, or `redis+sentinel://`), or a
+   * node-redis, ioredis, or iovalkey client. A Redis Cluster counts as one server, as does a master with its Sentinels.
    */
   nodes: NodeInput | readonly NodeInput[] | DeprecatedNodes
   /** The number of servers that hold a copy of each entry. @defaultValue 2, or 1 with a single node */
   replicationFactor?: number | string | undefined
   /**
-   * The number of replicas that must answer a read. With more, reads return the latest write even while servers fail.
-   * With fewer, reads are faster.
+   * The number of replicas that must respond to a read. Higher values help reads return the latest write during server
+   * failures, while lower values make reads faster.
    *
    * @defaultValue 1
    */
@@ -36,17 +36,23 @@ export interface DistributedCacheOptions<T = any> extends SharedAndDeprecatedOpt
    */
   writeQuorum?: number | string | undefined
   /**
-   * With `'sloppy'`, one replica is enough, and other servers stand in if all are down. With `'strict'`, a
-   * call that does not reach its quorum fails with a `CacheQuorumError`.
+   * With `'sloppy'`, one reachable replica is enough, and fallback servers take over if all replicas are down. With
+   * `'strict'`, an operation that can't reach its quorum rejects with a `CacheQuorumError`.
    *
    * @defaultValue 'sloppy'
    */
   quorum?: QuorumMode | undefined
-  /** TLS for all nodes given by address: `true`, or settings (`ca`, `cert`, `key`, …). @defaultValue only for `rediss://` nodes */
+  /**
+   * Enables TLS for all servers specified by address. Pass `true`, or TLS options such as `ca`, `cert`, and `key`.
+   * @defaultValue only for `rediss://` nodes
+   */
   tls?: ConnectionOptions | boolean | undefined
-  /** The ACL user, for nodes whose URL names none. */
+  /** The ACL username for servers whose URL doesn't include one. */
   username?: string | undefined
-  /** The password, for nodes whose URL has none: a string, or a function that returns the current one for each new connection. */
+  /**
+   * The password for servers whose URL doesn't include one. Pass a string, or a function that returns the current
+   * password for each new connection.
+   */
   password?: Password | undefined
 }
 

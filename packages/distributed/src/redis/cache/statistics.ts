@@ -1,35 +1,40 @@
-/** The statistics and events of a cache. */
+/** The statistics and events that `DistributedCache` adds to those of other caches. */
 import type { CacheEvents } from '@mtaio/core'
 import type { SharedCacheStats } from '../../front/types.js'
 import type { Replica } from '../server/replica.js'
 
-/** The events of {@link CacheEvents}, and those of nodes. */
+/** The standard {@link CacheEvents}, plus events for server availability. */
 export type DistributedCacheEvents<T> = CacheEvents<T> & {
-  /** A node does not answer. Other nodes replace it until it does. */
+  /** A server stopped responding. The other servers, if any, take over until it recovers. */
   'node-down': [node: string, cause: unknown]
+  /** A server that was down is responding again. */
   'node-up': [node: string]
 }
 
-/** A node as this client sees it. */
+/** The health of one server, as seen by this client. */
 export interface NodeStats {
   readonly node: string
-  /** Whether it answers. */
+  /** Whether the server is responding. */
   readonly up: boolean
-  /** Commands that wait for their answer. */
+  /** The number of commands awaiting a reply. */
   readonly inFlight: number
-  /** Commands that failed, and those among them that were not answered in time. */
+  /** The number of failed commands, including timeouts. */
   readonly errors: number
+  /** The number of commands that timed out. */
   readonly timeouts: number
-  /** Deletions, invalidations and writes that the node missed and will be told of when it is back. */
+  /** The number of missed deletions, invalidations, and writes that are queued until the server recovers. */
   readonly hints: number
-  /** Percentiles of about the last thousand replies, ms, accurate to 15 %. */
+  /** Latency percentiles in milliseconds, over roughly the last 1,000 replies. Accurate to within 15%. */
   readonly latency: { readonly p50: number; readonly p95: number; readonly p99: number } | undefined
 }
 
-/** `items` and `weight` are `NaN`: a client does not count them. */
+/**
+ * Statistics for a `DistributedCache`, as seen by this client. `items` and `weight` are `NaN` because clients don't
+ * track them.
+ */
 export interface DistributedCacheStats extends SharedCacheStats {
   readonly nodes: readonly NodeStats[]
-  /** Copies that were sent to replicas where they were missing. */
+  /** The number of entries that were copied to replicas that were missing them. */
   readonly repairs: number
 }
 

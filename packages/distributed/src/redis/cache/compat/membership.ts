@@ -1,8 +1,8 @@
-/** What is left of the list of nodes that all clients shared. Each client has its own now. */
+/** Compatibility shims for the deprecated membership API. Clients don't share a server list; each keeps its own. */
 import type { CacheConfigError } from '@mtaio/exceptions'
 import { removedError } from '../../../front/removed.js'
 
-/** @deprecated Use the strings of `cache.nodes`. */
+/** @deprecated Use the server names in `cache.nodes`. */
 export interface Member {
   readonly id: string
   readonly weight: number
@@ -19,7 +19,7 @@ export function membersOf(nodes: readonly string[]): MembersView {
   return Object.freeze({ epoch: 0, nodes: nodes.map((id) => ({ id, weight: 1 })), moving: false })
 }
 
-/** `repair()` is no stand-in: it would move entries away from the nodes that the other clients still use. */
+/** `rebalanced()` can't delegate to `repair()`, which would move entries off servers that other clients still use. */
 export function rebalancingError(): CacheConfigError {
   return removedError(
     'rebalanced()',

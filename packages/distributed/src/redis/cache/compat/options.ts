@@ -1,6 +1,6 @@
 /**
- * Turns the options of release 0.1 into those of today. A setting that only tuned what is gone is ignored with a warning.
- * One that promised something about results is refused.
+ * Converts deprecated options to their current equivalents. An option that only tuned a removed feature is ignored with
+ * a warning. An option that guaranteed something about results is rejected.
  */
 import type { Duration } from '@mtaio/core'
 import { checkBoolean, isRecord, parseDuration } from '@mtaio/core/engine'
@@ -18,31 +18,43 @@ import { MAX_STALENESS } from '../../../store/cache-store.js'
 import type { CompressionOptions, EncryptionOptions } from './types.js'
 import { acceptsUnencrypted, CodecList, EncryptionWithFallback, isEncryptionOptions, secretsOf } from './values.js'
 
-/** Earlier options of `nearCache`: see CHANGELOG.md. */
+/** Deprecated `nearCache` options. See CHANGELOG.md. */
 export interface DeprecatedNearOptions {
-  /** @deprecated Has no effect. Store `null` for what does not exist. */
+  /** @deprecated Has no effect. For negative caching, store `null`. */
   negativeTtl?: Duration | undefined
-  /** @deprecated It is always 2 seconds, and less is refused. */
+  /** @deprecated The limit is fixed at 2 seconds, and lower values are rejected. */
   maxStaleness?: Duration | undefined
 }
 
-/** The options that also have an earlier form. */
+/** Options that accept a deprecated form in addition to their current one. */
 interface OptionsWithEarlierForms {
-  /** `'msgpack'`, `'json'` or a codec of your own. An array is deprecated: its first writes, and all read. @defaultValue 'msgpack' */
+  /**
+   * How values are serialized: `'msgpack'`, `'json'`, or a custom codec. The deprecated array form writes with the
+   * first codec and reads with any of them. @defaultValue 'msgpack'
+   */
   codec?: SharedCacheOptions['codec'] | readonly CodecChoice[]
-  /** Compresses values from 1 KiB on. Readers need no setting. An object is deprecated, and means `true`. @defaultValue false */
+  /**
+   * Compresses values of 1 KiB or more. Clients can read compressed values without this option. Passing an object is
+   * deprecated and equivalent to `true`. @defaultValue false
+   */
   compression?: SharedCacheOptions['compression'] | CompressionOptions
-  /** 32 bytes or their base64: AES-256-GCM. Of several keys the first encrypts, and all decrypt. `{ keys }` is deprecated. @defaultValue none */
+  /**
+   * Encrypts values with AES-256-GCM, using a 32-byte key given as bytes or base64. If you pass several keys, the first
+   * is used to encrypt and any of them can decrypt. The `{ keys }` form is deprecated. @defaultValue none
+   */
   encryption?: SharedCacheOptions['encryption'] | EncryptionOptions
-  /** Keeps entries that were read in this process, too, until a server reports a change. @defaultValue off */
+  /**
+   * Keeps an in-process copy of the entries that this process reads, and drops a copy when a server reports a change.
+   * @defaultValue off
+   */
   nearCache?: (NearCacheOptions & DeprecatedNearOptions) | boolean | string | undefined
 }
 
-/** The options of every shared cache, and the earlier ones of `DistributedCache`: see CHANGELOG.md. */
+/** The options common to all shared caches, plus the deprecated `DistributedCache` options. See CHANGELOG.md. */
 export interface SharedAndDeprecatedOptions<T>
   extends Omit<SharedCacheOptions<T>, keyof OptionsWithEarlierForms>,
     OptionsWithEarlierForms {
-  /** @deprecated Refuses larger values. Without it the limit is 64 MiB. */
+  /** @deprecated Rejects values larger than this many bytes. Without this option, the limit is 64 MiB. */
   maxValueBytes?: number | undefined
   /** @deprecated Has no effect. */
   tombstoneTtl?: Duration | undefined
@@ -60,7 +72,7 @@ export interface SharedAndDeprecatedOptions<T>
   repairOnReturn?: boolean | undefined
   /** @deprecated Has no effect. Name the cache in `traceCaches({ users })`. */
   name?: string | undefined
-  /** @deprecated Has no effect. Use `showKey` of `traceCaches`. */
+  /** @deprecated Has no effect. Use the `showKey` option of `traceCaches`. */
   keyTemplate?: ((key: string) => string) | undefined
   /** @deprecated Has no effect. Use `clock`. */
   wallClock?: (() => number) | undefined
@@ -83,7 +95,10 @@ const IGNORED_OF_NEAR_CACHE = {
   negativeTtl: 'store null for what does not exist',
 }
 
-/** Returns what the check of names is to see: the options without the earlier ones. @throws CacheConfigError for `consistency` */
+/**
+ * Strips deprecated options so that they aren't reported as unknown. @throws `CacheConfigError` if `consistency` is
+ * set.
+ */
 export function withoutEarlierOptions<O extends object>(given: O): Omit<O, keyof typeof IGNORED | 'maxValueBytes'>
 export function withoutEarlierOptions(given: object): object {
   if (!isRecord(given)) return given
@@ -95,14 +110,15 @@ export function withoutEarlierOptions(given: object): object {
   )
 }
 
-/** `checkSharedOptions` that also takes the earlier forms. @throws CacheConfigError naming the option */
+/** Like `checkSharedOptions`, but also accepts deprecated forms. @throws `CacheConfigError` if an option is invalid. */
 export function checkSharedAndDeprecated<T>(given: SharedAndDeprecatedOptions<T>): CheckedSharedOptions<T> {
   const { codec, classes, maxValueBytes, encryption } = given
   const codecs = [codec].flat() as CodecChoice[]
   const compression = currentCompression(given.compression)
   const keys = isEncryptionOptions(encryption) ? secretsOf(encryption) : encryption
   const nearCache = currentNearOptions(given.nearCache)
-  // By name, because a spread would leave out inherited options, such as the getters of a configuration object.
+  // Copy the options by name, because a spread would skip inherited properties, such as a configuration class's
+  // getters.
   const shared = Object.fromEntries(SHARED_OPTIONS.map((name) => [name, given[name]]))
   const checked = checkSharedOptions<T>({ ...shared, codec: codecs[0], compression, encryption: keys, nearCache })
   const needsList = Array.isArray(codec) || maxValueBytes !== undefined
@@ -134,7 +150,7 @@ function currentNearOptions(given: OptionsWithEarlierForms['nearCache']): Shared
   )
 }
 
-/** Returns nodes without weights: `{ host, port, weight }`, `{ id, client, weight }` and `redis://…?weight=2`. */
+/** Strips the deprecated weight from `{ host, port, weight }`, `{ id, client, weight }`, and `redis://…?weight=2`. */
 export function withoutWeights(nodes: unknown): unknown {
   const why = 'all nodes hold the same share of the keys'
   if (Array.isArray(nodes)) return nodes.map(withoutWeights)

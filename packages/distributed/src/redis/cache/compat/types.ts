@@ -1,4 +1,4 @@
-/** The types that programs for release 0.1 import. */
+/** Deprecated types, kept so that existing imports still compile. */
 import type { CacheEntry as Entry } from '@mtaio/core'
 import type { EncryptionKey } from '../../../codec/encryption.js'
 import type { CallOptions } from '../../../front/types.js'
@@ -14,30 +14,32 @@ export type CallConsistency = Consistency
 /** @deprecated Import it from `@mtaio/core`. */
 export type CacheEntry<T> = Entry<T>
 
-/** @deprecated Write `{ signal }`. */
+/** @deprecated Pass `{ signal }` directly. */
 export interface RepairOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** @deprecated Write `compression: true`. These settings have no effect. */
+/** @deprecated Use `compression: true`. These settings have no effect. */
 export interface CompressionOptions {
   algorithm?: 'deflate' | 'brotli' | undefined
   threshold?: number | undefined
   level?: number | undefined
 }
 
-/** @deprecated Write `encryption: [newKey, oldKey]`. Keys need no ids. */
+/** @deprecated Use `encryption: [newKey, oldKey]`. Keys don't need IDs. */
 export interface EncryptionOptions {
-  /** The first encrypts, and all decrypt. */
+  /** The encryption keys. The first is used to encrypt, and any of them can decrypt. */
   keys: readonly { readonly id: string; readonly key: EncryptionKey }[]
-  /** Also reads values that are not encrypted. Whoever writes to a server can then make up values. @defaultValue false */
+  /**
+   * Also accepts unencrypted values, which lets anyone with write access to a server forge them. @defaultValue false
+   */
   acceptPlain?: boolean | undefined
 }
 
-/** @deprecated Use `NodeOptions`. All nodes hold the same share of the keys. */
+/** @deprecated Use `NodeOptions`. Weights are ignored, and keys are distributed evenly across servers. */
 export interface WeightedNode extends NodeOptions {
   readonly weight?: number | undefined
 }
 
-/** A list in which nodes have weights. */
+/** A server list that may include the deprecated `weight` property. */
 export type DeprecatedNodes = readonly (NodeInput | WeightedNode)[]
