@@ -1,14 +1,17 @@
-/** How traces showed keys before `showKey`. */
+/** Key masking and trace types that are kept for backward compatibility. */
 
-/** A first part of letters, as in `user:123`. What follows may be personal. */
+/** Matches a key's alphabetic prefix, such as `user:` in `user:123`. The rest of the key may be personal data. */
 const KIND = /^[A-Za-z][A-Za-z_-]{0,31}[:/|#.]/
 
-/** Returns the kind of a key and a star: `'user:*'` for `'user:123'`, `'*'` where it has none. Fits `showKey` of `traceCaches`. */
+/**
+ * Masks everything after a key's prefix, so `'user:123'` becomes `'user:*'`. A key without a prefix becomes `'*'`. You
+ * can pass this function as the `showKey` option of `traceCaches`.
+ */
 export function keyTemplate(key: string): string {
   return `${KIND.exec(key)?.[0] ?? ''}*`
 }
 
-/** @deprecated Caches publish nothing on tracing channels: use `traceCaches`, or events. */
+/** @deprecated Caches don't publish to tracing channels. Use `traceCaches` or events. */
 export interface CacheTrace {
   readonly cache: string
   readonly namespace: string

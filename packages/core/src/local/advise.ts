@@ -1,4 +1,4 @@
-/** Advice on the size and the policy that a cache's traffic would suit. */
+/** Recommends a cache size and eviction policy based on a sample of real traffic. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { POLICIES, type PolicyFactory } from '@mtaio/policies'
 import { type Advice, Advisor } from '@mtaio/policies/advice'
@@ -10,15 +10,20 @@ import type { SyncTTLCache } from './sync-cache.js'
 const advisors = new WeakMap<SyncTTLCache<unknown>, Advisor>()
 
 /**
- * Returns what the cache hits, and what it would hit at half and double its size and with other policies. The first call
- * starts a sample of the requests, which takes 60 for each entry; each later call starts the next one. Between samples and
- * before the first, nothing is counted. Namespaces are not included.
+ * Reports an in-memory cache's hit rate, and estimates what it would be at half the size, at double the size, and with
+ * other eviction policies.
  *
- * @param policies - to compare with, by name. @defaultValue all that ship
- * @throws CacheConfigError for a cache without `maxSize`
+ * The first call starts sampling requests, so call it again later for the results. A sample covers 60 requests per
+ * entry of `maxSize`. Once it's complete, nothing is recorded until another call starts the next sample. Namespaces
+ * aren't included.
+ *
+ * @param policies - The policies to compare, keyed by name. Defaults to all built-in policies. Only the first call uses
+ *   this argument.
+ * @throws `CacheConfigError` if the cache has no `maxSize`.
  * @example
- * advise(cache) // starts
- * advise(cache).summary // 'hit ratio now 81.2 % (± 0.9); double the size 88.4 % …'
+ * advise(cache) // starts sampling
+ * // Later, after the cache has served traffic:
+ * console.log(advise(cache).summary)
  */
 export function advise(cache: LocalCacheLike, policies: Readonly<Record<string, PolicyFactory>> = POLICIES): Advice {
   const core = coreOf(cache)
@@ -31,7 +36,7 @@ export function advise(cache: LocalCacheLike, policies: Readonly<Record<string, 
   }
   const advisor = new Advisor({ capacity: maxSize, policy: evictionPolicy, policies })
   advisors.set(core, advisor)
-  // The cache's own calls stay as they are, and cost nothing for caches without advice.
+  // Wrap `read` and `write` on this instance only, so that caches that don't use `advise` have no overhead.
   const { read, write } = core
   core.read = (...args) => {
     const [key, , isReadAgain] = args

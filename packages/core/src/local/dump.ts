@@ -1,4 +1,4 @@
-/** The entries of a local cache as plain data: for a warm start, from a file or another process. */
+/** Exports and imports a local cache's entries as plain data, to warm a cache from a file or another process. */
 import { CacheValueError } from '@mtaio/exceptions'
 import { checkKey, checkText, checkValue, checkWeight, isRecord, quoted, tagsOf, valid } from '../input/checks.js'
 import { FOREVER } from '../input/duration.js'
@@ -7,33 +7,47 @@ import { coreOf, type LocalCacheLike } from './inspect.js'
 import type { Namespace } from './store.js'
 import type { SyncTTLCache } from './sync-cache.js'
 
-/** One entry. Without these fields: no expiry, no tags, no namespace, and the weight that the cache's weigher returns. */
+/** One entry in a {@link CacheDump}. */
 export interface DumpedEntry<T = any> {
+  /** The key within its namespace. */
   readonly key: string
+  /** The value as it was stored. */
   readonly value: T
-  /** Seconds left to live when the dump was made. */
+  /** The remaining TTL in seconds at the time of the dump. It's omitted if the entry never expires. */
   readonly ttl?: number
+  /** The entry's tags, if it has any. */
   readonly tags?: readonly string[]
+  /** The entry's weight. If it's omitted, `restore` uses the cache's `weigher`. */
   readonly weight?: number
+  /** The `fingerprint` that the entry was stored with, if any. */
   readonly fingerprint?: string
-  /** Seconds for which each use renews it. */
+  /** The sliding expiration window in seconds. */
   readonly sliding?: number
-  /** Seconds that were left until the absolute limit of a sliding entry. */
+  /** The seconds that remained of a sliding entry's maximum lifetime at the time of the dump. */
   readonly maxTtl?: number
-  /** Names of the namespaces that it is in, the outermost first. */
+  /** The path to the entry's namespace, outermost name first. It's omitted for top-level entries. */
   readonly namespace?: readonly string[]
 }
 
-/** Plain data; it is JSON if the values are. */
+/** A snapshot of a cache, as returned by `dump`. It can be serialized as JSON if the values can. */
 export interface CacheDump<T = any> {
+  /** The version of the dump format. */
   readonly version: 1
-  /** When it was made, ms since the epoch. TTLs continue to run while it is stored. */
+  /** When the dump was created, in milliseconds since the epoch. `restore` subtracts the elapsed time from each TTL. */
   readonly at: number
-  /** The next one to be evicted comes first. */
+  /** The entries in eviction order, starting with the next one to be evicted. */
   readonly entries: readonly DumpedEntry<T>[]
 }
 
-/** Returns the live entries of a cache and its namespaces. O(entries) */
+/**
+ * Returns a snapshot of the unexpired entries in an in-memory cache and its namespaces, in O(entries) time. Pass it to
+ * {@link restore} to warm another cache. Values aren't cloned.
+ *
+ * @throws `CacheConfigError` if `cache` isn't a `TTLCache` or one of its namespaces.
+ * @example
+ * const json = JSON.stringify(dump(cache))
+ * restore(new TTLCache(), JSON.parse(json))
+ */
 export function dump<T>(cache: LocalCacheLike<T>): CacheDump<T> {
   const { store, space, clock, shared } = coreOf(cache)
   const now = clock.now()
@@ -67,9 +81,10 @@ export function dump<T>(cache: LocalCacheLike<T>): CacheDump<T> {
 }
 
 /**
- * Stores the entries of a dump that are still alive and whose keys are absent. Returns how many.
+ * Loads a snapshot from {@link dump} into an in-memory cache, and returns the number of entries restored. It skips
+ * entries that have expired since the dump and keys that are already cached.
  *
- * @throws `CacheError` that names what is invalid; then nothing was stored
+ * @throws A `CacheError` if any part of the dump is invalid. In that case, nothing is stored.
  */
 export function restore<T>(cache: LocalCacheLike<T>, from: CacheDump<T>): number {
   const core = coreOf(cache)
@@ -101,11 +116,11 @@ export function restore<T>(cache: LocalCacheLike<T>, from: CacheDump<T>): number
   return prepared.filter(({ view, left, checked }) => left > 0 && addRestored(view, checked, left)).length
 }
 
-/** @param left - until the entry expires unless it is used, ms */
+/** Stores a dumped entry unless its key exists. `left` is its remaining TTL in milliseconds. */
 function addRestored<T>(view: SyncTTLCache<T>, entry: Prepared<T>, left: number): boolean {
   const { store, clock } = view
   if (view.isDisabled || !view.addPrepared(entry)) return false
-  // Restoring is no use: a sliding entry does not get a whole window.
+  // Restoring doesn't count as a read, so a sliding entry keeps its remaining time instead of getting a full window.
   const slot = entry.options.slidingMs ? view.slotOf(entry.key) : 0
   if (slot !== 0) store.deadlines[slot] = Math.min(store.deadlines[slot]!, clock.now() + left)
   return true

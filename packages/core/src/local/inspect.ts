@@ -1,18 +1,21 @@
-/** Explains a key of a local cache, and gives other functions access to what a cache holds. */
+/** Implements `inspect`, and gives standalone functions such as `dump` access to a local cache's internals. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Inspection, SyncCache } from '../cache.js'
 import { quoted } from '../input/checks.js'
 import type { SyncTTLCache } from './sync-cache.js'
 
-/** A local cache: `TTLCache`, its kin, and their namespaces. */
+/** An in-memory cache: a `TTLCache`, a subclass, or one of their namespaces. */
 export interface LocalCacheLike<T = any> {
   readonly sync: SyncCache<T, any>
 }
 
 /**
- * Explains a key, without counting a use. For a shared cache there is `explain` of `@mtaio/distributed`.
+ * Returns a key's state (live, stale, or absent), remaining TTL in seconds, tags, and weight, without affecting
+ * statistics or eviction order. For a shared cache, use `explain` from `@mtaio/distributed`.
  *
- * @throws CacheConfigError unless a local cache
+ * @throws `CacheConfigError` if `cache` isn't a `TTLCache` or one of its namespaces.
+ * @example
+ * const { state, ttl, tags } = inspect(cache, 'user:7')
  */
 export function inspect(cache: LocalCacheLike, key: string): Inspection {
   if (isShared(cache)) {
@@ -38,7 +41,8 @@ export function inspect(cache: LocalCacheLike, key: string): Inspection {
 /** Returns the internals of a local cache. */
 export function coreOf<T>(cache: LocalCacheLike<T>): SyncTTLCache<T> {
   const sync = cache?.sync as unknown as Partial<SyncTTLCache<T>> | undefined
-  // By its shape: an application may load this package as ESM and as CommonJS.
+  // Check the shape instead of using `instanceof`, because an application may load this package as both ESM and
+  // CommonJS.
   if (sync?.store !== undefined) return sync as SyncTTLCache<T>
   throw new CacheConfigError(`expected a TTLCache, not its \`sync\` or a shared cache; got ${quoted(cache)}`)
 }
