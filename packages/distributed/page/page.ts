@@ -91,7 +91,7 @@ async function update(): Promise<void> {
     interval = state.interval
     show(state)
   } catch (error) {
-    announce(`Not updating: mtaio dashboard does not answer (${(error as Error).message})`)
+    announce(`Not updating: mtaio dashboard is not responding (${(error as Error).message})`)
   }
   setTimeout(() => void update(), interval)
 }

@@ -11,7 +11,7 @@ import { printable } from './terminal.js'
  */
 export async function confirm(action: string): Promise<void> {
   if (!process.stdin.isTTY) {
-    throw new CacheConfigError(`this would ${action}, and there is no terminal to ask on: add --yes`)
+    throw new CacheConfigError(`this would ${action}, but there is no terminal to ask for confirmation: add --yes`)
   }
   const terminal = createInterface({ input: process.stdin, output: process.stderr })
   const answer = await new Promise<string>((resolve) => {

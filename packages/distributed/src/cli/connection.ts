@@ -19,18 +19,19 @@ export const CONNECTION_OPTIONS = [
 ] as const
 
 /** The `note` of the commands that take them. */
-export const CONNECTION_NOTE = `Options of the commands that connect to a cache:
-  --url URL, --nodes NODES    where the application's cache is (or set MTAIO_URL): host:port,
-                              redis://[user:password@]host:port, rediss://… for TLS, redis+sentinel://host:port/name;
-                              one address of a Redis Cluster; several servers separated by commas; file:PATH
-  --file PATH                 a cache in a file, whatever its name
-  -n, --namespace NAME        the name of the cache, and those of namespaces within it: shop/users
+export const CONNECTION_NOTE = `Options for commands that connect to a cache:
+  --url URL, --nodes NODES    Cache address (or set MTAIO_URL): host:port, redis://[user:password@]host:port,
+                              rediss://… for TLS, redis+sentinel://host:port/name, or file:PATH. For Redis Cluster,
+                              pass any one server. For standalone servers, list all of them, separated by commas
+  --file PATH                 Path to a SQLite cache, with any file extension
+  -n, --namespace NAME        The cache's namespace, followed by any nested namespaces, such as shop/users
                               (or set MTAIO_NAMESPACE; default: mtaio)
-  --timeout DURATION          for each request (default: 5s)
-  --tls-ca FILE               a private CA; --tls-cert FILE --tls-key FILE for a client certificate
-MTAIO_PASSWORD is used for addresses without a password. MTAIO_ENCRYPTION_KEY has the keys of encrypted values.
-
-Exit codes: 0 success, 1 error, 2 no such entry (doctor: a problem was found), 3 some nodes were not reached.`
+  --timeout DURATION          Timeout for each request (default: 5s)
+  --tls-ca FILE               Certificate of a private CA to trust
+  --tls-cert FILE             Client certificate
+  --tls-key FILE              Private key for the client certificate
+Set MTAIO_PASSWORD if the address doesn't include a password, and MTAIO_ENCRYPTION_KEY to read encrypted values.
+Exit codes: 0 success, 1 error, 2 entry not found (doctor: problem found), 3 some servers weren't reached.`
 
 export type ConnectionArguments = Pick<ParsedOptions<(typeof CONNECTION_OPTIONS)[number], never>, 'values' | 'lists'>
 
@@ -58,11 +59,11 @@ export interface Connection {
 /** @throws CacheConfigError if there is no address, or an option is invalid */
 export function connectionOf({ values, lists }: ConnectionArguments, env = process.env): Connection {
   const given = [...new Set([...(lists.url ?? []), ...(lists.nodes ?? [])])]
-  if (values.file !== undefined && given.length > 0) throw new CacheConfigError('give --file or --url, not both')
+  if (values.file !== undefined && given.length > 0) throw new CacheConfigError('pass either --file or --url, not both')
   const nodes = values.file ?? (given.length > 0 ? given.join(',') : env.MTAIO_URL)?.trim()
   if (!nodes) {
     throw new CacheConfigError(
-      '--nodes is missing: give the servers, as in --nodes localhost:6379 or --url redis://localhost, or set MTAIO_URL',
+      '--nodes is missing: specify the servers, as in --nodes localhost:6379 or --url redis://localhost, or set MTAIO_URL',
     )
   }
   const isFile = values.file !== undefined || isFileAddress(nodes)
@@ -90,7 +91,9 @@ function isFileAddress(address: string): boolean {
     return false
   }
   if (kind !== 'memory') return kind === 'file'
-  throw new CacheConfigError('a cache in memory can only be seen from its own process: call explain(cache, key) there')
+  throw new CacheConfigError(
+    'an in-memory cache can only be inspected from its own process: call explain(cache, key) there',
+  )
 }
 
 function splitPath(path: string): [root: string, ...names: string[]] {

@@ -9,13 +9,14 @@ import { type Command, describeError, EXIT, numberOf, parseOptions, print, print
 import { formatCount } from './units.js'
 
 export const migrate: Command = {
-  help: `mtaio migrate                 converts all that 0.1 and 0.2 have stored in a cache. Safe beside running applications,
-                              and to interrupt and repeat. Exits with 2 if old clients, entries or a full server are in the way
-  --force                     does not wait for clients of those releases to show themselves (up to 65 s)
-  --discard                   removes the entries that cannot be converted, and lets a full server evict
-  --ambiguous json|buffer     what entries are that may be JSON of release 0.1 or a Buffer of 0.2
-  --codec-id ID               the id that the application's codec had with release 0.1, if not 15
-  --json                      prints the result as JSON`,
+  help: `mtaio migrate                 Convert entries written by mtaio 0.1 and 0.2 to the current format. It's safe to run
+                              while applications use the cache, and safe to interrupt and rerun. Exits with code 2 if
+                              blocked by old clients or servers, unconvertible entries, or a full server
+  --force                     Skip the wait (up to 65 seconds) that detects running 0.1 and 0.2 clients
+  --discard                   Remove entries that can't be converted, and allow a full server to evict entries
+  --ambiguous json|buffer     How to read entries that could be either JSON from 0.1 or a Buffer from 0.2
+  --codec-id ID               ID that the application's codec used with mtaio 0.1 (default: 15)
+  --json                      Print the result as JSON`,
   note: CONNECTION_NOTE,
   run: runMigrate,
 }
@@ -38,7 +39,7 @@ async function runMigrate(args: string[]): Promise<void> {
   const connection = connectionOf(parsed)
   const { namespace } = connection.options
   if (connection.names.length > 0) {
-    throw new CacheConfigError(`a cache is migrated as a whole: give --namespace ${quote(namespace)}`)
+    throw new CacheConfigError(`a nested namespace cannot be migrated separately: pass --namespace ${quote(namespace)}`)
   }
   const progress = new Progress(process.stderr)
   let latest = NOTHING

@@ -7,19 +7,21 @@ const EXAMPLE = 'mtaio postgres sql users:id posts:id,author_id billing.plans'
 
 export const postgres: Command = {
   help: `mtaio postgres sql TABLE[:COLUMN,…]…
-                              prints the SQL for a migration that lets followPostgres follow these tables. It connects to
-                              nothing. Example: ${EXAMPLE}`,
+                              Print the migration SQL that followPostgres needs to detect changes to these tables.
+                              This command doesn't connect to a database.
+                              Example: ${EXAMPLE}`,
   run: runPostgres,
 }
 
 async function runPostgres(args: string[]): Promise<void> {
   const [action, ...words] = parseOptions(args, [], [], true).positionals
-  if (action !== 'sql' || words.length === 0) throw new CacheConfigError(`give sql and the tables, as in ${EXAMPLE}`)
+  if (action !== 'sql' || words.length === 0)
+    throw new CacheConfigError(`expected sql followed by table names, as in ${EXAMPLE}`)
   const tables = new Map<string, string[]>()
   for (const word of words) {
     const [, table, list = ''] = /^((?:"[^"]*"|[^":=,])+)(?:[:=](.*))?$/s.exec(word) ?? []
     if (table === undefined)
-      throw new CacheConfigError(`${quote(word)} is no TABLE or TABLE:COLUMN,…, as in ${EXAMPLE}`)
+      throw new CacheConfigError(`${quote(word)} must have the form TABLE or TABLE:COLUMN,…, as in ${EXAMPLE}`)
     const columns = list.split(',').flatMap((column) => column.trim() || [])
     tables.set(table, [...(tables.get(table) ?? []), ...columns])
   }

@@ -45,7 +45,7 @@ function parseKey({ option, path, text }: PemFile, passphrase: string | undefine
     return createPrivateKey({ key: text, passphrase })
   } catch (cause) {
     const problem = text.includes('ENCRYPTED')
-      ? 'is encrypted, and the passphrase is missing or wrong: decrypt the key, or give a server --tls-passphrase'
+      ? 'is encrypted, and the passphrase is missing or wrong: decrypt the key, or pass --tls-passphrase if you are starting a server'
       : describeInvalid(text, 'private key')
     throw new CacheConfigError(`the ${option} file ${path} ${problem}`, { cause })
   }

@@ -27,20 +27,22 @@ const MAIN_SCREEN = '\x1b[?25h\x1b[?1049l'
 const IGNORED = { options: ['replication-factor'], flags: ['no-hot-keys'] } as const
 
 export const top: Command = {
-  help: `mtaio top                     shows the application's hit rate, and what Redis, Valkey and mtaio nodes are doing; q quits
-  --interval SECONDS          or with a unit (default: 1)
-  --once                      prints one interval; exits with 1 if every node is down
-  --json                      prints one line of JSON per interval`,
+  help: `mtaio top                     Show the application's hit rate and live statistics for Redis, Valkey, and mtaio
+                              servers. Press q to quit
+  --interval SECONDS          Refresh interval, in seconds or with a unit such as 500ms (default: 1)
+  --once                      Print one interval and exit. The exit code is 1 if every server is down
+  --json                      Print one line of JSON per interval`,
   note: CONNECTION_NOTE,
   run: runTop,
 }
 
 export const dashboard: Command = {
-  help: `mtaio dashboard               serves the figures of mtaio top as a web page
-  -p, --port PORT --host HOST default: 5080 on 127.0.0.1
-  --token TOKEN               the password for viewers, required on any other host (or set MTAIO_DASHBOARD_TOKEN)
-  --interval SECONDS          or with a unit (default: 1)
-  --json                      prints its address as JSON`,
+  help: `mtaio dashboard               Serve the statistics from mtaio top as a web page
+  -p, --port PORT             Port to listen on (default: 5080)
+  --host HOST                 Address to listen on (default: 127.0.0.1). Non-loopback addresses require a token
+  --token TOKEN               Password for viewing the dashboard (or set MTAIO_DASHBOARD_TOKEN)
+  --interval SECONDS          Refresh interval, in seconds or with a unit such as 500ms (default: 1)
+  --json                      Print the dashboard's URL as JSON`,
   note: CONNECTION_NOTE,
   isServer: true,
   run: runDashboard,
@@ -88,7 +90,7 @@ async function runDashboard(args: string[]): Promise<void> {
   const { values } = parsed
   if (values.advise) {
     throw new CacheConfigError(
-      '--advise is gone: record requests with redis-cli monitor, and give them to mtaio simulate',
+      '--advise is no longer supported: record requests with redis-cli monitor, and pass them to mtaio simulate',
     )
   }
   const observer = observe(connectionOf(parsed), values.interval)
@@ -110,7 +112,9 @@ async function runDashboard(args: string[]): Promise<void> {
 
 function observe({ isFile, options, hasNamespace }: Connection, interval = '1'): Observer {
   if (isFile) {
-    throw new CacheConfigError("a file has no server to watch: use mtaio doctor, and the application's getStats()")
+    throw new CacheConfigError(
+      'a SQLite cache has no server to monitor: use mtaio doctor, or call getStats() in the application',
+    )
   }
   const ms = Number.isNaN(Number(interval)) ? parseDuration(interval, '--interval') : 1000 * Number(interval)
   if (!(ms >= 100 && ms <= 3_600_000))

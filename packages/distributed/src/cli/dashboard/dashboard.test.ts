@@ -79,7 +79,7 @@ describe('the dashboard', () => {
   })
 
   it.each(['', ' '])('refuses the token %j, which an unset variable leaves behind', async (token) => {
-    await expect(served({ host: '0.0.0.0', token })).rejects.toThrow(/token of the dashboard is empty/)
+    await expect(served({ host: '0.0.0.0', token })).rejects.toThrow(/dashboard token is empty/)
   })
 
   it('with a token, needs it: as a bearer token, or as the password that browsers ask for', async () => {

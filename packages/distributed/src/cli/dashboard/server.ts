@@ -39,11 +39,11 @@ const HEADERS = {
 export async function serveDashboard(options: DashboardOptions): Promise<{ url: string; close(): Promise<void> }> {
   const { host, port, token } = options
   if (token?.trim() === '') {
-    throw new CacheConfigError('the token of the dashboard is empty, so anyone could log in: give --token a value')
+    throw new CacheConfigError('the dashboard token is empty, so anyone could log in: give --token a value')
   }
   if (token === undefined && !isLoopback(host)) {
     throw new CacheConfigError(
-      `a dashboard on ${host} is reachable from other machines and needs a token: give --token`,
+      `a dashboard on ${host} is reachable from other machines and needs a token: pass --token`,
     )
   }
   const server = createServer((request, response) => {

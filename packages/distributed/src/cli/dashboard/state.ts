@@ -102,7 +102,7 @@ export function notesOf({ caches }: ClusterState): string[] {
     return `${namespace}: hit rate ${percent(hitRateOf(latest))} of ${count(readsOf(latest))} reads/s, counted by ${reporters} of the application.`
   })
   if (notes.length === 0)
-    notes.push('No application is reporting its hits and misses. If one is busy, name it with --namespace.')
+    notes.push('No application is reporting its hits and misses. If one is active, specify its cache with --namespace.')
   return [...notes, LOOKUPS_NOTE]
 }
 

@@ -7,13 +7,13 @@ import { checkRedis } from './redis.js'
 import { parseWaitLimit, requireSeveralServers, waitForCopies } from './wait.js'
 
 export const doctor: Command = {
-  help: `mtaio doctor                  checks topology, latency, rights, Lua scripts, key placement, client tracking, memory
-                              policy, snapshots, clocks and record formats, and names the fix for each finding.
-                              Exits with 2 for a problem
-  --strict                    also for a warning
-  --wait DURATION             for a rollout of independent servers: repeats the checks until every server has its
-                              copies, and exits with 0 then, or with 2 when the time is over
-  --json                      prints the findings as JSON`,
+  help: `mtaio doctor                  Check topology, latency, permissions, Lua scripts, key placement, client tracking,
+                              memory policy, snapshots, clocks, and record formats, and suggest a fix for each
+                              finding. Exits with code 2 if it finds a problem
+  --strict                    Exit with code 2 for warnings as well
+  --wait DURATION             For rolling restarts of standalone servers: repeat the checks until all servers have
+                              caught up (exit code 0) or the duration has elapsed (exit code 2)
+  --json                      Print the findings as JSON`,
   note: CONNECTION_NOTE,
   run: runDoctor,
 }

@@ -40,7 +40,7 @@ it('checks a last time when the time is over, and tells each reason for waiting 
     hasTimedOut: true,
     findings: [BEHIND],
     checkedAt: [0, 5000, 10_000, 12_000],
-    told: ['mtaio: waiting: copies problem\n', 'mtaio: the time of --wait is over: copies problem\n'],
+    told: ['mtaio: waiting: copies problem\n', 'mtaio: --wait timed out: copies problem\n'],
   })
 })
 
@@ -59,7 +59,7 @@ it.each(['problem', 'warning'] as const)('waits for a %s of another check only w
 
 it('names the server that keeps it from comparing the copies', async () => {
   const { told } = await wait([[finding('topology', 'ok'), finding('topology', 'problem')]])
-  expect(told[0]).toBe('mtaio: waiting: the copies cannot be compared: topology problem\n')
+  expect(told[0]).toBe('mtaio: waiting: the replicas cannot be compared: topology problem\n')
 })
 
 it('does not wait after wrong usage', async () => {
@@ -84,8 +84,8 @@ it.each(['', 'soon', '-5s', '5M', 'Infinity'])("refuses the duration '%s'", (tex
 })
 
 it.each([
-  ['file:cache.db', 'a file has no copies'],
-  ['localhost:6379', 'give all of them'],
+  ['file:cache.db', 'a SQLite cache has no replicas'],
+  ['localhost:6379', 'list all of them'],
 ])('refuses to wait for %s', (url, reason) => {
   expect(() => requireSeveralServers(connectionOf({ values: {}, lists: { url: [url] } }, {}))).toThrow(reason)
 })

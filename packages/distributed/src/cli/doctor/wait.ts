@@ -49,10 +49,11 @@ export function parseWaitLimit(text: string): number {
  * @throws CacheConfigError for a file, and for a single address
  */
 export function requireSeveralServers({ isFile, options }: Connection): void {
-  if (isFile) throw new CacheConfigError('--wait is for independent servers, and a file has no copies: leave it out')
+  if (isFile)
+    throw new CacheConfigError('--wait is for standalone servers, and a SQLite cache has no replicas: remove --wait')
   if (parseNodes(options.nodes, options).length > 1) return
   throw new CacheConfigError(
-    '--wait is for independent servers: give all of them, or leave it out for one server, Sentinels or a Redis Cluster',
+    '--wait is for standalone servers: list all of them, or remove --wait if you use a single server, Sentinel, or Redis Cluster',
   )
 }
 
@@ -70,7 +71,7 @@ export async function waitForCopies(
     if (obstacle === undefined) return { hasTimedOut: false, findings }
     const timeLeft = deadline - timer.now()
     if (timeLeft <= 0) {
-      warn(`the time of --wait is over: ${obstacle}`)
+      warn(`--wait timed out: ${obstacle}`)
       return { hasTimedOut: true, findings }
     }
     if (obstacle !== toldObstacle) warn(`waiting: ${obstacle}`)
@@ -91,7 +92,7 @@ function obstacleIn(findings: readonly Finding[], isStrict: boolean): string | u
   if (copies.length === 0) {
     // The copies are not compared while a server is down or was not given. The check of the topology names that server.
     const cause = findings.find((finding) => finding.check === 'topology' && isUnhealthy(finding, true))
-    return `the copies cannot be compared: ${cause?.message ?? 'give two or more independent servers that answer'}`
+    return `the replicas cannot be compared: ${cause?.message ?? 'list at least two reachable standalone servers'}`
   }
   const obstacle =
     copies.find(({ level }) => level !== 'ok') ?? findings.find((finding) => isStrict && isUnhealthy(finding, isStrict))

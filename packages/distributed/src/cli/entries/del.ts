@@ -15,13 +15,13 @@ import { namespaceHint } from './namespace-hint.js'
 import { select } from './selection.js'
 
 export const del: Command = {
-  help: `mtaio del KEY...              deletes keys. With one of the next three options it asks first
-  --tag TAG                   deletes the entries with this tag; may be repeated
-  --prefix PREFIX             deletes the keys that begin with this text; may be repeated
-  --all                       clears the namespace, and those within it
-  -r, --recursive             applies --tag or --prefix to the namespaces within this one, too
-  -y, --yes                   does not ask; needed without a terminal
-  --json                      prints the result as JSON`,
+  help: `mtaio del KEY...              Delete entries by key, or in bulk. Bulk deletions ask for confirmation
+  --tag TAG                   Delete all entries with this tag (repeatable)
+  --prefix PREFIX             Delete all entries whose keys start with this prefix (repeatable)
+  --all                       Clear the namespace, including nested namespaces
+  -r, --recursive             Apply --tag or --prefix to nested namespaces as well
+  -y, --yes                   Skip the confirmation (required for bulk deletions without a terminal)
+  --json                      Print the result as JSON`,
   note: CONNECTION_NOTE,
   run: runDel,
 }
@@ -71,10 +71,10 @@ async function runDel(args: string[]): Promise<void> {
   const kinds = [keys.length > 0, tags.length > 0, prefixes.length > 0, values.all].filter(Boolean).length
   // A namespace alone is not enough: a script whose variable for the key is empty would clear it.
   if (kinds !== 1) {
-    const problem = kinds === 0 ? 'say what to delete' : 'give only one of these'
+    const problem = kinds === 0 ? 'specify what to delete' : 'specify only one of these'
     throw new CacheConfigError(`${problem}: keys, --tag TAG, --prefix PREFIX, or --all for the whole namespace`)
   }
-  if (values.recursive && keys.length > 0) throw new CacheConfigError('--recursive is for --tag and --prefix')
+  if (values.recursive && keys.length > 0) throw new CacheConfigError('--recursive only applies to --tag and --prefix')
   if (prefixes.includes('')) throw new CacheConfigError('--prefix is empty: --all deletes the whole namespace')
   for (const prefix of prefixes) checkPrefix(prefix)
   const connection = connectionOf(parsed)
@@ -104,7 +104,9 @@ function deleteKeys(connection: Connection, keys: readonly string[]): Promise<Ou
     }
     if (missing.length === keys.length) {
       const isPattern = missing[0]!.includes('*')
-      const hint = isPattern ? 'a key is no pattern: use --prefix' : await namespaceHint(store, connection, missing[0])
+      const hint = isPattern
+        ? 'keys do not support wildcards: use --prefix'
+        : await namespaceHint(store, connection, missing[0])
       if (hint !== undefined) warn(hint)
     }
     const scope = `in ${connection.path}`
@@ -167,7 +169,7 @@ async function survey(
   if (entries === 0) {
     const isPattern = [...tags, ...prefixes].some((text) => text.endsWith('*'))
     const hint = isPattern
-      ? 'tags and prefixes are no patterns: leave the * out'
+      ? 'tags and prefixes do not support wildcards: remove the *'
       : await namespaceHint(store, connection)
     if (hint !== undefined) warn(hint)
   }

@@ -354,7 +354,7 @@ describe('del', () => {
     const { cache, env } = await onOneNode()
     await cache.set('a', 1, { tags: ['x'] })
     const cases = [
-      [['--tag', 'x'], /would delete 1 entry with the tag 'x' in mtaio, and there is no terminal .* --yes/],
+      [['--tag', 'x'], /would delete 1 entry with the tag 'x' in mtaio, but there is no terminal .* --yes/],
       [['--all'], /no terminal/],
       [['--namespace', 'mtaio', '--yes'], /--all for the whole namespace/],
       [['--prefix', '', '--yes'], /--prefix is empty/],

@@ -9,9 +9,10 @@ import { lookUp, onlyKeyOf } from './look-up.js'
 import { namespaceHint } from './namespace-hint.js'
 
 export const explain: Command = {
-  help: `mtaio explain KEY             tells whether an entry is live, stale, expired, deleted, invalidated, unreadable or
-                              absent, and why; its TTL, tags and size; what each node has. Exits with 2 unless it is live
-  --json                      prints it as JSON`,
+  help: `mtaio explain KEY             Show whether an entry is live, stale, expired, deleted, invalidated, unreadable, or
+                              absent, and why. Also shows its TTL, tags, size, and state on each server. Exits with
+                              code 2 if the entry isn't live
+  --json                      Print the explanation as JSON`,
   note: CONNECTION_NOTE,
   run: runExplain,
 }

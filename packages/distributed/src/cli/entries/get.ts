@@ -8,10 +8,10 @@ import { namespaceHint } from './namespace-hint.js'
 import { formatValue, toJsonValue } from './stored-value.js'
 
 export const get: Command = {
-  help: `mtaio get KEY                 prints the value of a live entry
-  --all                       also a stale, expired or invalidated value that is still stored
-  --raw                       writes text or bytes unchanged, to a file or a pipe
-  --json                      prints the value with its state, TTL and tags`,
+  help: `mtaio get KEY                 Print the value of a live entry
+  --all                       Print the stored value even if it's stale, expired, or invalidated
+  --raw                       Write a string or binary value unescaped (redirect it to a file or pipe)
+  --json                      Print the value as JSON, with its state, TTL, and tags`,
   note: CONNECTION_NOTE,
   run: runGet,
 }
@@ -20,7 +20,7 @@ async function runGet(args: string[]): Promise<void> {
   const parsed = parseOptions(args, CONNECTION_OPTIONS, ['all', 'raw', 'json'], true)
   const { all, raw, json } = parsed.values
   const key = onlyKeyOf(parsed.positionals, 'get')
-  if (raw && json) throw new CacheConfigError('give --raw or --json, not both')
+  if (raw && json) throw new CacheConfigError('pass either --raw or --json, not both')
   if (raw && process.stdout.isTTY) {
     throw new CacheConfigError('--raw would send control characters to the terminal: redirect it to a file or a pipe')
   }
@@ -37,7 +37,8 @@ async function runGet(args: string[]): Promise<void> {
 
     if (state !== 'live') warn(`${quote(key)} is ${state} in ${namespace}. ${reason}`)
     else if (explanation.replicas.some(({ isBehind }) => isBehind)) warn('the replicas differ: see mtaio explain')
-    if (isShown && encoding === 'custom' && !raw) warn("this is the value as the application's codec has encoded it")
+    if (isShown && encoding === 'custom' && !raw)
+      warn("this value is still encoded with the application's custom codec")
     const hint = state === 'absent' ? await namespaceHint(store, connection, key) : undefined
     if (hint !== undefined) warn(hint)
     if (!isShown) process.exitCode = EXIT.negative

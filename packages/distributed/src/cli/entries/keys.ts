@@ -11,14 +11,15 @@ import { listOf, namespaceHint } from './namespace-hint.js'
 import { type Selection, select } from './selection.js'
 
 export const keys: Command = {
-  help: `mtaio keys [PATTERN]          lists the keys of live entries, in no order. A PATTERN without * is a prefix
-  --prefix PREFIX             only keys that begin with this text
-  --tag TAG                   only entries with this tag; may be repeated
-  -r, --recursive             also the namespaces within this one
-  --all                       also what is stale, expired, deleted, invalidated or unreadable
-  -l, --long                  adds state, TTL, size and tags
-  --limit COUNT               stops after so many
-  --json                      prints an array`,
+  help: `mtaio keys [PATTERN]          List the keys of live entries, in no particular order. PATTERN is a glob if it contains
+                              *, and a prefix otherwise
+  --prefix PREFIX             List only keys that start with this prefix
+  --tag TAG                   List only entries with this tag (repeatable)
+  -r, --recursive             Include nested namespaces
+  --all                       Include stale, expired, deleted, invalidated, and unreadable entries
+  -l, --long                  Show each entry's state, TTL, size, and tags
+  --limit COUNT               Maximum number of keys to list
+  --json                      Print the list as a JSON array`,
   note: CONNECTION_NOTE,
   run: runKeys,
 }
@@ -41,7 +42,8 @@ async function runKeys(args: string[]): Promise<void> {
   const parsed = parseOptions(args, options, ['recursive', 'all', 'long', 'json'], true)
   const { values, lists, positionals } = parsed
   const { recursive = false, all = false, long = false, json } = values
-  if (positionals.length > 1) throw new CacheConfigError("give one pattern, in quotes for the shell: 'user:*'")
+  if (positionals.length > 1)
+    throw new CacheConfigError("expected one pattern: quote it so that the shell doesn't expand it, as in 'user:*'")
   const limit = numberOf(values.limit, '--limit') ?? Number.POSITIVE_INFINITY
   if (limit === 0) throw new CacheConfigError('--limit must be at least 1')
   const connection = connectionOf(parsed)
@@ -85,10 +87,10 @@ async function list(store: OpenStore, connection: Connection, selection: Selecti
 
   if (unreadable > 0) warn(`${formatCount(unreadable, 'key is', 'keys are')} unreadable: --all lists them`)
   const hasNested = nested.size > 0 && !selection.isRecursive
-  if (hasNested) warn(`--recursive adds the namespaces within this one: ${listOf([...nested].sort())}`)
+  if (hasNested) warn(`use --recursive to include nested namespaces: ${listOf([...nested].sort())}`)
   if (count > 0) return
   process.exitCode = EXIT.negative
-  if (hidden > 0) return warn(`no live entry matches; --all lists ${formatCount(hidden, 'key')} without one`)
+  if (hidden > 0) return warn(`no live entry matches; --all lists ${formatCount(hidden, 'key')} in other states`)
   const hint = hasNested ? undefined : await namespaceHint(store, connection)
   warn(hint === undefined ? 'no entry matches' : `no entry matches; ${hint}`)
 }

@@ -31,7 +31,7 @@ it.each(['SIGTERM', 'SIGKILL'] as const)(
 
 it('a cluster does not run if a port is taken', async () => {
   const [taken] = await startNodes(1)
-  const errors = expect.stringContaining('a node did not start')
+  const errors = expect.stringContaining('a server failed to start')
   expect(await mtaio.run(['cluster', '-n', '2', '-p', `${taken.port}`])).toEqual({ code: 1, output: '', errors })
 })
 

@@ -7,8 +7,9 @@ import { CLUSTER_MEMBER } from './node.js'
 import { NODE_FLAGS, NODE_OPTIONS, type NodeArguments, settingsOf } from './settings.js'
 
 export const cluster: Command = {
-  help: `mtaio cluster                 runs several nodes on consecutive ports, with the options of mtaio node
-  -n, --nodes COUNT           default: 3`,
+  help: `mtaio cluster                 Run several standalone cache servers on consecutive ports. Accepts the same options as
+                              mtaio node
+  -n, --nodes COUNT           Number of servers to run (default: 3)`,
   isServer: true,
   run: runCluster,
 }
@@ -34,13 +35,13 @@ async function runCluster(args: string[]): Promise<void> {
   const addresses = await Promise.all(children.map(addressOf))
   if (addresses.includes(undefined)) {
     await stop()
-    throw new CacheConfigError('a node did not start, so none runs')
+    throw new CacheConfigError('a server failed to start, so all servers were stopped')
   }
   if (json) printJson({ addresses })
   else print(`mtaio cluster of ${count} nodes listening on ${addresses.join(' ')}`)
   const ended = exits.map(async (exit, i) => {
     const [code, signal] = await exit
-    if (!isStopping) warn(`the node ${addresses[i]} has ended (${signal ?? `exit code ${code}`})`)
+    if (!isStopping) warn(`the server ${addresses[i]} exited (${signal ?? `exit code ${code}`})`)
   })
   await Promise.all(ended)
   if (!isStopping) process.exitCode = EXIT.error

@@ -26,7 +26,7 @@ export function mistakeInJson(text: string): string | undefined {
     if (at === text.length) return `it ends too early, at ${positionIn(text, at)}`
     if (/^(\/[/*]|#)/.test(text.slice(at, at + 2))) return `remove the comment at ${positionIn(text, at)}`
     if (text[at] === '"' && !new RegExp(STRING).test(text.slice(at))) {
-      return `close the text at ${positionIn(text, at)} on its line, and write each backslash in it twice`
+      return `close the string at ${positionIn(text, at)} on the same line, and escape each backslash in it`
     }
     return `${what} is expected at ${positionIn(text, at)}`
   }
@@ -38,7 +38,7 @@ export function mistakeInJson(text: string): string | undefined {
     }
     const closer = take(/\{/y) ? endOfObject : take(/\[/y) ? endOfArray : undefined
     if (closer === undefined) {
-      if (!take(STRING) && !take(LITERAL)) return expected('a number or a text in double quotes')
+      if (!take(STRING) && !take(LITERAL)) return expected('a number or a string in double quotes')
     } else if (!take(closer)) {
       closers.push(closer)
       continue

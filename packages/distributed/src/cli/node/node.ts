@@ -6,19 +6,21 @@ import { type Command, onStop, parseOptions, print, printJson } from '../termina
 import { NODE_FLAGS, NODE_OPTIONS, settingsOf } from './settings.js'
 
 export const node: Command = {
-  help: `mtaio node                    runs a cache node until it is interrupted. Each option can also be set in the
-                              environment: --max-memory in MTAIO_MAX_MEMORY
-  -p, --port PORT             0 picks a free port (default: 5000)
-  --host HOST                 default: 127.0.0.1; any other address needs a password
-  --max-memory SIZE           limit for all entries, such as 64mb (default: 256mb)
-  --max-size ENTRIES          limit for the number of entries
-  --policy NAME               ${POLICY_NAMES.join(', ')} (default: lru)
-  --password PASSWORD         safer in the environment: MTAIO_PASSWORD
+  help: `mtaio node                    Run a cache server until interrupted. Each setting also has an environment variable,
+                              such as MTAIO_MAX_MEMORY for --max-memory
+  -p, --port PORT             Port to listen on, or 0 for any free port (default: 5000)
+  --host HOST                 Address to listen on (default: 127.0.0.1). Non-loopback addresses require a password or
+                              --tls-client-ca
+  --max-memory SIZE           Maximum total size of all entries, such as 64mb (default: 256mb)
+  --max-size ENTRIES          Maximum number of entries
+  --policy NAME               Eviction policy: ${POLICY_NAMES.join(', ')} (default: lru)
+  --password PASSWORD         Password that clients must send. Setting MTAIO_PASSWORD instead is safer
   --tls-key FILE --tls-cert FILE
-  --tls-client-ca FILE        lets in only clients with a certificate from this CA
-  --drain DURATION            after a signal, serves for so long or until no client is left
-  --config FILE               settings as JSON; options and the environment override them
-  --json                      prints its address as JSON`,
+                              Private key and certificate for TLS, in PEM format
+  --tls-client-ca FILE        Accept only clients with a certificate issued by this CA
+  --drain DURATION            Maximum time to keep serving connected clients after SIGINT or SIGTERM
+  --config FILE               JSON file with settings. Options and environment variables override it
+  --json                      Print the server's address as JSON`,
   isServer: true,
   run: runNode,
 }

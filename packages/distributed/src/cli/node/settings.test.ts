@@ -37,9 +37,9 @@ it('ignores the MTAIO_PORT of a Kubernetes service, and only warns of variables 
 })
 
 it.each([
-  [{ workers: '4' }, /--workers is gone: .*mtaio cluster/],
-  [{ 'http-port': '1' }, /--http-port is gone: .*mtaio top --once/],
-  [{ dashboard: true }, /--dashboard is gone: run mtaio dashboard/],
+  [{ workers: '4' }, /--workers is no longer supported: .*mtaio cluster/],
+  [{ 'http-port': '1' }, /--http-port is no longer supported: .*mtaio top --once/],
+  [{ dashboard: true }, /--dashboard is no longer supported: run mtaio dashboard/],
   [{ 'tls-client-ca': import.meta.filename }, /needs both --tls-key and --tls-cert/],
   [{ config: 'nowhere' }, /--config cannot be read/],
 ])('refuses %j with the way out', (values, message) => {
@@ -47,10 +47,10 @@ it.each([
 })
 
 it.each([
-  ['{"snapshot": {"path": "a"}}', /'snapshot' in .* is gone/],
-  ['{"users": []}', /'users' in .* is gone/],
+  ['{"snapshot": {"path": "a"}}', /'snapshot' in .* is no longer supported/],
+  ['{"users": []}', /'users' in .* is no longer supported/],
   ['{"prot": 1}', /has no option 'prot': did you mean 'port'/],
-  ['{"password": null}', /must be text or a number/],
+  ['{"password": null}', /must be a string or a number/],
   ['{"max-memory": 1}', /did you mean 'maxMemory'/],
   ['{"password": hunter2}', /^(?!.*hunter2).*double quotes is expected at line 1, column 14$/],
   ['// mine\n{}', /remove the comment at line 1, column 1$/],

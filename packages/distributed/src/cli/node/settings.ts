@@ -29,15 +29,18 @@ const SETTINGS = {
 } as const
 
 const USE_REDIS = 'run Valkey or Redis, which has'
-const USE_TOP = 'check a node with mtaio top --once, and get its figures with --json'
-const USE_DASHBOARD = 'run mtaio dashboard --nodes HOST:PORT beside the node'
+const USE_TOP = 'check a node with mtaio top --once, and get its statistics with --json'
+const USE_DASHBOARD = 'run mtaio dashboard --nodes HOST:PORT alongside the server'
 const USE_SNAPSHOTS = `a node starts empty; for entries that survive a restart, ${USE_REDIS} snapshots`
 
 /** Options of release 0.1 whose features are gone, their places in the file, and what to do instead. */
 const REMOVED = {
   workers: ['workers', 'a node is one process; run several with mtaio cluster, or run Valkey or Redis'],
-  'max-clients': ['maxClients', `a node takes 10,000 clients; for another limit ${USE_REDIS} maxclients`],
-  'idle-timeout': ['idleTimeout', `a node keeps idle clients; to close them ${USE_REDIS} timeout`],
+  'max-clients': [
+    'maxClients',
+    `the server accepts up to 10,000 clients; for a different limit, ${USE_REDIS} maxclients`,
+  ],
+  'idle-timeout': ['idleTimeout', `the server keeps idle connections open; to close them, ${USE_REDIS} timeout`],
   'http-port': ['http', USE_TOP],
   'http-host': ['http', USE_TOP],
   'http-token': ['http', USE_TOP],
@@ -94,11 +97,11 @@ function fromEnvironment(option: string, env: NodeJS.ProcessEnv): string | undef
 }
 
 function refuseRemoved(values: NodeArguments, env: NodeJS.ProcessEnv): void {
-  if (values.dashboard) throw new CacheConfigError(`--dashboard is gone: ${USE_DASHBOARD}`)
+  if (values.dashboard) throw new CacheConfigError(`--dashboard is no longer supported: ${USE_DASHBOARD}`)
   for (const [option, [, wayOut]] of Object.entries(REMOVED)) {
     const isUsed = (value: string | undefined): boolean =>
       value !== undefined && !(option === 'workers' && value === '0')
-    if (isUsed(values[option as Option])) throw new CacheConfigError(`--${option} is gone: ${wayOut}`)
+    if (isUsed(values[option as Option])) throw new CacheConfigError(`--${option} is no longer supported: ${wayOut}`)
     // Release 0.2 ran with such variables, and `mtaio dashboard` reads its token from one.
     if (option !== 'dashboard-token' && isUsed(fromEnvironment(option, env))) {
       warn(`${variableOf(option)} is ignored: ${wayOut}`)
@@ -114,11 +117,12 @@ function readConfig(path: string): Map<string, string> {
   const places: readonly string[] = Object.values(SETTINGS)
   for (const [name, value] of settings) {
     const [, wayOut] = Object.values(REMOVED).find(([place]) => place === name) ?? []
-    if (wayOut !== undefined) throw new CacheConfigError(`'${name}' in ${path} is gone: ${wayOut}`)
-    if (name === 'users') throw new CacheConfigError(`'users' in ${path} is gone: set 'password', or ${USE_REDIS} ACLs`)
+    if (wayOut !== undefined) throw new CacheConfigError(`'${name}' in ${path} is no longer supported: ${wayOut}`)
+    if (name === 'users')
+      throw new CacheConfigError(`'users' in ${path} is no longer supported: set 'password', or ${USE_REDIS} ACLs`)
     checkKnownOptions({ [name]: value }, places, path)
     if (typeof value !== 'string' && typeof value !== 'number') {
-      throw new CacheConfigError(`'${name}' in ${path} must be text or a number`)
+      throw new CacheConfigError(`'${name}' in ${path} must be a string or a number`)
     }
   }
   return new Map(settings.map(([name, value]) => [name, String(value)]))

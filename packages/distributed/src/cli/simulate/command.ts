@@ -16,18 +16,19 @@ import { STDIN } from './trace/lines.js'
 import { readTrace } from './trace/read-trace.js'
 
 export const simulate: Command = {
-  help: `mtaio simulate TRACE...       replays requests and shows the hit rate of each eviction policy. A trace is a list of
-                              keys, CSV, JSON Lines, an access log or the output of redis-cli monitor. It may be
-                              gzipped; - is the standard input
-  --policies NAMES            all (default), or some of ${POLICY_NAMES.join(', ')}
-  --sizes SIZES               cache sizes: a share of all keys (1%), entries (5000) or bytes (64mb);
-                              with --size-column, plain numbers are bytes (default: 0.1%,1%,10%)
-  --key-column COLUMN         the column or JSON field with the key, by name or by number from 1
-  --size-column COLUMN        the one with the size of the entry in bytes (also: --size-of-entries)
-  --delimiter CHARACTER       between columns, or tab or space (default: detected)
-  --format FORMAT             ${FORMAT_NAMES.join(', ')} (default: detected)
-  --json                      prints the results as JSON
-  --svg FILE                  also draws them as a chart`,
+  help: `mtaio simulate TRACE...       Replay requests and show each eviction policy's hit rate. A trace can be a list of keys,
+                              CSV, JSON Lines, an access log, or redis-cli monitor output, optionally gzipped. Use -
+                              to read from standard input
+  --policies NAMES            Comma-separated policies to compare (default: all):
+                              ${POLICY_NAMES.join(', ')}
+  --sizes SIZES               Cache sizes, as a percentage of all keys (1%), in entries (5000), or in bytes (64mb).
+                              With --size-column, plain numbers are bytes (default: 0.1%,1%,10%)
+  --key-column COLUMN         Column or JSON field that holds the key, by name or 1-based position
+  --size-column COLUMN        Column or JSON field that holds the size in bytes (also: --size-of-entries)
+  --delimiter CHARACTER       Column separator: a character, "tab", or "space" (default: auto-detect)
+  --format FORMAT             Trace format: ${FORMAT_NAMES.join(', ')} (default: auto-detect)
+  --json                      Print the results as JSON
+  --svg FILE                  Also save the results as an SVG chart`,
   run: runSimulate,
 }
 
@@ -44,9 +45,9 @@ const OPTIONS = [
 
 async function runSimulate(args: string[]): Promise<void> {
   const { values, positionals: sources } = parseOptions(args, OPTIONS, ['json'], true)
-  if (sources.length === 0) throw new CacheConfigError('name a trace file, or - for the standard input')
+  if (sources.length === 0) throw new CacheConfigError('specify a trace file, or - for standard input')
   if (sources.indexOf(STDIN) !== sources.lastIndexOf(STDIN)) {
-    throw new CacheConfigError('the standard input can be read only once: give - once')
+    throw new CacheConfigError('standard input can be read only once: remove the extra -')
   }
   // Options are checked first, because reading can take minutes.
   const policies = parsePolicies(values.policies ?? 'all')

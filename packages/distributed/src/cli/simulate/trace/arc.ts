@@ -40,7 +40,7 @@ export const arc: Format = {
         const [, first = 0, count = Number.NaN] = (RANGE.exec(text) ?? []).map(Number)
         if (!(count <= MAX_BLOCKS)) {
           throw new Error(
-            `${quote(text)} is not a range of up to ${MAX_BLOCKS} blocks: for other columns, give --key-column`,
+            `${quote(text)} is not a range of up to ${MAX_BLOCKS} blocks: for other columns, pass --key-column`,
           )
         }
         for (let block = first; block < first + count; block++) sink.add(String(block))

@@ -63,7 +63,9 @@ export function selectColumns(columns: Columns, { keyColumn, sizeColumn, needsSi
 /** For formats without columns to choose from. @throws Error if an option asks for one */
 export function rejectColumns(format: string, { keyColumn, sizeColumn, needsSizes }: TraceOptions): void {
   if (needsSizes || sizeColumn !== undefined) {
-    throw new Error(`${format} has no sizes: give --sizes in entries or as shares (5000,1%), without --size-column`)
+    throw new Error(
+      `${format} has no sizes: specify --sizes as entry counts or percentages (5000,1%), without --size-column`,
+    )
   }
   if (keyColumn !== undefined) throw new Error(`${format} has no column ${quote(keyColumn)}: leave out --key-column`)
 }
@@ -113,7 +115,7 @@ function listColumns({ names, example }: Columns): string {
   const cells = names.length > 0 ? names : example
   const listed = cells.slice(0, MAX_LISTED_COLUMNS).map((cell, index) => `${index + 1} ${quote(cell)}`)
   const rest = cells.length > MAX_LISTED_COLUMNS ? ', …' : ''
-  const hint = cells.length === 1 ? '; if there are more, give --delimiter' : ''
+  const hint = cells.length === 1 ? '; if there are more, pass --delimiter' : ''
   return `Columns: ${listed.join(', ')}${rest}${hint}`
 }
 

@@ -24,7 +24,7 @@ const UNSUPPORTED: readonly (readonly [signature: string, advice: string])[] = [
 ]
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'there is no such file; - reads the standard input',
-  EISDIR: 'it is a directory; name the files in it',
+  EISDIR: 'it is a directory; pass the files in it instead',
   Z_BUF_ERROR: 'its gzip data is truncated',
 }
 
