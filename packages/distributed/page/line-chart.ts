@@ -1,4 +1,4 @@
-/** A line chart over time, with labelled axes. */
+/** Draws a time-series line chart with labeled axes. */
 import { element } from './element.js'
 
 export interface Point {
@@ -13,7 +13,7 @@ export interface LineChart {
   readonly points: readonly Point[]
   /** The right end of the time axis, epoch ms. */
   readonly now: number
-  /** Points that are further apart, in ms, are not connected: an outage shows as a gap. */
+  /** Points more than this many milliseconds apart aren't connected, so that an outage appears as a gap. */
   readonly maxGap: number
 }
 
@@ -31,7 +31,7 @@ export function lineChart({ title, points, now, maxGap }: LineChart): HTMLElemen
   const top = roundUp(highest || 1)
   const steps = points.map(({ at, value }, index) => {
     const position = `${(SIZE * (at - start)) / (now - start)} ${SIZE * (1 - value / top)}`
-    // A step of length 0 draws a dot, so that a point without neighbours is visible.
+    // A zero-length segment draws a dot, which keeps an isolated point visible.
     return index > 0 && at - points[index - 1]!.at <= maxGap ? `L${position}` : `M${position}h0`
   })
 
@@ -50,7 +50,7 @@ export function lineChart({ title, points, now, maxGap }: LineChart): HTMLElemen
   return element('figure', element('figcaption', title, element('strong', current)), plot)
 }
 
-/** The next number whose half is round too. */
+/** Rounds the y-axis maximum up so that both the top and middle labels are round numbers. */
 function roundUp(value: number): number {
   const magnitude = 10 ** Math.floor(Math.log10(value))
   return magnitude * ([1, 2, 4, 6, 8].find((step) => step * magnitude >= value) ?? 10)

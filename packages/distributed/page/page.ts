@@ -1,4 +1,4 @@
-/** The dashboard's page: fetches the observer's state after each interval and shows it. */
+/** The dashboard's browser script, which polls `/api/state` and renders the result. */
 import './page.css'
 import {
   type ClusterState,
@@ -17,17 +17,20 @@ import { lineChart } from './line-chart.js'
 
 type Total = ReturnType<typeof totalOf>
 
-/** The title of each chart, and its figure for one poll. */
+/** Each chart's title, and a function that computes its value from one poll's totals. */
 const CHARTS: readonly [title: string, figure: (total: Total) => number][] = [
   ['commands/s', ({ commands }) => commands],
   ['lookups/s on the servers', lookupsOf],
   ['p95 latency, ms', ({ p95 }) => p95],
   ['evictions/s', ({ evictions }) => evictions],
 ]
-/** A node that hangs delays each poll by its timeout: an interval, or a second if that is longer. */
+/**
+ * Extra time allowed between polls before a chart shows a gap. An unresponsive server delays each poll by the request
+ * timeout, which is one interval or one second, whichever is longer.
+ */
 const POLL_DELAY_MS = 1500
 
-/** The figures of all nodes or caches at each of the latest polls, oldest first. */
+/** Groups the statistics of all servers or caches by poll time, and returns the most recent polls, oldest first. */
 function pollsOf<Figures extends { readonly at: number }>(
   sources: readonly { readonly intervals: readonly Figures[] }[],
 ): [at: number, figures: Figures[]][] {
@@ -35,7 +38,7 @@ function pollsOf<Figures extends { readonly at: number }>(
   for (const figures of sources.flatMap(({ intervals }) => intervals)) {
     polls.set(figures.at, [...(polls.get(figures.at) ?? []), figures])
   }
-  // A node that is down keeps older polls than the others.
+  // Trim the merged history, because a server that's down retains older polls than the others.
   return [...polls].sort(([a], [b]) => a - b).slice(-MAX_INTERVALS)
 }
 
@@ -76,7 +79,7 @@ function show(state: ClusterState): void {
   document.getElementById('nodes')!.replaceChildren(head, element('tbody', ...state.nodes.map(nodeRow)))
 }
 
-/** Screen readers read it aloud, so it changes only when there is news. */
+/** Updates the alert only when its text changes, because screen readers announce every update. */
 function announce(message: string): void {
   const alert = document.getElementById('alert')!
   if (alert.textContent !== message) alert.textContent = message
@@ -96,6 +99,6 @@ async function update(): Promise<void> {
   setTimeout(() => void update(), interval)
 }
 
-// What scrolls must be reachable by keyboard.
+// Make the scrollable area focusable so that keyboard users can scroll it.
 document.getElementById('scrolls')!.tabIndex = 0
 void update()

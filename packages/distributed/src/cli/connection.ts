@@ -1,4 +1,4 @@
-/** Which cache a command is about: its address, credentials and namespace, from the options and the environment. */
+/** Resolves the target cache's address, credentials, and namespace from CLI options and environment variables. */
 import type { ConnectionOptions } from 'node:tls'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type CacheKind, kindOf } from '../create/cache-kind.js'
@@ -6,7 +6,7 @@ import { checkTimeout } from '../front/options.js'
 import { type ParsedOptions, quote } from './terminal.js'
 import { readTlsFiles } from './tls-files.js'
 
-/** For `parseOptions`. */
+/** The names of the connection options, to pass to `parseOptions`. */
 export const CONNECTION_OPTIONS = [
   'url',
   'nodes',
@@ -18,7 +18,7 @@ export const CONNECTION_OPTIONS = [
   'tls-key',
 ] as const
 
-/** The `note` of the commands that take them. */
+/** Help text shared by all commands that accept the connection options. */
 export const CONNECTION_NOTE = `Options for commands that connect to a cache:
   --url URL, --nodes NODES    Cache address (or set MTAIO_URL): host:port, redis://[user:password@]host:port,
                               rediss://… for TLS, redis+sentinel://host:port/name, or file:PATH. For Redis Cluster,
@@ -38,21 +38,21 @@ export type ConnectionArguments = Pick<ParsedOptions<(typeof CONNECTION_OPTIONS)
 export interface Connection {
   /** Whether `options.nodes` is the path or URL of a file. */
   readonly isFile: boolean
-  /** For `new DistributedCache(options)`. */
+  /** Options in the form that the `DistributedCache` constructor accepts. */
   readonly options: {
     readonly nodes: string
-    /** The name of the cache. */
+    /** The cache's root namespace. */
     readonly namespace: string
     readonly password: string | undefined
     readonly tls: ConnectionOptions | undefined
     readonly encryption: string | undefined
     readonly operationTimeout: string
   }
-  /** The namespace within the cache, from the outermost name inward. */
+  /** The nested namespaces below the root, outermost first. */
   readonly names: readonly string[]
-  /** The name of the cache and `names`, joined by `/`. */
+  /** The full namespace path, such as `shop/users`. */
   readonly path: string
-  /** Whether the user has named the cache. */
+  /** Whether the user specified a namespace instead of relying on the default. */
   readonly hasNamespace: boolean
 }
 
@@ -81,13 +81,17 @@ export function connectionOf({ values, lists }: ConnectionArguments, env = proce
   return { isFile, options, names, path: [namespace, ...names].join('/'), hasNamespace: path !== undefined }
 }
 
-/** As `createCache` reads it. @throws CacheConfigError for a cache in memory */
+/**
+ * Returns whether `createCache` would treat the address as a SQLite file.
+ *
+ * @throws CacheConfigError if the address refers to an in-memory cache.
+ */
 function isFileAddress(address: string): boolean {
   let kind: CacheKind
   try {
     kind = kindOf(address)
   } catch {
-    // The parser of nodes says what is wrong with it.
+    // Treat an invalid address as a server list, so that `parseNodes` reports the problem later.
     return false
   }
   if (kind !== 'memory') return kind === 'file'

@@ -14,7 +14,7 @@ import { simulate } from './simulate/command.js'
 import { type Command, failWith, print, quote } from './terminal.js'
 import { dashboard, top } from './top.js'
 
-/** In the order of the help. */
+/** The subcommands, in the order that `--help` lists them. */
 const COMMANDS: Readonly<Record<string, Command>> = {
   get,
   keys,
@@ -42,13 +42,14 @@ function commandNamed(name: string | undefined): Command | undefined {
 async function main(words: string[]): Promise<void> {
   const [name = 'help', ...args] = words
   const command = commandNamed(name === 'help' ? args[0] : name)
-  // The reader of a pipe has exited, as `head` does.
+  // Writing fails when the other end of a pipe exits, as in `mtaio keys | head`. Exit quietly, unless the command runs
+  // a server.
   process.stdout.on('error', () => {
     if (!command?.isServer) process.exit()
   })
   process.stderr.on('error', () => {})
   if (['--version', '-v', '-V'].includes(name)) return print(version)
-  // What follows `--` is keys.
+  // Arguments after `--` are keys, even if they look like `--help`.
   const options = words.includes('--') ? words.slice(0, words.indexOf('--')) : words
   if (name === 'help' || options.includes('--help') || options.includes('-h')) {
     return print(usage(command === undefined ? Object.values(COMMANDS) : [command]))
@@ -58,6 +59,7 @@ async function main(words: string[]): Promise<void> {
   throw new CacheConfigError(`unknown command ${quote(name)}: mtaio --help lists the commands`)
 }
 
-// Connections keep no process alive while they work in the background, and a command must not end halfway.
+// Background work on connections doesn't keep the process alive, so this timer prevents it from exiting before the
+// command finishes.
 const alive = setInterval(() => {}, 2 ** 30)
 main(process.argv.slice(2)).then(() => clearInterval(alive), failWith)

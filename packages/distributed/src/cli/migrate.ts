@@ -1,4 +1,4 @@
-/** `mtaio migrate`: converts what 0.1 and 0.2 have stored. */
+/** `mtaio migrate`: converts entries written by mtaio 0.1 and 0.2 to the current record format. */
 import { CacheConfigError, CacheError } from '@mtaio/exceptions'
 import { type MigrateOptions, migrateNodes } from '../redis/legacy/migrate/migrate.js'
 import type { MigrationProgress, MigrationReport } from '../redis/legacy/migrate/run.js'
@@ -22,9 +22,9 @@ export const migrate: Command = {
 }
 
 const NOTHING: MigrationReport = { converted: 0, removed: 0, discarded: 0, cleaned: 0 }
-/** The codes of errors that are an answer: the cache is not ready for it. */
+/** Error codes that mean the cache isn't ready to migrate. They produce exit code 2 instead of 1. */
 const OBSTACLES = ['OLD_CLIENTS', 'OLD_NODES', 'UNCONVERTIBLE', 'SERVER_FULL']
-/** The messages of the library name its options. */
+/** Maps the library option names in error messages to their CLI equivalents. */
 const NAMES: Readonly<Record<string, string>> = {
   force: '--force',
   discard: '--discard',
@@ -66,7 +66,7 @@ async function runMigrate(args: string[]): Promise<void> {
 }
 
 async function migrateAt(connection: Connection, options: MigrateOptions): Promise<MigrationReport> {
-  // No earlier release wrote files.
+  // SQLite caches never used the old record format, so there's nothing to convert.
   if (connection.isFile) return NOTHING
   const store = new OpenRedis(connection, 'write')
   try {

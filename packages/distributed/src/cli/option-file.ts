@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs'
 import { CacheConfigError } from '@mtaio/exceptions'
 
 /**
- * The text of a file that an option names, without a byte order mark. Windows PowerShell writes UTF-16 with such a mark.
+ * Reads the text file passed to a CLI option, and strips any byte order mark. UTF-16 is supported because Windows
+ * PowerShell writes it.
  *
- * @throws CacheConfigError naming the option
+ * @throws CacheConfigError if the file can't be read.
  */
 export function readOptionFile(path: string, option: string): string {
   try {

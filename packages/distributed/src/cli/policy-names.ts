@@ -1,4 +1,4 @@
-/** Eviction policies by name on the command line. */
+/** Parses eviction policy names from the command line. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { POLICIES, type PolicyName } from '@mtaio/policies'
 import { quote } from './terminal.js'

@@ -1,4 +1,4 @@
-/** `mtaio postgres sql`: prints the SQL that lets a cache follow tables. */
+/** `mtaio postgres sql`: prints the SQL that sets up the triggers for `followPostgres`. */
 import { postgresSetup } from '@mtaio/core/postgres'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type Command, parseOptions, print, quote } from './terminal.js'

@@ -1,10 +1,10 @@
-/** What the commands have in common: options, output and the end of the process. */
+/** Shared CLI helpers for parsing options, printing output, and exiting. */
 import { parseArgs } from 'node:util'
 import { CacheConfigError } from '@mtaio/exceptions'
 
 /** A subcommand of `mtaio`. */
 export interface Command {
-  /** Its lines in `mtaio --help`. */
+  /** The command's section in `mtaio --help`. */
   readonly help: string
   /** A paragraph below the help. Commands may share one; it is printed once. */
   readonly note?: string
@@ -15,16 +15,16 @@ export interface Command {
 
 /** The exit codes other than 0. */
 export const EXIT = {
-  /** Wrong usage, no connection, or a refusal. */
+  /** Invalid usage, a connection failure, or a rejected request. */
   error: 1,
-  /** The command ran, and its answer is no: there is no such entry, or `doctor` has found a problem. */
+  /** The command ran but had a negative result: the entry wasn't found, or `doctor` found a problem. */
   negative: 2,
-  /** The command ran on some of the nodes only. */
+  /** The command reached only some of the servers. */
   partial: 3,
 } as const
 
 export interface ParsedOptions<O extends string, F extends string> {
-  /** Of an option that was repeated, the last value. */
+  /** Each option's value. If an option is repeated, the last value wins. */
   readonly values: { [option in O]?: string } & { [flag in F]?: boolean }
   /** All values of each option. */
   readonly lists: { [option in O]?: string[] }
@@ -32,18 +32,24 @@ export interface ParsedOptions<O extends string, F extends string> {
 }
 
 const MAX_QUOTED_LENGTH = 60
-/** The letters of options. Where a command has two options with one letter, the first one here gets it. */
+/** Single-letter aliases. If two of a command's options share a letter, the one listed first gets it. */
 const SHORT_NAMES = { port: 'p', namespace: 'n', nodes: 'n', yes: 'y', long: 'l', recursive: 'r' }
-/** What moves the cursor, recolours the terminal, breaks a line or reorders text, and halves of surrogate pairs. */
+/**
+ * Matches characters that can move the cursor, change colors, break lines, or reorder text, as well as lone surrogates.
+ */
 const UNPRINTABLE = /[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}\p{Cs}]/gu
-/** The messages of the library name its options. These are the command's, by the code of the error. */
+/** CLI-specific fixes by error code. They're appended to library errors, which only mention the library's options. */
 const WAYS_OUT: Readonly<Record<string, string>> = {
   NOAUTH: 'set MTAIO_PASSWORD',
   NOPERM: 'mtaio doctor lists the missing rights',
   CERTIFICATE: 'use --tls-ca, --tls-cert and --tls-key',
 }
 
-/** Options with a value as text, flags as booleans, and the words beside them. @throws CacheConfigError for all others */
+/**
+ * Parses arguments into string options, boolean flags, and positional arguments.
+ *
+ * @throws CacheConfigError for an unknown or malformed argument.
+ */
 export function parseOptions<O extends string, F extends string = never>(
   args: string[],
   options: readonly O[],
@@ -61,19 +67,24 @@ export function parseOptions<O extends string, F extends string = never>(
     const last = Object.entries(lists).map(([name, given]) => [name, Array.isArray(given) ? given.at(-1) : given])
     return { values: Object.fromEntries(last), lists: lists as ParsedOptions<O, F>['lists'], positionals }
   } catch (error) {
-    // Node quotes the argument, which may be an address, and adds advice about those that begin with a dash.
+    // The Node.js error quotes the argument, which may contain credentials. Redact them, and drop the advice after the
+    // first sentence.
     const [problem] = (error as Error).message.replace(/'.*@/s, "'…@").split(/\.(?:\s|$)|\n/)
     throw new CacheConfigError(`${problem}: mtaio --help lists the options`)
   }
 }
 
-/** An option as a whole number. @throws CacheConfigError naming the option */
+/**
+ * Parses an option's value as a non-negative integer.
+ *
+ * @throws CacheConfigError if the value is invalid.
+ */
 export function numberOf(text: string | undefined, option: string): number | undefined {
   if (text === undefined || /^\d{1,15}$/.test(text)) return text === undefined ? undefined : Number(text)
   throw new CacheConfigError(`${option} must be a whole number, not ${text}`)
 }
 
-/** Writes lines to the standard output. No control character but the line feed gets through. */
+/** Writes lines to standard output, escaping all control characters except line feeds. */
 export function print(lines: string): void {
   process.stdout.write(`${lines.split('\n').map(printable).join('\n')}\n`)
 }
@@ -93,12 +104,15 @@ export function formatTable(rows: readonly (readonly string[])[], textColumns: n
   return rows.map((row) => row.map(align).join('  '))
 }
 
-/** Writes one line of JSON. `JSON.stringify` leaves only such control characters that `print` escapes as JSON does. */
+/**
+ * Writes one line of JSON. The output stays valid, because `print` uses JSON-compatible escapes for the control
+ * characters that `JSON.stringify` leaves in.
+ */
 export function printJson(value: unknown): void {
   print(JSON.stringify(value))
 }
 
-/** Writes one line to the standard error, which programs that read the output do not see. */
+/** Writes one line to standard error, so that it doesn't interfere with output that scripts parse. */
 export function warn(message: string): void {
   process.stderr.write(`mtaio: ${printable(withoutPasswords(message))}\n`)
 }
@@ -112,13 +126,16 @@ export function printable(text: string): string {
   })
 }
 
-/** Input as a message cites it: in quotes, shortened and printable. */
+/** Quotes user input for a message, redacting passwords, truncating long text, and escaping control characters. */
 export function quote(given: string): string {
   const text = withoutPasswords(given)
   return `'${printable(text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text)}'`
 }
 
-/** A URL may have been typed where a command, a key or a number belongs. The examples in messages stay. */
+/**
+ * Redacts passwords, in case the user passed a URL in place of a command, key, or number. Placeholder URLs in our own
+ * messages are left intact.
+ */
 function withoutPasswords(text: string): string {
   // The pattern sees a word only up to its last `@`, so a long word without one takes linear time.
   const hide = (word: string): string => {
@@ -129,13 +146,13 @@ function withoutPasswords(text: string): string {
   return text.replace(/\S+/g, hide).replace(/(sentinelPassword=)[^\s']+/gi, '$1…')
 }
 
-/** The message of an error, with the way out that the command offers. */
+/** Returns an error's message, followed by the CLI-specific fix if there is one. */
 export function describeError(error: unknown): string {
   const { message = String(error), code = '' } = Object(error) as { message?: string; code?: string }
   return Object.hasOwn(WAYS_OUT, code) ? `${message}; with this command, ${WAYS_OUT[code]}` : message
 }
 
-/** Ends the process with exit code 1 and the reason in one line. */
+/** Prints the error on one line and exits with code 1. */
 export function failWith(error: unknown): never {
   warn(describeError(error))
   process.exit(EXIT.error)

@@ -1,4 +1,4 @@
-/** `mtaio top` and `mtaio dashboard`: the same observer, shown in the terminal or as a page. */
+/** `mtaio top` and `mtaio dashboard`, which show the same live statistics in the terminal and in a browser. */
 import { emitKeypressEvents } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { parseDuration } from '@mtaio/core/engine'
@@ -23,7 +23,10 @@ import {
 const ALTERNATE_SCREEN = '\x1b[?1049h\x1b[?25l'
 const MAIN_SCREEN = '\x1b[?25h\x1b[?1049l'
 
-/** Release 0.1 had these. Hot keys are gone, so they are always left out, and no key is placed here. */
+/**
+ * Options that are accepted for backward compatibility but ignored, because these commands don't show hot keys or
+ * compute key placement.
+ */
 const IGNORED = { options: ['replication-factor'], flags: ['no-hot-keys'] } as const
 
 export const top: Command = {
@@ -60,7 +63,7 @@ async function runTop(args: string[]): Promise<void> {
     else print(screenOf(state).join('\n'))
   }
   if (once) {
-    // Rates need two polls.
+    // Poll twice, because rates are computed from the difference between two samples.
     await observer.poll()
     await new Promise((resolve) => setTimeout(resolve, observer.interval))
     await observer.poll()
@@ -122,7 +125,7 @@ function observe({ isFile, options, hasNamespace }: Connection, interval = '1'):
   return new Observer(parseNodes(options.nodes, options), ms, Date.now, hasNamespace ? options.namespace : undefined)
 }
 
-/** Lines of text, cut to the terminal. */
+/** Renders the state as lines of text, cropped to the terminal's size. */
 function screenOf(state: ClusterState, { columns, rows } = process.stdout): string[] {
   const totals = totalsOf(state).map(([name, figure]) => `${name}: ${figure}`)
   const lines = [
@@ -133,6 +136,6 @@ function screenOf(state: ClusterState, { columns, rows } = process.stdout): stri
     '',
     ...notesOf(state),
   ]
-  // Some terminals do not tell their size, or say 0.
+  // Some terminals don't report their size, or report 0. Don't crop in that case.
   return lines.slice(0, rows || undefined).map((line) => printable(line.trimEnd()).slice(0, columns || undefined))
 }

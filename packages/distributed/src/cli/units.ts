@@ -1,4 +1,4 @@
-/** Numbers of bytes, entries and seconds as people type and read them. */
+/** Parses and formats human-readable sizes, counts, and durations. */
 import { parseAmount } from '@mtaio/core/engine'
 
 /** Reads `1000`, `64m`, `64mb` or `1.5 GiB`; 1 kb is 1,024 bytes, as in `maxMemory`. `undefined` for other text. */
@@ -19,19 +19,19 @@ function ifExact(amount: number | undefined): number | undefined {
   return amount !== undefined && amount <= Number.MAX_SAFE_INTEGER ? amount : undefined
 }
 
-/** `1 key`, `1,200 keys`. */
+/** Formats a count with its noun, such as `1 key` or `1,200 keys`. */
 export function formatCount(count: number, singular: string, plural = `${singular}s`): string {
   return `${count.toLocaleString('en-US')} ${count === 1 ? singular : plural}`
 }
 
-/** `2,000 bytes`, `19.5 kB`, `64 MB`. */
+/** Formats a size, such as `2,000 bytes`, `19.5 kB`, or `64 MB`. */
 export function formatByteSize(bytes: number): string {
   if (bytes < 10_000) return formatCount(bytes, 'byte')
   const power = Math.min(4, Math.floor(Math.log2(bytes) / 10))
   return `${Number((bytes / 1024 ** power).toFixed(2))} ${['kB', 'MB', 'GB', 'TB'][power - 1]}`
 }
 
-/** The two largest units: `250ms`, `42s`, `9m 58s`, `3d 4h`; `forever` for `Infinity`. */
+/** Formats a duration using at most two units, such as `250ms`, `42s`, or `3d 4h`. Returns `forever` for `Infinity`. */
 export function formatDuration(seconds: number): string {
   if (seconds === Number.POSITIVE_INFINITY) return 'forever'
   if (seconds < 1) return `${Math.max(0, Math.floor(seconds * 1000))}ms`

@@ -1,4 +1,7 @@
-/** The hit rates of the applications that use the observed servers, from what their clients report (`redis/store/hit-rate/reports.ts`). */
+/**
+ * Computes application hit rates from the reports that clients store on the servers (see
+ * `redis/store/hit-rate/reports.ts`).
+ */
 import type { CacheError } from '@mtaio/exceptions'
 import { decodeReports, type HitReport, reportsKeyOf } from '../../redis/store/hit-rate/reports.js'
 import { isForbidden } from '../../redis/transport/errors.js'
@@ -6,24 +9,26 @@ import { type Reply, textOf } from '../../redis/transport/reply.js'
 import { ask, type Servers, sampleKeys } from '../survey/sample.js'
 import { type CacheState, MAX_INTERVALS, type Reads } from './state.js'
 
-/** Caches that are followed without being named. Each costs a command per poll and node. */
+/** The maximum number of auto-discovered caches to track. Each one adds requests to every server on every poll. */
 const MAX_CACHES = 16
-/** Between two searches for caches lies so many times the duration of the first, and at least so many ms. */
+/**
+ * Throttles cache discovery: after a scan, wait `times` as long as the scan took, and at least `least` milliseconds.
+ */
 const REST = { times: 100, least: 5000 }
 
 export class HitRates {
-  /** By the names of the caches. */
+  /** The tracked caches, keyed by root namespace. */
   readonly #caches = new Map<string, { processes: number; readonly intervals: Reads[] }>()
-  /** Names of nodes and caches, where the user may not read the reports. */
+  /** The server and cache pairs whose reports the ACL user can't read. Later polls skip them. */
   readonly #forbidden = new Set<string>()
   #searchAt = Number.NEGATIVE_INFINITY
 
-  /** @param root - the name of the only cache to follow */
+  /** @param root - The root namespace of the cache to track, or `undefined` to discover caches automatically. */
   constructor(private readonly root: string | undefined) {
     if (root !== undefined) this.#follow(root)
   }
 
-  /** The caches that have reported at some time. */
+  /** Returns the state of every cache that has reported at least once. */
   state(): CacheState[] {
     return [...this.#caches]
       .filter(([, { intervals }]) => intervals.length > 0)
@@ -33,7 +38,11 @@ export class HitRates {
       })
   }
 
-  /** Never rejects. @param at - ms since the epoch */
+  /**
+   * Reads the latest reports for each tracked cache. Never rejects.
+   *
+   * @param at - The poll time, in milliseconds since the epoch.
+   */
   async poll(sources: readonly Servers[], at: number): Promise<void> {
     if (this.root === undefined && at >= this.#searchAt && sources.length > 0) await this.#search(sources, at)
     const pollCache = async (root: string): Promise<void> => {
@@ -55,7 +64,7 @@ export class HitRates {
     this.#searchAt = at + Math.max(REST.least, REST.times * (performance.now() - began))
     if (samples.some(({ isComplete }) => !isComplete)) this.#follow('mtaio')
     const keys = samples.flatMap((sample) => [...sample.keys.keys()])
-    // Those that report go first.
+    // Add caches that have hit-rate reports first, so that they get priority within `MAX_CACHES`.
     for (const key of [...keys.filter((each) => each.endsWith(reportsKeyOf(''))), ...keys]) {
       this.#follow(key.slice(0, key.indexOf('#//')))
     }
@@ -80,7 +89,10 @@ export class HitRates {
   }
 }
 
-/** ms since the epoch. Where TIME is forbidden, clients go by their own date, too. */
+/**
+ * Returns the server's time in milliseconds since the epoch. If TIME is denied, falls back to the local clock, as
+ * clients do.
+ */
 async function timeOn(servers: Servers, node: string): Promise<number> {
   const [seconds] = (await ask(servers, node, ['TIME']).catch(() => [])) as Reply[]
   return seconds === undefined ? Date.now() : 1000 * Number(textOf(seconds))

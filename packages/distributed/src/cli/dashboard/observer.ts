@@ -1,6 +1,6 @@
 /**
- * Polls nodes at regular intervals and keeps what they reported: counters by INFO, latency by PING, and the hit rates that clients
- * have left there. Works with every server that speaks RESP. `mtaio top` and the dashboard show its state.
+ * Polls servers for `mtaio top` and the dashboard. It collects counters (INFO), latency (PING), and the hit-rate
+ * reports that clients store on the servers. Works with any RESP server.
  */
 
 import { connect } from '../../redis/transport/connect.js'
@@ -20,7 +20,7 @@ import {
   type Sample,
 } from './state.js'
 
-/** The least time that a node has to reply, ms. */
+/** The minimum request timeout, in milliseconds. */
 const MIN_TIMEOUT = 1000
 const PINGS = 4
 const MAX_LATENCIES = 300
@@ -32,15 +32,18 @@ interface Observed {
   sample: Sample | undefined
   polledAt: number
   error: string | undefined
-  /** Tells that two addresses lead to one server. */
+  /** The server's `run_id`, used to detect two addresses that point to the same server. */
   runId?: string | undefined
-  /** Set once a given address has turned out to stand for several servers. */
+  /** Set when a user-supplied address turns out to belong to a Redis Cluster or Sentinel deployment. */
   group?: ServerGroup
 }
 
 export class Observer {
   private readonly given: readonly Observed[]
-  /** The servers that were found behind the given ones. One that has gone stays, as a node that is down. */
+  /**
+   * Servers discovered through Redis Cluster or Sentinel. A server that disappears stays in the list and is shown as
+   * down.
+   */
   private readonly found: Observed[] = []
   private timer: NodeJS.Timeout | undefined
   private isStopped = false
@@ -48,8 +51,8 @@ export class Observer {
   private readonly hitRates: HitRates
 
   /**
-   * @param interval - between two polls, ms
-   * @param root - the name of the cache whose hit rate is shown; without it, of all that are found
+   * @param interval - The time between polls, in milliseconds.
+   * @param root - The root namespace of the cache whose hit rate to show. Defaults to all discovered caches.
    */
   constructor(
     nodes: readonly NodeAddress[],
@@ -120,7 +123,7 @@ export class Observer {
     const { address, latencies, intervals } = observed
     const node = address.id
     try {
-      // The first one may open the connection.
+      // Don't time the first PING, because it may have to open the connection.
       await this.ask(node, 'PING')
       for (let ping = 0; ping < PINGS; ping++) {
         const sentAt = performance.now()
@@ -145,21 +148,24 @@ export class Observer {
   }
 }
 
-/** `undefined` for the first sample, and where counters began anew because the node has restarted. */
+/**
+ * Returns per-second rates since the previous sample, or `undefined` if there isn't one or a restart has reset the
+ * counters.
+ */
 function ratesOf({ sample: before }: Observed, sample: Sample, ms: number): Counters | undefined {
   if (before === undefined || ms <= 0) return undefined
   const rates = countersOf((name) => ((sample[name] - before[name]) * 1000) / ms)
   return Object.values(rates).some((rate) => rate < 0) ? undefined : rates
 }
 
-/** By nearest rank. */
+/** Computes latency percentiles using the nearest-rank method. */
 export function percentilesOf(values: readonly number[]): Latency {
   const sorted = [...values].sort((a, b) => a - b)
   const rank = (share: number) => sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)]!
   return { p50: rank(0.5), p95: rank(0.95), p99: rank(0.99) }
 }
 
-/** Reads the reply to INFO. What a server does not report is 0. */
+/** Parses an INFO reply. Numbers that the server doesn't report default to 0. */
 export function sampleOf(text: string): Sample {
   const info = new Info(text)
   return {

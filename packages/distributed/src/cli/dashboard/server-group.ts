@@ -1,4 +1,4 @@
-/** The other servers behind an address that is one of a Redis Cluster, or of a master with Sentinels. */
+/** Discovers the other servers in a Redis Cluster or Sentinel deployment from a single address. */
 
 import { connect } from '../../redis/transport/connect.js'
 import type { NodeAddress } from '../../redis/transport/node-address.js'
@@ -6,15 +6,15 @@ import { announcedAddress } from '../../redis/transport/topology/announced-addre
 import type { NetworkTransport } from '../../redis/transport/transport.js'
 import type { Servers } from '../survey/sample.js'
 
-/** How often the group is asked for its members, ms. */
+/** How often to refresh the member list, in milliseconds. */
 const REFRESH_INTERVAL = 5000
 
 export class ServerGroup {
-  /** Takes each command to the server that has its key. */
+  /** A connection that routes each command to the server that owns its key. */
   readonly servers: Servers & { readonly transport: NetworkTransport }
   #refreshAt = Number.NEGATIVE_INFINITY
 
-  /** @param root - what the keys start with that the user may touch */
+  /** @param root - The key prefix that the ACL user is allowed to access. */
   constructor(
     private readonly address: NodeAddress,
     root: string | undefined,
@@ -23,13 +23,18 @@ export class ServerGroup {
     this.servers = { ...connect([address], undefined, root), nodes: [address.id], timeout }
   }
 
-  /** The masters and replicas; none where they were asked for a moment ago, or cannot be found. @param now - ms */
+  /**
+   * Returns the group's masters and replicas, or an empty array if a refresh isn't due yet or discovery fails.
+   *
+   * @param now - The current time, in milliseconds.
+   */
   async findMembers(now: number): Promise<NodeAddress[]> {
     if (now < this.#refreshAt) return []
     this.#refreshAt = now + REFRESH_INTERVAL
     const { transport, clock, timeout } = this.servers
     const found = await transport.describe(this.address.id, { deadline: clock.now() + timeout }).catch(() => undefined)
-    // The only master of a Cluster is reached by the address that was given, whatever it announces.
+    // In a single-server cluster, keep using the user-supplied address, regardless of the address that the server
+    // announces.
     if (found === undefined || found.servers.length === 1) return []
     const members = found.servers.filter(({ role }) => role !== 'sentinel')
     return members.map(({ address }) => announcedAddress(address, this.address))

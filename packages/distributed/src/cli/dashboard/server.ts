@@ -1,4 +1,4 @@
-/** The dashboard: a page, and the observer's state as JSON. It only reads: no request changes anything. */
+/** The dashboard's read-only HTTP server, which serves the page and the observer's state as JSON. */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
@@ -10,7 +10,7 @@ import type { ClusterState } from './state.js'
 
 export interface DashboardOptions {
   readonly host: string
-  /** 0 takes a free one. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number
   /** The token that viewers need. Without it, only this machine has access. */
   readonly token: string | undefined
@@ -32,9 +32,9 @@ const HEADERS = {
 }
 
 /**
- * Serves until it is closed.
+ * Starts the dashboard server, which runs until `close` is called.
  *
- * @throws CacheConfigError for a host beyond this machine without a token, and for a port that is in use
+ * @throws CacheConfigError if the token is empty, a non-loopback host has no token, or the port is unavailable.
  */
 export async function serveDashboard(options: DashboardOptions): Promise<{ url: string; close(): Promise<void> }> {
   const { host, port, token } = options
@@ -74,7 +74,7 @@ async function reply({ token, page, state }: DashboardOptions, request: Incoming
     if (!isLoopback(host.replace(/:\d+$/, '')))
       return send(403, 'text/plain', 'without a token, open the dashboard on localhost\n')
   } else {
-    // Browsers ask for a name and a password, and send them with each request.
+    // Accept the token as a bearer token, or as the Basic authentication password that browsers prompt for.
     const [, bearer, basic = ''] = /^(?:Bearer (.+)|Basic (.+))$/i.exec(authorization) ?? []
     const login = Buffer.from(basic, 'base64').toString()
     const shown = bearer ?? login.slice(login.indexOf(':') + 1)

@@ -1,6 +1,6 @@
-/** The state of an observer, and its form in `mtaio top` and on the page: totals, and a row for each node. */
+/** Defines the observer's state, and formats it as the totals and per-server rows in `mtaio top` and the dashboard. */
 
-/** Round trips from this process, ms. */
+/** Percentiles of the round-trip time from this process to a server, in milliseconds. */
 export interface Latency {
   readonly p50: number
   readonly p95: number
@@ -8,8 +8,8 @@ export interface Latency {
 }
 
 /**
- * What nodes count since their start, and its name in INFO. `hits` and `misses` count every key that a server looks up, including
- * the bookkeeping keys of a cache, so their ratio is not an application's hit rate.
+ * Maps each cumulative server counter to its INFO field. `hits` and `misses` count every key lookup, including mtaio's
+ * metadata keys, so their ratio isn't the application's hit rate.
  */
 const COUNTERS = {
   commands: 'total_commands_processed',
@@ -20,29 +20,29 @@ const COUNTERS = {
 }
 export type Counters = { readonly [name in keyof typeof COUNTERS]: number }
 
-/** Makes a figure for each counter. */
+/** Builds a `Counters` object by calling `figure` for each counter. */
 export function countersOf(figure: (name: keyof Counters, field: string) => number): Counters {
   const entries = Object.entries(COUNTERS) as [keyof Counters, string][]
   return Object.fromEntries(entries.map(([name, field]) => [name, figure(name, field)])) as unknown as Counters
 }
 
-/** What a node did between two polls, per second. */
+/** A server's per-second rates between two polls. */
 export interface Rates extends Counters {
   /** When all nodes were polled, epoch ms. */
   readonly at: number
   readonly latency: Latency
 }
 
-/** What a node reported last. */
+/** The statistics from a server's latest INFO reply. */
 export interface Sample extends Counters {
-  /** Name and version. */
+  /** The server software's name and version. */
   readonly engine: string
   readonly role: 'master' | 'replica' | 'sentinel'
-  /** Seconds. */
+  /** The server's uptime, in seconds. */
   readonly uptime: number
   readonly clients: number
   readonly keys: number
-  /** Bytes; `maxMemory` is 0 where there is no limit. */
+  /** Memory usage in bytes. `maxMemory` is also in bytes, and is 0 if there's no limit. */
   readonly memory: number
   readonly maxMemory: number
 }
@@ -52,15 +52,15 @@ export const MAX_INTERVALS = 300
 
 export interface NodeState {
   readonly node: string
-  /** `undefined` while the node does not answer. */
+  /** The latest statistics, or `undefined` while the server isn't responding. */
   readonly sample: Sample | undefined
-  /** Why it does not answer. */
+  /** The error message if the latest poll failed. */
   readonly error: string | undefined
   /** Oldest first. */
   readonly intervals: readonly Rates[]
 }
 
-/** The reads of an application per second, as `getStats()` counts them in its processes. */
+/** An application's cache reads per second, as counted by `getStats()` in its processes. */
 export interface Reads {
   /** When all nodes were polled, epoch ms. */
   readonly at: number
@@ -70,11 +70,11 @@ export interface Reads {
 
 /** What the clients of one cache have reported. */
 export interface CacheState {
-  /** The name of the cache. The namespaces within it are included. */
+  /** The cache's root namespace. The statistics include its nested namespaces. */
   readonly namespace: string
   /** How many clients have a current report. */
   readonly processes: number
-  /** From 0 to 1; `undefined` without a current report. */
+  /** The hit rate from 0 to 1, or `undefined` if no client has reported recently. */
   readonly hitRate: number | undefined
   /** Oldest first. */
   readonly intervals: readonly Reads[]
@@ -83,7 +83,7 @@ export interface CacheState {
 export interface ClusterState {
   /** Epoch ms. */
   readonly at: number
-  /** Between two polls, ms. */
+  /** The time between polls, in milliseconds. */
   readonly interval: number
   readonly nodes: readonly NodeState[]
   readonly caches: readonly CacheState[]
@@ -93,7 +93,7 @@ const NONE = '–'
 
 const LOOKUPS_NOTE = "lookups/s counts keys that the servers look up, mtaio's bookkeeping keys included."
 
-/** Sentences below the figures, in the terminal and on the page. */
+/** Returns the notes shown below the statistics in `mtaio top` and the dashboard. */
 export function notesOf({ caches }: ClusterState): string[] {
   const reporting = caches.filter(({ processes }) => processes > 0)
   const notes = reporting.map(({ namespace, processes, intervals }) => {
@@ -106,13 +106,13 @@ export function notesOf({ caches }: ClusterState): string[] {
   return [...notes, LOOKUPS_NOTE]
 }
 
-/** The headline figures, each with its name. */
+/** Returns the summary statistics as pairs of a label and a formatted value. */
 export function totalsOf({ nodes, caches }: ClusterState): [name: string, figure: string][] {
   const reads = caches.flatMap(({ processes, intervals }) => (processes > 0 ? intervals.slice(-1) : []))
   const reported: [string, string][] = reads.length === 0 ? [] : [['hit rate', percent(hitRateOf(reads))]]
   const up = nodes.filter(({ sample }) => sample !== undefined)
   const rates = up.flatMap(({ intervals }) => intervals.slice(-1))
-  // If no node answers, the figures are unknown, not 0.
+  // If no server responds, show the totals as unknown rather than 0.
   const latest = rates.length === 0 ? undefined : totalOf(rates)
   const sum = (name: 'keys' | 'memory', among = up): number | undefined =>
     among.length === 0 ? undefined : among.reduce((total, { sample }) => total + sample![name], 0)
@@ -120,7 +120,7 @@ export function totalsOf({ nodes, caches }: ClusterState): [name: string, figure
   return [
     ['nodes up', `${up.length} of ${nodes.length}`],
     ...reported,
-    // The rest is what servers count.
+    // Unlike the hit rate, the remaining totals come from the servers' own counters.
     ['commands/s', count(latest?.commands)],
     ['lookups/s', count(latest && lookupsOf(latest))],
     ['keys', count(sum('keys', masters) ?? sum('keys'))],
@@ -135,7 +135,7 @@ export const COLUMNS = [
   ...['p50 ms', 'p95 ms', 'p99 ms', 'clients', 'uptime'],
 ]
 
-/** Two cells for a node that does not answer: its name and the reason. */
+/** Formats a server's table row. A server that's down gets only two cells: its name and the error. */
 export function rowOf({ node, sample, error, intervals }: NodeState): string[] {
   if (sample === undefined) return [node, `down: ${error}`]
   const rates = intervals.at(-1)
@@ -157,7 +157,7 @@ function readsOf(reads: readonly Reads[]): number {
   return reads.reduce((sum, { hits, misses }) => sum + hits + misses, 0)
 }
 
-/** Of several caches together, from 0 to 1. */
+/** Returns the combined hit rate of several caches, from 0 to 1. */
 export function hitRateOf(reads: readonly Reads[]): number {
   return reads.reduce((sum, { hits }) => sum + hits, 0) / readsOf(reads)
 }
@@ -172,7 +172,7 @@ export function count(value: number | undefined): string {
   return value.toLocaleString('en-US', { notation: 'compact', maximumFractionDigits: 1 })
 }
 
-/** In the units of `maxMemory`. */
+/** Formats a byte count in powers of 1,024, matching the `maxMemory` option. */
 function bytes(value: number | undefined): string {
   if (value === undefined) return NONE
   const unit = value < 1024 ? 0 : Math.min(4, Math.floor(Math.log2(value) / 10))
@@ -185,7 +185,7 @@ function duration(seconds: number): string {
   return seconds < 172_800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86_400)} d`
 }
 
-/** The rates of several nodes together. The latency is that of the slowest. */
+/** Sums the rates of several servers, and takes the p95 latency from the slowest one. */
 export function totalOf(rates: readonly Rates[]): Counters & { readonly p95: number } {
   const total = countersOf((name) => rates.reduce((sum, each) => sum + each[name], 0))
   return { ...total, p95: Math.max(0, ...rates.map(({ latency }) => latency.p95)) }

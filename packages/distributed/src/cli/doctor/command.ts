@@ -1,4 +1,4 @@
-/** `mtaio doctor`: what is wrong with the place where a cache is, and how to fix it. */
+/** `mtaio doctor`: diagnoses problems with a cache's servers or SQLite file, and suggests fixes. */
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, type Connection, connectionOf } from '../connection.js'
 import { type Command, EXIT, parseOptions, print, printJson } from '../terminal.js'
 import { checkFile } from './file.js'
@@ -23,13 +23,13 @@ async function runDoctor(args: string[]): Promise<void> {
   const { strict = false, json, wait } = parsed.values
   const { findings, hasTimedOut } = await runChecks(connectionOf(parsed), wait, strict)
   const isHealthy = !findings.some((finding) => isUnhealthy(finding, strict))
-  // With `--wait` the exit code tells only whether the gate has opened.
+  // With `--wait`, the exit code reflects only whether the wait timed out.
   if (hasTimedOut ?? !isHealthy) process.exitCode = EXIT.negative
   if (json) printJson({ isHealthy, hasTimedOut, findings })
   else print(formatFindings(findings))
 }
 
-/** Checks once, or repeatedly if `--wait` was given. Only then does the result have `hasTimedOut`. */
+/** Runs the checks once, or repeatedly with `--wait`. The result includes `hasTimedOut` only with `--wait`. */
 async function runChecks(
   connection: Connection,
   wait: string | undefined,

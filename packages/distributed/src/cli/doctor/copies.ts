@@ -1,4 +1,7 @@
-/** Whether each independent server has its copies, so that another one may be stopped. What cannot be checked is never `ok`. */
+/**
+ * Checks that every standalone server has caught up, so that it's safe to stop another one. A server that can't be
+ * checked is never reported as `ok`.
+ */
 import { formatKeyOf, KeySpace, nodeListKeyOf } from '../../redis/format/keys.js'
 import { decodeMarker } from '../../redis/format/marker.js'
 import { isRestartNote, type Note } from '../../redis/format/note.js'
@@ -12,33 +15,45 @@ import { countKeys, type KeyCount, type Servers, sampleKeys } from '../survey/sa
 import { formatCount } from '../units.js'
 import { type CheckResult, note, ok, problem, warning } from './finding.js'
 
-/** Keys are spread evenly, so a server with less than this share of the fullest one's is nearly empty. */
+/**
+ * Keys are distributed evenly, so a server with less than this fraction of the largest key count is considered nearly
+ * empty.
+ */
 const NEARLY_EMPTY = 0.25
-/** With fewer keys on the fullest server, such a difference may be chance. */
+/** The fullest server needs at least this many keys for a comparison. Below that, an imbalance could be random. */
 const MIN_KEYS = 40
-/** A client leaves its restart note a few round trips after its first traces. This is the time that it gets for them, ms. */
+/**
+ * How long to wait, in milliseconds, for a newly connected client to record that a server has restarted. The client
+ * writes that restart note a few round trips after its first metadata keys.
+ */
 const NOTE_DELAY = 1000
 const REPAIR =
   'stop no other server until cache.repair() has resolved, or the running application has caught this one up'
 
 const UNCHECKED = 'stop no other server until cache.repair() has resolved'
 
-/** What the clients of the cache have left on one server. */
+/** What one server's metadata keys reveal about how clients have used it. */
 interface Traces {
   readonly id: string
   readonly isReadable: boolean
   readonly hasMarker: boolean
-  /** No client has used the server, so none has left a note if it has restarted empty. */
+  /** Whether the server shows no sign of any client. If it restarted empty, no client has recorded the restart yet. */
   readonly isBlank: boolean
-  /** The server has only what a client writes as it connects. That can last if the server owns no entry. */
+  /**
+   * Whether the server holds only the keys that a client writes on connecting. It can stay that way if it owns no
+   * entries.
+   */
   readonly hasOnlyFirstTraces: boolean
-  /** A server that has restarted from a file looks full, and has no note until a client connects. */
+  /**
+   * Whether the stored run ID differs from the server's current one. A server restored from disk looks full, and its
+   * restart isn't recorded until a client connects.
+   */
   readonly hasAnotherRun: boolean
-  /** Whether such a restart would go unseen. */
+  /** Whether the server doesn't expose its run ID, which makes a restart from disk undetectable. */
   readonly hidesRun: boolean
 }
 
-/** @param used - the nodes as the application names them, if that is known */
+/** @param used - The application's own server list, if known. */
 export async function checkCopies(store: OpenRedis, used: readonly string[] | undefined): Promise<CheckResult[]> {
   const { replicas, servers } = store
   const { all, deps } = replicas
@@ -47,10 +62,11 @@ export async function checkCopies(store: OpenRedis, used: readonly string[] | un
   const traces = await Promise.all(all.filter(({ isUp }) => isUp).map(readTraces))
   if (traces.some(({ hasOnlyFirstTraces }) => hasOnlyFirstTraces))
     await replicas.timers.keptAlive(() => replicas.timers.pause(NOTE_DELAY))
-  // A client that covers the signs of a restart leaves a note, so the notes are read last.
+  // Read the restart notes last. If a client overwrote the evidence of a restart during the checks above, it also wrote
+  // a note about that restart.
   await replicas.notes.pollNow()
   const verdicts = [...judgeNotes(store, used, traces), ...judgeSizes(servers, counts), ...findUnchecked(store, traces)]
-  // The check of the topology reports the servers that are down or were not given.
+  // Servers that are down or weren't listed need no finding here, because the topology check reports them.
   const isComplete = counts.length === all.length && traces.length === all.length && (used?.length ?? 0) <= all.length
   if (verdicts.length > 0 || !isComplete) return verdicts
   if (traces.every(({ isBlank }) => isBlank) && counts.every(({ count }) => count === 0))
@@ -82,7 +98,9 @@ async function readTraces(server: Replica): Promise<Traces> {
   }
 }
 
-/** An embedded server of an earlier release has no run id, and no files either. */
+/**
+ * Detects an embedded server. Older ones have no run ID, which is harmless because they never restore data from disk.
+ */
 async function isEmbedded(server: Replica): Promise<boolean> {
   const { reply, error } = await server.request(['INFO', 'server'], { deadline: server.probeDeadline })
   return error === undefined && new Info(textOf(reply)).text('server_name') === 'mtaio'
@@ -96,7 +114,7 @@ function judgeNotes(
   const { unsettled } = replicas.notes
   const hasEntries = traces.some(({ hasMarker }) => hasMarker)
   const unnoticed = traces.filter(({ hasAnotherRun, isBlank }) => hasAnotherRun || (isBlank && hasEntries))
-  // The note about a server that was removed is never settled.
+  // Ignore servers that the application no longer uses, because notes about their missed writes are never resolved.
   const namedBy = (isOfKind: (note: Note) => boolean): string[] =>
     [...new Set(unsettled.filter(isOfKind).flatMap(({ servers }) => servers))].filter(
       (id) => used?.includes(id) ?? true,
@@ -125,7 +143,10 @@ function findUnchecked({ replicas }: OpenRedis, traces: readonly Traces[]): Chec
   })
 }
 
-/** A sample does not end beside many keys of other applications. If it has found too few to judge its server, a count follows. */
+/**
+ * Counts the cache's keys on each server. A quick sample may not finish if other applications store many keys there, so
+ * an inconclusive sample is followed by a longer scan.
+ */
 async function countEverywhere(servers: Servers, pattern: string): Promise<KeyCount[]> {
   const samples = await Promise.all(servers.nodes.map((node) => sampleKeys({ ...servers, nodes: [node] }, pattern)))
   const enough = Math.max(MIN_KEYS / NEARLY_EMPTY, ...samples.map(({ keys }) => keys.size * NEARLY_EMPTY))

@@ -1,4 +1,4 @@
-/** Asks the servers for the facts that the checks judge. It stores nothing on them. */
+/** Collects the server information that the `doctor` checks evaluate, without storing anything on the servers. */
 import type { CacheError } from '@mtaio/exceptions'
 import { channelOf } from '../../redis/format/keys.js'
 import { APPLY } from '../../redis/format/scripts.js'
@@ -19,20 +19,20 @@ import { findPlacement, type Placement } from './placement.js'
 import { type Attempt, findRights, type Rights } from './rights.js'
 import { findScriptSupport, type ScriptSupport } from './scripts.js'
 
-/** What could not be found out is `undefined`. */
+/** Information about one server. Fields that couldn't be determined are `undefined`. */
 export interface ServerFacts extends Pick<NodeServer, 'address' | 'role' | 'slots'> {
-  /** Why it does not answer. */
+  /** The connection error, if the server isn't responding. */
   readonly error?: CacheError | undefined
   readonly info?: Info | undefined
-  /** By CONFIG GET, which managed services forbid. */
+  /** Settings read with CONFIG GET, which managed services often deny. */
   readonly settings?: ReadonlyMap<string, string> | undefined
-  /** The median round trip, ms. */
+  /** The median round-trip time, in milliseconds. */
   readonly latency?: number | undefined
-  /** How far its clock is ahead of this machine's, and by how much that may be wrong, ms. */
+  /** How far the server's clock is ahead of the local clock, and the margin of error, in milliseconds. */
   readonly clock?: { readonly offset: number; readonly error: number } | undefined
   readonly rights?: Rights | undefined
   readonly scripts?: ScriptSupport | undefined
-  /** An embedded node of an earlier release, which lacks the scripts of format 2. */
+  /** Whether this is an older embedded server that lacks the scripts for record format 2. */
   readonly isOldNode?: boolean | undefined
 }
 
@@ -42,11 +42,14 @@ export interface NodeFacts {
   /** The name of the ACL user. */
   readonly user: string
   readonly kind: TopologyKind
-  /** Why it does not answer. */
+  /** The connection error, if the node isn't responding. */
   readonly error?: CacheError | undefined
   readonly servers: readonly ServerFacts[]
   readonly placement?: Placement | undefined
-  /** Why a near cache cannot use client tracking; and, only then, why it cannot use publish and subscribe. */
+  /**
+   * The error from trying client tracking. Only if that fails is the near cache's Pub/Sub fallback tried, which may set
+   * `messagingError`.
+   */
   readonly trackingError?: CacheError | undefined
   readonly messagingError?: CacheError | undefined
 }
@@ -54,13 +57,17 @@ export interface NodeFacts {
 const PINGS = 9
 const SETTINGS = ['save', 'appendonly', 'appendfsync', 'maxmemory', 'maxmemory-policy']
 
-/** Never rejects. @param timeout - of each command, ms */
+/**
+ * Collects information about every node. Failures become part of the result, so this never rejects.
+ *
+ * @param timeout - The timeout per command, in milliseconds.
+ */
 export async function examine(nodes: readonly NodeAddress[], root: string, timeout: number): Promise<NodeFacts[]> {
   const { transport, clock } = connect(nodes, undefined, root)
   const examiner = new Examiner(transport, root, () => ({ deadline: clock.now() + timeout }))
   try {
     const descriptions = await Promise.all(nodes.map(({ id }) => examiner.describe(id)))
-    // Several addresses may have turned out to be one node.
+    // Several addresses can resolve to the same node, which should be examined only once.
     const distinct = nodes.flatMap((node, i) =>
       transport.distinctNodes.includes(node.id) ? examiner.examineNode(node, descriptions[i]!) : [],
     )
@@ -80,7 +87,8 @@ class Examiner {
   describe(node: string): Promise<NodeDescription | CacheError> {
     return this.transport.describe(node, this.options()).catch((error: CacheError): NodeDescription | CacheError => {
       if (!isForbidden(error)) return error
-      // The user may not even PING. The check of rights tells what else is missing.
+      // The ACL user can't even run PING. Assume a single server, so that the permissions check can list what else is
+      // denied.
       const send = (command: Command, options: SendOptions): Promise<Reply> =>
         request(this.transport, node, command, options)
       return { kind: 'server', servers: [{ address: node, role: 'master', slots: [], request: send }] }
@@ -114,7 +122,7 @@ class Examiner {
     if (error !== undefined && !isForbidden(error)) return { address, role, slots, error }
     if (role === 'sentinel') return { address, role, slots }
 
-    // Before the other commands, which would hold these up.
+    // Measure latency and clock offset first, because concurrent commands would skew the timings.
     const latency = role === 'master' ? await measureLatency(ask) : undefined
     const clock = await measureClock(ask)
     const [text, ...replies] = await Promise.all([
@@ -137,7 +145,7 @@ class Examiner {
 
   async #tryMessaging(node: string): Promise<CacheError | undefined> {
     const channel = channelOf(this.root)
-    // The message names no key, so near caches drop nothing.
+    // Publish an empty key list, so that the probe doesn't invalidate anything in near caches.
     const published = errorOf(request(this.transport, node, ['PUBLISH', channel, '[]'], this.options()))
     return (await this.#tryPushes(node, [['SUBSCRIBE', channel]])) ?? published
   }
@@ -150,7 +158,10 @@ class Examiner {
   }
 }
 
-/** Every embedded node of format 2 knows the first released `APPLY`, which changes nothing without a plan. */
+/**
+ * Probes for record format 2. Every embedded server that supports it knows the oldest version of the `APPLY` script,
+ * which does nothing when called without arguments.
+ */
 async function lacksFormat2(attempt: Attempt): Promise<boolean> {
   return (await attempt(['EVALSHA', APPLY.released.at(-1)!, '0']))?.code === 'NOSCRIPT'
 }

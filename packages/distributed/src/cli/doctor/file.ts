@@ -1,4 +1,4 @@
-/** All checks of a cache in a file. */
+/** The `doctor` checks for a SQLite cache. */
 import { accessSync, constants, realpathSync, statfsSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { CacheConnectionError } from '@mtaio/exceptions'
@@ -12,22 +12,22 @@ import { OpenFile } from '../store/file.js'
 import { formatByteSize, formatCount, formatDuration } from '../units.js'
 import { type CheckResult, type Finding, findingsOf, note, ok, problem, warning } from './finding.js'
 
-/** By the numbers of statfs(2) on Linux. */
+/** Network file systems, keyed by the type number that statfs(2) returns on Linux. */
 const NETWORK_FILE_SYSTEMS: Readonly<Record<number, string>> = {
   26985: 'NFS',
   20859: 'SMB',
   4266872130: 'SMB2',
   4283649346: 'CIFS',
 }
-/** The default of `maxBytes`. The file does not record the application's. */
+/** The checks assume the default `maxBytes`, because the file doesn't record the application's setting. */
 const DEFAULT_MAX_BYTES = 2 ** 30
-/** A log is copied into the file at 4 MB. */
+/** The write-ahead log size that triggers a warning. SQLite normally checkpoints the log at 4 MB. */
 const LARGE_LOG = 64 * 2 ** 20
-/** ms */
+/** Waiting this many milliseconds for the write lock triggers a warning. */
 const SLOW_LOCK = 100
 const MAX_CLOCK_STEP = 1000
 
-/** @throws CacheConfigError for an invalid path, and where Node has no SQLite */
+/** @throws CacheConfigError if the path is invalid or no SQLite driver is available. */
 export async function checkFile(connection: Connection): Promise<Finding[]> {
   let store: OpenFile | undefined
   try {
@@ -43,7 +43,7 @@ export async function checkFile(connection: Connection): Promise<Finding[]> {
     ]
   } catch (error) {
     if (!(error instanceof CacheConnectionError)) throw error
-    // The errors of a file end with their way out.
+    // File error messages have the form "problem: fix", so split them into those two parts.
     const at = error.message.indexOf(': ', error.node!.length)
     const fix = at < 0 ? 'try again' : error.message.slice(at + 2)
     return findingsOf('topology', [problem(at < 0 ? error.message : error.message.slice(0, at), fix)])
@@ -86,7 +86,7 @@ function judgeRights(path: string): CheckResult {
   return note('the file is readable by every user of this machine', 'chmod 600 it, with its -wal and -shm files')
 }
 
-/** Takes the write lock and gives it back. */
+/** Measures how long it takes to acquire the write lock, and releases the lock immediately. */
 function judgeLock(path: string, timeout: number): CheckResult {
   const fix =
     'end the transaction of the process that holds it, such as an open sqlite3 shell: fuser names those with the file open'

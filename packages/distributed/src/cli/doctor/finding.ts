@@ -1,25 +1,27 @@
-/** What `mtaio doctor` finds, and how it is printed. */
+/** Types and formatting for the findings of `mtaio doctor`. */
 import { printable } from '../terminal.js'
 import { formatCount } from '../units.js'
 
 /**
- * - `'problem'`: calls fail, or may return what was deleted.
- * - `'warning'`: that will happen under a condition which the message names.
- * - `'note'`: nothing fails, but it could be better, or could not be checked.
+ * The severity of a finding.
+ *
+ * - `'problem'`: Operations fail, or may return deleted entries.
+ * - `'warning'`: A problem will occur under the condition described in the message.
+ * - `'note'`: Nothing fails, but something could be improved or couldn't be checked.
  */
 export type Level = 'ok' | 'note' | 'warning' | 'problem'
 
 export interface CheckResult {
   readonly level: Level
   readonly message: string
-  /** What to do. Every level but `'ok'` has one. */
+  /** The suggested fix, present at every level except `'ok'`. */
   readonly fix?: string | undefined
 }
 
 export interface Finding extends CheckResult {
-  /** What was looked at: `topology`, `latency`, … */
+  /** The name of the check, such as `topology` or `latency`. */
   readonly check: string
-  /** The addresses that it is about; none if it is about the whole cache. */
+  /** The addresses of the affected servers. Empty if the finding applies to the whole cache. */
   readonly servers: readonly string[]
 }
 
@@ -44,12 +46,12 @@ export function isUnhealthy({ level }: Finding, isStrict: boolean): boolean {
   return level === 'problem' || (isStrict && level === 'warning')
 }
 
-/** Findings about the whole cache. */
+/** Converts check results into findings that apply to the whole cache rather than to specific servers. */
 export function findingsOf(check: string, verdicts: readonly CheckResult[]): Finding[] {
   return verdicts.map((verdict) => ({ check, ...verdict, servers: [] }))
 }
 
-/** Judges each server. Servers with the same verdict share a finding. */
+/** Runs a check on each server, and merges identical results into a single finding. */
 export function findingsOn<Server extends { readonly address: string }>(
   check: string,
   servers: readonly Server[],

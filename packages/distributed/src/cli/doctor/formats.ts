@@ -1,4 +1,4 @@
-/** What a sample of the cache's records holds, and whether an older format is in use. */
+/** Samples the cache's records to check whether an older record format is still in use. */
 
 import { FORMAT } from '../../redis/format/envelope.js'
 import { KeySpace, parseKey } from '../../redis/format/keys.js'
@@ -12,13 +12,13 @@ import { type CheckResult, note, ok, warning } from './finding.js'
 
 export interface RecordFacts {
   readonly state: FormatState
-  /** Whether a client of format 1 was active in the last minutes. */
+  /** Whether a client that only supports record format 1 was active in the last few minutes. */
   readonly hasOldClients: boolean
-  /** Records with a value in the sample, and how many of them have format 1, or no TTL. */
+  /** The number of sampled records that hold a value. Of those, `old` use format 1 and `withoutTtl` never expire. */
   readonly sampled: number
   readonly old: number
   readonly withoutTtl: number
-  /** Whether the search for records has seen all keys. */
+  /** Whether the scan covered every key. */
   readonly isComplete: boolean
 }
 
@@ -40,7 +40,7 @@ export async function sampleRecords({ servers, replicas }: OpenRedis): Promise<R
   }
 }
 
-/** @param oldNodes - the embedded nodes of an earlier release */
+/** @param oldNodes - The addresses of embedded servers that don't support record format 2. */
 export function judgeFormats(
   { state, hasOldClients, sampled, old, isComplete }: RecordFacts,
   oldNodes: readonly string[],

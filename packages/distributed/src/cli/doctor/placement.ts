@@ -1,23 +1,30 @@
-/** Whether a server puts an entry into the same hash slot as its markers, which one script has to change together. */
+/**
+ * Checks that the server puts an entry in the same hash slot as its invalidation markers, because a single script has
+ * to update them together.
+ */
 import type { CacheError } from '@mtaio/exceptions'
 import { KeySpace } from '../../redis/format/keys.js'
 import { type CheckResult, note, ok, problem } from './finding.js'
 import type { Attempt } from './rights.js'
 
 export interface Placement {
-  /** The names among `SAMPLES` that the server has refused to use together with their markers. */
+  /** The keys in `SAMPLES` that the server rejected with CROSSSLOT. */
   readonly apart: readonly string[]
-  /** The refusal of the first of them, or else the error that has prevented the check. */
+  /** The first CROSSSLOT error or, if there was none, any error that prevented the check. */
   readonly error: CacheError | undefined
 }
 
-/** Hashing policies differ in how they treat braces. The second name is a key of `withCache`. */
+/**
+ * Test keys that cover braces, which hashing policies treat differently. The second has the form that `withCache`
+ * generates.
+ */
 const SAMPLES = ['user:7', '({}{"id":7})', 'query{user{id}}', '{cart}:7']
 
 /**
- * Sends an empty script with the keys that a write of each sample would have.
+ * Runs a no-op script with the keys that writing each sample would use, to see whether the server accepts them
+ * together.
  *
- * @param slotOf - the slot that the cache expects for a key; `undefined` if the cache expects no slots
+ * @param slotOf - Returns a key's expected hash slot. Pass `undefined` if the server isn't expected to use slots.
  */
 export async function findPlacement(
   attempt: Attempt,

@@ -1,4 +1,4 @@
-/** All checks of a cache on Redis, Valkey or embedded nodes. */
+/** Runs the `doctor` checks for a cache on Redis, Valkey, or embedded servers. */
 import { KeySpace } from '../../redis/format/keys.js'
 import { parseNodes } from '../../redis/transport/node-address.js'
 import type { Connection } from '../connection.js'
@@ -23,7 +23,7 @@ export async function checkRedis(connection: Connection): Promise<Finding[]> {
   try {
     const nodes = await examine(parseNodes(options.nodes, options), options.namespace, client.options.operationTimeout)
     if (nodes.every(({ error }) => error !== undefined)) return checkTopology(nodes, undefined)
-    // What keeps it from getting ready is among the findings.
+    // Ignore startup errors, because the checks below report their causes.
     await client.store.ready?.(client.optionalCall({}, 1))?.catch(() => undefined)
     return await checkNodes(nodes, store, connection)
   } finally {

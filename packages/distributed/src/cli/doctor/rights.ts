@@ -1,4 +1,4 @@
-/** Which commands a server allows this user. Each is tried in a form that changes nothing. */
+/** Checks the ACL user's permissions by running each command in a form that doesn't modify data. */
 import { randomUUID } from 'node:crypto'
 import type { CacheError } from '@mtaio/exceptions'
 import { KeySpace, unusedKeyBeside } from '../../redis/format/keys.js'
@@ -6,17 +6,19 @@ import { isForbidden } from '../../redis/transport/errors.js'
 import type { Command } from '../../redis/transport/reply.js'
 import { type CheckResult, note, ok, problem, warning } from './finding.js'
 
-/** Returns the error of a command, if it has one. */
+/** Runs a command and resolves to its error, or to `undefined` if it succeeds. */
 export type Attempt = (command: Command) => Promise<CacheError | undefined>
 
 export interface Rights {
-  /** As an ACL names them: `set`, `cluster|nodes`. */
+  /** The denied commands, in ACL notation such as `set` or `cluster|nodes`. */
   readonly forbidden: readonly string[]
-  /** Those among them that the server does not even know, as after `rename-command`. */
+  /** The commands in `forbidden` that the server doesn't recognize, for example because of `rename-command`. */
   readonly unknown: readonly string[]
   /** Whether the user may read and write all keys of the cache. */
   readonly hasKeys: boolean
-  /** Why a write that is allowed fails all the same: the server is full, or a replica, … */
+  /**
+   * The error from a write that the ACL allows but the server rejects, for example because it's full or is a replica.
+   */
   readonly writeError: CacheError | undefined
 }
 
@@ -25,10 +27,10 @@ const NEEDED_FOR_RESHARDING = ['cluster|nodes', 'asking']
 const OPTIONAL = ['setrange', 'rename', 'pexpire', 'persist', 'info']
 const WRITE_REFUSALS = ['OOM', 'READONLY', 'MISCONF', 'NOREPLICAS']
 
-/** @param slot - in a Redis Cluster, one that the server owns */
+/** @param slot - For Redis Cluster, a hash slot that this server owns. */
 export async function findRights(attempt: Attempt, root: string, slot: number | undefined): Promise<Rights> {
   const space = new KeySpace(root)
-  // No key has this name, so `SET … XX` and the others do nothing.
+  // Use a random key that doesn't exist, so that `SET … XX` and the other writes have no effect.
   const unique = randomUUID()
   const key = unusedKeyBeside(slot === undefined ? space.markers[0]! : space.markersIn(slot)[0]!) + unique
   const commands: Record<string, Command> = {
@@ -51,7 +53,7 @@ export async function findRights(attempt: Attempt, root: string, slot: number | 
   }
   const errors = new Map<string, CacheError | undefined>()
   await Promise.all(Object.entries(commands).map(async ([name, each]) => errors.set(name, await attempt(each))))
-  // A Redis Cluster checks rights before it redirects.
+  // These keys can be in any slot, because Redis Cluster checks permissions before redirecting.
   const otherKeys = [':', '/'].map((separator) => attempt(['DEL', root + separator + unique]))
   const isRefused = (name: string): boolean => {
     const error = errors.get(name)
@@ -66,7 +68,7 @@ export async function findRights(attempt: Attempt, root: string, slot: number | 
   }
 }
 
-/** "no permissions to access a key", as against "to run the 'get' command". */
+/** Distinguishes a denied key ("no permissions to access a key") from a denied command. Both use the code NOPERM. */
 function isAboutKeys(error: CacheError | undefined): boolean {
   return error?.code === 'NOPERM' && /permissions to access/i.test(error.message)
 }

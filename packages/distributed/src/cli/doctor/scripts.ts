@@ -1,4 +1,4 @@
-/** Whether a server runs the cache's Lua scripts. Nothing that is sent here writes a key. */
+/** Checks that a server can run the cache's Lua scripts, without writing any keys. */
 import { randomUUID } from 'node:crypto'
 import type { CacheError } from '@mtaio/exceptions'
 import { KeySpace, unusedKeyBeside } from '../../redis/format/keys.js'
@@ -12,7 +12,7 @@ import { type CheckResult, ok, problem } from './finding.js'
 export interface ScriptSupport {
   /** The Lua functions that the scripts call and the server lacks, such as `struct.pack`. */
   readonly missing: readonly string[]
-  /** Why the script that every write runs has failed. */
+  /** The error from a trial run of `APPLY`, the script used for writes. */
   readonly error: CacheError | undefined
 }
 
@@ -28,7 +28,7 @@ return {${FUNCTIONS.map((name) => `has(function() return ${name} end)`).join(', 
 
 const SETTINGS = { watchedKey: undefined, hasSpares: false, reservedMs: 0, isAtomic: false, now: 0, stamp: 1, run: 0 }
 
-/** @param slot - in a Redis Cluster, one that the server owns */
+/** @param slot - For Redis Cluster, a hash slot that this server owns. */
 export async function findScriptSupport(
   request: (command: Command) => Promise<Reply>,
   root: string,

@@ -1,16 +1,20 @@
 /**
- * The settings and timing of servers. Pure.
+ * Pure functions that evaluate server settings, latency, and clocks.
  *
- * The cache is right under every eviction policy and with clocks that differ, so only what has a consequence is a warning.
+ * The cache stays correct under any eviction policy and with clock skew, so these checks only warn about conditions
+ * that have a practical consequence.
  */
 import { isTransient } from '../../redis/transport/errors.js'
 import { formatByteSize, formatCount, formatDuration } from '../units.js'
 import { isEmbedded, type NodeFacts, type ServerFacts } from './examine.js'
 import { type CheckResult, note, ok, problem, warning } from './finding.js'
 
-/** A round trip within a data centre takes about 1 ms, between its zones 2 ms. */
+/**
+ * The latency that triggers a warning, in milliseconds. A round trip takes about 1 ms within a data center, and 2 ms
+ * across zones.
+ */
 const SLOW_ROUND_TRIP = 10
-/** Clocks that are synchronized differ by a few ms. */
+/** The largest clock skew that isn't reported, in milliseconds. Synchronized clocks differ by only a few. */
 const MAX_CLOCK_DIFFERENCE = 500
 const EVICT_ANY = 'CONFIG SET maxmemory-policy allkeys-lru, unless the server also holds data that must stay'
 
@@ -65,7 +69,7 @@ export function judgeMemory(server: ServerFacts, withoutTtl: number): CheckResul
   return note(message, 'raise maxmemory if the hit rate is too low')
 }
 
-/** @param hasCopies - whether the cache has several nodes, among which clients notice a restart */
+/** @param hasCopies - Whether the cache uses multiple standalone servers, in which case clients detect restarts. */
 export function judgeSnapshots(server: ServerFacts, hasCopies: boolean): CheckResult {
   const { info, settings } = server
   if (isEmbedded(server)) return ok('an embedded node starts empty')
@@ -99,7 +103,10 @@ export function judgeSnapshots(server: ServerFacts, hasCopies: boolean): CheckRe
   return note(message, 'switch them off, or run mtaio del --all after a restore: it brings deleted entries back')
 }
 
-/** The servers' clocks count. This machine's does only where TIME is forbidden, which the check of rights reports. */
+/**
+ * Checks for clock skew. The cache uses the servers' clocks, so the local clock matters only if TIME is denied, which
+ * the permissions check reports.
+ */
 export function judgeClocks(servers: readonly ServerFacts[]): CheckResult[] {
   const clocks = servers.flatMap(({ address, clock }) => (clock === undefined ? [] : { address, ...clock }))
   if (clocks.length === 0) return [note('the clocks cannot be compared: TIME is refused', 'allow TIME')]

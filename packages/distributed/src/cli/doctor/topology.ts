@@ -1,4 +1,4 @@
-/** What the nodes are, and whether all their servers answer and fit together. Pure. */
+/** Pure functions that describe the topology and check that its servers are reachable and consistently configured. */
 import type { CacheError } from '@mtaio/exceptions'
 import { SLOT_COUNT } from '../../redis/format/slot.js'
 import { describeError } from '../terminal.js'
@@ -10,7 +10,7 @@ const CHECK = 'topology'
 /** Fewer Sentinels cannot agree on a failover once one of them is down. */
 const ENOUGH_SENTINELS = 3
 
-/** @param used - the nodes as the application names them, if that is known */
+/** @param used - The application's own server list, if known. */
 export function checkTopology(nodes: readonly NodeFacts[], used: readonly string[] | undefined): Finding[] {
   const [up, down] = [nodes.filter(({ error }) => !error), nodes.filter(({ error }) => error)]
   const servers = nodes.flatMap((node) => node.servers)
@@ -99,7 +99,7 @@ function judgeServer(server: ServerFacts, all: readonly ServerFacts[]): CheckRes
 
 function judgeNodeList(nodes: readonly NodeFacts[], used: readonly string[] | undefined): CheckResult[] {
   const given = nodes.map(({ address }) => address)
-  // The name of the only node places no key.
+  // If both lists have a single server, its name doesn't affect key placement, so the names don't have to match.
   if (used === undefined || used.length + given.length === 2) return []
   if (used.length === given.length && used.every((node) => given.includes(node))) return []
   const message = `the application uses the nodes ${used.join(', ')}: clients with another list would miss its changes`

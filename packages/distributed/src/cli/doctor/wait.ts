@@ -1,4 +1,4 @@
-/** `mtaio doctor --wait`: the gate of a rollout, which opens when the next independent server may be stopped. */
+/** `mtaio doctor --wait`: blocks a rolling restart until it's safe to stop the next standalone server. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FOREVER, parseDurationOrZero } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -7,10 +7,13 @@ import type { Connection } from '../connection.js'
 import { describeError, quote, warn } from '../terminal.js'
 import { type Finding, findingsOf, isUnhealthy, problem } from './finding.js'
 
-/** The pause between two checks, ms. Each check scans keys on every server, and a refill takes minutes. */
+/**
+ * The delay between checks, in milliseconds. It's long because each check scans keys on every server, and a resync
+ * takes minutes.
+ */
 const PAUSE = 5000
 
-/** Time in milliseconds. Tests pass their own. */
+/** A millisecond clock that tests can replace. */
 interface Timer {
   now(): number
   sleep(ms: number): Promise<void>
@@ -19,9 +22,9 @@ interface Timer {
 const SYSTEM_TIMER: Timer = { now: () => performance.now(), sleep }
 
 interface WaitOptions {
-  /** After this time no further pause begins, ms. */
+  /** How long to keep retrying, in milliseconds. A check that has already started is allowed to finish. */
   readonly limit: number
-  /** Whether a problem or warning of any other check also keeps the gate closed. */
+  /** Whether to keep waiting while checks other than `copies` report a problem or warning. */
   readonly isStrict: boolean
 }
 
@@ -37,16 +40,16 @@ export function parseWaitLimit(text: string): number {
     const limit = parseDurationOrZero(text, '--wait')
     if (limit < FOREVER) return limit
   } catch {
-    // The parser's own message offers Infinity, which this option refuses.
+    // Use the error below instead. The parser's message suggests Infinity, which `--wait` doesn't accept.
   }
   throw new CacheConfigError(`--wait must be a finite duration, such as 90s, 10m or 1h30m, not ${quote(text)}`)
 }
 
 /**
- * Refuses a cache whose copies `doctor` cannot compare. To pass such a cache would be unsafe, because a single address may be just
- * one of the application's servers.
+ * Rejects a cache that has no replicas for `doctor` to compare. Reporting success would be unsafe, because a single
+ * address may be just one of the application's servers.
  *
- * @throws CacheConfigError for a file, and for a single address
+ * @throws CacheConfigError for a SQLite cache or a single address.
  */
 export function requireSeveralServers({ isFile, options }: Connection): void {
   if (isFile)
@@ -57,7 +60,9 @@ export function requireSeveralServers({ isFile, options }: Connection): void {
   )
 }
 
-/** Repeats `check` until it finds the copies `ok`, or the time is over. Tells on the standard error what it is waiting for. */
+/**
+ * Repeats `check` until `copies` is `ok` or the time limit is reached. Prints the reason for waiting to standard error.
+ */
 export async function waitForCopies(
   check: () => Promise<Finding[]>,
   { limit, isStrict }: WaitOptions,
@@ -80,17 +85,21 @@ export async function waitForCopies(
   }
 }
 
-/** A server may stop in the middle of a check during a rollout, so only wrong usage ends the wait. */
+/**
+ * Converts an error into a finding so that the wait continues, because a server can stop mid-check during a rolling
+ * restart. Only usage errors are rethrown.
+ */
 function findingsOfFailure(error: unknown): Finding[] {
   if (error instanceof CacheConfigError) throw error
   return findingsOf('topology', [problem(describeError(error), 'run this again')])
 }
 
-/** Returns why the gate is closed, or `undefined` if it is open. */
+/** Returns the reason to keep waiting, or `undefined` if it's safe to proceed. */
 function obstacleIn(findings: readonly Finding[], isStrict: boolean): string | undefined {
   const copies = findings.filter(({ check }) => check === 'copies')
   if (copies.length === 0) {
-    // The copies are not compared while a server is down or was not given. The check of the topology names that server.
+    // Replicas can't be compared while a server is down or missing from the list. The topology check identifies that
+    // server.
     const cause = findings.find((finding) => finding.check === 'topology' && isUnhealthy(finding, true))
     return `the replicas cannot be compared: ${cause?.message ?? 'list at least two reachable standalone servers'}`
   }

@@ -1,4 +1,7 @@
-/** `mtaio del`: deletes as the application's own calls do, so that near caches hear of it and loads under way are not stored. */
+/**
+ * `mtaio del`: deletes through the same code path as the application, so that near caches are invalidated and in-flight
+ * loads don't store their results.
+ */
 import { checkPrefix, tagsOf } from '@mtaio/core/engine'
 import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
 import type { CallSettings } from '../../front/client.js'
@@ -26,7 +29,7 @@ export const del: Command = {
   run: runDel,
 }
 
-/** A deletion of entries that are not named one by one. Without tags and prefixes, of all. */
+/** A bulk deletion by tag or prefix. If both lists are empty, it clears the namespace. */
 interface MassDeletion {
   readonly tags: readonly string[]
   readonly prefixes: readonly string[]
@@ -35,31 +38,35 @@ interface MassDeletion {
 
 interface Count {
   readonly entries: number
-  /** If not, there are at least so many. */
+  /** If false, `entries` is a lower bound. */
   readonly isExact: boolean
 }
 
 interface Survey extends Count {
   readonly namespaces: readonly (readonly string[])[]
-  /** A sentence for each node whose namespaces may be missing. */
+  /** A warning for each server that wasn't fully scanned, and whose namespaces may therefore be missing. */
   readonly gaps: readonly string[]
 }
 
 interface Outcome extends Count {
-  /** Which entries were meant, such as `with the tag 'a' in shop`. */
+  /** Describes the targeted entries, such as `with the tag 'a' in shop`. */
   readonly scope: string
-  /** Keys that were named and had no entry. */
+  /** The requested keys that had no entry. */
   readonly missing: readonly string[]
   readonly gaps: readonly string[]
 }
 
-/** Entries are counted for so long at most, ms: deleting a tag takes no time, and should not wait for a walk over millions. */
+/**
+ * The time limit for counting entries, in milliseconds. Deleting by tag is fast, and shouldn't have to wait for a scan
+ * of millions of keys.
+ */
 const COUNTING_TIME = 2000
-/** How many keys are deleted at a time, and how many namespaces are invalidated. */
+/** The number of keys to delete, or namespaces to invalidate, concurrently. */
 const BATCH = 256
 /**
- * `'one'` is the number of nodes that a read asks, so the invalidation has to reach all nodes that are up. By default it would end with
- * the first answer, and the command could exit before a slower node has applied or refused it.
+ * With `'one'`, a read may consult any single server, so an invalidation has to reach every server that's up. By
+ * default it would resolve on the first response, and the command could exit before a slower server had applied or
+ * rejected it.
  */
 const ON_EVERY_NODE: CallSettings = { consistency: 'one' }
 const WITH_VALUE: readonly EntryState[] = ['live', 'stale', 'unreadable']
@@ -69,7 +76,7 @@ async function runDel(args: string[]): Promise<void> {
   const { values, lists, positionals: keys } = parsed
   const { tag: tags = [], prefix: prefixes = [] } = lists
   const kinds = [keys.length > 0, tags.length > 0, prefixes.length > 0, values.all].filter(Boolean).length
-  // A namespace alone is not enough: a script whose variable for the key is empty would clear it.
+  // Require an explicit target. Otherwise, a script with an empty key variable would clear the whole namespace.
   if (kinds !== 1) {
     const problem = kinds === 0 ? 'specify what to delete' : 'specify only one of these'
     throw new CacheConfigError(`${problem}: keys, --tag TAG, --prefix PREFIX, or --all for the whole namespace`)
@@ -128,7 +135,7 @@ async function deleteMany(connection: Connection, deletion: MassDeletion, isConf
       const entries = new Entries(client, names)
       for (const invalidation of invalidations) await entries.invalidate(invalidation, client.call(ON_EVERY_NODE))
     }
-    // Each prefix walks over all keys of the servers, so walks take turns.
+    // Deleting by prefix scans every key on the servers, so run only one such deletion at a time.
     const atOnce = deletion.prefixes.length > 0 ? 1 : BATCH
     for (let from = 0; from < namespaces.length; from += atOnce) {
       await Promise.all(namespaces.slice(from, from + atOnce).map(deleteIn))
@@ -148,7 +155,8 @@ async function survey(
   const { names } = connection
   const { clock } = store.client.store
   const end = clock.now() + COUNTING_TIME
-  // `clear` reaches the namespaces within by itself. Tags and prefixes belong to one, so all of them have to be found.
+  // `clear` covers nested namespaces automatically. Tags and prefixes apply to a single namespace, so a recursive
+  // deletion has to find them all.
   const needsNamespaces = isRecursive && tags.length + prefixes.length > 0
   const paths = new Set([names.join('/')])
   let [entries, isExact] = [0, true]
@@ -162,7 +170,8 @@ async function survey(
       if (!isExact && !needsNamespaces) break
     }
   } catch (error) {
-    // A tag can be deleted also where no walk succeeds, as while a shard is down.
+    // Deleting by tag works even when scanning fails, such as while a shard is down, so continue without an exact
+    // count.
     if (needsNamespaces || !(error instanceof CacheConnectionError)) throw error
     isExact = false
   }

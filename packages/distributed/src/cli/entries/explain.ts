@@ -1,4 +1,4 @@
-/** `mtaio explain`: why a key has an entry or none. */
+/** `mtaio explain`: shows an entry's state and the reason for it. */
 import type { Explanation } from '../../front/explain/explanation.js'
 import type { ReplicaReport } from '../../store/key-report.js'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, connectionOf } from '../connection.js'

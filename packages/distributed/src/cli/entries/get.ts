@@ -1,4 +1,4 @@
-/** `mtaio get`: the value of a key. */
+/** `mtaio get`: prints a key's value. */
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import { CONNECTION_NOTE, CONNECTION_OPTIONS, connectionOf } from '../connection.js'
 import { reportGaps, withStore } from '../store/with-store.js'

@@ -1,4 +1,4 @@
-/** `mtaio keys`: the keys of a namespace. */
+/** `mtaio keys`: lists the keys in a namespace. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { matchesGlob } from '../../embedded/glob.js'
 import type { Explanation } from '../../front/explain/explanation.js'
@@ -33,7 +33,7 @@ interface Listing {
 /** How entries are printed, one line each, as they are found. */
 interface Format {
   lineOf(entry: Explanation, index: number): string
-  /** The last line, if there is one. */
+  /** Returns the closing line of the output, if the format needs one. */
   end(count: number): string | undefined
 }
 
@@ -101,7 +101,7 @@ const JSON_ARRAY: Format = {
   end: (count) => (count === 0 ? '[]' : ']'),
 }
 
-/** What has a bounded width comes first, so that the columns line up without knowing all rows. */
+/** Puts the fixed-width columns first, so that rows line up even though they're printed as they're found. */
 function textFormat({ recursive, all, long }: Record<'recursive' | 'all' | 'long', boolean>): Format {
   const lineOf = ({ key, namespace, state, ttl, size, tags }: Explanation): string => {
     const cells = [

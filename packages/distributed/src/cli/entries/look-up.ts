@@ -1,4 +1,4 @@
-/** One key with its value, for `get` and `explain`. */
+/** Looks up a single entry for `mtaio get` and `mtaio explain`. */
 import { CacheConfigError, CacheSerializationError } from '@mtaio/exceptions'
 import { Entries } from '../../front/entries.js'
 import { checkValue, EVERYTHING, pathOf, reportOn } from '../../front/explain/explain.js'
@@ -9,11 +9,15 @@ import { decodeStored } from './stored-value.js'
 
 export interface LookedUp {
   readonly explanation: Explanation
-  /** Returns the stored value, valid or not. `undefined` if none is stored. @throws CacheSerializationError if it cannot be decoded */
+  /**
+   * Decodes the stored value, even if the entry is no longer live. This property is `undefined` if no value is stored.
+   *
+   * @throws CacheSerializationError if the value can't be decoded.
+   */
   readonly value: (() => Promise<unknown>) | undefined
 }
 
-/** @throws CacheConfigError unless there is exactly one */
+/** @throws CacheConfigError unless exactly one key was passed. */
 export function onlyKeyOf(positionals: readonly string[], command: string): string {
   if (positionals.length === 1) return positionals[0]!
   const problem = positionals.length === 0 ? 'the key is missing' : `one key is expected, not ${positionals.length}`
@@ -30,7 +34,7 @@ export async function lookUp({ client }: OpenStore, names: readonly string[], ke
   }
   const stored = await reportOn(entries, key, EVERYTHING, client.optionalCall({}, 1))
   const { entry } = stored
-  // That this command has no key says nothing about the application.
+  // Don't report an entry as unreadable just because the CLI has no encryption key. The application may have one.
   const report = entry?.seal !== undefined && !hasKeys ? stored : await checkValue(stored, decode)
   const remark = report.remark?.replace('add that one to `encryption`', 'add that one to MTAIO_ENCRYPTION_KEY')
   const explanation = explanationOf(key, pathOf(entries), { ...report, remark }, entries.now())

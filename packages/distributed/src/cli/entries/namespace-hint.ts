@@ -1,11 +1,11 @@
-/** Where nothing was found, the namespace is the usual mistake. */
+/** Suggests other namespaces when a command finds nothing, because the usual cause is a wrong namespace. */
 import type { Connection } from '../connection.js'
 import type { OpenStore } from '../store/open-store.js'
 import { quote } from '../terminal.js'
 
 const MAX_LISTED = 20
 
-/** Returns a sentence on where else to look; `undefined` if the namespace seems to be right. */
+/** Returns a hint about where else to look, or `undefined` if the namespace seems correct. */
 export async function namespaceHint(
   store: OpenStore,
   { path: own }: Connection,
@@ -14,7 +14,7 @@ export async function namespaceHint(
   const { paths, isComplete, has } = await store.findNamespaces()
   const others = paths.filter((path) => path !== own)
   if (key !== undefined) {
-    // As redis-cli shows it.
+    // The user may have copied the key from redis-cli, which shows it with its namespace prefix.
     const whole = paths.findLast((path) => key.startsWith(`${path}:`))
     if (whole !== undefined) {
       return `leave the namespace out of the key: ${quote(key.slice(whole.length + 1))} --namespace ${whole}`

@@ -1,4 +1,4 @@
-/** Walks over the entries that `keys` lists and `del` counts. */
+/** Iterates over the entries that `mtaio keys` lists and `mtaio del` counts. */
 
 import { Entries } from '../../front/entries.js'
 import { pathOf, reportOn } from '../../front/explain/explain.js'
@@ -7,26 +7,29 @@ import type { OpenStore, StoredKey } from '../store/open-store.js'
 
 export interface Selection {
   readonly names: readonly string[]
-  /** Whether the namespaces within that one count. */
+  /** Whether to include nested namespaces. */
   readonly isRecursive: boolean
   matches(key: string): boolean
-  /** An entry needs one of these, if there are any. */
+  /** Selects entries with at least one of these tags. An empty list disables the filter. */
   readonly tags: readonly string[]
-  /** Sizes need the values, which takes longer. */
+  /** Whether to report sizes. This is slower because it has to fetch the values. */
   readonly withSizes: boolean
 }
 
 export interface Page {
-  /** In every state but `'absent'`. */
+  /** The selected entries, which can be in any state except `'absent'`. */
   readonly entries: readonly Explanation[]
-  /** The namespaces that the page has keys of, selected or not, by their names joined with `/`. */
+  /** The `/`-separated namespace paths of all keys scanned for this page, including keys that weren't selected. */
   readonly namespaces: ReadonlySet<string>
 }
 
-/** Reads at a time. Values may be large, and all of a batch have to arrive within the timeout. */
+/**
+ * The number of concurrent reads. Batches of values are smaller, because values can be large and the whole batch shares
+ * one timeout.
+ */
 const BATCH = { heads: 256, values: 32 }
 
-/** Each entry comes once, in no order. */
+/** Yields pages of matching entries, without duplicates and in no particular order. */
 export async function* select(store: OpenStore, selection: Selection): AsyncGenerator<Page> {
   const { names, isRecursive, matches, tags, withSizes } = selection
   const seen = new Set<string>()

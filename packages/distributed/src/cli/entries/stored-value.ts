@@ -29,7 +29,7 @@ class AnyClass extends ClassRegistry {
   }
 }
 
-/** Of a value that a custom codec wrote, it returns the text or the bytes. */
+/** A pass-through codec, which returns the raw string or bytes for values written by a custom codec. */
 const CODEC = new ValueCodec({ codec: { encode: String, decode: (encoded) => encoded } })
 
 /** @throws CacheSerializationError if the bytes are damaged */
@@ -43,7 +43,10 @@ export async function decodeStored(key: string, encoded: Encoded): Promise<unkno
   }
 }
 
-/** Text as it is, bytes as `redis-cli` shows them, and all else as `console.log` does. Nothing is left out. */
+/**
+ * Formats a value without truncating it: strings as plain text, bytes like `redis-cli`, and everything else like
+ * `console.log`.
+ */
 export function formatValue(value: unknown): string {
   if (typeof value === 'string') return printable(value)
   if (value instanceof Uint8Array) return `${formatCount(value.length, 'byte')}: "${escapeBytes(value)}"`
@@ -55,7 +58,7 @@ function escapeBytes(bytes: Uint8Array): string {
   return text.replace(/[^ -~]|["\\]/g, (byte) => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`)
 }
 
-/** The value for `JSON.stringify`. What JSON lacks becomes `{ $type, value }`. */
+/** Prepares a value for `JSON.stringify`. Types that JSON can't represent become `{ $type, value }`. */
 export function toJsonValue(value: unknown): unknown {
   const typed = ($type: string, content?: unknown): object => ({ $type, value: content })
   if (value === undefined) return typed('undefined')

@@ -1,4 +1,7 @@
-/** `mtaio cluster`: several nodes on this machine, each a child process, so that one can be stopped to try a failure. */
+/**
+ * `mtaio cluster`: runs several local servers. Each is a child process, so that users can stop one to simulate a
+ * failure.
+ */
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -49,12 +52,12 @@ async function runCluster(args: string[]): Promise<void> {
 
 function forkNode({ password, ...values }: NodeArguments, port: number): ChildProcess {
   const options = Object.entries({ ...values, port }).map(([name, value]) => `--${name}=${value}`)
-  // Every user of the machine can read arguments.
+  // Pass the password in the environment, because any user on the machine can read a process's arguments.
   const env = { ...process.env, [CLUSTER_MEMBER]: '1', ...(password !== undefined && { MTAIO_PASSWORD: password }) }
   return fork(process.argv[1]!, ['node', ...options], { env, stdio: ['ignore', 'ignore', 'inherit', 'ipc'] })
 }
 
-/** Resolves with `undefined` if the node ends before it listens. It has said why. */
+/** Resolves to the child's address, or to `undefined` if it exits before listening. The child prints its own error. */
 function addressOf(child: ChildProcess): Promise<string | undefined> {
   return new Promise((resolve) => {
     child.once('message', ({ address }: { address: string }) => resolve(address))

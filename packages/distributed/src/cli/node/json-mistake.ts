@@ -1,5 +1,6 @@
 /**
- * Says where a text stops being JSON. The message of `JSON.parse` will not do: it may quote a password, and often has no position.
+ * Locates JSON syntax errors. The error from `JSON.parse` isn't suitable, because it may quote a password and often
+ * omits the position.
  *
  * @see RFC 8259, sections 2 to 7
  */

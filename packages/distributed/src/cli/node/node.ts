@@ -1,4 +1,4 @@
-/** `mtaio node`: a cache node in a process of its own. */
+/** `mtaio node`: runs the embedded cache server as its own process. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { CacheNode } from '../../embedded/index.js'
 import { POLICY_NAMES } from '../policy-names.js'
@@ -25,9 +25,9 @@ export const node: Command = {
   run: runNode,
 }
 
-/** Set for the nodes of `mtaio cluster`, which end with it. */
+/** The environment variable that `mtaio cluster` sets for its child processes, so that they exit when it does. */
 export const CLUSTER_MEMBER = 'MTAIO_CLUSTER_MEMBER'
-/** How often a draining node looks for clients, ms. */
+/** How often a draining server checks for remaining clients, in milliseconds. */
 const DRAIN_CHECK = 50
 
 async function runNode(args: string[]): Promise<void> {

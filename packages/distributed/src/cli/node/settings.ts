@@ -1,4 +1,7 @@
-/** The settings of `mtaio node` and `mtaio cluster`: from options, else from the environment, else from a file. */
+/**
+ * Resolves the settings for `mtaio node` and `mtaio cluster`. Options override environment variables, which override
+ * the config file.
+ */
 import type { TlsOptions } from 'node:tls'
 import { checkKnownOptions, isRecord, parseDurationOrZero } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -11,7 +14,7 @@ import { readTlsFiles } from '../tls-files.js'
 import { parseByteSize } from '../units.js'
 import { mistakeInJson } from './json-mistake.js'
 
-/** Each option, and its place in the file of `--config`. */
+/** Maps each CLI option to its property path in the `--config` file. */
 const SETTINGS = {
   port: 'port',
   host: 'host',
@@ -24,7 +27,7 @@ const SETTINGS = {
   'tls-client-ca': 'tls.clientCa',
   'tls-passphrase': 'tls.passphrase',
   drain: 'drain',
-  // Without effect: a node logs nothing.
+  // This option is accepted but ignored, because the server doesn't log.
   'log-level': 'logLevel',
 } as const
 
@@ -33,7 +36,7 @@ const USE_TOP = 'check a node with mtaio top --once, and get its statistics with
 const USE_DASHBOARD = 'run mtaio dashboard --nodes HOST:PORT alongside the server'
 const USE_SNAPSHOTS = `a node starts empty; for entries that survive a restart, ${USE_REDIS} snapshots`
 
-/** Options of release 0.1 whose features are gone, their places in the file, and what to do instead. */
+/** Maps each removed option to its config file property and the alternative to suggest. */
 const REMOVED = {
   workers: ['workers', 'a node is one process; run several with mtaio cluster, or run Valkey or Redis'],
   'max-clients': [
@@ -53,7 +56,7 @@ const REMOVED = {
 type Setting = keyof typeof SETTINGS
 type Option = Setting | keyof typeof REMOVED | 'config'
 
-/** For `parseOptions`. */
+/** The names of the server options, to pass to `parseOptions`. */
 export const NODE_OPTIONS = [...Object.keys(SETTINGS), ...Object.keys(REMOVED), 'config'] as Option[]
 export const NODE_FLAGS = ['json', 'dashboard'] as const
 
@@ -61,11 +64,11 @@ export type NodeArguments = { readonly [option in Option]?: string } & { readonl
 
 export interface NodeSettings {
   readonly node: CacheNodeOptions
-  /** How long it goes on serving connected clients after a signal, ms. */
+  /** How long to keep serving connected clients after a shutdown signal, in milliseconds. */
   readonly drain: number
 }
 
-/** @throws CacheConfigError for an invalid setting, and for one whose feature is gone */
+/** @throws CacheConfigError if a setting is invalid or no longer supported. */
 export function settingsOf(values: NodeArguments, env = process.env): NodeSettings {
   refuseRemoved(values, env)
   const path = values.config ?? fromEnvironment('config', env)
@@ -102,14 +105,15 @@ function refuseRemoved(values: NodeArguments, env: NodeJS.ProcessEnv): void {
     const isUsed = (value: string | undefined): boolean =>
       value !== undefined && !(option === 'workers' && value === '0')
     if (isUsed(values[option as Option])) throw new CacheConfigError(`--${option} is no longer supported: ${wayOut}`)
-    // Release 0.2 ran with such variables, and `mtaio dashboard` reads its token from one.
+    // For backward compatibility, environment variables for removed options only cause a warning. MTAIO_DASHBOARD_TOKEN
+    // is exempt because `mtaio dashboard` still uses it.
     if (option !== 'dashboard-token' && isUsed(fromEnvironment(option, env))) {
       warn(`${variableOf(option)} is ignored: ${wayOut}`)
     }
   }
 }
 
-/** The settings of the file by their places, as text. */
+/** Reads the config file into a map from property paths, such as `tls.key`, to string values. */
 function readConfig(path: string): Map<string, string> {
   const { tls = {}, ...rest } = parseConfig(path)
   const ofTls = Object.entries(Object(tls)).map(([name, value]): [string, unknown] => [`tls.${name}`, value])

@@ -1,17 +1,17 @@
-/** The cache sizes of `--sizes`: shares of a trace, entries or bytes. */
+/** Parses `--sizes`. Each cache size is a percentage of the trace's keys, an entry count, or a byte count. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { quote } from '../terminal.js'
 import { formatByteSize, formatCount, hasByteUnit, parseByteSize, parseCount } from '../units.js'
 
-/** What a capacity counts: bytes if the trace has sizes. */
+/** The unit of cache capacity: bytes if the trace includes entry sizes, and entries otherwise. */
 export type Unit = 'entries' | 'bytes'
 
 export interface CacheSize {
-  /** As it was typed. */
+  /** The size as the user typed it. */
   readonly text: string
-  /** Whether it has a unit such as `mb`, and so needs a trace with sizes. */
+  /** Whether the size has a byte unit such as `mb`, which requires a trace with entry sizes. */
   readonly isBytes: boolean
-  /** The capacity, at least 1, for a trace whose keys take `total` in all. */
+  /** Returns the cache capacity (at least 1), where `total` is the capacity needed to hold every key in the trace. */
   capacity(total: number, unit: Unit): number
 }
 

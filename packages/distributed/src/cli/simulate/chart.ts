@@ -1,8 +1,9 @@
 /**
- * Experiments as an SVG chart: hit rate against cache size, a panel per trace, a line per policy.
+ * Draws simulation results as an SVG chart of hit rate against cache size, with one panel per trace and one line per
+ * policy.
  *
- * An image cannot know whether its page is light or dark, so the background is transparent and the colours are legible on both.
- * Lines differ in markers and labels too, not in colour alone.
+ * The image may appear on a light or dark page, so its background is transparent and its colors are legible on both.
+ * Markers and labels distinguish the lines without relying on color.
  */
 import { printable } from '../terminal.js'
 import { formatByteSize, formatCount } from '../units.js'
@@ -10,7 +11,7 @@ import { formatCapacity } from './cache-sizes.js'
 import { type Experiment, OPTIMUM } from './experiment.js'
 import { percent } from './report.js'
 
-/** Each has a contrast of at least 3 with white and with a dark page; the text at least 4. */
+/** Every color has a contrast ratio of at least 3:1 (4:1 for text) on both white and dark backgrounds. */
 const COLOURS = {
   text: '#6f7781',
   axis: '#8b929b',
@@ -18,7 +19,7 @@ const COLOURS = {
   lines: ['#d1581b', '#3d7fc1', '#2d8a57', '#b4509b', '#8266d4', '#977211', '#1d8592', '#d1434e'],
 }
 
-/** Centred on the origin, about 7 wide. */
+/** SVG paths for the data point markers, each centered on the origin and about 7 units wide. */
 const MARKERS = [
   'M-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0z',
   'M-3 -3h6v6h-6z',
@@ -49,7 +50,7 @@ interface Series {
   readonly colour: string
   readonly marker: string
   readonly isOptimum: boolean
-  /** From left to right. */
+  /** The data points, ordered from left to right. */
   readonly points: readonly Point[]
 }
 
@@ -132,7 +133,7 @@ function drawPanel(
   ].join('\n')
 }
 
-/** Leaves out labels that would overlap. */
+/** Draws the x-axis labels, skipping any that would overlap. */
 function drawTicks(ticks: readonly { x: number; label: string }[], y: number): string[] {
   const drawn: string[] = []
   let free = Number.NEGATIVE_INFINITY
@@ -156,7 +157,7 @@ function drawSeries(series: Series): string {
   ].join('\n')
 }
 
-/** The names of the lines at their ends, moved apart where they would overlap. */
+/** Draws each line's label at its right end, moving labels apart if they would overlap. */
 function drawLabels(all: readonly Series[], left: number, bottom: number): string[] {
   const labels = all.map((series) => ({ series, y: series.points.at(-1)!.y })).sort((a, b) => a.y - b.y)
   for (let index = 1; index < labels.length; index++) {

@@ -1,4 +1,4 @@
-/** `mtaio simulate`: the hit rate of each eviction policy on traces of requests, and the best possible one. */
+/** `mtaio simulate`: replays request traces to compare each eviction policy's hit rate with the optimum. */
 import { writeFile } from 'node:fs/promises'
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { PolicyName } from '@mtaio/policies'
@@ -49,7 +49,7 @@ async function runSimulate(args: string[]): Promise<void> {
   if (sources.indexOf(STDIN) !== sources.lastIndexOf(STDIN)) {
     throw new CacheConfigError('standard input can be read only once: remove the extra -')
   }
-  // Options are checked first, because reading can take minutes.
+  // Validate the options first, because reading a trace can take minutes.
   const policies = parsePolicies(values.policies ?? 'all')
   const sizes = parseCacheSizes(values.sizes ?? '0.1%,1%,10%')
   const options: TraceOptions = {

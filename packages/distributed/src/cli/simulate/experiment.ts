@@ -12,15 +12,15 @@ export interface Experiment extends Pick<Trace, 'layout' | 'skipped' | 'warnings
   readonly trace: string
   readonly requests: number
   readonly uniqueKeys: number
-  /** The bytes of one entry per key, if the trace has sizes. */
+  /** The bytes needed to hold one entry for every key, if the trace includes sizes. */
   readonly totalWeight: number | undefined
   /** The hit rate of a cache that never evicts, from 0 to 1. */
   readonly ceiling: number
   readonly isOptimumExact: boolean
-  /** What each `capacity` counts. */
+  /** The unit of each `capacity` in `sizes`. */
   readonly unit: Unit
   readonly sizes: readonly { readonly size: string; readonly capacity: number }[]
-  /** A row per policy, then the optimum; in each row a result per size. */
+  /** One row per policy, followed by the optimum. Each row has one result per cache size. */
   readonly rows: readonly { readonly policy: string; readonly results: readonly Simulation[] }[]
 }
 
@@ -59,7 +59,10 @@ export function runExperiment(
   }
 }
 
-/** Explains columns of zeros: `--sizes 100` may have been meant as entries. */
+/**
+ * Warns about caches smaller than the average entry, whose hit rates are near zero. The user may have meant
+ * `--sizes 100` as entries rather than bytes.
+ */
 function warnOfTinyCaches(sizes: Experiment['sizes'], averageEntry: number): string[] {
   const tiny = sizes.filter(({ capacity }) => capacity < averageEntry).map(({ size }) => size)
   if (tiny.length === 0) return []

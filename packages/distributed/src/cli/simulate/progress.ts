@@ -1,4 +1,7 @@
-/** Shows what a long run is doing: one line that changes in a terminal, an occasional line in a log. Short runs show nothing. */
+/**
+ * Reports progress during long runs, by updating one line in a terminal or printing occasional lines to a log. Short
+ * runs print nothing.
+ */
 
 const TERMINAL_INTERVAL_MS = 200
 const LOG_INTERVAL_MS = 5000
@@ -27,7 +30,7 @@ export class Progress {
     if (now - this.lastShownAt < (isTTY ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS)) return
     this.lastShownAt = now
     this.isOnScreen = isTTY
-    // A line that wraps could not be erased.
+    // Truncate the status to the terminal width, because `ERASE_LINE` can't erase a line that has wrapped.
     this.output.write(isTTY ? ERASE_LINE + status.slice(0, columns ? columns - 1 : undefined) : `${status}\n`)
   }
 

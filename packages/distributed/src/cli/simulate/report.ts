@@ -1,4 +1,4 @@
-/** An experiment as text: how the trace was read, a table of hit rates, and warnings. */
+/** Formats simulation results as text: how the trace was parsed, a table of hit rates, and any warnings. */
 import { formatTable } from '../terminal.js'
 import { formatByteSize, formatCount } from '../units.js'
 import { formatCapacity } from './cache-sizes.js'

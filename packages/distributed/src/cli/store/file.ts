@@ -1,6 +1,6 @@
 /**
- * A cache in a file, opened by a command. Looking uses a connection that cannot write: a `SqliteCache` tidies the file up, and would
- * remove expired entries before they are explained.
+ * Opens a SQLite cache for a CLI command. Inspection uses a read-only connection, because a `SqliteCache` would clean
+ * up expired entries before they could be explained.
  */
 import { existsSync, realpathSync } from 'node:fs'
 import type { ClientState } from '../../front/client.js'
@@ -29,7 +29,7 @@ export class OpenFile implements OpenStore {
   readonly #root: string
   readonly #database: Database
 
-  /** @throws CacheConnectionError unless the file holds a cache; none is created */
+  /** @throws CacheConnectionError if the file doesn't contain a cache. A missing cache is never created. */
   constructor({ options }: Connection, access: Access) {
     const { nodes, namespace, encryption, operationTimeout } = options
     const shared = { namespace, encryption, operationTimeout }
@@ -62,12 +62,12 @@ export class OpenFile implements OpenStore {
       if (rows.length === 0) return
       after = rows.at(-1)![0]
       yield rows.map(([key]) => partsOf(key)).map((parts) => ({ names: parts.names.slice(1), key: parts.name ?? '' }))
-      // Lets the news in that the reader of the output has gone.
+      // Yield to the event loop, so that the process notices if its output pipe has closed.
       await new Promise(setImmediate)
     }
   }
 
-  /** Steps through the index from one namespace to the next. */
+  /** Lists namespaces by seeking through the key index from one namespace to the next, which avoids a full scan. */
   async findNamespaces(): Promise<Namespaces> {
     const firstAfter = (key: string): string | undefined =>
       this.read((database) => database.sql('SELECT min(key) FROM entries WHERE key > ?').get<[string]>(key)?.[0])
@@ -84,7 +84,7 @@ export class OpenFile implements OpenStore {
     return { paths: paths.sort(), isComplete: paths.length < MAX_NAMESPACES, has }
   }
 
-  /** Deleting from a file frees the room at once. */
+  /** Does nothing, because SQLite deletions free their space immediately. */
   async freeMemory(): Promise<void> {}
 
   async findGaps(): Promise<string[]> {
@@ -92,7 +92,8 @@ export class OpenFile implements OpenStore {
   }
 
   async close(): Promise<void> {
-    // First: the last connection removes the log, and only one that may write can.
+    // Close the read-only connection first. The last connection to close removes the write-ahead log, which requires
+    // write access.
     this.#database.close()
     await this.client.close()
   }
@@ -106,7 +107,7 @@ export class OpenFile implements OpenStore {
   }
 }
 
-/** @param timeout - for locks, ms */
+/** @param timeout - How long to wait for database locks, in milliseconds. */
 function openToRead(path: string, timeout: number): Database {
   const connect = loadDriver()
   if (!existsSync(path)) throw fileError(path, 'FILE_NOT_FOUND')

@@ -1,23 +1,23 @@
-/** A cache as the commands see it, wherever its entries are. */
+/** The interface that CLI commands use to access a cache in either Redis or SQLite. */
 import type { ClientState } from '../../front/client.js'
 
 /**
- * With `'read'` and `'survey'`, nothing that changes the store is sent to it. `'read'` goes on without a node that is slow, and the
- * others give each node the whole timeout.
+ * How a command accesses the store. `'read'` and `'survey'` are both read-only. `'read'` skips slow servers, whereas
+ * `'survey'` and `'write'` wait up to the full timeout for each one.
  */
 export type Access = 'read' | 'survey' | 'write'
 
 /** A key, and the namespace that it is in. */
 export interface StoredKey {
-  /** From the outermost name inward, without that of the cache. */
+  /** The key's nested namespaces, outermost first, excluding the root namespace. */
   readonly names: readonly string[]
   readonly key: string
 }
 
 export interface Namespaces {
-  /** Those that have entries, of all caches in the store: `mtaio`, `mtaio/users`, `shop`. */
+  /** The namespaces that have entries, across all caches in the store, such as `mtaio`, `mtaio/users`, and `shop`. */
   readonly paths: readonly string[]
-  /** Whether there are no others. */
+  /** Whether `paths` lists every namespace, rather than a sample. */
   readonly isComplete: boolean
   /** Whether something is known to be stored under a key. */
   has(path: string, key: string): boolean
@@ -25,15 +25,18 @@ export interface Namespaces {
 
 export interface OpenStore {
   readonly client: ClientState
-  /** The keys of a namespace and of those within it, in batches. It may name a key twice, and keys without a live entry. */
+  /**
+   * Yields batches of keys from a namespace and its nested namespaces. May include duplicates and keys without a live
+   * entry.
+   */
   scan(names: readonly string[]): AsyncIterable<readonly StoredKey[]>
-  /** Splits keys into slices whose values a server can send at once. */
+  /** Splits keys into batches whose values are small enough to fetch together. */
   slicesOf?(keys: readonly StoredKey[]): Promise<(readonly StoredKey[])[]>
-  /** Takes about a second at most. */
+  /** Finds the namespaces that have entries, searching for up to about a second. */
   findNamespaces(): Promise<Namespaces>
-  /** A sentence for each part of the store that the calls so far may not have reached. */
+  /** Returns a warning for each part of the store that earlier operations may not have reached. */
   findGaps(): Promise<string[]>
-  /** Removes the invalidated entries of a namespace from the servers that have no room, and would not evict them. */
+  /** Removes a namespace's invalidated entries from servers that are full and wouldn't evict them. */
   freeMemory(names: readonly string[]): Promise<void>
   close(): Promise<void>
 }

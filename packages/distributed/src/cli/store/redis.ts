@@ -1,6 +1,6 @@
 /**
- * A cache on Redis, opened by a command. The command does not know the application's `replicationFactor`, and may spell the hosts
- * in another way, which places keys elsewhere. So here every node counts as a replica of every key.
+ * Opens a Redis cache for a CLI command. The CLI doesn't know the application's `replicationFactor`, and may use
+ * different hostnames, which would change key placement. It therefore treats every server as a replica of every key.
  */
 
 import { randomInt } from 'node:crypto'
@@ -31,22 +31,27 @@ import type { Access, Namespaces, OpenStore, StoredKey } from './open-store.js'
 
 const READS: readonly unknown[] = ['GET', 'MGET', 'GETRANGE', 'SCAN', 'PING', 'TIME', 'INFO']
 const SCAN_PAGE = 1000
-/** The share of `maxmemory` from which a server counts as full. */
+/** A server is considered full once it uses this fraction of `maxmemory`. */
 const NEARLY_FULL = 0.9
 
 export class OpenRedis implements OpenStore {
   readonly client: ClientState
   readonly replicas: ReplicaSet<KeySpaceFormat>
   readonly transport: NetworkTransport
-  /** The nodes that a scan or a deletion may have missed, by their ids, each with the first reason. */
+  /** Maps the ID of each server that a scan or deletion may have missed to its first error. */
   readonly #missed = new Map<string | undefined, Error>()
 
-  /** Opens no connection yet. @throws CacheConfigError for an invalid address or option */
+  /**
+   * Sets up the client without connecting yet.
+   *
+   * @throws CacheConfigError if an address or option is invalid.
+   */
   constructor({ options }: Connection, access: Access) {
     const checked = checkDistributedOptions(options)
     const { nodes, namespace } = checked
     const { transport, clock } = connect(nodes, undefined, namespace)
-    // Clients would report this one's list of nodes as a misconfiguration.
+    // Don't publish the CLI's server list, because application clients would report a different list as a
+    // misconfiguration.
     const isNodeList = ([name, key]: Command): boolean => name === 'SET' && key === nodeListKeyOf(namespace)
     restrict(transport, (command) => (access === 'write' ? !isNodeList(command) : READS.includes(command[0])))
     const quorums = { copies: nodes.length, read: nodes.length, write: nodes.length, isStrict: false }
@@ -55,7 +60,7 @@ export class OpenRedis implements OpenStore {
     const surroundings = { transport, clock, time, random: Math.random, isVisitor: true, patience }
     const { root, store } = assemble({ ...checked, quorums }, surroundings)
     const { events } = root.state.reporter
-    // What matters of the other errors is found by `findGaps`.
+    // Only connection errors during writes need recording here. `findGaps` detects the other failures that matter.
     events.on(
       'error',
       (error) => access === 'write' && error instanceof CacheConnectionError && this.#miss(error.node, error),
@@ -64,18 +69,19 @@ export class OpenRedis implements OpenStore {
     this.client = root.state.entries.client
     this.replicas = store.replicas
     this.transport = transport
-    // Only a command that writes covers the signs of a restart, and so has to leave the note.
+    // Read-only commands don't need to record a server restart for other clients, because only writes overwrite the
+    // evidence of it.
     if (access !== 'write') for (const { restartCheck } of this.replicas.all) restartCheck.onRestart = undefined
   }
 
-  /** The nodes that answer. */
+  /** The servers that are currently up. */
   get servers(): Servers {
     const { clock, operationTimeout } = this.replicas.deps
     const nodes = this.replicas.all.filter(({ isUp }) => isUp).map(({ id }) => id)
     return { transport: this.transport, clock, nodes, timeout: operationTimeout }
   }
 
-  /** @throws CacheConnectionError if no node can be walked */
+  /** @throws CacheConnectionError if none of the servers can be scanned. */
   async *scan(names: readonly string[]): AsyncGenerator<readonly StoredKey[]> {
     const { replicas } = this
     const { root } = replicas.deps
@@ -135,14 +141,15 @@ export class OpenRedis implements OpenStore {
 
   async close(): Promise<void> {
     const { all, timers } = this.replicas
-    // The restart note for a far server can take longer than the command's own work.
+    // Wait for restart checks before closing, because recording the restart of a high-latency server can take longer
+    // than the command itself.
     const noting = all.filter((server) => server.isUp && server.latency.answers > 0 && server.restartCheck.onRestart)
     const checks = Promise.all(noting.map(({ restartCheck }) => restartCheck.run()))
     await timers.keptAlive(() => timers.until(this.replicas.call().deadline, checks, undefined))
     return this.client.close()
   }
 
-  /** The nodes as clients that were active in the last two minutes name them. */
+  /** Returns the server list published by application clients that were active in the last two minutes. */
   async nodesOfApplication(): Promise<string[] | undefined> {
     const { replicas } = this
     const command = ['GET', nodeListKeyOf(replicas.deps.root)]
@@ -162,11 +169,14 @@ export class OpenRedis implements OpenStore {
     const known = this.#missed.get(replica.id) ?? (replica.isUp ? undefined : replica.failure)
     if (known !== undefined) return known
     const { error } = await replica.request(['PING'], replicas.call())
-    // The queue ends with this process.
+    // Writes still in the retry queue count as failures, because the queue is lost when this process exits.
     return error ?? (replica.missedWrites.size > 0 ? new Error('it has not received the change') : undefined)
   }
 
-  /** A hosted service or a Redis Cluster may not show its limit in INFO, so a write finds out, too. */
+  /**
+   * Checks whether a server is full using both INFO and a test write, because a managed service or Redis Cluster may
+   * not report its limit in INFO.
+   */
   async #isFull(replica: Replica): Promise<boolean> {
     const { replicas } = this
     const key = unusedKeyBeside(new KeySpace(replicas.deps.root).markers[0]!)
@@ -182,7 +192,10 @@ export class OpenRedis implements OpenStore {
   }
 }
 
-/** Makes the transport refuse commands as a server refuses them to a user without the right, which every client copes with. */
+/**
+ * Makes the transport reject disallowed commands with NOPERM, as an ACL would, because the client already handles that
+ * error.
+ */
 function restrict(transport: NetworkTransport, isAllowed: (command: Command) => boolean): void {
   const send = transport.send.bind(transport)
   transport.send = (node, command, options, handler) => {

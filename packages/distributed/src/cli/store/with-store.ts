@@ -1,4 +1,4 @@
-/** Opens the store that a connection names, for the time of a command. */
+/** Keeps a store open for the duration of a CLI command. */
 import type { Connection } from '../connection.js'
 import { EXIT, warn } from '../terminal.js'
 import { OpenFile } from './file.js'
@@ -14,7 +14,7 @@ export async function withStore<R>(
   const store = connection.isFile ? new OpenFile(connection, access) : new OpenRedis(connection, access)
   const { client } = store
   try {
-    // As an optional call it fails at once where nothing listens.
+    // `optionalCall` makes this fail immediately if no server is listening, instead of waiting for the timeout.
     await client.store.ready?.(client.optionalCall({}, 1))
     return await use(store)
   } finally {
@@ -23,9 +23,9 @@ export async function withStore<R>(
 }
 
 /**
- * Says which parts of the store were not reached, and sets the exit code if there are any.
+ * Warns about any parts of the store that weren't reached, and sets exit code 3 if there are any.
  *
- * @param earlier - the gaps of an earlier step of the same command
+ * @param earlier - Warnings from an earlier step of the same command.
  */
 export async function reportGaps(store: OpenStore, earlier: readonly string[] = []): Promise<string[]> {
   const gaps = [...new Set([...earlier, ...(await store.findGaps())])]

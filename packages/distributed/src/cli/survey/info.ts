@@ -1,4 +1,4 @@
-/** The reply to INFO. */
+/** A parsed reply to the Redis INFO command. */
 
 export class Info {
   readonly #fields: ReadonlyMap<string, string>
@@ -11,12 +11,12 @@ export class Info {
     return this.#fields.get(name)
   }
 
-  /** 0 for what the server does not report. */
+  /** Returns a numeric field, or 0 if the server doesn't report it. */
   number(name: string): number {
     return Number(this.text(name)) || 0
   }
 
-  /** Name and version. */
+  /** The server software's name and version. */
   get engine(): string {
     const name = this.text('server_name') ?? (this.isKvrocks ? 'kvrocks' : 'redis')
     return `${name} ${this.text(`${name}_version`) ?? ''}`.trimEnd()
@@ -36,7 +36,7 @@ export class Info {
     return this.text('role') === 'slave'
   }
 
-  /** In all databases. */
+  /** The total number of keys across all databases. */
   get keys(): number {
     const databases = [...this.#fields].filter(([name]) => /^db\d+$/.test(name))
     return databases.reduce((sum, [, counts]) => sum + Number(/^keys=(\d+)/.exec(counts)?.[1] ?? 0), 0)

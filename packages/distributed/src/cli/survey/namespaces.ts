@@ -1,23 +1,24 @@
 /**
- * Finds the caches and namespaces that have entries on servers, without knowing any name.
+ * Discovers the caches and namespaces that have entries on the servers.
  *
- * A key does not show where the name of its cache ends, because that name may hold a colon: `shop:prod:user:1`. A record of format 2
- * has the length of the name. So keys are grouped by what they begin with, and a few records of each group are looked at.
+ * A root namespace can contain colons, so a key such as `shop:prod:user:1` doesn't show where the namespace ends.
+ * Format 2 records store its length, so this module groups keys by prefix and reads a few record headers from each
+ * group.
  */
 import { FORMAT } from '../../redis/format/envelope.js'
 import { parseKey } from '../../redis/format/keys.js'
 import { type KeySample, readHead, type Servers, sampleKeys } from './sample.js'
 
 export interface Survey extends KeySample {
-  /** Sorted. Each is the name of a cache and those of the namespaces within it, as in `mtaio/users`. */
+  /** The full namespace paths, such as `mtaio/users`, in sorted order. */
   readonly namespaces: readonly string[]
 }
 
-/** Records that are looked at in each group, and in all. */
+/** Limits on the number of record headers to read, per key prefix and in total. */
 const HEADS_PER_GROUP = 16
 const MAX_HEADS = 2000
 
-/** Never rejects. */
+/** Discovers namespaces from a sample of the servers' keys. Never rejects. */
 export async function findNamespaces(servers: Servers): Promise<Survey> {
   const { keys, isComplete } = await sampleKeys(servers, '*')
   const candidates = candidatesAmong([...keys.keys()])
@@ -26,7 +27,9 @@ export async function findNamespaces(servers: Servers): Promise<Survey> {
   return { keys, namespaces, isComplete: isComplete && candidates.length <= MAX_HEADS }
 }
 
-/** Some keys of each group: the first of every group, then the second, and so on. */
+/**
+ * Picks a few keys per prefix in round-robin order, so that a truncated list still covers as many prefixes as possible.
+ */
 function candidatesAmong(keys: readonly string[]): string[] {
   const markers = keys.filter((key) => key.includes('#//'))
   const roots = [...new Set(markers.map((key) => key.slice(0, key.indexOf('#//'))))]

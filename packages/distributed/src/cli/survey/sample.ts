@@ -1,32 +1,32 @@
-/** A bounded look at the keys on servers, for questions that need no exact answer. It only reads. */
+/** Read-only, time-limited key sampling, for checks that don't need an exact result. */
 import type { Clock } from '@mtaio/core'
 import { expiryIn, hasVersion, isTombstone, OWNER_AT, STAMPS_AT } from '../../redis/format/envelope.js'
 import { type Command, type Reply, stringsOf, textOf } from '../../redis/transport/reply.js'
 import { request, type Transport } from '../../redis/transport/transport.js'
 
-/** Nodes, and how they are asked. */
+/** The servers to query, and the transport and timeout to use. */
 export interface Servers {
   readonly transport: Transport
   readonly clock: Pick<Clock, 'now'>
   readonly nodes: readonly string[]
-  /** For each command, ms. */
+  /** The timeout per command, in milliseconds. */
   readonly timeout: number
 }
 
 export interface KeySample {
-  /** Each key, and a node that has it. */
+  /** Maps each key to a server that stores it. */
   readonly keys: ReadonlyMap<string, string>
-  /** Whether these are all keys that match. */
+  /** Whether the sample contains every matching key. */
   readonly isComplete: boolean
 }
 
 export interface KeyCount {
   readonly count: number
-  /** Whether no further keys match. */
+  /** Whether the scan finished. If not, more keys may match. */
   readonly isComplete: boolean
 }
 
-/** What the first bytes of a record with a value tell. */
+/** The header fields of a record that holds a value. */
 export interface RecordHead {
   readonly format: number
   /** In format 2: the length of the cache's name, modulo 256. */
@@ -34,19 +34,22 @@ export interface RecordHead {
   readonly hasTtl: boolean
 }
 
-/** The limits of a sample, for each node. */
+/** Per-server sampling limits: the number of SCAN calls, the time in milliseconds, and the keys per call. */
 const MAX_PAGES = 100
 const MAX_TIME = 1000
 const PAGE = 1000
 
-/** The limits of a count. A server looks at about a million keys per second. */
+/**
+ * The time limit in milliseconds and the SCAN page size for `countKeys`. A server scans about a million keys per
+ * second.
+ */
 const COUNT = { maxTime: 30_000, page: 5000 }
 
 export function ask({ transport, clock, timeout }: Servers, node: string, command: Command): Promise<Reply> {
   return request(transport, node, command, { deadline: clock.now() + timeout })
 }
 
-/** Never rejects: a node that fails makes the sample incomplete. */
+/** Samples the keys that match `pattern`. If a server fails, marks the sample as incomplete instead of rejecting. */
 export async function sampleKeys(servers: Servers, pattern: string): Promise<KeySample> {
   const keys = new Map<string, string>()
   const end = servers.clock.now() + MAX_TIME
@@ -64,7 +67,10 @@ export async function sampleKeys(servers: Servers, pattern: string): Promise<Key
   return { keys, isComplete: ended.every(Boolean) }
 }
 
-/** Counts the keys of one node that match, until it has found enough. Never rejects: a failure makes the count incomplete. */
+/**
+ * Counts the matching keys on one server, stopping at `enough`. On failure, marks the count as incomplete instead of
+ * rejecting.
+ */
 export async function countKeys(servers: Servers, node: string, pattern: string, enough: number): Promise<KeyCount> {
   const end = servers.clock.now() + COUNT.maxTime
   let [count, cursor] = [0, '0']
@@ -80,7 +86,7 @@ export async function countKeys(servers: Servers, node: string, pattern: string,
   return { count, isComplete: false }
 }
 
-/** Returns `undefined` for a tombstone, for what is no record, and where the key cannot be read. */
+/** Reads a record's header. Returns `undefined` if the key is a tombstone, isn't an mtaio record, or can't be read. */
 export async function readHead(servers: Servers, node: string, key: string): Promise<RecordHead | undefined> {
   const head = await ask(servers, node, ['GETRANGE', key, '0', `${STAMPS_AT - 1}`]).catch(() => null)
   if (!(head instanceof Uint8Array) || head.length < OWNER_AT || !hasVersion(head) || isTombstone(head))

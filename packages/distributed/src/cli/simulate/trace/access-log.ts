@@ -18,7 +18,7 @@ export const accessLog: Format = {
         const [, method, url, status, bytes = '-'] = REQUEST.exec(text) ?? []
         if (url === undefined) return sink.skip('lines without a request')
         if (method !== 'GET' && method !== 'HEAD') return sink.skip('other methods')
-        // These responses have a part of the body or none, so their length is not that of the entry.
+        // These responses have a partial or empty body, so their length isn't the entry's size.
         const isPartial = method === 'HEAD' || status === '304' || status === '206'
         sink.add(url, hasSizes ? (isPartial ? 0 : parseEntrySize(bytes)) : undefined)
       },

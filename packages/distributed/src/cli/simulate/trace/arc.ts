@@ -15,7 +15,7 @@ import {
 } from './layout.js'
 
 const RANGE = /^\s*(\d{1,15})\s+(\d+)\s+(\d+)\s+(\d+)\s*$/
-/** A longer range is a column that was misread, and would fill the memory. */
+/** The maximum number of blocks per line. A larger count indicates a misread column, and could exhaust memory. */
 const MAX_BLOCKS = 2 ** 20
 
 export const arc: Format = {

@@ -1,9 +1,9 @@
-/** Chooses the columns with the key and the size, and reads sizes. */
+/** Selects a trace's key and size columns, and parses entry sizes. */
 import { quote } from '../../terminal.js'
 import { hasByteUnit, parseByteSize } from '../../units.js'
 import type { TraceOptions } from './layout.js'
 
-/** Usual names, normalized. A name of an earlier group wins; two names of one group are ambiguous. */
+/** Common column names, normalized and grouped by priority. Two matches within the same group are ambiguous. */
 const KEY_NAMES = [
   ['key', 'keys', 'cachekey', 'keyname'],
   ['url', 'urls', 'uri', 'path', 'requesturl', 'requesturi', 'requestpath', 'csuristem', 'objectid', 'objid'],
@@ -19,16 +19,16 @@ const MAX_LISTED_COLUMNS = 20
 const NO_SIZE = /^(-?|-1|null|n\/?a|nan|\\N)$/i
 
 export interface Columns {
-  /** From the header; empty without one. */
+  /** The column names from the header, or an empty array if there's no header. */
   readonly names: readonly string[]
-  /** The cells of a request, for messages. */
+  /** A sample row to show in error messages. */
   readonly example: readonly string[]
-  /** The columns to use if neither an option nor a usual name selects one. */
+  /** The fallback columns, used if no option selects a column and no column name is recognized. */
   readonly defaultKey?: number | undefined
   readonly defaultSize?: number | undefined
 }
 
-/** Column indexes from 0. */
+/** The zero-based indexes of the selected columns. */
 export interface Selection {
   readonly key: number
   readonly size: number | undefined
@@ -60,7 +60,11 @@ export function selectColumns(columns: Columns, { keyColumn, sizeColumn, needsSi
   return { key, size, description: `${description}, size in ${describeColumn(columns, size)}` }
 }
 
-/** For formats without columns to choose from. @throws Error if an option asks for one */
+/**
+ * Rejects column and size options for trace formats that have no columns.
+ *
+ * @throws Error if an option requires a column.
+ */
 export function rejectColumns(format: string, { keyColumn, sizeColumn, needsSizes }: TraceOptions): void {
   if (needsSizes || sizeColumn !== undefined) {
     throw new Error(
@@ -82,7 +86,7 @@ export function isColumnNumber(option: string | undefined): boolean {
   return option !== undefined && /^\d+$/.test(option)
 }
 
-/** The index of a name, or -1. Case, spaces and punctuation matter only between otherwise equal names. */
+/** Returns the index of a column name, or -1. Prefers an exact match, then ignores case, spaces, and punctuation. */
 export function indexOfName(names: readonly string[], name: string): number {
   if (names.includes(name)) return names.indexOf(name)
   return names.findIndex((each) => each !== '' && normalizeName(each) === normalizeName(name))
@@ -94,7 +98,7 @@ function normalizeName(name: string): string {
 
 function findUsualName(names: readonly string[], groups: readonly (readonly string[])[]): number | undefined {
   for (const group of groups) {
-    // A nested JSON field such as `req.url` is known by its last part.
+    // Match a nested JSON field such as `req.url` by its last segment.
     const found = names.flatMap((name, index) => (group.includes(normalizeName(name.split('.').at(-1)!)) ? index : []))
     if (found.length > 0) return found.length === 1 ? found[0] : undefined
   }

@@ -3,7 +3,7 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import Papa from 'papaparse'
 import { quote } from '../../terminal.js'
 
-/** As a delimiter, it stands for any run of whitespace. */
+/** The space delimiter matches any run of whitespace. */
 export const SPACE = ' '
 
 const DELIMITER_NAMES: Readonly<Record<string, string>> = {
@@ -24,13 +24,13 @@ export function parseDelimiter(text: string): string {
   throw new CacheConfigError(`--delimiter must be a character such as ';', or tab or space, not ${quote(text)}`)
 }
 
-/** `comma-separated`. */
+/** Describes a delimiter for the report, such as `comma-separated`. */
 export function describeDelimiter(delimiter: string): string {
   const name = Object.keys(DELIMITER_NAMES).find((each) => DELIMITER_NAMES[each] === delimiter)
   return `${name ?? quote(delimiter)}-separated`
 }
 
-/** Is fed lines, and returns rows of trimmed cells. */
+/** Parses one line at a time into rows of trimmed cells. */
 export class RowParser {
   private pending: string[] = []
 
@@ -79,7 +79,10 @@ export class RowParser {
   }
 }
 
-/** Each run of spaces is matched whole: a pattern that failed at its end would be tried again from each of its spaces. */
+/**
+ * A `replace` callback that strips spaces around quoted cells. It checks for the following quote here, because checking
+ * in the regex would cause quadratic backtracking on long runs of spaces.
+ */
 function withoutPadding(match: string, quoted: string | undefined, at: number, text: string): string {
   return quoted ?? (text[at + match.length] === '"' ? '' : match)
 }

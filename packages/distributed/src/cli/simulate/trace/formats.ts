@@ -1,4 +1,4 @@
-/** The formats of traces, and the choice among them. */
+/** Lists the supported trace formats and detects which one a trace uses. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { quote } from '../../terminal.js'
 import { accessLog } from './access-log.js'
@@ -11,7 +11,7 @@ import type { Format, Layout, Line, TraceOptions } from './layout.js'
 import { redisMonitor } from './redis-monitor.js'
 import { csv, twitter } from './table.js'
 
-/** The first that matches is chosen. The last one matches every trace. */
+/** The formats in detection order. The first match wins, and `keyList` matches any trace. */
 const FORMATS: readonly Format[] = [jsonLines, redisMonitor, accessLog, arc, twitter, csv, keyList]
 
 export const FORMAT_NAMES = FORMATS.map(({ name }) => name).sort()
@@ -30,7 +30,8 @@ export function detectLayout(sample: readonly Line[], options: TraceOptions, fil
   if (format !== jsonLines && isJsonDocument(sample)) {
     throw new Error("it is a JSON document; put one request on each line, as with jq -c '.[]' FILE | mtaio simulate -")
   }
-  // A key column that is given by number is taken literally, whatever kind of log it is.
+  // A numeric `--key-column` refers to a position in the line, so parse the trace as plain columns even if it's a known
+  // log format.
   if (isColumnNumber(options.keyColumn) && format !== jsonLines) {
     const isSpaced = format === accessLog || format === redisMonitor
     return csv.open(sample, { ...options, delimiter: options.delimiter ?? (isSpaced ? SPACE : undefined) })

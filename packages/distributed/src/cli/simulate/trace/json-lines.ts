@@ -10,7 +10,8 @@ export const jsonLines: Format = {
   name: 'jsonl',
   matches(sample: readonly Line[], { keyColumn }: TraceOptions): boolean {
     if (!mostLines(sample, (text) => parseFields(text) !== undefined)) return false
-    // Without a sign of a log, each object may be a key: the serialized arguments of a call.
+    // Require a key or log field. Without one, each whole object may itself be a key, such as a call's serialized
+    // arguments.
     const names = fieldNames(sample)
     return keyColumn !== undefined || findKeyColumn(names) !== undefined || names.some((name) => TIME_FIELD.test(name))
   },
@@ -36,7 +37,7 @@ function fieldNames(sample: readonly Line[]): string[] {
   return [...new Set(sample.flatMap(({ text }) => [...(parseFields(text)?.keys() ?? [])]))]
 }
 
-/** The values of a line as text, by field name. `undefined` unless the line is an object. */
+/** Parses a line into a map from field names to string values. Returns `undefined` if the line isn't a JSON object. */
 function parseFields(text: string): Map<string, string> | undefined {
   // A JSON array with one element per line has commas at the ends of its lines.
   const json = text.trim().replace(/,$/, '')
@@ -48,7 +49,7 @@ function parseFields(text: string): Map<string, string> | undefined {
   }
 }
 
-/** As numbers, neighbouring 64-bit IDs would be rounded to the same key. */
+/** Quotes long integers so that `JSON.parse` doesn't round distinct 64-bit IDs to the same key. */
 function quoteLongIntegers(json: string): string {
   if (!/\d{16}/.test(json)) return json
   return json.replace(/"(?:[^"\\]|\\.)*(?:"|\\?$)|-?\d[\d.eE+-]*/g, (token) =>

@@ -32,7 +32,10 @@ export const keyList: Format = {
   },
 }
 
-/** Leading lines are titles if they never come back, and end with a header such as `key` or look unlike all other lines. */
+/**
+ * Counts the title lines at the start of a trace. Lines count as titles if they don't recur, and either end with a
+ * header such as `key` or look different from all other lines.
+ */
 function countTitles(keys: readonly string[]): number {
   for (let count = 1; count <= Math.min(MAX_TITLE_LINES, keys.length - 2); count++) {
     const [last, rest] = [keys[count - 1]!, keys.slice(count)]

@@ -1,9 +1,12 @@
-/** What the trace formats have in common: a format looks at the first lines, and returns a layout that reads all of them. */
+/**
+ * Shared types for trace formats. A `Format` inspects the first lines of a trace and returns a `Layout`, which parses
+ * every line.
+ */
 
 export interface TraceOptions {
   readonly format?: Format | undefined
   readonly delimiter?: string | undefined
-  /** By name, or by number from 1. */
+  /** A column name or 1-based column number. */
   readonly keyColumn?: string | undefined
   readonly sizeColumn?: string | undefined
   /** Whether a cache size is given in bytes, so that a size column must be found even if none is named. */
@@ -13,7 +16,7 @@ export interface TraceOptions {
 /** A line that is not blank. */
 export interface Line {
   readonly text: string
-  /** From 1. */
+  /** The 1-based line number. */
   readonly number: number
 }
 
@@ -27,10 +30,12 @@ export interface Format {
 }
 
 export interface Layout {
-  /** Completes "read as …". */
+  /** Describes the layout in the report, after the words "read as". */
   readonly description: string
   readonly hasSizes: boolean
-  /** Advice for a trace in which hardly any key repeats, if the choice of the key was a default. */
+  /**
+   * Advice to show if almost no keys repeat. Set only when the layout had to guess which part of the line is the key.
+   */
   readonly doubt?: string
   /** @throws Error that says what is wrong with the line */
   read(text: string, number: number, sink: RequestSink): void
@@ -39,19 +44,25 @@ export interface Layout {
 }
 
 export interface RequestSink {
-  /** @param size - bytes; 0 where the line does not say */
+  /** @param size - The entry's size in bytes, or 0 if the line doesn't include it. */
   add(key: string, size?: number): void
-  /** Counts something that is not a request. */
+  /** Records that a line or key was skipped, and why. */
   skip(reason: string): void
   warn(warning: string): void
 }
 
-/** `#fff` and `#hashtag` are keys, `# exported today` and the `#Version: 1.0` of W3C logs are not. */
+/**
+ * Detects comment lines, such as `# exported today` or `#Version: 1.0` in W3C logs. `#fff` and `#hashtag` are treated
+ * as keys.
+ */
 export function isComment(text: string): boolean {
   return /^\s*(#+|#[A-Z][\w-]*:|\/\/)(\s|$)/.test(text)
 }
 
-/** Whether more than half of the items pass, so that titles and stray lines do not decide. */
+/**
+ * Returns whether more than half of the items pass. Using a majority keeps titles and stray lines from affecting format
+ * detection.
+ */
 export function most<T>(items: readonly T[], test: (item: T) => boolean): boolean {
   return items.filter(test).length * 2 > items.length
 }

@@ -11,7 +11,7 @@ export const STDIN = '-'
 const MAX_LINE_BYTES = 16 * 2 ** 20
 const LINE_END = /\r\n|\n|\r/
 const [LF, CR] = [0x0a, 0x0d]
-/** Enough for every signature below. */
+/** The number of leading bytes needed to recognize any of the file signatures below. */
 const SIGNATURE_BYTES = 6
 const GZIP = '\x1f\x8b'
 /** Windows PowerShell and Excel write UTF-16. */
@@ -57,7 +57,7 @@ async function* decompress(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer>
   const [signature, chunks] = await peek(input)
   const unsupported = UNSUPPORTED.find(([start]) => signature.startsWith(start))
   if (unsupported !== undefined) throw new Error(unsupported[1])
-  // An error of either stream is thrown where the last one is read.
+  // The callback can ignore errors, because an error in either stream is thrown while iterating over the gunzip stream.
   yield* signature.startsWith(GZIP) ? pipeline(Readable.from(chunks), createGunzip(), () => {}) : chunks
 }
 
@@ -86,7 +86,7 @@ async function peek(input: AsyncIterable<Buffer>): Promise<[signature: string, c
   return [head.toString('latin1', 0, SIGNATURE_BYTES), chunks()]
 }
 
-/** Cuts the chunks at line ends. */
+/** Regroups the chunks so that no line is split between two of them. */
 async function* wholeLines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let rest = Buffer.alloc(0)
   for await (const chunk of chunks) {
@@ -101,7 +101,7 @@ async function* wholeLines(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer
 }
 
 function decodeLines(bytes: Buffer): string[] {
-  // Decoding invalid UTF-8 would turn different keys into the same replacement character.
+  // Fall back to Latin-1 for invalid UTF-8. Otherwise, replacement characters could make different keys identical.
   const lines = isUtf8(bytes)
     ? bytes.toString().split(LINE_END)
     : bytes.toString('latin1').split(LINE_END).map(preferUtf8)

@@ -1,4 +1,4 @@
-/** Logs give no size for some requests: a miss in a cache's own log, a 304 in an access log. */
+/** Fills in sizes for requests that were logged without one, such as cache misses and HTTP 304 responses. */
 import type { Requests } from '@mtaio/policies/simulator'
 
 export interface MissingSizes {

@@ -11,7 +11,7 @@ import { fillMissingSizes } from './missing-sizes.js'
 /** The layout is detected from this many lines, or from fewer if they are long. */
 const SAMPLE_LINES = 1000
 const SAMPLE_CHARACTERS = 2 ** 22
-/** If a smaller share of the requests can hit, the key probably includes a time or an ID of the request. */
+/** If the best possible hit rate is below this value, the keys probably include a timestamp or request ID. */
 const MIN_PLAUSIBLE_HIT_RATE = 0.01
 
 export interface Trace {
@@ -19,7 +19,7 @@ export interface Trace {
   readonly name: string
   readonly requests: Requests
   readonly hasSizes: boolean
-  /** How it was read, in words. */
+  /** A human-readable description of how the trace was parsed. */
   readonly layout: string
   /** How many lines or keys were not counted as requests, by reason. */
   readonly skipped: Readonly<Record<string, number>>

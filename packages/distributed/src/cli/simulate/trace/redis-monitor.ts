@@ -10,8 +10,8 @@ const ONE_KEY_READS = new Set([
   ...['SMEMBERS', 'SISMEMBER', 'ZRANGE', 'ZREVRANGE', 'ZRANGEBYSCORE', 'ZREVRANGEBYSCORE', 'ZSCORE'],
 ])
 /**
- * mtaio names entries `namespace:…`, and its own keys `namespace//…` and `namespace#//…`, in a Redis Cluster with a hash tag after the
- * slashes. The name of a cache may hold a colon, but no slash.
+ * Matches mtaio's metadata keys, `namespace//…` and `namespace#//…`, but not its entries, `namespace:…`. In Redis
+ * Cluster, a hash tag follows the slashes. A root namespace can contain colons but not slashes.
  */
 const BOOKKEEPING = /^(?:[^:/][^:]*|[^/]+#)\/\/(?:\{\w+\})?[a-z]/
 
@@ -41,7 +41,8 @@ function readCommand(text: string, _number: number, sink: RequestSink): void {
   if (match === null) return isGreeting(text) ? undefined : sink.skip('lines without a command')
   const [start, database, client, name = ''] = match
   const command = name.toUpperCase()
-  // Scripts mostly read in order to write: locks, rate limits, conditional writes.
+  // Skip reads within scripts, because they're usually part of a lock, rate limit, or conditional write rather than a
+  // cache lookup.
   if (client === 'lua') return sink.skip('commands within scripts')
   if (command !== 'MGET' && !ONE_KEY_READS.has(command)) return sink.skip('writes and other commands')
   for (const [, key = ''] of text.slice(start.length).matchAll(ARGUMENT)) {

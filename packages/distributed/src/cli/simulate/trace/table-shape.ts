@@ -3,18 +3,18 @@ import { indexOfName, isColumnNumber, isUsualName } from './columns.js'
 import { RowParser, SPACE } from './csv.js'
 import { isComment, type Line, most, type TraceOptions } from './layout.js'
 
-/** Titles and the header must be among this many rows. */
+/** The number of leading rows to search for titles and the header. */
 const MAX_LEADING_ROWS = 30
 const NUMBER = /^[-+]?\d[\d.,']*(e[-+]?\d+)?( ?[kmg]?i?b)?$/i
 const TIME = /^\[?(\d{1,4}[-/.]\w{1,3}[-/.]\d{2,4}([T :]\d\d?:\d\d.*)?|\d\d?:\d\d:\d\d.{0,16})$/
-/** From this value on, rising numbers are Unix times. */
+/** Increasing numbers at or above this value are treated as Unix timestamps. */
 const MIN_UNIX_TIME = 1e9
 
 export interface TableShape {
   readonly delimiter: string
   /** The number of cells in a typical row. */
   readonly width: number
-  /** Empty without a header. */
+  /** The column names, or an empty array if there's no header. */
   readonly header: readonly string[]
   /** The number of the line with the first request. */
   readonly firstLine: number
@@ -37,7 +37,8 @@ export function inferShape(sample: readonly Line[], options: TraceOptions): Tabl
     numeric.length > 0 ? numeric.some((column) => isNumeric(cells[column])) : filled(cells) >= Math.min(2, width)
 
   const header = findNamedHeader(rows, options) ?? inferHeader(rows, width, isRequest)
-  // A single name heads a single column, whose cells contain spaces.
+  // A header with one name means that there's one column whose cells contain spaces, so retry without splitting on
+  // spaces.
   if (options.delimiter === undefined && header?.cells.length === 1)
     return inferShape(sample, { ...options, delimiter: ',' })
   const below = rows.filter(({ line }) => line > (header?.line ?? 0))
@@ -52,7 +53,10 @@ export function inferShape(sample: readonly Line[], options: TraceOptions): Tabl
   }
 }
 
-/** Whether a column holds times or serial numbers. Such a column is no key, and makes every line unique. */
+/**
+ * Returns whether a column holds timestamps or serial numbers. Such a column can't be the key, and makes every line
+ * unique.
+ */
 export function isTimeColumn({ rows }: TableShape, column: number): boolean {
   if (most(rows, (cells) => TIME.test(cells[column] ?? '') && cells[column]!.includes(':'))) return true
   const values = rows.map((cells) => Number(cells[column])).filter((value) => !Number.isNaN(value))
@@ -74,7 +78,7 @@ function inferDelimiter(sample: readonly Line[]): string {
     // The right delimiter also splits the header, and gives every row the same width.
     return { delimiter, width, evenRows: rows.filter(({ cells }) => cells.length === width).length }
   })
-  // Keys contain commas far more often than tabs.
+  // Prefer tabs as the delimiter, because keys are far more likely to contain commas than tabs.
   if (candidates[0]?.delimiter === '\t') return '\t'
   return candidates.sort((a, b) => b.evenRows - a.evenRows || b.width - a.width)[0]?.delimiter ?? SPACE
 }
@@ -93,30 +97,30 @@ function parseRows(sample: readonly Line[], delimiter: string): Row[] {
       if (cells !== undefined) rows.push({ cells, line })
     }
   } catch {
-    // An unclosed quote ends the sample. If this delimiter is chosen, reading reports it with its line.
+    // Stop sampling at an unclosed quote. If this delimiter is chosen, the full read reports the error.
   }
   return rows
 }
 
-/** The later half of the rows, where no title is expected. */
+/** Returns the second half of the rows, which is unlikely to contain titles. */
 function body(rows: readonly Row[]): readonly Row[] {
   return rows.slice(Math.floor(rows.length / 2))
 }
 
 function typicalWidth(rows: readonly Row[]): number {
-  // Of two rows, either may be the odd one.
+  // With only two rows, either could be the outlier, so consider both.
   const widths = (rows.length > 2 ? body(rows) : rows).map(({ cells }) => cells.length).sort((a, b) => a - b)
   return widths[Math.floor(widths.length / 2)] ?? 1
 }
 
-/** The row with the column names that the options use. */
+/** Finds the header row by looking for the names passed to `--key-column` and `--size-column`. */
 function findNamedHeader(rows: readonly Row[], { keyColumn, sizeColumn }: TraceOptions): Row | undefined {
   const names = [keyColumn, sizeColumn].flatMap((name) => (name === undefined || isColumnNumber(name) ? [] : name))
   if (names.length === 0) return undefined
   const matching = rows
     .slice(0, MAX_LEADING_ROWS)
     .filter(({ cells }) => names.every((name) => indexOfName(cells, name) >= 0))
-  // A title may contain the name too.
+  // Prefer a row of typical width, because a title line could also contain the column name.
   const width = typicalWidth(rows)
   return matching.find(({ cells }) => cells.length === width) ?? matching[0]
 }
@@ -126,7 +130,7 @@ function inferHeader(rows: readonly Row[], width: number, isRequest: (row: Row) 
   const first = leading.findIndex(isRequest)
   const isHeader = (row: Row): boolean =>
     row.cells.length === width && filled(row.cells) >= Math.min(2, width) && !row.cells.some(isNumeric)
-  // In a table of text only, the header looks like a request; but its names do not come back in their columns.
+  // In a text-only table, the header looks like any other row, except that its values don't recur in their columns.
   const isUnique = (row: Row): boolean =>
     rows.every(
       (other) =>
@@ -140,7 +144,10 @@ function inferHeader(rows: readonly Row[], width: number, isRequest: (row: Row) 
   return named ?? leading.slice(0, Math.max(0, first)).findLast(isHeader)
 }
 
-/** `# time,url,bytes`, and the `#Fields:` of W3C logs (IIS, CloudFront), whose names are always separated by spaces. */
+/**
+ * Finds a header in a comment, such as `# time,url,bytes` or the `#Fields:` line of W3C logs (IIS, CloudFront). W3C
+ * field names are always space-separated.
+ */
 function findCommentedHeader(sample: readonly Line[], firstLine: number, delimiter: string, width: number): string[] {
   const comments = sample.filter(({ text, number }) => number < firstLine && text.startsWith('#'))
   const candidates = comments.map(({ text }) => {

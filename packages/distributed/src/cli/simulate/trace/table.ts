@@ -9,7 +9,8 @@ const SPREADSHEET_ERROR = /^#(N\/A|[A-Z/0]+[!?])/
 
 export const csv: Format = {
   name: 'csv',
-  // Lines with commas or spaces may also be whole keys, such as SQL. Only a header or a time shows that they are not.
+  // A line with commas or spaces could be a single key, such as a SQL query, so look for a header or a timestamp column
+  // before treating it as CSV.
   matches(sample: readonly Line[], options: TraceOptions): boolean {
     if (options.keyColumn !== undefined || options.sizeColumn !== undefined) return true
     const shape = inferShape(sample, options)
@@ -66,7 +67,7 @@ function tableLayout(
     hasSizes: size !== undefined,
     read(text: string, number: number, sink: RequestSink): void {
       if (!parser.isWithinRow) {
-        // Only a key or a spreadsheet's error can begin with #.
+        // A leading # marks a comment, unless the first cell is the key or a spreadsheet error such as #N/A.
         const isCommentedOut = key > 0 && text.startsWith('#') && !SPREADSHEET_ERROR.test(text)
         if (isComment(text) || isCommentedOut) return sink.skip('comments')
         if (isDecoration(text)) return
