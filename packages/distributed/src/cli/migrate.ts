@@ -15,7 +15,7 @@ export const migrate: Command = {
   --force                     Skip the wait (up to 65 seconds) that detects running 0.1 and 0.2 clients
   --discard                   Remove entries that can't be converted, and allow a full server to evict entries
   --ambiguous json|buffer     How to read entries that could be either JSON from 0.1 or a Buffer from 0.2
-  --codec-id ID               ID that the application's codec used with mtaio 0.1 (default: 15)
+  --codec-id ID               ID that the application's codec used with mtaio 0.1, if it wasn't 15
   --json                      Print the result as JSON`,
   note: CONNECTION_NOTE,
   run: runMigrate,
