@@ -1,7 +1,7 @@
 /** Builds the site and opens it in a real browser. */
 import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { createServer, type Server } from 'node:http'
 import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
@@ -88,6 +88,32 @@ describe.runIf(executablePath !== undefined)('the site in a browser', () => {
     await page.locator('#local-search button').click()
     await page.locator('.VPLocalSearchBox input').fill(word)
     expect(await page.locator('.VPLocalSearchBox .result').first().getAttribute('href')).toContain(path)
+  })
+
+  it.each([
+    ['/older-releases.html', '/upgrading.html#older-releases'],
+    ['/older-releases#from-1-2-0', '/upgrading.html#from-1-2-0'],
+    ['/older-releases.html#migrate', '/upgrading.html#convert-the-storage-format'],
+    ['/stored-formats.html#roll-back', '/upgrading.html#roll-back-to-0-2'],
+    ['/packages/store.html', '/writing-a-store.html#methods-to-implement'],
+    ['/packages/store.html#the-fields-of-an-entry', '/writing-a-store.html#stored-data'],
+    ['/examples/recipes.html', '/adapters.html#recipes-for-other-libraries'],
+    ['/examples/recipes.html#typeorm', '/adapters.html#typeorm'],
+  ])('redirects %s to %s', async (from, to) => {
+    await page.goto(url + from, { waitUntil: 'commit' })
+    await page.locator(`main ${new URL(to, url).hash}`).waitFor()
+    expect(page.url()).toBe(url + to)
+  })
+
+  it('keeps redirects out of the sidebar and the search index', async () => {
+    await page.goto(`${url}/getting-started.html`)
+    const sidebar = await page.locator('.VPSidebar').innerHTML()
+    const chunks = join(dist, 'assets/chunks')
+    const indexFile = (await readdir(chunks)).find((name) => name.includes('localSearchIndexroot'))
+    for (const text of [sidebar, await readFile(join(chunks, indexFile!), 'utf8')]) {
+      expect(text).toContain('/upgrading.html')
+      expect(text).not.toMatch(/\/(older-releases|packages\/store|examples\/recipes)\.html/)
+    }
   })
 
   it.each(['light', 'dark'] as const)('has no serious accessibility problems, %s', async (colorScheme) => {

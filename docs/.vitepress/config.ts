@@ -1,4 +1,4 @@
-/** The site of the pages in docs/. It loads nothing from other hosts. `npm run docs`, `npm run docs -- dev`. */
+/** The documentation site, which loads nothing from other hosts. Build it with `npm run docs`. */
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -8,9 +8,9 @@ import { sidebarOf } from './sidebar.js'
 import { labelCells } from './tables.js'
 
 const docs = fileURLToPath(new URL('..', import.meta.url))
-/** The pages whose tables need the width that the outline takes. Their outline is a menu above the text. */
+/** Pages whose tables need the full width. Their outline becomes a menu above the text. */
 const WIDE_PAGES = ['comparison', 'connecting', 'limits', 'migration', 'options', 'performance']
-/** So many characters of code fit beside the outline on a screen of 1,280 pixels. A page with longer lines is wide, too. */
+/** The longest code line that fits beside the outline at 1,280 pixels. Longer lines switch a page to the wide layout. */
 const NARROW_CODE = 72
 
 /** The HTML of each block of code, by its text, language and attributes. */
@@ -18,7 +18,7 @@ const highlighted = new Map<string, string>()
 
 export default defineConfig({
   title: 'mtaio',
-  description: 'One cache API for TypeScript, in memory, in a file or on Redis.',
+  description: 'One cache API for TypeScript: in memory, in SQLite, or on Redis.',
   lang: 'en',
   srcExclude: ['node_modules/**'],
   ignoreDeadLinks: false,
@@ -50,10 +50,10 @@ export default defineConfig({
     theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
     config(markdown) {
       highlightOnce(markdown)
-      // Pages link to files of the repository, as they must to be read there; on the site those are pages, too.
+      // Links point to repository files so that they work in a checkout. Rewrite them to the matching site pages.
       markdown.core.ruler.push('links', ({ tokens, env }) => {
         const file = env.realPath ?? env.path
-        // A title alone, out of its page.
+        // VitePress also renders titles on their own, without a source file.
         if (file === undefined) return
         const page = `docs/${relative(docs, file).replaceAll('\\', '/')}`
         for (const token of tokens.flatMap(({ children }) => children ?? [])) {

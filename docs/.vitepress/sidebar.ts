@@ -1,4 +1,4 @@
-/** The order of the pages. The site is not built if a page of docs/ is missing here. */
+/** The site's sidebar. The build fails if a page in docs/ isn't listed here. */
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DefaultTheme } from 'vitepress'
@@ -7,88 +7,100 @@ type Group = [title: string, pages: [name: string, text: string][]]
 
 const GROUPS: Group[] = [
   [
-    'Start',
+    'Get started',
     [
-      ['getting-started', 'Which cache, and install'],
+      ['getting-started', 'Installation'],
       ['tutorial', 'Tutorial'],
-      ['migration', 'Coming from another cache'],
-      ['comparison', 'Comparison'],
+      ['comparison', 'Library comparison'],
+      ['migration', 'Migrate to mtaio'],
+      ['examples/index', 'Examples'],
     ],
   ],
   [
-    'Guides: use',
+    'Caching',
     [
-      ['loading', 'Loading'],
-      ['invalidation', 'Invalidation'],
-      ['packages/decorators', 'Caching functions'],
-      ['postgres', 'PostgreSQL tells the cache'],
-      ['queries', 'Cached queries'],
-      ['mysql', 'MySQL and MariaDB tell the cache'],
-      ['pools', 'Pools, batches and queues'],
-      ['counters', 'Counters and rate limits'],
-      ['sessions', 'Sessions, tokens and locks'],
-      ['transactions', 'Transactions'],
-      ['choosing', 'TTL, size and policy'],
-      ['types', 'Types and schemas'],
+      ['loading', 'Cache-aside loading'],
+      ['invalidation', 'Cache invalidation'],
+      ['packages/decorators', 'Memoization'],
+      ['choosing', 'TTL and eviction'],
+      ['types', 'Types and validation'],
       ['hooks', 'Hooks and eviction callbacks'],
-      ['frameworks', 'In your framework'],
       ['testing', 'Testing'],
     ],
   ],
   [
-    'Guides: share',
+    'Databases',
     [
-      ['connecting', 'Redis and Valkey'],
-      ['sqlite', 'A cache in a file'],
-      ['values', 'Values'],
-      ['near-cache', 'The near cache'],
-      ['when-the-cache-is-down', 'When the cache is down'],
-      ['clusters', 'Independent servers'],
+      ['postgres', 'PostgreSQL CDC'],
+      ['mysql', 'MySQL and MariaDB CDC'],
+      ['queries', 'Query caching'],
+      ['pools', 'Connection pools and batching'],
     ],
   ],
   [
-    'Guides: operate',
+    'Backends',
     [
-      ['production', 'Production checklist'],
+      ['connecting', 'Redis and Valkey'],
+      ['sqlite', 'SQLite'],
+      ['clusters', 'Client-side sharding and replication'],
+      ['near-cache', 'Near cache'],
+      ['values', 'Serialization and encryption'],
+      ['writing-a-store', 'Custom stores'],
+    ],
+  ],
+  [
+    'Shared state',
+    [
+      ['sessions', 'Sessions and locks'],
+      ['counters', 'Counters and rate limiting'],
+      ['transactions', 'Cache transactions'],
+    ],
+  ],
+  [
+    'Integrations',
+    [
+      ['frameworks', 'Frameworks'],
+      ['adapters', 'Library adapters'],
+    ],
+  ],
+  [
+    'Production',
+    [
+      ['production', 'Checklist'],
+      ['when-the-cache-is-down', 'Handle cache outages'],
       ['monitoring', 'Monitoring'],
-      ['debugging', 'Debugging'],
+      ['debugging', 'Troubleshooting'],
+      ['performance', 'Performance'],
+      ['upgrading', 'Upgrading'],
     ],
   ],
   [
     'Reference',
     [
-      ['packages/core', 'Calls'],
-      ['options', 'Options'],
-      ['limits', 'Limits'],
-      ['rare-cases', 'Rare cases'],
-      ['packages/exceptions', 'Errors'],
-      ['postgres-reference', 'PostgreSQL'],
-      ['queries-reference', 'Cached queries'],
-      ['adapters', 'Adapters'],
-      ['examples/recipes', 'Recipes for other libraries'],
-      ['command', 'The mtaio command'],
-      ['performance', 'Performance'],
-      ['glossary', 'Glossary'],
-      ['upgrading', 'Upgrading'],
       ['api/index', 'API'],
-      ['examples/index', 'Examples'],
-      ['packages/distributed', '@mtaio/distributed'],
-      ['packages/policies', '@mtaio/policies'],
-      ['writing-a-store', 'Writing a store'],
-      ['packages/store', 'What a store has to do'],
+      ['packages/core', 'Cache methods'],
+      ['packages/distributed', 'Distributed package'],
+      ['options', 'Configuration'],
+      ['command', 'CLI'],
+      ['packages/exceptions', 'Errors'],
+      ['limits', 'Limits'],
+      ['rare-cases', 'Edge cases'],
+      ['postgres-reference', 'PostgreSQL reference'],
+      ['queries-reference', 'Query caching reference'],
+      ['packages/policies', 'Eviction policies'],
       ['benchmarks/index', 'Benchmarks'],
-      ['older-releases', 'Upgrading from older releases'],
+      ['glossary', 'Glossary'],
     ],
   ],
 ]
 
-/** These pages have a sidebar of their own, so that the manual does not lead into them. */
+/** Contributor pages have a separate sidebar so that the manual's "Next page" links don't lead into them. */
 const FOR_CONTRIBUTORS: Group[] = [
   [
-    'For contributors',
+    'Contributing',
     [
       ['contributing/architecture', 'Architecture'],
-      ['contributing/replication', 'The cache on Redis'],
+      ['contributing/replication', 'Redis internals'],
       ['contributing/tests', 'Run and debug tests'],
       ['contributing/compatibility', 'Backward compatibility'],
       ['contributing/lua-scripts', 'Change a Lua script'],
@@ -104,7 +116,7 @@ export function sidebarOf(docs: string): DefaultTheme.SidebarMulti {
     readdirSync(join(docs, folder)).flatMap((name) => (name.endsWith('.md') ? [folder + name.slice(0, -3)] : [])),
   )
   const lost = written.filter((name) => name !== 'index' && !placed.has(name))
-  if (lost.length > 0) throw new Error(`docs/.vitepress/sidebar.ts has no place for ${lost.join(', ')}`)
+  if (lost.length > 0) throw new Error(`docs/.vitepress/sidebar.ts is missing these pages: ${lost.join(', ')}`)
   return { '/': itemsOf(docs, GROUPS), '/contributing/': itemsOf(docs, FOR_CONTRIBUTORS) }
 }
 

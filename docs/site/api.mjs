@@ -1,11 +1,11 @@
-/** The API of the packages' public entries as pages, a page an entry, written by typedoc from types and docstrings. */
+/** Generates the API reference with TypeDoc, one page per public entry point. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Application } from 'typedoc'
 
 /**
  * @param {string} root of the repository
- * @param {string} out where to
+ * @param {string} out the output directory
  * @param {readonly string[]} packages in the order in which they are shown
  */
 export async function writeApi(root, out, packages) {
@@ -15,7 +15,7 @@ export async function writeApi(root, out, packages) {
     entryPoints: entries.map(({ source }) => join(root, source)),
     // The main project would also parse every test and the types of all that the tests import.
     tsconfig: join(root, 'tsconfig.sources.json'),
-    // Types are checked beside.
+    // Type checking runs as a separate task.
     skipErrorChecking: true,
     excludePrivate: true,
     excludeProtected: false,
@@ -43,7 +43,7 @@ export async function writeApi(root, out, packages) {
   for (const module of project.children ?? []) {
     const file = project.files.getReflectionPath?.(module) ?? module.sources?.[0]?.fullFileName
     const name = names.get(file)
-    if (name === undefined) throw new Error(`typedoc made a module of ${file}, which is no entry`)
+    if (name === undefined) throw new Error(`typedoc created a module for ${file}, which isn't an entry point`)
     module.name = name
   }
   await app.generateOutputs(project)
@@ -58,7 +58,7 @@ function entriesOf(root, packages) {
       if (typeof targets === 'string') return []
       const entry = `@mtaio/${name}${path.slice(1)}`
       const [source] = compilerOptions.paths[entry] ?? []
-      if (source === undefined) throw new Error(`tsconfig.json does not say which source is ${entry}`)
+      if (source === undefined) throw new Error(`tsconfig.json has no path mapping for ${entry}`)
       return [{ name: entry, source }]
     })
   })

@@ -19,13 +19,13 @@ for (const [page, text] of texts) {
     const [path, anchor] = decodeURI(href.replaceAll('&amp;', '&')).split('#')
     const target =
       path === '' ? page : pageAt(path.startsWith('/') ? path.slice(1) : posix.join(posix.dirname(page), path))
-    if (target === undefined) lost.add(`${page}: ${href} is no page`)
-    else if (anchor && !idsOf.get(target)?.has(anchor)) lost.add(`${page}: ${href} has no such heading`)
+    if (target === undefined) lost.add(`${page}: ${href} points to a missing page`)
+    else if (anchor && !idsOf.get(target)?.has(anchor)) lost.add(`${page}: ${href} points to a missing heading`)
   }
 }
 if (checked === 0) lost.add('the site has no links')
 for (const each of lost) console.error(each)
-console.log(`${texts.size} pages, ${checked} links, ${lost.size} lost`)
+console.log(`${texts.size} pages, ${checked} links, ${lost.size} broken`)
 process.exitCode = lost.size > 0 ? 1 : 0
 
 function pageAt(path) {

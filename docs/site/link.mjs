@@ -23,8 +23,7 @@ function pageOf(file) {
   const example = /^examples\/snippets\/([\w/-]+)\.ts$/.exec(file)
   if (example !== null) return `/examples/#${example[1].replace('/', '-')}`
   if (/^benchmarks(\/README\.md)?$/.test(file)) return '/benchmarks/'
-  if (file === 'packages/distributed/src/store/README.md') return '/packages/store'
   if (file === 'README.md') return '/'
   if (file.startsWith('docs/')) return `/${file.slice('docs/'.length)}`
-  throw new Error(`${file} is no page of the site: say in docs/site/link.mjs where a link to it leads`)
+  throw new Error(`${file} isn't a page on the site: map it to one in docs/site/link.mjs`)
 }

@@ -15,15 +15,14 @@ for (const folder of ['api', 'packages', 'examples', 'benchmarks']) {
   rmSync(join(root, 'docs', folder), { recursive: true, force: true })
 }
 for (const name of packages) copy(`packages/${name}/README.md`, `packages/${name}.md`)
-copy('packages/distributed/src/store/README.md', 'packages/store.md')
 copy('benchmarks/README.md', 'benchmarks/index.md')
 write('examples/index.md', examples())
-for (const name of ['followers', 'nest', 'orm', 'postgres', 'recipes']) {
+for (const name of ['followers', 'nest', 'orm', 'postgres']) {
   copy(`examples/${name}/README.md`, `examples/${name}.md`)
 }
 await writeApi(root, join(root, 'docs', 'api'), packages)
 
-/** A page of the repository elsewhere on the site, its links kept right. */
+/** Copies a Markdown file from the repository into the site and rewrites its links. */
 function copy(from, to) {
   // The site has no page for source files, so a README's link to one becomes its text.
   const markdown = readFileSync(join(root, from), 'utf8').replace(/\[([^\]]+)\]\([\w./-]+\.[jt]s\)/g, '$1')
@@ -44,7 +43,8 @@ function examples() {
     const title = name.replace(/\.ts$/, '')
     return `## ${title} {#${title.replace('/', '-')}}\n\n\`\`\`ts\n${code}\n\`\`\`\n`
   })
-  return `# Examples\n\nEach is run by a test, and prints what its comments say after an arrow.\n\n${parts.join('\n')}`
+  const intro = 'These code samples are complete, tested programs. Comments with an arrow show the expected output.'
+  return `# Examples\n\n${intro}\n\n${parts.join('\n')}`
 }
 
 function write(path, text) {

@@ -1,4 +1,4 @@
-/** The recipes of the manual and of examples/recipes with their libraries, over a local cache and over Redis. */
+/** The recipes of the manual with their libraries, over a local cache and over Redis. */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
@@ -14,7 +14,7 @@ import { snippetsOf } from '../../repository/docs/snippets.js'
 import { type DistantRedis, KINDS, startDistantRedis } from '../adapters/shared-cache.js'
 
 const require = createRequire(import.meta.url)
-const pages = ['docs/adapters.md', 'examples/recipes/README.md', 'docs/frameworks.md']
+const pages = ['docs/adapters.md', 'docs/frameworks.md']
   .map((page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8'))
   .join('')
 const folder = fileURLToPath(new URL('dist/recipes', import.meta.url))
@@ -45,7 +45,7 @@ function captureErrors(): () => string {
   return () => logged.mock.calls.join('\n')
 }
 
-it.each(tableBelow('adapters.md', 'Adapters').map(([, names, from]) => [from![0]!, names!] as const))(
+it.each(tableBelow('adapters.md', 'Library adapters').map(([, names, from]) => [from![0]!, names!] as const))(
   '%s exports %j',
   async (from, names) => {
     expect(Object.keys(await import(from))).toEqual(expect.arrayContaining(names))

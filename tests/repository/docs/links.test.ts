@@ -14,7 +14,7 @@ const besideCode = (folder: string): string[] =>
   )
 const pages = [
   ...inFolder('.'),
-  ...['docs', 'docs/contributing', 'examples/followers', 'examples/recipes'].flatMap(inFolder),
+  ...['docs', 'docs/contributing', 'examples/followers'].flatMap(inFolder),
   ...readdirSync(join(root, 'packages')).flatMap((name) => [
     ...inFolder(join('packages', name)),
     ...besideCode(join('packages', name, 'src')),

@@ -17,7 +17,7 @@ const nameOf = ({ page, line }: Snippet) => `${page}:${line}`
 
 function pages(): string[] {
   const readmes = ['README.md', ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}/README.md`)]
-  const docs = ['docs', 'docs/contributing', 'examples/followers', 'examples/recipes'].flatMap((folder) =>
+  const docs = ['docs', 'docs/contributing', 'examples/followers'].flatMap((folder) =>
     readdirSync(join(root, folder)).flatMap((name) => (name.endsWith('.md') ? [`${folder}/${name}`] : [])),
   )
   return [...readmes, ...docs].filter((page) => existsSync(join(root, page)))

@@ -1,5 +1,5 @@
 /**
- * The examples that release 0.1 documents compile and run, or fail as docs/older-releases.md says. They are read from
+ * The examples that release 0.1 documents compile and run, or fail as docs/upgrading.md says. They are read from
  * the history, so a shallow clone needs `git fetch --unshallow`.
  */
 import { execFileSync } from 'node:child_process'
