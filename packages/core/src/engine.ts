@@ -1,4 +1,7 @@
-/** `@mtaio/core/engine`: what `@mtaio/distributed` and `@mtaio/decorators` share with the core. Not for applications. */
+/**
+ * `@mtaio/core/engine` exports internals for `@mtaio/distributed` and `@mtaio/decorators`. Applications shouldn't
+ * import it.
+ */
 import * as runtime from '#runtime'
 
 export {
@@ -75,6 +78,6 @@ export {
   tagsOfRemovedParts,
 } from './runtime/scopes/part-tags.js'
 
-/** With a type of its own: older settings of TypeScript do not resolve `#runtime`. */
+/** This export has an explicit type because older TypeScript module settings can't resolve `#runtime`. */
 export const runDetached: <R>(start: () => R) => R = runtime.runDetached
 export { awaitedRefreshes } from './loading/awaited-refreshes.js'

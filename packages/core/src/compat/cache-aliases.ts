@@ -1,7 +1,7 @@
-/** The earlier names of the calls of every cache, written over `Cache<T>`. A cache gets them by extending this class. */
+/** Deprecated method names, implemented on top of `Cache<T>`. A cache gets them by extending one of these classes. */
 import type { Cache, DeprecatedCalls, GetOrSetOptions, Inspection } from '../cache.js'
 
-/** For a cache that has an `inspect` of its own. */
+/** All deprecated aliases except `inspect`, for caches that implement that method themselves. */
 export class RenamedCalls<T> {
   deleteByTags(this: Cache<T>, tags: Iterable<string>): Promise<void> {
     return this.deleteByTag(tags)
@@ -21,7 +21,7 @@ export class RenamedCalls<T> {
 }
 
 export class CacheAliases<T> extends RenamedCalls<T> implements DeprecatedCalls<T> {
-  /** Knows live entries only. */
+  /** Describes a key using `getEntry`, so a stale entry is reported as absent. */
   async inspect(this: Cache<T>, key: string): Promise<Inspection> {
     const entry = await this.getEntry(key)
     return { key, state: entry ? 'live' : 'absent', ttl: entry?.ttl, tags: entry?.tags ?? [], weight: undefined }

@@ -1,4 +1,4 @@
-/** What the namespaces of one local cache share: options, the store, the sweeper and the queue of callbacks. */
+/** The state that all namespaces of a local cache share: the options, store, sweeper, and callback queue. */
 import { instantiatePolicy, type Policy } from '@mtaio/policies'
 import { CallbackQueue } from '../async/callback-queue.js'
 import type { Emitter } from '../async/events.js'
@@ -10,15 +10,15 @@ import { type CheckedOptions, type Limits, withLimits } from '../options/options
 import { Store } from './store.js'
 import { Sweeper } from './sweeper.js'
 
-/** Methods by which a subclass changes values on their way in and out. */
+/** The methods that a `TTLCache` subclass can override to transform values as they're written and read. */
 export interface Hooks<T> {
-  /** Returns a replacement, or nothing to store the value as it is. Throws to refuse it. */
+  /** Returns a replacement value, or nothing to store the value unchanged. Throws to reject the write. */
   preSet?(key: string, value: T): T | undefined | void | Promise<T | undefined | void>
-  /** Returns what the caller gets. `value` is `undefined` on a miss. */
+  /** Transforms a value before it's returned to the caller. `value` is `undefined` on a miss. */
   postGet?(key: string, value: T | undefined): T | undefined | Promise<T | undefined>
 }
 
-/** The view of a namespace, as far as events go. */
+/** The subset of `LocalEntries` that's needed to emit a namespace's events. */
 interface Listening<T> {
   readonly events: Emitter<CacheEvents<T>>
   queueEvent(event: 'evict' | 'expire', key: string, value: T): void
@@ -29,14 +29,14 @@ export class CacheState<T> implements SharedByNamespaces {
   readonly sweeper: Sweeper
   readonly callbacks: CallbackQueue
   readonly handles = new HandleCollector()
-  /** How values are loaded where a call says nothing. */
+  /** The default loading options, which individual calls can override. */
   readonly loading: CheckedLoading
-  /** The cache that a user made: its class may have hooks. */
+  /** The user's `TTLCache` instance, whose class may override the `preSet` and `postGet` hooks. */
   hooks: Hooks<T>
   hitListeners: readonly HitListener[] | undefined
   isClosed = false
 
-  /** @param defaultHooks - those that change nothing, and so need not be called */
+  /** @param defaultHooks - The base class's no-op hooks, used to detect whether a subclass overrides them. */
   constructor(
     public options: CheckedOptions,
     private readonly defaultHooks: Hooks<T>,
@@ -66,12 +66,16 @@ export class CacheState<T> implements SharedByNamespaces {
   resize(limits: Limits): void {
     this.options = withLimits(this.options, limits)
     const { maxSize, maxWeight, evictionPolicy, clock } = this.options
-    // A factory that takes no capacity makes the same policy again, which would only have forgotten its counts.
+    // Rebuild the policy only if its factory takes a capacity. Otherwise, rebuilding would just discard its usage
+    // history.
     this.store.resize(maxSize, maxWeight, clock.now(), evictionPolicy.length > 0)
     this.settle()
   }
 
-  /** Reports the entries that have left, and then `event`; runs the callbacks. */
+  /**
+   * Queues `onEvicted` calls and events for the pending removals, lets `event` queue the caller's own event after them,
+   * and then runs the queue.
+   */
   settle(event?: () => void): void {
     const { onEvicted, evictionReasons } = this.options
     for (const { namespace, key, value, cause } of this.store.removals?.splice(0) ?? []) {

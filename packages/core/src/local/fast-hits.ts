@@ -1,11 +1,17 @@
-/** The first step of a local cache's `getOrSet`, for `withCache`, which prepares a load only if that step finds nothing. */
+/** Exposes the fast path of a local cache's `getOrSet`, so that `withCache` can skip preparing a load on a hit. */
 import type { Cache } from '../cache.js'
 
-/** A fast hit is one on which nothing is due but the read: no load, no hook, no schema and no check by `verifyHits`. */
+/** A fast hit is a cache hit that needs only the read: no refresh, hook, schema, or `verifyHits` check. */
 export interface FastHits {
-  /** Whether the caller's hits are fast now, if its options are for a miss only. In a database transaction they are not. */
+  /**
+   * Whether `fastHit` can be used right now, assuming that the caller's options affect only misses. It's `false` inside
+   * a database transaction.
+   */
   hasFastHits(): boolean
-  /** Returns and counts a hit, by the exact clock. A miss leaves no trace, because the caller goes on to read as usual. */
+  /**
+   * Returns a cached value and counts the hit, checking expiration against the exact time. A miss isn't counted,
+   * because the caller follows it with a normal read.
+   */
   fastHit(key: string, fingerprint?: string): unknown
 }
 
@@ -17,8 +23,8 @@ interface Offering {
 }
 
 /**
- * Returns where this caller may look for a hit in this turn, or `undefined` if it must call `getOrSet`. A subclass, a proxy or a
- * spy that replaces that method sees every call.
+ * Returns the cache's fast path, which is valid for the current tick, or `undefined` if the caller must use `getOrSet`.
+ * There's no fast path if a subclass, proxy, or spy replaces `getOrSet`, because the replacement must see every call.
  */
 export function fastHitsOf(cache: Cache): FastHits | undefined {
   const local = cache as Cache & Offering

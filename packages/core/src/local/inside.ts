@@ -1,4 +1,7 @@
-/** What `aroundTransaction` and `verifyHits` need of a local cache. As functions, they are only in the bundles that use them. */
+/**
+ * Gives `aroundTransaction` and `verifyHits` access to a local cache's internals. These are functions rather than
+ * methods so that bundlers can tree-shake them.
+ */
 
 import { andThen } from '../async/maybe-promise.js'
 import type { Invalidator } from '../async/scope.js'
@@ -7,7 +10,7 @@ import type { Probe } from '../loading/target.js'
 import type { LocalEntries } from './local-entries.js'
 import { openHandle, SyncTTLCache } from './sync-cache.js'
 
-/** Returns a handle that keeps the namespace until it is closed. */
+/** Opens a handle for deferred invalidations. The namespace can't be released until this handle is closed. */
 export function invalidatorOf<T>(view: LocalEntries<T>): Invalidator {
   return new SyncTTLCache(view.shared, view.space, undefined, openHandle(view))
 }

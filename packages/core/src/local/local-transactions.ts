@@ -1,6 +1,6 @@
 /**
- * Transactions of a local cache: optimistic and serializable. What is read is fenced. A commit applies all writes in one step,
- * or none if a key that was read has changed.
+ * Optimistic, serializable transactions for a local cache. Each read opens a fence, which detects later changes to the
+ * key. A commit applies all writes atomically, or none of them if a key that was read has changed.
  */
 import { CacheTransactionError } from '@mtaio/exceptions'
 import { andThen } from '../async/maybe-promise.js'
@@ -9,7 +9,9 @@ import type { Fence } from '../isolation/fences.js'
 import { conflictError, type TransactionBackend, type TransactionChanges } from '../isolation/transaction.js'
 import type { SyncTTLCache } from './sync-cache.js'
 
-/** The token of a read is its fence, and the payload of a write is its weight. */
+/**
+ * A transaction's reads and writes. Each read carries a `Fence` to detect conflicts, and each write carries its weight.
+ */
 type Changes<T> = TransactionChanges<T, Fence, number>
 
 export function localBackend<T>(cache: SyncTTLCache<T>): TransactionBackend<T, Fence, number> {
@@ -27,7 +29,7 @@ export function localBackend<T>(cache: SyncTTLCache<T>): TransactionBackend<T, F
 
 function commit<T>(cache: SyncTTLCache<T>, { reads, writes, uses }: Changes<T>): void {
   const changed = [...reads].filter(([key, { value, token }]) => {
-    // Evictions and expiries break no fence.
+    // Fences detect writes and deletions, but not eviction or expiration, so check for those separately.
     const isGone = value !== undefined && cache.stored(key) === undefined
     return token.isBroken || isGone
   })
@@ -39,7 +41,11 @@ function commit<T>(cache: SyncTTLCache<T>, { reads, writes, uses }: Changes<T>):
   })
 }
 
-/** Returns the keys that have an entry after the commit. @throws CacheTransactionError if these do not fit together */
+/**
+ * Returns the keys that the transaction sets or touches, which the commit must not evict.
+ *
+ * @throws `CacheTransactionError` if those entries alone exceed the cache's limits.
+ */
 function checkRoom<T>(cache: SyncTTLCache<T>, writes: Changes<T>['writes']): string[] {
   const { store } = cache
   const kept: string[] = []
@@ -56,9 +62,9 @@ function checkRoom<T>(cache: SyncTTLCache<T>, writes: Changes<T>['writes']): str
 function apply<T>(cache: SyncTTLCache<T>, writes: Changes<T>['writes'], kept: readonly string[]): void {
   const { store } = cache
   const { maxSize, maxWeight } = store
-  // Also renews the coarse time, from which long TTLs start.
+  // Reading the clock also refreshes the cached time, which the writes below use as the start of long TTLs.
   const now = cache.clock.now()
-  // Room is made afterwards, among other entries, so that no write evicts another one.
+  // Lift the limits while writing and evict afterward, so that the transaction's writes can't evict each other.
   store.maxSize = store.maxWeight = FOREVER
   try {
     for (const [key, write] of writes) {

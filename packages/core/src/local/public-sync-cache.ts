@@ -1,4 +1,4 @@
-/** The class of `cache.sync`. To the calls of `SyncTTLCache` it adds transactions, disposal, and earlier names. */
+/** Implements `cache.sync` by adding transactions, disposal, and deprecated aliases to `SyncTTLCache`. */
 import { inspectKey } from '#compat'
 import type { MaybePromise } from '../async/maybe-promise.js'
 import type { Inspection, SyncCache, SyncTransaction, TransactionOptions } from '../cache.js'
@@ -8,7 +8,7 @@ import { checkRetries, isConflict, StagedTransaction } from '../isolation/transa
 import { localBackend } from './local-transactions.js'
 import { SyncTTLCache } from './sync-cache.js'
 
-/** Its calls return what the promises of other transactions resolve to. */
+/** A synchronous transaction, whose methods return their results directly instead of as promises. */
 class ImmediateTransaction<T> extends StagedTransaction<T, Fence, number> {
   protected override call<R>(run: () => MaybePromise<R>): never {
     return atOnce('a hook or schema', run()) as never

@@ -1,25 +1,28 @@
-/** Removes expired entries in the background: one timer a cache, which does not keep the process alive. */
+/** Removes expired entries in the background. Each cache has one timer, which doesn't keep the process alive. */
 import type { CancelTimer, Clock } from '../async/clock.js'
 import { FOREVER } from '../input/duration.js'
 import type { Store } from './store.js'
 
-/** Slots between two looks at the clock. Few, as V8 compiles the code late. */
+/** The number of slots to scan between clock checks. It's small because the scan is slow until V8 optimizes it. */
 const SLICE = 256
-/** A turn of the event loop sweeps for about 1 ms, and no more slices than this: in Workers time stands still meanwhile. */
+/**
+ * The maximum number of slices per event loop turn. A sweep normally yields after about 1 ms, but in Cloudflare Workers
+ * the clock doesn't advance while code runs.
+ */
 const MAX_SLICES = 16
-/** Entries with a shorter TTL than `cleanupInterval` are removed sooner, but not more often than this, ms. */
+/** TTLs shorter than `cleanupInterval` make sweeps more frequent, down to this interval in milliseconds. */
 const SHORTEST_INTERVAL = 1000
 
 export class Sweeper {
   /**
-   * From this time on a write has to call `wake`: no timer is set, or it is overdue. Timers get lost: fake clocks take them
-   * along, and in Cloudflare Workers they end with their request.
+   * The time after which a write must call `wake`, because the timer is either unset or overdue. A timer can be lost
+   * when a test uninstalls fake timers, or when a Cloudflare Workers request ends.
    */
   wakeAt = -FOREVER
   #isStopped = false
   #next = 1
   #cancel: CancelTimer | undefined
-  /** Shortest TTL since the last sweep. */
+  /** The shortest TTL passed to `wake` since the last complete sweep. It determines how soon the next sweep runs. */
   #shortest = FOREVER
 
   constructor(
@@ -29,7 +32,7 @@ export class Sweeper {
     private readonly settle: () => void,
   ) {}
 
-  /** Sets the timer, or an earlier one when an entry with a shorter TTL was stored. */
+  /** Schedules a sweep if none is pending, or reschedules it if `ttl` is the shortest TTL so far. */
   wake(now: number, ttl: number): void {
     if (this.#isStopped || (now < this.wakeAt && ttl >= this.#shortest)) return
     this.#shortest = Math.min(this.#shortest, ttl)
@@ -55,14 +58,15 @@ export class Sweeper {
     this.#cancel?.()
     this.wakeAt = now + delay + SHORTEST_INTERVAL
     if (delay === FOREVER) return
-    // Where callbacks wait for removals, the cache stays until its entries have left. Some Workers lack `WeakRef`; there the
-    // timer ends with the request.
+    // The timer normally holds the cache weakly so that it can be garbage collected. With listeners, it holds the cache
+    // strongly so that they're still told about expirations. Some Cloudflare Workers lack `WeakRef`, but their timers
+    // end with the request anyway.
     const isHeld = this.store.hasListeners || typeof WeakRef !== 'function'
     const sweep = sweepOf(isHeld ? { deref: () => this } : new WeakRef(this))
     this.#cancel = this.clock.setTimer(sweep, delay)
   }
 
-  /** Sweeps for one turn and sets the timer for the next, or for the next round while there are entries. */
+  /** Sweeps for about 1 ms, and then schedules the rest of this pass or, if the cache isn't empty, the next pass. */
   sweep(): void {
     const now = this.clock.now()
     let slices = 0
@@ -78,7 +82,10 @@ export class Sweeper {
   }
 }
 
-/** A function of its own, as an arrow function keeps what others beside it use: here the sweeper, and with it the cache. */
+/**
+ * Creates the timer callback outside `#schedule`. Closures in the same scope share their captured variables, so a
+ * callback created there would keep the sweeper and its cache from being garbage collected.
+ */
 function sweepOf(self: { deref(): Sweeper | undefined }): () => void {
   return () => self.deref()?.sweep()
 }

@@ -24,7 +24,10 @@ export class TagIndex extends KeyIndex {
     super(links)
   }
 
-  /** Returns the slots that have a tag, in write order. Copies of other releases call this method by name. */
+  /**
+   * Returns the slots that have a tag, in write order. Don't rename it: other mtaio versions in the same process call
+   * it.
+   */
   of(tag: string): number[] {
     return this.links.slotsOf(this.find(tag))
   }
@@ -35,7 +38,7 @@ export class TagIndex extends KeyIndex {
   }
 }
 
-/** The columns that all namespaces of a store share. */
+/** The arrays that link tags to entries. All namespaces in a store share them. */
 export class TagLinks implements KeyColumns {
   /** A tag's text is at `2 * id`, and its oldest link is at `2 * id + 1`. */
   readonly pairs: unknown[] = [undefined, 0]
@@ -69,7 +72,7 @@ export class TagLinks implements KeyColumns {
     const id = index.find(tag) || this.#allocateId(index, tag)
     const link = this.#allocateLink()
     const links = this.#links
-    // A tag's first link is its own neighbor.
+    // The list is circular, so a tag's first link points to itself.
     if (this.counts[id]!++ === 0) this.pairs[2 * id + 1] = links[link + OLDER] = link
     const oldest = this.#oldestOf(id)
     const newest = links[oldest + OLDER]!

@@ -24,7 +24,7 @@ export class Victims {
       if (!this.#kept.has(slot)) this.#batch.push(slot)
       if (this.#batch.length === this.#batchSize) break
     }
-    // One heavy entry can displace many light ones.
+    // Double the next batch, because one heavy entry can displace many light ones.
     this.#batchSize *= 2
     return this.#batch.reverse().pop() ?? -1
   }

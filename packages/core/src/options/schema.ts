@@ -1,23 +1,23 @@
 /**
- * Values checked by a schema of zod, valibot or any other library that implements Standard Schema.
+ * Validates values with Zod, Valibot, or any other library that implements Standard Schema.
  *
- * A cache stores what the schema takes, and applies the schema on each read. So a miss and a hit give the same shape, and no
- * transform ever sees its own output.
+ * The cache stores the schema's input and parses it on every read. That way, hits and misses return the same shape, and
+ * a transform never runs on its own output.
  */
 import { CacheValueError } from '@mtaio/exceptions'
 import { andThen, type MaybePromise } from '../async/maybe-promise.js'
 import type { StandardSchema } from '../cache.js'
 import { isPromise, quoted, valid } from '../input/checks.js'
 
-/** @throws CacheConfigError unless a Standard Schema */
+/** Validates the `schema` option. Throws `CacheConfigError` if it doesn't implement Standard Schema. */
 export function checkSchema(schema: StandardSchema, name: string): StandardSchema {
   return valid(typeof schema?.['~standard']?.validate === 'function', name, 'a Standard Schema, as of zod', schema)
 }
 
 /**
- * Returns what the schema makes of a value that is written or was loaded.
+ * Parses a value that's being written or was just loaded, and returns the schema's output.
  *
- * @throws CacheValueError that names the first issue, and has all of them as its `cause`
+ * @throws `CacheValueError` if validation fails. The message describes the first issue, and `cause` lists all of them.
  */
 export function parseValue<T>(schema: StandardSchema<unknown, T>, key: string, value: unknown): MaybePromise<T> {
   return andThen(schema['~standard'].validate(value), (result) => {
@@ -28,7 +28,7 @@ export function parseValue<T>(schema: StandardSchema<unknown, T>, key: string, v
   })
 }
 
-/** Returns what the schema makes of a stored value. One of another shape is a miss, also where a transform throws on it. */
+/** Parses a cached value. Returns `undefined`, which counts as a miss, if validation fails or a transform throws. */
 export function parseStored<T>(schema: StandardSchema<unknown, T>, value: unknown): MaybePromise<T | undefined> {
   if (value === undefined) return undefined
   try {

@@ -1,10 +1,13 @@
-/** Turns the earlier options of `TTLCache` into those of today. */
+/** Translates deprecated `TTLCache` options into their replacements. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { memoryLimit } from '#compat'
 import { isRecord, warn } from '../../input/checks.js'
 import type { Limits, TTLCacheOptions } from '../../options/options.js'
 
-/** Leaves invalid options as they are, for the checks to refuse. `advise` is for the constructor to follow. */
+/**
+ * Replaces or removes the deprecated options. Invalid input passes through so that validation can reject it later. The
+ * constructor handles `advise` itself.
+ */
 export function currentOptions<T>(given: TTLCacheOptions<T>): TTLCacheOptions<T> {
   if (!isRecord(given) || !('maxMemory' in given || 'advise' in given || 'inspectable' in given)) return given
   const { maxMemory, advise: _advise, inspectable, ...options } = given
@@ -14,7 +17,10 @@ export function currentOptions<T>(given: TTLCacheOptions<T>): TTLCacheOptions<T>
   return { ...options, ...memoryLimit(maxMemory) }
 }
 
-/** @param hasWeigher - without one, the cache would take bytes for entries */
+/**
+ * Translates the deprecated `maxMemory` limit of `resize`. It requires a weigher, because otherwise the cache would
+ * treat the byte limit as an entry count.
+ */
 export function currentLimits(given: Limits, hasWeigher: boolean): Limits {
   if (!isRecord(given) || !('maxMemory' in given)) return given
   if (given.maxMemory !== undefined && !hasWeigher)

@@ -1,4 +1,7 @@
-/** The same as `node.ts` for browsers and workers: errors that name the import. */
+/**
+ * The browser and worker version of `node.ts`. To keep bundles small, each export is a stub whose error names the
+ * function to import instead.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type * as node from './node.js'
 

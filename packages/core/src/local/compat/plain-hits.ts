@@ -1,4 +1,4 @@
-/** The fast hits of a local cache under the names that `@mtaio/core/engine` has released. */
+/** Deprecated aliases for the API in `fast-hits.ts`, kept because `@mtaio/core/engine` exports them. */
 import type { Cache } from '../../cache.js'
 import { type FastHits, fastHitsOf } from '../fast-hits.js'
 
