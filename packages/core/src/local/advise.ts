@@ -32,7 +32,7 @@ export function advise(cache: LocalCacheLike, policies: Readonly<Record<string, 
   if (known !== undefined) return known.advice()
   const { maxSize, evictionPolicy } = core.shared.options
   if (maxSize === FOREVER) {
-    throw new CacheConfigError('advise needs a cache with maxSize: it says what a cache of so many entries would hit')
+    throw new CacheConfigError('advise needs a cache with maxSize to compare other sizes against')
   }
   const advisor = new Advisor({ capacity: maxSize, policy: evictionPolicy, policies })
   advisors.set(core, advisor)

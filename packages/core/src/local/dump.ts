@@ -89,12 +89,12 @@ export function dump<T>(cache: LocalCacheLike<T>): CacheDump<T> {
 export function restore<T>(cache: LocalCacheLike<T>, from: CacheDump<T>): number {
   const core = coreOf(cache)
   if (from?.version !== 1 || !Number.isFinite(from.at) || !Array.isArray(from.entries)) {
-    throw new CacheValueError(`restore takes what dump returned, not ${quoted(from)}`)
+    throw new CacheValueError(`restore expects the result of dump, not ${quoted(from)}`)
   }
   const age = Math.max(0, Date.now() - from.at)
   const prepared = from.entries.map((entry: DumpedEntry<T>, index) => {
     const name = `entries[${index}]`
-    if (!isRecord(entry)) throw new CacheValueError(`${name} of the dump is ${quoted(entry)}`)
+    if (!isRecord(entry)) throw new CacheValueError(`${name} of the dump must be an object, not ${quoted(entry)}`)
     const { key, value, ttl, tags, weight, fingerprint, sliding, maxTtl, namespace = [] } = entry
     valid(Array.isArray(namespace), `namespace of ${name}`, 'an array of names', namespace)
     const view: SyncTTLCache<T> = namespace.reduce((outer, part) => outer.namespace(part), core)

@@ -19,7 +19,7 @@ export interface LocalCacheLike<T = any> {
  */
 export function inspect(cache: LocalCacheLike, key: string): Inspection {
   if (isShared(cache)) {
-    throw new CacheConfigError("inspect is for local caches: use `await explain(cache, key)` of '@mtaio/distributed'")
+    throw new CacheConfigError("inspect is for local caches: use `await explain(cache, key)` from '@mtaio/distributed'")
   }
   const core = coreOf(cache)
   core.check(key)

@@ -11,7 +11,7 @@ import { isPromise, quoted, valid } from '../input/checks.js'
 
 /** Validates the `schema` option. Throws `CacheConfigError` if it doesn't implement Standard Schema. */
 export function checkSchema(schema: StandardSchema, name: string): StandardSchema {
-  return valid(typeof schema?.['~standard']?.validate === 'function', name, 'a Standard Schema, as of zod', schema)
+  return valid(typeof schema?.['~standard']?.validate === 'function', name, 'a Standard Schema (e.g., Zod)', schema)
 }
 
 /**
@@ -24,7 +24,7 @@ export function parseValue<T>(schema: StandardSchema<unknown, T>, key: string, v
     if (!result.issues) return result.value
     const { message, path = [] } = result.issues[0] ?? {}
     const place = ['value', ...path.map((part) => String(typeof part === 'object' ? part.key : part))].join('.')
-    throw new CacheValueError(`the schema refuses ${quoted(key)}: ${place}: ${message}`, { key, cause: result.issues })
+    throw new CacheValueError(`the schema rejected ${quoted(key)}: ${place}: ${message}`, { key, cause: result.issues })
   })
 }
 

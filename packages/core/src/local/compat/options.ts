@@ -11,9 +11,9 @@ import type { Limits, TTLCacheOptions } from '../../options/options.js'
 export function currentOptions<T>(given: TTLCacheOptions<T>): TTLCacheOptions<T> {
   if (!isRecord(given) || !('maxMemory' in given || 'advise' in given || 'inspectable' in given)) return given
   const { maxMemory, advise: _advise, inspectable, ...options } = given
-  if (inspectable) warn('inspectable', 'inspectable has no effect: onEvicted tells why entries leave')
+  if (inspectable) warn('inspectable', 'inspectable has no effect: use onEvicted for removal reasons')
   if (maxMemory === undefined) return options
-  if (options.weigher || options.maxWeight) throw new CacheConfigError('give maxMemory or maxWeight, not both')
+  if (options.weigher || options.maxWeight) throw new CacheConfigError('pass maxMemory or maxWeight, not both')
   return { ...options, ...memoryLimit(maxMemory) }
 }
 

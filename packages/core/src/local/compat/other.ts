@@ -7,7 +7,7 @@ import type * as node from './node.js'
 
 function needsImport(name: string): () => never {
   return () => {
-    throw new CacheConfigError(`in a bundle this needs its function: import { ${name} } from '@mtaio/core'`)
+    throw new CacheConfigError(`in a bundle, use the function instead: import { ${name} } from '@mtaio/core'`)
   }
 }
 
