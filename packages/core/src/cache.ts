@@ -156,7 +156,7 @@ type NoLoader = new () => never
 
 /** The second argument that `getOrSetMany` passes to your batch loader. */
 export interface LoadManyContext<T> {
-  /** Aborted when every caller has stopped waiting. */
+  /** Aborted once the loads of all keys in the batch have been aborted. */
   readonly signal: AbortSignal
   /**
    * Returns the context for one key, which lets you read its stale value or set its TTL and tags.
@@ -175,7 +175,9 @@ export type LoadMany<T> = (keys: readonly string[], context: LoadManyContext<T>)
 /** Options for loading a missing value. To set defaults for all calls, use the constructor's `loading` option. */
 export interface LoadingOptions extends DeprecatedLoadingOptions {
   /**
-   * The loaded value's time to live, in seconds or as a string such as `'5m'`. @defaultValue the cache's `defaultTtl`
+   * The loaded value's time to live, in seconds or as a string such as `'5m'`.
+   *
+   * @defaultValue the cache's `defaultTtl`
    */
   ttl?: Duration | undefined
   /**
@@ -214,8 +216,9 @@ export interface LoadingOptions extends DeprecatedLoadingOptions {
    */
   refreshAhead?: Duration | undefined
   /**
-   * How long to cache a loader's error. During that time, callers get the same error without a new load. @defaultValue
-   * 0
+   * How long to cache a loader's error. During that time, callers get the same error without a new load.
+   *
+   * @defaultValue 0
    */
   errorTtl?: Duration | undefined
   /**
@@ -251,8 +254,9 @@ export interface GetOrSetOptions extends LoadingOptions {
   /** Cancels this caller's wait. Other callers that share the load keep waiting. */
   signal?: AbortSignal | undefined
   /**
-   * Calls the loader even if a value is cached. A load that started earlier never overwrites the result. @defaultValue
-   * false
+   * Calls the loader even if a value is cached. A load that started earlier never overwrites the result.
+   *
+   * @defaultValue false
    */
   force?: boolean | undefined
   /**
