@@ -92,6 +92,16 @@ describe.runIf(requireRedis()).each(Object.entries(WRITES))('after a rejected %s
     await expectUnrelatedEntries(reader)
   })
 
+  it("a new key doesn't add a tombstone to the full server", async () => {
+    const { full, unreachable, proxy, writer } = await startOutage()
+    await write(writer, 'new-key')
+    proxy.end(CUT)
+
+    await until(async () => (await command(unreachable, 'EXISTS', 'mtaio:new-key')) === 1)
+    await writer.close()
+    expect(await command(full, 'EXISTS', 'mtaio:new-key')).toBe(0)
+  })
+
   it('a later value survives the deletion', async () => {
     const { full, unreachable, proxy, writer, open } = await startOutage()
     await write(writer, 'key')

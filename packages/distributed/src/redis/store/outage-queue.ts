@@ -53,13 +53,21 @@ export function queueForUnreachableOwners(
   }
   for (const replica of unreachable) {
     const send = async (): Promise<CacheError | undefined> => {
-      const error = await change.deleteOn(replica, key)
+      const [hadRecord, error] = await Promise.all([mayHaveRecord(replica, key), change.deleteOn(replica, key)])
+      // Without this check, a full server would get a tombstone for every new key that it rejected.
+      if (error !== undefined || !hadRecord) return error
       // A client that reconnected sooner may have copied the value to the other owners, or may be about to.
-      if (error === undefined) await Promise.all(owners.filter((owner) => owner !== replica).map(repeatOn))
-      return error
+      await Promise.all(owners.filter((owner) => owner !== replica).map(repeatOn))
+      return undefined
     }
     replica.missedWrites.add({ id: key, lane: 'failed', send })
   }
+}
+
+async function mayHaveRecord(replica: Replica, key: string): Promise<boolean> {
+  const options = { deadline: replica.probeDeadline, isBackground: true }
+  const { reply } = await replica.request(['GETRANGE', key, '0', '0'], options)
+  return !(reply instanceof Uint8Array) || reply.length > 0
 }
 
 /**
