@@ -1,10 +1,10 @@
-/** CRC-32, as in zip and PNG: it notices damage, not forgery. */
+/** The CRC-32 checksum used by zip and PNG. It detects accidental corruption, but not tampering. */
 import { builtin } from '../builtins.js'
 
-/** From so many bytes on, a call into the runtime costs less than it saves. Its function came with Node 20.15. */
+/** The input size in bytes at which native `zlib.crc32` (Node.js 20.15 and later) is worth its call overhead. */
 const LONG = 100
 
-/** What each byte leaves. */
+/** The precomputed CRC remainder for each byte value. */
 const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   let rest = byte
   for (let bit = 0; bit < 8; bit++) rest = (rest >>> 1) ^ (rest & 1 ? 0xedb88320 : 0)
@@ -12,9 +12,10 @@ const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
 })
 
 /**
- * Returns an unsigned 32-bit integer for the bytes from `start` up to `end`. O(length).
+ * Returns the checksum of the bytes from `start` up to `end`, as an unsigned 32-bit integer.
  *
- * @param seed - where it begins: 0 is the plain CRC-32. Different seeds never give the same for the same bytes
+ * @param seed - The initial value, or 0 for standard CRC-32. For the same bytes, different seeds always give different
+ *   checksums.
  */
 export function crc32(bytes: Uint8Array, seed: number, end: number, start = 0): number {
   const native = end - start >= LONG ? builtin('node:zlib').crc32 : undefined

@@ -1,33 +1,33 @@
-/** A value as bytes, the numbers of the formats, and the limits that writers and readers share. */
+/** The serialized form of a value, the format IDs, and the limits shared by encoders and decoders. */
 
-/** A value as bytes, and in which format. */
+/** A serialized value and its format. */
 export interface Encoded {
-  /** The number of the format, 0 to 15. */
+  /** The format ID, from 0 to 15. */
   readonly codec: number
   readonly compressed: boolean
   readonly payload: Uint8Array
 }
 
-// These numbers are stored, so none may change its meaning. 10 to 14 are free.
+// These format IDs are stored with entries, so their meanings must never change. IDs 10 to 14 are unused.
 export const BYTES = 0
 export const TEXT = 1
 export const MSGPACK = 2
 export const BUFFER = 3
-/** Eight bytes, big-endian. Counters have this format, and servers add to them. */
+/** A big-endian 64-bit float. Counters use this format so that servers can increment them. */
 export const NUMBER = 4
 export const ASCII = 5
-/** MessagePack with special values. */
+/** MessagePack that contains types such as `Map` or `Set` (see special-values.ts). */
 export const MSGPACK_SPECIAL = 6
 export const JSON_TEXT = 7
-/** UTF-8 of the text that the user's codec returned. */
+/** Text returned by a custom codec, encoded as UTF-8. */
 export const CUSTOM_TEXT = 8
-/** MessagePack with special values, among them instances of registered classes. */
+/** Like `MSGPACK_SPECIAL`, but also contains instances of registered classes. */
 export const MSGPACK_CLASSES = 9
 export const CUSTOM_BYTES = 15
 
-/** The size of a value before compression. Servers and other clients wait while it is sent. */
+/** The maximum size of a value before compression. Sending a large value delays the server and its other clients. */
 export const MAX_BYTES = 64 * 1024 * 1024
-/** The depth of objects and arrays. */
+/** The maximum nesting depth of objects and arrays. */
 export const MAX_DEPTH = 1000
-/** The number of objects and arrays in one value. In memory, each takes far more than its bytes. */
+/** The maximum number of objects and arrays in a value. Each one takes far more memory than its serialized size. */
 export const MAX_CONTAINERS = 2_000_000

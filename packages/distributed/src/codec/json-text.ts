@@ -1,4 +1,4 @@
-/** Values as JSON, for `codec: 'json'`. Every client reads this format. */
+/** JSON serialization for `codec: 'json'`. Clients can read this format regardless of their own `codec` setting. */
 import { quoted } from '@mtaio/core/engine'
 import { MAX_CONTAINERS } from './encoded.js'
 
@@ -7,7 +7,7 @@ const BACKSLASH = 0x5c
 const OPEN_BRACKET = 0x5b
 const OPEN_BRACE = 0x7b
 
-/** @throws Error for what has no JSON, such as a function, a BigInt or a cycle */
+/** @throws Error if JSON can't represent the value, such as a function, a BigInt, or a circular reference */
 export function toJson(value: unknown): string {
   const text: string | undefined = JSON.stringify(value)
   if (text === undefined) {
@@ -18,7 +18,7 @@ export function toJson(value: unknown): string {
   return text
 }
 
-/** @throws Error if it is no JSON, or has more objects than a value may have */
+/** @throws Error if the text isn't valid JSON or has more than `MAX_CONTAINERS` objects and arrays */
 export function fromJson(text: string): unknown {
   checkContainers(text)
   return JSON.parse(text)

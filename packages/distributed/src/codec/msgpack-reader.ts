@@ -1,31 +1,36 @@
 /**
- * Decodes MessagePack and checks it in the same pass. A subclass says what maps and further extensions mean.
+ * Decodes and validates MessagePack in a single pass. Subclasses define how maps and additional extensions are decoded.
  *
- * Bytes from a server are not trusted: five of them can announce an array of millions, and each nested array again. Every
- * value takes at least one byte, so all containers together may announce no more values than there are bytes. Depth and
- * number of containers are bounded, and tokens that are never written are refused. Time and memory are O(bytes).
+ * Input from a server is untrusted: a five-byte header can declare an array with millions of elements, and so can each
+ * nested array. Every value takes at least one byte, so the total number of declared elements must not exceed the input
+ * length. The reader also limits the depth and number of containers, and rejects tokens that we never write. Time and
+ * memory are O(bytes).
  */
 import { MAX_CONTAINERS, MAX_DEPTH } from './encoded.js'
 import * as token from './msgpack-tokens.js'
 import { namesAt } from './property-names.js'
 import { asBuffer, decodeUtf8 } from './utf8.js'
 
-/** A special value has up to two levels of its own. */
+/**
+ * The nesting limit for encoded data. It exceeds `MAX_DEPTH` because types such as `Map` add up to two wrapper levels.
+ */
 const MAX_LEVELS = 2 * MAX_DEPTH + 2
-/** Longer strings are decoded by the runtime. Shorter ones are cut out of a window, which saves a native call for each. */
+/**
+ * ASCII strings up to this length are sliced from a predecoded chunk (`window`), which saves a native call per string.
+ */
 const SHORT_STRING = 128
-/** A string that is cut out of a window keeps the window in memory, so windows are small. */
+/** The size of a predecoded chunk. It's small because a string sliced from it keeps the whole chunk in memory. */
 const WINDOW_BYTES = 4096
 
 export abstract class MsgpackReader {
   protected readonly bytes: Buffer
   protected at = 0
-  /** How many values the containers have announced so far. */
+  /** The total number of elements declared by the container headers read so far. */
   private announced = 0
   private containers = 0
   /** The property names of each record id. */
   private readonly records: (readonly string[])[] = []
-  /** The bytes from `windowStart` on, as Latin-1. */
+  /** A chunk of the input that begins at `windowStart`, decoded as Latin-1. Short strings are sliced from it. */
   private window = ''
   private windowStart = 0
 
@@ -33,17 +38,17 @@ export abstract class MsgpackReader {
     this.bytes = asBuffer(payload)
   }
 
-  /** Returns the value, which holds no part of the payload. @throws Error saying what is wrong */
+  /** Decodes the whole payload. The result shares no memory with it. @throws Error if the payload is malformed */
   whole(): unknown {
     const value = this.value(0)
     if (this.at !== this.bytes.length) throw new Error('something follows the value')
     return value
   }
 
-  /** Reads the keys and values of a map, which `open` has accounted for. */
+  /** Reads a map's keys and values. `open` has already checked its size against the limits. */
   protected abstract map(entries: number, level: number): unknown
 
-  /** @param level - how many containers are open */
+  /** @param level - The current nesting depth. */
   protected value(level: number): unknown {
     const first = this.bytes[this.skip(1)]!
     if (first < token.FIRST_RECORD_ID) return first
@@ -159,7 +164,7 @@ export abstract class MsgpackReader {
     const names: string[] = []
     for (let i = 0; i < count; i++) {
       const from = this.skip(this.nameLength())
-      // Not cut out of a window, which a remembered name would keep in memory.
+      // Property names are cached, so don't slice them from `window`: that would keep the whole chunk in memory.
       names.push(decodeUtf8(this.bytes, from, this.at))
     }
     if (names.includes('__proto__')) throw new Error('it has a property called __proto__')
@@ -191,10 +196,11 @@ export abstract class MsgpackReader {
     return new Uint8Array(this.bytes.subarray(start, start + length))
   }
 
-  /** Reads a timestamp, in ms since the epoch. One of a single byte is an invalid date. */
+  /** Reads a timestamp, in ms since the epoch. A one-byte timestamp represents an invalid date. */
   private time(length: number): number {
     if (length === 4) return this.uint32() * 1000
-    // The two bits after the nanoseconds extend the seconds. They are never set: later dates have twelve bytes.
+    // The two bits after the nanoseconds are the high bits of the seconds. They're always 0, because we write dates
+    // that would need them in the 12-byte format.
     if (length === 8) return (this.uint32() >>> 2) / 1e6 + this.uint32() * 1000
     if (length === 12) return this.uint32() / 1e6 + Number(this.bytes.readBigInt64BE(this.skip(8))) * 1000
     if (length !== 1) throw new Error(`it has a date of ${length} bytes`)
@@ -202,7 +208,7 @@ export abstract class MsgpackReader {
     return Number.NaN
   }
 
-  /** Accounts for a container before it is allocated. */
+  /** Counts a container against the size and depth limits before it's allocated. */
   protected open(values: number, level: number): void {
     this.announced += values
     if (this.announced > this.bytes.length) throw cutShort()
@@ -228,7 +234,7 @@ export abstract class MsgpackReader {
     return this.uint16() * 0x10000 + this.uint16()
   }
 
-  /** Steps over bytes, and returns where they start. */
+  /** Advances by `length` bytes and returns the previous offset. */
   protected skip(length: number): number {
     const { at } = this
     if (length > this.bytes.length - at) throw cutShort()

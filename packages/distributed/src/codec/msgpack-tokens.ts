@@ -1,9 +1,9 @@
 /**
- * The tokens of MessagePack that this package uses, see https://github.com/msgpack/msgpack/blob/master/spec.md.
+ * The MessagePack tokens that this package uses. See https://github.com/msgpack/msgpack/blob/master/spec.md.
  *
- * Objects follow the record extension of msgpackr, which earlier releases read and write. The first object with some
- * property names is `d4 72 id [names] values…`, and further ones are `id values…`. The ids take the tokens 0x40–0x7f
- * from the small integers.
+ * Objects use msgpackr's record extension, for compatibility with older clients. The first object with a given list of
+ * property names is written as `d4 72 id [names] values…`, and later ones as `id values…`. Record IDs use the tokens
+ * 0x40–0x7f, which normally represent small integers.
  */
 
 export const FIRST_RECORD_ID = 0x40
@@ -29,7 +29,7 @@ export const UINT64 = 0xcf
 export const INT8 = 0xd0
 export const INT16 = 0xd1
 export const INT32 = 0xd2
-/** Always a BigInt: numbers beyond 32 bits are floats. */
+/** Always decodes to a BigInt, because numbers that don't fit in 32 bits are written as floats. */
 export const INT64 = 0xd3
 export const FIXEXT1 = 0xd4
 export const FIXEXT2 = 0xd5

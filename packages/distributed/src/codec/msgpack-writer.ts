@@ -1,4 +1,4 @@
-/** Writes MessagePack tokens into a buffer that grows. What a value is made of is decided in value-writer.ts. */
+/** Writes MessagePack tokens into a growable buffer. value-writer.ts decides which tokens represent a value. */
 import { MAX_BYTES } from './encoded.js'
 import * as token from './msgpack-tokens.js'
 import { TooLarge } from './refusal.js'
@@ -22,7 +22,7 @@ export class MsgpackWriter {
     return copy
   }
 
-  /** Forgets what was written. */
+  /** Discards the output so that the writer can be reused. */
   reset(): void {
     this.at = 0
     if (this.bytes.length > MAX_KEPT_BYTES) this.allocate(INITIAL_BYTES)
@@ -38,12 +38,12 @@ export class MsgpackWriter {
     this.extension(token.UNDEFINED_EXTENSION, 0)
   }
 
-  /** An array of the property names follows, and then the values. */
+  /** Starts a record definition. The caller must then write an array of property names, followed by the values. */
   recordDefinition(id: number): void {
     this.extension(token.RECORD_EXTENSION, id)
   }
 
-  /** The elements follow. */
+  /** Starts an array. The caller must then write `length` elements. */
   arrayHeader(length: number): void {
     if (length < 16) this.byte(token.FIXARRAY | length)
     else if (length <= 0xffff) this.uint16(token.ARRAY16, length)
@@ -77,7 +77,7 @@ export class MsgpackWriter {
     this.at += 9
   }
 
-  /** Returns false, and writes nothing, if the string has half of a surrogate pair: UTF-8 cannot carry that. */
+  /** Writes a string. Returns `false` without writing if it contains a lone surrogate, which UTF-8 can't encode. */
   string(text: string): boolean {
     if (text.length <= SHORT_STRING && this.ascii(text)) return true
     if (!isWellFormed(text)) return false
@@ -123,7 +123,7 @@ export class MsgpackWriter {
     }
   }
 
-  /** Returns false, and writes nothing, if the string has other characters. */
+  /** The fast path for short strings. Returns `false` without writing if the string contains non-ASCII characters. */
   private ascii(text: string): boolean {
     const { length } = text
     this.reserve(length + 2)

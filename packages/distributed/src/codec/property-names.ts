@@ -1,9 +1,9 @@
 /**
- * The property names of stored objects, remembered by their bytes. An application stores few kinds of object, and decoding
- * and interning their names anew would double the time to read a small value.
+ * Caches decoded lists of property names, keyed by their encoded bytes. Applications store only a few object shapes,
+ * and decoding and interning the names every time would double the cost of reading a small value.
  */
 
-/** The table has a fixed size, and a list replaces the one in its slot, so it never holds more than a few MB. */
+/** The table has a fixed size and overwrites on collision, so it never holds more than a few MB. */
 const SLOTS = 1024
 const MAX_LIST_BYTES = 2048
 
@@ -14,7 +14,7 @@ interface Known {
 
 const table = new Array<Known | undefined>(SLOTS).fill(undefined)
 
-/** Returns the names that are encoded from `start` to `end`. @param decode - called if they are not known */
+/** Returns the property names encoded between `start` and `end`. Calls `decode` if they aren't cached. */
 export function namesAt(bytes: Uint8Array, start: number, end: number, decode: () => string[]): readonly string[] {
   if (end - start > MAX_LIST_BYTES) return decode()
   let hash = 0

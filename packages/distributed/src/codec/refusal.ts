@@ -1,26 +1,29 @@
-/** Why a part of a value cannot be stored, and where in the value it is. */
+/** Errors that explain which part of a value can't be serialized, and why. */
 import types from 'node:util/types'
 import { isError, quoted } from '@mtaio/core/engine'
 
-/** Longer paths are cut in messages. */
+/** Property paths in error messages are truncated to this length. */
 const MAX_PATH_LENGTH = 200
 
-/** Thrown at the part that is refused. Each container that it passes on its way up adds its step. */
+/**
+ * Thrown when part of a value can't be serialized. As it propagates, each enclosing container adds a segment to its
+ * property path.
+ */
 export class Refusal extends Error {
-  /** A further way out, which a container knows. */
+  /** An alternative fix to append to the message, suggested by an enclosing container. */
   advice: string | undefined
   isCycle = false
-  /** The innermost first. */
+  /** The enclosing containers and their path segments, innermost first. */
   readonly #trail: { readonly container: object; readonly step: string }[] = []
 
-  /** @param step - as one writes it: `.user` or `[2]` */
+  /** @param step - A path segment in JavaScript syntax, such as `.user` or `[2]`. */
   within(container: object, step: string): void {
     this.#trail.push({ container, step })
   }
 
   /**
-   * Puts the path in front of the message. If the trail has a container twice, the cause is a cycle, whichever
-   * limit of the writer it has run into.
+   * Prepends the property path to the message. If a container appears twice in the path, reports a circular reference
+   * instead, regardless of which limit the writer hit.
    */
   locate(): void {
     const seen = new Set<object>()
@@ -39,7 +42,7 @@ export class Refusal extends Error {
 /** Thrown as soon as the output is known to exceed `MAX_BYTES`. */
 export class TooLarge extends Refusal {}
 
-/** Adds a step to the error if it is a refusal, and returns it. */
+/** Adds a path segment to the error if it's a `Refusal`, and returns the error. */
 export function within(error: unknown, container: object, step: string): unknown {
   if (error instanceof Refusal) error.within(container, step)
   return error
@@ -49,7 +52,7 @@ export function stepToProperty(name: string): string {
   return /^[\w$]+$/.test(name) ? `.${name}` : `[${quoted(name)}]`
 }
 
-/** Returns the refusal of an instance whose class is neither built in nor registered. */
+/** Returns the error for an instance whose class is neither built in nor registered. */
 export function unknownClass(instance: object): Refusal {
   const name = instance.constructor?.name
   if (types.isPromise(instance)) return new Refusal('a Promise: await it first')
@@ -64,7 +67,7 @@ export function unknownClass(instance: object): Refusal {
   )
 }
 
-/** Returns the refusal of an instance whose class looks like the one that is registered as `name`. */
+/** Returns the error for an instance whose class appears to be a duplicate of the one registered as `name`. */
 export function copiedClass(name: string): Refusal {
   return new Refusal(
     `an instance of a class that looks like classes.${name}, but is another one. Each bundle of Next.js and each reload of a ` +

@@ -1,21 +1,22 @@
 /**
- * What MessagePack would change or lose: `Buffer`, `Set`, `Map`, errors, large BigInts, −0, … Each is written as a map with
- * one entry, its kind and its content. No other value is written as a map.
+ * Serializes *special values*, which plain MessagePack would change or lose, such as `Buffer`, `Set`, `Map`, errors,
+ * large BigInts, and −0. Each is written as a single-entry map from its kind to its content. Plain objects are never
+ * written as maps, so this is unambiguous.
  */
 import types from 'node:util/types'
 import { quoted } from '@mtaio/core/engine'
 
-/** A special value as it is stored. */
+/** The stored form of a value that plain MessagePack can't represent. */
 export type Special = readonly [kind: keyof typeof KINDS, content: unknown]
 
-/** Global classes of errors and of views, which are written with their names. */
+/** The supported global error classes and `ArrayBuffer` views. Instances are stored with their class name. */
 const ERRORS = ['Error', 'EvalError', 'RangeError', 'ReferenceError', 'SyntaxError', 'TypeError', 'URIError']
 const VIEWS = [
   ...['Int8Array', 'Uint8ClampedArray', 'Int16Array', 'Uint16Array', 'Int32Array', 'Uint32Array'],
   ...['Float32Array', 'Float64Array', 'BigInt64Array', 'BigUint64Array', 'DataView'],
 ]
 
-/** How each kind is restored. The contents come from the server, so they may be anything. */
+/** The decoder for each kind of value. The content comes from the server, so it's untrusted. */
 const KINDS = {
   zero: () => -0,
   bigint: ([digits, isNegative]: [string, boolean]) => BigInt(`0x${digits}`) * (isNegative ? -1n : 1n),
@@ -35,20 +36,23 @@ const KINDS = {
   },
 }
 
-/** Returns the value that a kind and a content stand for. @throws Error on what is never written */
+/**
+ * Restores a value from its stored kind and content. @throws Error if the kind is unknown or the content can't be
+ * decoded
+ */
 export function restoreSpecial(kind: string, content: unknown): unknown {
   if (!Object.hasOwn(KINDS, kind)) throw new Error('it has an unknown kind of value')
   return KINDS[kind as keyof typeof KINDS](content as never)
 }
 
-/** Returns how −0, a BigInt beyond 64 bits or a string with half of a surrogate pair is stored. */
+/** Returns the stored form of −0, a BigInt that exceeds 64 bits, or a string with a lone surrogate. */
 export function specialOfPrimitive(value: number | bigint | string): Special {
   if (typeof value === 'number') return ['zero', null]
   if (typeof value === 'bigint') return ['bigint', [(value < 0n ? -value : value).toString(16), value < 0n]]
   return ['text', bytesOf(Buffer.from(value, 'utf16le'))]
 }
 
-/** Returns how bytes and regular expressions are stored, or `undefined` for other objects. */
+/** Returns the stored form of binary data or a regular expression, or `undefined` for other objects. */
 export function specialOfObject(value: object): Special | undefined {
   if (Buffer.isBuffer(value)) return ['buffer', bytesOf(value)]
   if (ArrayBuffer.isView(value)) {
@@ -64,7 +68,7 @@ export function isBuiltInError(value: object): value is Error {
   return types.isNativeError(value) && ERRORS.includes(value.constructor?.name)
 }
 
-/** Whether the class of a prototype extends no other. */
+/** Whether the prototype belongs to a class that doesn't extend another class. */
 export function isOfBaseClass(prototype: object): boolean {
   return Object.getPrototypeOf(Object.getPrototypeOf(prototype)) === null
 }
@@ -73,7 +77,10 @@ function bytesOf({ buffer, byteOffset, byteLength }: ArrayBufferView): Uint8Arra
   return new Uint8Array(buffer, byteOffset, byteLength)
 }
 
-/** The reader gives each run of bytes an `ArrayBuffer` of its own. A number in its place would be taken for a size. */
+/**
+ * Returns the underlying `ArrayBuffer`, which the reader allocates separately for each binary value. The type check
+ * matters because a typed array constructor would treat a number as a size to allocate.
+ */
 function memoryOf(bytes: unknown): ArrayBuffer {
   if (types.isUint8Array(bytes)) return bytes.buffer as ArrayBuffer
   throw new Error('bytes are missing')

@@ -1,10 +1,10 @@
-/** Text as UTF-8, exactly: nothing is replaced on the way in, and nothing dropped on the way out. */
+/** Helpers for lossless UTF-8 conversion, in which no characters are replaced or dropped. */
 import { isAscii } from 'node:buffer'
 
 /** From this length on, checking for ASCII and reading it as Latin-1 is faster than decoding it as UTF-8. */
 const WORTH_CHECKING = 1024
 
-/** Whether every surrogate has its partner, so that UTF-8 can carry the text. */
+/** Whether the text is free of lone surrogates, which UTF-8 can't encode. */
 export function isWellFormed(text: string): boolean {
   return (text as string & { isWellFormed(): boolean }).isWellFormed()
 }

@@ -1,6 +1,7 @@
 /**
- * Encodes and decodes values. Text, numbers and bytes are stored raw, everything else as MessagePack, as JSON or by the
- * user's codec. A record has the number of its format, so a reader needs no setting except that codec and the classes.
+ * Encodes and decodes values. By default, strings, numbers, and bytes are stored raw, and other values as MessagePack.
+ * The `codec` option selects JSON or a custom codec instead. Each record includes its format ID, so readers only need
+ * configuration for custom codecs and classes.
  */
 
 import types from 'node:util/types'
@@ -21,16 +22,17 @@ export type { ClassCodec, Classes, ClassOf } from './classes.js'
 export type { Codec, CodecChoice, CodecOptions, CustomCodec, TextCodec } from './codec-options.js'
 export type { Encoded } from './encoded.js'
 
-/** Smaller values gain little (deflate has about 100 bytes to learn from). */
+/** The minimum size to compress, in bytes. Smaller values have too little repetition for deflate to save much. */
 const WORTH_COMPRESSING = 1024
 const LEVEL = 3
-/** The formats that may return something else than what was stored. */
+/** The formats in which a decoded value can differ from the original. */
 const CONVERTING = [format.JSON_TEXT, format.CUSTOM_TEXT, format.CUSTOM_BYTES, format.MSGPACK_CLASSES]
 
 export class ValueCodec {
   /**
-   * Whether `asRead` may return something else than the value. If so, a loaded value goes through `encode` and `asRead`
-   * even if it is not stored, as in an outage: its caller must not see a field that `toJSON` hides from all others.
+   * Whether a value can change in a serialization round trip. If so, loaded values go through `encode` and `asRead`
+   * even when they aren't cached, such as during an outage. Otherwise, the caller could see a field that `toJSON`
+   * normally hides.
    */
   readonly convertsValues: boolean
   private readonly options: CheckedCodecOptions
@@ -49,9 +51,10 @@ export class ValueCodec {
   }
 
   /**
-   * Encodes the value as it is now.
+   * Serializes the value synchronously, so later mutations don't affect the result.
    *
-   * @throws CacheSerializationError when it cannot be encoded; CacheValueError when it is too large
+   * @throws CacheSerializationError if the value can't be serialized
+   * @throws CacheValueError if the value is too large
    */
   encode(key: string, value: unknown): Encoded {
     let encoded: Encoded
@@ -66,31 +69,35 @@ export class ValueCodec {
   }
 
   /**
-   * Returns what a later hit returns, so that a miss can have the same shape: the value itself if its format preserves it,
-   * else the decoded bytes.
+   * Returns the value as a cache hit would return it, so that hits and misses have the same shape. Decoding is skipped
+   * for lossless formats.
    *
-   * @param encoded - what `encode` returned for the value
-   * @throws CacheSerializationError when it cannot be decoded; it should not be stored then
+   * @param encoded - The result of calling `encode` on the value.
+   * @throws CacheSerializationError if the value can't be decoded, in which case it shouldn't be stored
    */
   asRead(key: string, value: unknown, encoded: Encoded): unknown {
     return this.convertsValues && CONVERTING.includes(encoded.codec) ? this.decode(key, encoded) : value
   }
 
-  /** A promise of the same compressed, off the main thread; `undefined` where it is not to be compressed. Never rejects. */
+  /**
+   * Compresses a value off the main thread. Returns `undefined` if compression is off or the value is too small. Never
+   * rejects.
+   */
   compress(encoded: Encoded): Promise<Encoded> | undefined {
     if (!this.options.compression || encoded.payload.length < WORTH_COMPRESSING) return undefined
     return deflated(encoded).catch(() => encoded)
   }
 
   /**
-   * The value; a promise of it where it was compressed. It holds no part of `payload`.
+   * Returns the decoded value, or a promise for it if the payload is compressed. The value shares no memory with
+   * `payload`.
    *
-   * @throws CacheSerializationError when the bytes are not what was written, or this client lacks their codec or a class
+   * @throws CacheSerializationError if the payload is corrupt, or needs a codec or class that this client doesn't have
    */
   decode(key: string, { codec, compressed, payload }: Encoded): unknown {
     try {
       if (!compressed) return this.decodeAny(codec, payload)
-      // No more than a value may have: a few bytes can announce gigabytes.
+      // Limit the output size, because a small payload can decompress to gigabytes.
       return runZlib('inflateRaw', payload, { maxOutputLength: MAX_BYTES })
         .then((inflated) => this.decodeAny(codec, inflated))
         .catch((cause: unknown) => {
@@ -103,7 +110,7 @@ export class ValueCodec {
 
   private encodeAny(value: unknown): Encoded {
     const { codec } = this.options
-    // Under every codec, so that `increment` can add to it.
+    // Numbers use the same format with every codec so that `increment` can update them.
     if (typeof value === 'number') {
       const bytes = Buffer.alloc(8)
       bytes.writeDoubleBE(value)
@@ -159,7 +166,7 @@ export class ValueCodec {
 
 function encodeCustom(value: unknown, codec: CustomCodec): Encoded {
   const encoded = codec.encode(value)
-  // A copy, for encoders that use their buffer again.
+  // Copy the bytes in case the encoder reuses its buffer.
   if (types.isUint8Array(encoded)) return encodedAs(format.CUSTOM_BYTES, new Uint8Array(encoded))
   if (typeof encoded !== 'string') {
     throw new Error(`the option codec encoded it to ${quoted(encoded)}, which is no Uint8Array and no string`)

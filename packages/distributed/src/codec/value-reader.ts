@@ -1,4 +1,6 @@
-/** Decodes what value-writer.ts wrote: MessagePack in which a map stands for a special value or an instance. */
+/**
+ * Decodes the output of value-writer.ts. MessagePack maps represent class instances and the types in special-values.ts.
+ */
 import { BY_ENCODE, BY_PROPERTIES, type ClassRegistry } from './classes.js'
 import { MsgpackReader } from './msgpack-reader.js'
 import { restoreSpecial } from './special-values.js'

@@ -1,8 +1,8 @@
 /**
- * Encodes a value as MessagePack in one pass, and refuses on the way what would not come back as it is.
+ * Encodes a value as MessagePack in a single pass, rejecting values that wouldn't survive a round trip.
  *
- * A library would need a pass of ours before it, because it changes such values silently. That pass made encoding slower
- * than `JSON.stringify`. The tests hold the output to what msgpackr reads.
+ * Libraries change such values silently, so using one would require a separate validation pass, which makes encoding
+ * slower than `JSON.stringify`. Tests verify that msgpackr can read the output.
  */
 import types from 'node:util/types'
 import { isDatePrototype, quoted } from '@mtaio/core/engine'
@@ -13,29 +13,31 @@ import { MsgpackWriter } from './msgpack-writer.js'
 import { Refusal, stepToProperty, within } from './refusal.js'
 import { isBuiltInError, isOfBaseClass, type Special, specialOfObject, specialOfPrimitive } from './special-values.js'
 
-/** Cycles are looked for from this depth on, which few values reach. A cycle reaches it after some rounds. */
+/**
+ * Cycle detection starts at this depth. Few values are this deep, but following a circular reference always gets there.
+ */
 const CYCLE_CHECK_DEPTH = 8
 
 export class ValueWriter {
   private readonly out = new MsgpackWriter()
-  /** The property names of each record id in this value. When all ids are taken, the oldest is defined anew. */
+  /** The property names for each record ID in the current value. When the IDs run out, the oldest one is reused. */
   private records: string[][] = []
   private definitions = 0
   private containers = 0
   private format = MSGPACK
   private isBusy = false
-  /** The deeply nested objects that are being written. */
+  /** The objects on the current path that are deeper than `CYCLE_CHECK_DEPTH`, used to detect cycles. */
   private readonly open = new Set<object>()
 
   constructor(private readonly classes: ClassRegistry) {}
 
   /**
-   * O(size of the value).
+   * Serializes a value in time proportional to its size.
    *
-   * @throws Refusal that says which part cannot be stored, where it is, and what to do
+   * @throws Refusal with the path of the part that can't be serialized, and a suggested fix
    */
   write(value: unknown): Encoded {
-    // A getter or an `encode` of the user may store a value, too.
+    // A getter or a custom `encode` can itself write to the cache, so reentrant calls need a separate writer.
     if (this.isBusy) return new ValueWriter(this.classes).write(value)
     this.isBusy = true
     try {
@@ -55,7 +57,10 @@ export class ValueWriter {
     }
   }
 
-  /** @param depth - of the container. A `Map`, a `Set` and an error count more than once, as they are written in several levels. */
+  /**
+   * @param depth - The depth of the enclosing container. Maps, sets, and errors are encoded as nested arrays, so they
+   *   add several levels.
+   */
   private value(value: unknown, depth: number): void {
     const { out } = this
     if (typeof value === 'string') {
@@ -133,13 +138,14 @@ export class ValueWriter {
     }
   }
 
-  /** Writes what is no object or array literal of this realm. */
+  /** Writes any object other than a plain object or array from this realm. */
   private instance(value: object, prototype: object, depth: number): void {
     const registered = this.classes.classOf(value, prototype)
     if (registered !== undefined) return this.registered(value, registered, depth)
     if (Array.isArray(value)) return this.array(value, depth)
     if (isPlainObject(value)) return this.record(value, depth)
-    // A subclass would come back as its base class. That is right only for the dates of fake timers.
+    // A subclass would be restored as its base class, which is only acceptable for the `Date` subclasses of fake
+    // timers.
     if (isOfBaseClass(prototype) || (types.isDate(value) && isDatePrototype(prototype))) {
       if (types.isDate(value)) return this.out.timestamp(Date.prototype.getTime.call(value))
       if (types.isMap(value)) return this.map(value, depth)
@@ -211,7 +217,7 @@ export class ValueWriter {
     }
   }
 
-  /** Writes a special value that holds no other values. */
+  /** Writes a value from special-values.ts that has no nested user values, such as a `Buffer` or `RegExp`. */
   private special([kind, content]: Special): void {
     this.specialHeader(kind)
     this.value(content, 0)

@@ -1,4 +1,4 @@
-/** The native twin of `APPLY` in `../redis/format/scripts.ts`, which has the reasons. */
+/** A TypeScript port of the `APPLY` Lua script. See `../redis/format/scripts.ts` for the reasoning behind it. */
 
 import { FOREVER } from '@mtaio/core/engine'
 import {
@@ -30,17 +30,17 @@ const PREFIX_LOG_TTL = INVALIDATION_TTL + 60_000
 
 type AddExpiration = typeof withExpiration
 
-/** What differs between the scripts of the releases. */
+/** The behavior that differs between versions of the script. Older clients still send their own versions. */
 interface Rules {
   readonly addExpiration: AddExpiration
-  /** Whether a record that has the version of a step is that step's own. */
+  /** Whether a stored record with the same version as the step was written by that step, as happens on a retry. */
   isOwn(stored: Uint8Array, step: ParsedStep): boolean
 }
 
 const TODAY: Rules = { addExpiration: withExpiration, isOwn }
-/** The scripts up to release 1.2.0 know a record by its version alone. */
+/** Clients up to 1.2.0 identify a record by its version alone. */
 const RELEASE_1_2: Rules = { ...TODAY, isOwn: () => true }
-/** The script of release 1.0.0 keeps the last expirations, and drops the others. */
+/** The script sent by 1.0.0 clients keeps only a marker's most recent expirations. */
 const RELEASE_1_0: Rules = {
   ...RELEASE_1_2,
   addExpiration: (expirations, added) => [...expirations.slice(1 - MAX_EXPIRATIONS), added],
@@ -52,7 +52,8 @@ export const applyOfRelease1_0: NativeScript = planScript((plan) => runSteps(pla
 
 function runSteps(plan: PlanRun, rules: Rules): void {
   const { steps, node, isAtomic } = plan
-  // Large arguments cost nothing here, and clients then send the records whole.
+  // Moving records from temporary keys avoids large Lua arguments, which aren't a problem here. This error makes
+  // clients send records inline instead.
   if (steps.some(({ flags }) => (flags & Flag.MOVED) !== 0))
     return node.out.error('NOSCRIPT this node moves no records')
   const answers = steps.map((step) => runStep(plan, step, !isAtomic, rules))
@@ -107,7 +108,9 @@ function isOwn(stored: Uint8Array, { action, flags, expected, envelope }: Parsed
   return (flags & Flag.ONCE) === 0 && Buffer.compare(checksumIn(stored), checksumIn(envelope)) === 0
 }
 
-/** The record with another head, but its own stamps. */
+/**
+ * Returns a copy of the record with a new header. It keeps the stamps that tie the record to its invalidation markers.
+ */
 function patched(record: Uint8Array, head: Uint8Array): Uint8Array {
   const copy = new Uint8Array(record)
   copy.set(head)

@@ -1,4 +1,4 @@
-/** The commands of a node, and how one is run. Replies and errors are those of Redis. */
+/** The embedded server's commands and their dispatcher. Replies and errors follow those of Redis. */
 
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { FOREVER } from '@mtaio/core/engine'
@@ -12,7 +12,7 @@ type Run = (request: RequestReader, node: NodeEngine) => void
 
 interface Command {
   readonly name: string
-  /** How many parts a request has, the name among them; negative: at least so many. */
+  /** The number of arguments, including the command name. A negative value, -n, means at least n. */
   readonly arity: number
   readonly run: Run
 }
@@ -29,10 +29,10 @@ const NO_LUA =
   'ERR this node runs no Lua, only the scripts of mtaio and rate-limit-redis: use a Valkey or Redis server for others'
 const NO_LOGIN = 'NOAUTH Authentication required.'
 const NO_SCRIPT = 'NOSCRIPT No matching script. Please use EVAL.'
-/** The Redis whose commands are followed: clients choose their commands by it. */
+/** The Redis version that the server reports. Clients use it to decide which commands to send. */
 const FOLLOWED_VERSION = '7.0.15'
 
-/** By the code of their names. */
+/** The supported commands, keyed by the hash of their name (see `codeOf`). */
 const COMMANDS: ReadonlyMap<number, Command> = new Map(
   Object.entries<[arity: number, run: Run]>({
     get: [2, (request, node) => node.replyValue(node.find(request, 1))],
@@ -86,12 +86,12 @@ const COMMANDS: ReadonlyMap<number, Command> = new Map(
     script: [-2, script],
   }).map(([name, [arity, run]]) => [codeOf(Buffer.from(name), 0, name.length), { name, arity, run }]),
 )
-/** Open to clients that have not shown the password. */
+/** Commands that are allowed before authentication. */
 const WITHOUT_PASSWORD = new Set(['hello', 'auth', 'quit'])
-/** Run at once, also between MULTI and EXEC. */
+/** Commands that run immediately, even between MULTI and EXEC. */
 const NEVER_QUEUED = new Set(['multi', 'exec', 'discard', 'quit'])
 
-/** The command that a request names. Other words can have the code of a name, so the bytes are compared, too. */
+/** Looks up a request's command. Name hashes can collide, so the bytes are compared too. */
 function commandOf({ bytes, starts, lengths }: RequestReader): Command | undefined {
   const start = starts[0]!
   const length = lengths[0]!
@@ -101,14 +101,14 @@ function commandOf({ bytes, starts, lengths }: RequestReader): Command | undefin
   return command
 }
 
-/** A number for a name in upper or lower case: no string is made for each request. */
+/** Hashes a command name case-insensitively, which avoids allocating a string for each request. */
 function codeOf(bytes: Uint8Array, start: number, length: number): number {
   let code = length
   for (let at = start; at < start + length; at++) code = (Math.imul(code, 31) + (bytes[at]! | 0x20)) | 0
   return code
 }
 
-/** Runs a request of a client and writes one reply. An error is a reply, too. */
+/** Runs a client's request and writes exactly one reply, which may be an error. */
 export function runRequest(request: RequestReader, node: NodeEngine, client: Client): void {
   const { out } = node
   const { queue } = client
@@ -116,7 +116,8 @@ export function runRequest(request: RequestReader, node: NodeEngine, client: Cli
   out.protocol = client.protocol
   const command = commandOf(request)
   const refusal = refusalOf(command, request, client)
-  // A web page in a browser on this machine sends them: what follows are commands in its form data.
+  // Disconnect HTTP clients. Otherwise, a web page in a local browser could run commands by putting them in a form
+  // body.
   if (command === undefined && /^(post|host:)$/i.test(request.text(0))) client.isClosing = true
   if (refusal !== undefined) {
     if (queue !== undefined) queue.isSpoiled = true
@@ -150,14 +151,14 @@ function wrongSubcommand(word: string): string {
   return `ERR unknown subcommand or wrong number of arguments for '${word.slice(0, 128)}'`
 }
 
-/** A decimal integer of 64 bits. */
+/** Parses a signed 64-bit decimal integer. Returns `undefined` if the text is invalid or out of range. */
 function integerOf(text: string): bigint | undefined {
   if (!/^(?:0|-?[1-9]\d{0,18})$/.test(text)) return undefined
   const value = BigInt(text)
   return value > MAX_INT64 || value < -MAX_INT64 - 1n ? undefined : value
 }
 
-/** Replies with the number of keys that there are, after `visit` was called for each. */
+/** Calls `visit` for each requested key that exists, and replies with the number found. */
 function count(request: RequestReader, node: NodeEngine, visit: (slot: number) => void): void {
   let found = 0
   for (let i = 1; i < request.count; i++) {
@@ -198,7 +199,7 @@ type Unit = 'EX' | 'PX' | 'EXAT' | 'PXAT'
 
 interface WriteOptions {
   unit?: Unit
-  /** The part that says how many of the unit. */
+  /** The index of the request argument that holds the expiration time, in `unit`. */
   amount?: number
   only?: 'NX' | 'XX'
   keepsTtl?: boolean
@@ -223,13 +224,13 @@ function set(request: RequestReader, node: NodeEngine): void {
   else node.out.error(SYNTAX_ERROR)
 }
 
-/** The instant that part `i` stands for, epoch ms; `NaN` where it is not an integer. */
+/** Converts argument `i` to an expiration time in ms since the epoch. Returns `NaN` if it isn't an integer. */
 function instantOf(request: RequestReader, i: number, unit: Unit, now: number): number {
   const amount = request.integer(i)
   return (unit === 'EX' || unit === 'EXAT' ? amount * 1000 : amount) + (unit.length === 2 ? now : 0)
 }
 
-/** Stores part `value` under part 1. */
+/** Implements SET and its variants. The key is argument 1, and `value` is the index of the argument to store. */
 function write(request: RequestReader, node: NodeEngine, value: number, options: WriteOptions): void {
   const { out } = node
   const { unit, amount, only, keepsTtl } = options
@@ -280,7 +281,7 @@ function expire(request: RequestReader, node: NodeEngine, unit: Unit): void {
   out.integer(1)
 }
 
-/** Replies with the time left in units of so many ms: −1 for ever, −2 where there is no entry. */
+/** Replies with the remaining TTL in multiples of `unit` ms, −1 if the key never expires, or −2 if it doesn't exist. */
 function ttl(request: RequestReader, node: NodeEngine, unit: number): void {
   const slot = node.find(request, 1)
   const left = slot < 0 ? 0 : node.store.expiryOf(slot) - node.now
@@ -349,7 +350,7 @@ function select(request: RequestReader, { out }: NodeEngine): void {
   else out.error(Number.isNaN(database) ? NOT_AN_INTEGER : 'ERR DB index is out of range')
 }
 
-/** INFO, always whole, under the names that monitoring tools read. */
+/** Implements INFO with the field names that Redis monitoring tools expect. It always returns all sections. */
 function info(_request: RequestReader, node: NodeEngine): void {
   const { store, options, clients, out } = node
   const lines = [
@@ -392,7 +393,10 @@ function client(request: RequestReader, node: NodeEngine): void {
   else out.error(wrongSubcommand(word))
 }
 
-/** CLIENT TRACKING. OPTIN, OPTOUT and NOLOOP ask for fewer messages than there are here: they change nothing. */
+/**
+ * Implements CLIENT TRACKING. OPTIN, OPTOUT, and NOLOOP are accepted but ignored, because they only reduce
+ * notifications.
+ */
 function track(request: RequestReader, node: NodeEngine, turn: string): void {
   const { client, out } = node
   const prefixes: string[] = []
@@ -442,7 +446,7 @@ function auth(request: RequestReader, node: NodeEngine): void {
   if (logIn(request.count === 3 ? request.text(1) : 'default', request.part(request.count - 1), node)) node.out.ok()
 }
 
-/** False, with an error as the reply, for a wrong user or password. */
+/** Authenticates the client. If the user or password is wrong, writes an error reply and returns `false`. */
 function logIn(user: string, password: Uint8Array, { options, client, out }: NodeEngine): boolean {
   const digest = (bytes: string | Uint8Array) => createHash('sha256').update(bytes).digest()
   const { password: expected } = options

@@ -1,22 +1,28 @@
-/** What commands work on: the entries, the client, the reply under way, the time. Opens no socket. */
+/**
+ * The server state that commands operate on: the entries, current client, reply buffer, and time. It does no network
+ * I/O.
+ */
 import { randomBytes } from 'node:crypto'
 import { RespWriter } from '../redis/transport/resp-writer.js'
 import type { RequestReader } from './protocol.js'
 import { ByteStore, type ByteStoreOptions } from './store.js'
 import { Client, Tracking } from './tracking.js'
 
-/** The longest reply to one request, however large the node is. */
+/** The maximum size of a single reply, regardless of `maxMemory`. */
 const MAX_REPLY_BYTES = 512 * 2 ** 20
-/** What a reply may have beyond `maxMemory`: the headers of a million values. Only a request that repeats keys needs more. */
+/**
+ * How far a reply can exceed `maxMemory`: enough for the headers of a million values. Only a request that repeats keys
+ * needs more.
+ */
 const REPLY_HEADERS_BYTES = 16 * 2 ** 20
-/** As long as the run id of Redis. */
+/** Matches the length of a Redis run ID. */
 const RUN_ID_BYTES = 20
 
 export interface NodeEngineOptions extends ByteStoreOptions {
-  /** Epoch ms. */
+  /** Returns the current time, in ms since the epoch. */
   readonly now: () => number
   readonly password?: string | undefined
-  /** `run_id` of INFO. Clients check by it whether a server has restarted. @defaultValue a random one */
+  /** Returns the `run_id` for INFO, which clients use to detect server restarts. @defaultValue a random ID */
   readonly runId?: (() => string) | undefined
 }
 
@@ -27,9 +33,9 @@ export class NodeEngine {
   readonly runId: () => string
   readonly startedAt: number
   readonly clients = new Set<Client>()
-  /** Whose request is run. */
+  /** The client whose request is running. */
   client!: Client
-  /** The time of the requests under way, epoch ms. */
+  /** The time used for the current batch of requests, in ms since the epoch. */
   now: number
   hits = 0
   misses = 0
@@ -45,7 +51,7 @@ export class NodeEngine {
     this.tracking = new Tracking(this.store)
   }
 
-  /** @param send - sends a client what answers no command */
+  /** @param send - Sends the client a push message, such as an invalidation. */
   connect(send: (message: Buffer) => void): Client {
     const client = new Client(++this.lastId, this.options.password === undefined, send)
     this.clients.add(client)
@@ -57,12 +63,12 @@ export class NodeEngine {
     this.tracking.delete(client)
   }
 
-  /** The slot of the key that is part `i` of a request; −1 where there is no entry. */
+  /** Returns the store slot for the key in argument `i`, or −1 if the key doesn't exist. */
   find(request: RequestReader, i: number): number {
     return this.store.find(request.bytes, request.starts[i]!, request.lengths[i]!, this.now)
   }
 
-  /** Replies with the value of a slot, which counts as a read, or with null. */
+  /** Replies with the slot's value and records a hit. For a negative slot, replies with null and records a miss. */
   replyValue(slot: number): void {
     const { store, out } = this
     if (slot < 0) {
@@ -80,10 +86,11 @@ export class NodeEngine {
     this.tracking.cleared()
   }
 
-  /** Stores a value under the key that is part `i` of a request. False, with an error as the reply, where it cannot fit. */
+  /** Stores a value under the key in argument `i`. If it can't fit, writes an error reply and returns `false`. */
   write(request: RequestReader, i: number, value: Uint8Array, expiresAt: number): boolean {
     const { bytes, starts, lengths } = request
-    // Without a timestamp, what it invalidated would be valid again: they go together with all entries.
+    // Evicting an invalidation timestamp would revive the entries it invalidated, so when timestamps use too much
+    // memory, clear everything.
     if (this.store.isCrowded) this.clear()
     if (expiresAt <= this.now) {
       const slot = this.find(request, i)
@@ -95,12 +102,12 @@ export class NodeEngine {
     return true
   }
 
-  /** Tells the clients that track the key which is part `i` of a request that it has changed, and stores nothing. */
+  /** Notifies tracking clients that the key in argument `i` changed, without storing anything. */
   signal(request: RequestReader, i: number): void {
     this.store.onChange?.(request.part(i))
   }
 
-  /** Removes some of the expired entries. Called four times a second, it sees all of them within about ten seconds. */
+  /** Removes a batch of expired entries. At four calls per second, a full pass takes about ten seconds. */
   sweep(): void {
     this.now = this.options.now()
     this.store.sweep(this.now)

@@ -10,15 +10,15 @@ import type { RequestReader } from './protocol.js'
 const EXPIRY_AT = 18
 const HEAD_BYTES = 24
 
-/** The version of a record that begins at `at`; a view. */
+/** Returns a view (not a copy) of the version in the record that starts at `at`. */
 function versionOf(bytes: Uint8Array, at = 0): Version {
   return bytes.subarray(at + VERSION_AT, at + VERSION_AT + VERSION_BYTES)
 }
 
 /**
- * The version that is stored under a key, valid until the next write; `undefined` where there is no record.
+ * Returns the version of a key's record, or `undefined` if there's no record. The result is valid until the next write.
  *
- * @param lastFormat - records of later formats have no version
+ * @param lastFormat - The newest record format to recognize. Later formats are treated as having no version.
  */
 function versionUnder(request: RequestReader, part: number, node: NodeEngine, lastFormat = 1): Version | undefined {
   const { store } = node
@@ -28,7 +28,7 @@ function versionUnder(request: RequestReader, part: number, node: NodeEngine, la
   return bytes[start]! >= 1 && bytes[start]! <= lastFormat ? versionOf(bytes, start) : undefined
 }
 
-/** The newest version under keys `from` to `to`. */
+/** Returns the newest version among the keys in arguments `from` up to, but not including, `to`. */
 function newestUnder(request: RequestReader, from: number, to: number, node: NodeEngine): Version | undefined {
   let found: Version | undefined
   for (let part = from; part < to; part++) found = newest(found, versionUnder(request, part, node))
@@ -41,7 +41,8 @@ export const setIfNewest: NativeScript = (request, keys, node) => setUnlessNewer
 function setUnlessNewer(request: RequestReader, keys: number, node: NodeEngine, lastFormat: number): void {
   const { bytes, starts, lengths } = request
   const first = 3 + keys
-  // Large arguments cost nothing here, and clients then send the records whole.
+  // Moving records from temporary keys avoids large Lua arguments, which aren't a problem here. This error makes
+  // clients send records inline instead.
   if (request.text(first + 1) === 'move') return node.out.error('NOSCRIPT this node moves no records')
   const timestamps = request.integer(first)
   const records = keys - timestamps
@@ -50,7 +51,7 @@ function setUnlessNewer(request: RequestReader, keys: number, node: NodeEngine, 
   if (!(timestamps >= 0 && records >= 0) || !(hasOneTtl || request.count >= envelopes + 3 * records)) {
     return node.out.error('ERR malformed SET_IF_NEWER: see redis/legacy/format-1-scripts.ts')
   }
-  // A copy: writes move what is stored.
+  // Copy the timestamp, because the writes below can move stored bytes.
   const timestamp = newestUnder(request, 3, 3 + timestamps, node)?.slice()
   const isEach = request.text(first + 1) !== 'all'
   const write = (i: number, isStored = false): boolean => {

@@ -1,6 +1,6 @@
 /**
- * Whether a key matches a pattern of KEYS or SCAN: `*`, `?`, `[a-c]`, `[^a]`, `\` before a byte that stands for itself. Only
- * the last `*` is tried again, so it takes pattern × key steps at most.
+ * Whether a key matches a KEYS or SCAN pattern. Supports `*`, `?`, `[a-c]`, `[^a]`, and backslash escapes. It only
+ * backtracks to the last `*`, so it takes O(pattern × key) time.
  */
 export function matchesGlob(pattern: Uint8Array, key: Uint8Array): boolean {
   let p = 0
@@ -28,7 +28,7 @@ export function matchesGlob(pattern: Uint8Array, key: Uint8Array): boolean {
 
 const [STAR, QUESTION, OPEN, CLOSE, BACKSLASH, CARET, DASH] = Buffer.from('*?[]\\^-') as unknown as number[]
 
-/** Where the pattern continues after the element at `p` has matched a byte; −1 where it does not match. */
+/** Matches a byte against the pattern element at `p`. Returns the offset of the next element, or −1 on a mismatch. */
 function matchOne(pattern: Uint8Array, p: number, byte: number): number {
   const element = pattern[p]
   if (element === QUESTION) return p + 1
@@ -37,7 +37,10 @@ function matchOne(pattern: Uint8Array, p: number, byte: number): number {
   return pattern[at] === byte ? at + 1 : -1
 }
 
-/** A class from behind its `[`. One that is not closed ends with the pattern. */
+/**
+ * Matches a byte against a character class, starting just after its `[`. An unclosed class extends to the end of the
+ * pattern.
+ */
 function matchClass(pattern: Uint8Array, start: number, byte: number): number {
   const isNegated = pattern[start] === CARET
   let p = isNegated ? start + 1 : start

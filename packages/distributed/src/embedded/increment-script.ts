@@ -1,4 +1,4 @@
-/** The native twin of `INCREMENT` in `../redis/format/scripts.ts`, which has the reasons. */
+/** A TypeScript port of the `INCREMENT` Lua script. See `../redis/format/scripts.ts` for the reasoning behind it. */
 import { crc32 } from '../codec/crc32.js'
 import {
   CHECKSUM_AT,

@@ -1,5 +1,8 @@
 import type { NodeEngine } from './engine.js'
 import type { RequestReader } from './protocol.js'
 
-/** Does what a Lua script does, and writes its reply. The keys are parts 3 to 2 + `keys` of the request; the arguments follow. */
+/**
+ * A TypeScript port of a Lua script, which writes its own reply. The script's keys start at index 3 of the request,
+ * followed by its arguments.
+ */
 export type NativeScript = (request: RequestReader, keys: number, node: NodeEngine) => void

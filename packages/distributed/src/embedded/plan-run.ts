@@ -1,4 +1,7 @@
-/** One run of a script of record format 2: its plan, its keys and its markers. The native twin of `MARKERS` in `../redis/format/scripts.ts`. */
+/**
+ * The state of one script execution for record format 2: its plan (the encoded list of steps), keys, and invalidation
+ * markers. This is a TypeScript port of `MARKERS` in `../redis/format/scripts.ts`.
+ */
 
 import { FOREVER } from '@mtaio/core/engine'
 import { decodeMarker, encodeMarker, INVALIDATION_TTL, type Marker } from '../redis/format/marker.js'
@@ -11,9 +14,9 @@ import type { RequestReader } from './protocol.js'
 
 const FIRST_KEY = 3
 
-/** A marker while the script runs. */
+/** A mutable copy of a namespace's or tag's invalidation marker, used while the script runs. */
 export type OpenMarker = { -readonly [Field in keyof Marker]: Marker[Field] } & {
-  /** As it is stored; `undefined` if it does not exist. */
+  /** The marker's stored bytes, or `undefined` if it doesn't exist. */
   bytes: Uint8Array | undefined
   isChanged: boolean
   readonly isSpace: boolean
@@ -22,7 +25,7 @@ export type OpenMarker = { -readonly [Field in keyof Marker]: Marker[Field] } & 
 
 export interface OpenGroup {
   readonly markers: readonly OpenMarker[]
-  /** The first ones, which stamp the record. */
+  /** The leading items of `markers`, whose stamps (marker IDs) are written into the record. */
   readonly stamping: readonly OpenMarker[]
 }
 
@@ -33,18 +36,18 @@ export interface ParsedStep {
   readonly group: OpenGroup
   readonly expected: Version | undefined
   readonly fence: { readonly sequence: number; readonly stamps: readonly number[] } | undefined
-  /** The part of the request that is its key. */
+  /** The index of the request argument that holds the step's key. */
   readonly key: number
   readonly envelope: Uint8Array
 }
 
-/** A number of `Answer`, or bytes. */
+/** The result of a step: an `Answer` code, or bytes such as a conflicting version. */
 export type StepAnswer = number | Uint8Array
 
-/** Ends a script whose error reply has been written. */
+/** Thrown to abort a script after its error reply has been written. */
 class Refused extends Error {}
 
-/** Makes a script of a function that needs a well-formed plan. */
+/** Wraps `run` in a script that parses the request's plan first, and replies with an error if it's malformed. */
 export function planScript(run: (plan: PlanRun) => void): NativeScript {
   return (request, keys, node) => {
     try {
@@ -72,7 +75,7 @@ export class PlanRun {
   readonly #view: DataView
   #at = 0
 
-  /** @throws RangeError for a plan that does not fit the request */
+  /** @throws RangeError if the plan doesn't match the request's keys and arguments */
   constructor(
     readonly request: RequestReader,
     private readonly keys: number,
@@ -109,14 +112,14 @@ export class PlanRun {
     }
   }
 
-  /** `ARGV[index + 1]` */
+  /** Returns a script argument, like `ARGV[index + 1]` in Lua. */
   argument(index: number): Uint8Array {
     const part = FIRST_KEY + this.keys + index
     if (part >= this.request.count) throw new RangeError('too few arguments')
     return this.request.part(part)
   }
 
-  /** The value of a key, valid until the next write. Counts as a use of the entry, as a command in a script does. */
+  /** Returns a key's value, which is valid until the next write. As in Redis, the read counts as a use for eviction. */
   get(key: number): Uint8Array | undefined {
     const slot = this.node.find(this.request, key)
     if (slot < 0) return undefined
@@ -124,7 +127,10 @@ export class PlanRun {
     return this.node.store.valueOf(slot)
   }
 
-  /** Where the value cannot fit, the older one is deleted and the script ends. @param ttl - ms; 0 = forever */
+  /**
+   * Stores a value. If it can't fit, deletes the previous value and aborts the script. @param ttl - In ms, or 0 for no
+   * expiration.
+   */
   set(key: number, value: Uint8Array, ttl: number): void {
     if (this.node.write(this.request, key, value, ttl === 0 ? FOREVER : this.node.now + ttl)) return
     this.delete(key)
@@ -136,7 +142,7 @@ export class PlanRun {
     if (slot >= 0) this.node.store.delete(slot)
   }
 
-  /** Deletes the first marker and its spare. */
+  /** Deletes the cache's root marker, which is first in the plan, and its backup copy. */
   deleteRoot(): void {
     this.delete(this.#firstMarker)
     if (this.hasSpares) this.delete(this.#firstMarker + this.#markers.length)
@@ -238,7 +244,7 @@ export class PlanRun {
   }
 }
 
-/** @param number - from 1, as in Lua */
+/** @param number - A 1-based index, as in Lua. */
 function itemAt<Item>(items: readonly Item[], number: number): Item {
   const item = items[number - 1]
   if (item === undefined) throw new RangeError('no such item')
@@ -250,7 +256,7 @@ export function isOlder({ markers }: OpenGroup, instant: Instant): boolean {
   return markers.some(({ invalidated }) => invalidated > instant)
 }
 
-/** A copy of the record with the group's stamps, which begin at `at`. */
+/** Returns a copy of the record with the stamps (IDs) of the group's markers written at offset `at`. */
 export function stamped(record: Uint8Array, at: number, { stamping }: OpenGroup): Uint8Array {
   const copy = new Uint8Array(record)
   for (const [i, { stamp }] of stamping.entries()) putWord(copy, at + 4 * i, stamp)

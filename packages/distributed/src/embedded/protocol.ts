@@ -1,34 +1,37 @@
-/** Requests out of bytes. Opens no socket. */
+/** Parses RESP requests from a stream of bytes. It does no network I/O. */
 import { CR, DOLLAR, LF, ProtocolError, STAR } from '../redis/transport/resp-writer.js'
 
-/** The longest request, and the longest before the client has shown the password. */
+/** The maximum request sizes for authenticated and unauthenticated clients. */
 const MAX_REQUEST_BYTES = 128 * 2 ** 20
 const MAX_LOGIN_BYTES = 16 * 2 ** 10
 const MAX_PARTS = 2 ** 20
-/** A longer buffer for requests that come in pieces is not kept: the client may be idle from now on. */
+/** A reassembly buffer larger than this is released after use, so that idle clients don't hold on to memory. */
 const MAX_KEPT_BYTES = 2 ** 18
-/** The longest line that is a length or an inline command. */
+/** The maximum length of an incomplete inline command. */
 const MAX_LINE_BYTES = 2 ** 16
-/** From this length on, the runtime's decoder is faster than single characters. */
+/** For text of at least this length, native decoding is faster than appending characters one by one. */
 const LONG_TEXT = 16
 
-/** The requests of one connection, one at a time, read where their bytes lie. */
+/** Parses a connection's requests one at a time, in place where possible. */
 export class RequestReader {
-  /** The request that was read last: `count` parts in `bytes`, the command's name first. Valid until the next call. */
+  /**
+   * The buffer that holds the last parsed request: `count` arguments, starting with the command name. Valid until the
+   * next call.
+   */
   bytes: Uint8Array = new Uint8Array(0)
   count = 0
   readonly starts: number[] = []
   readonly lengths: number[] = []
-  /** Where the request under way begins, how far it has been read, and where the bytes received so far end. */
+  /** Offsets in `bytes`: the start of the current request, the read position, and the end of the received data. */
   private from = 0
   private at = 0
   private end = 0
-  /** Parts of it that are still missing; 0 between requests. */
+  /** The number of arguments left to parse in the current request, or 0 between requests. */
   private missing = 0
-  /** For requests that come in pieces. */
+  /** The buffer for reassembling requests that span several chunks. */
   private joined: Uint8Array = new Uint8Array(0)
 
-  /** Adds received bytes. They may change after {@link keep}. */
+  /** Adds received bytes. The caller can reuse the chunk after calling {@link keep}. */
   push(chunk: Uint8Array): void {
     const end = chunk.length
     const rest = this.end - this.from
@@ -44,7 +47,7 @@ export class RequestReader {
     this.from = 0
   }
 
-  /** Copies the rest of what was received, if that is not done yet. */
+  /** Copies any unprocessed bytes into the reader's own buffer so that the received chunk can be reused. */
   keep(): void {
     const { from, end, at } = this
     if (from === end && this.joined.length > MAX_KEPT_BYTES) this.bytes = this.joined = new Uint8Array(0)
@@ -55,18 +58,22 @@ export class RequestReader {
     this.from = 0
   }
 
-  /** Moves what was received and not read to the start of `joined`, which gets room for `length` bytes. */
+  /** Moves the unprocessed bytes to the start of `joined`, growing it to hold at least `length` bytes. */
   private join(length: number): void {
     const { bytes, from, end } = this
-    // Memory grows with what has come, not with what the client has announced.
+    // Allocate based on the bytes received, not on the untrusted length that the client declared.
     const target = length > this.joined.length ? new Uint8Array(2 * length) : this.joined
     if (target !== bytes || from > 0) target.set(bytes.subarray(from, end))
-    // Only parts that were read: a request of many comes in many pieces.
+    // Only adjust the arguments parsed so far. A request with many arguments spans many chunks, so adjusting them all
+    // would be slow.
     if (from > 0) for (let i = 0; i < this.count - this.missing; i++) this.starts[i]! -= from
     this.bytes = this.joined = target
   }
 
-  /** Reads the next request, which is small before the password. False when it has not come whole. @throws ProtocolError */
+  /**
+   * Parses the next request, or returns `false` if it's incomplete. Unauthenticated clients have lower size limits.
+   * @throws ProtocolError if it's malformed or too large
+   */
   next(isTrusted = true): boolean {
     while (this.missing === 0) {
       this.from = this.at
@@ -105,7 +112,7 @@ export class RequestReader {
     return true
   }
 
-  /** A copy that stays valid. */
+  /** Returns a copy of the current request that stays valid after further reads. */
   copy(): RequestReader {
     const copy = new RequestReader()
     copy.push(this.bytes.slice(this.from, this.at))
@@ -117,17 +124,17 @@ export class RequestReader {
     return this.bytes.subarray(this.starts[i]!, this.starts[i]! + this.lengths[i]!)
   }
 
-  /** A character for each byte, so that no two keys become the same. */
+  /** Decodes argument `i` as Latin-1, so that different binary keys always produce different strings. */
   text(i: number): string {
     return latin1(this.bytes, this.starts[i]!, this.lengths[i]!)
   }
 
-  /** In upper case: options and subcommands. */
+  /** Returns argument `i` in uppercase, for matching options and subcommands. */
   word(i: number): string {
     return this.text(i).toUpperCase()
   }
 
-  /** A decimal integer that a number holds exactly, else `NaN`. */
+  /** Parses argument `i` as a safe decimal integer, or returns `NaN`. */
   integer(i: number): number {
     const length = this.lengths[i]!
     let at = this.starts[i]!
@@ -144,7 +151,7 @@ export class RequestReader {
     return value > Number.MAX_SAFE_INTEGER ? Number.NaN : isNegative ? -value : value
   }
 
-  /** The number of a line such as `$12`; −1, and nothing is read, where the line has not come whole. */
+  /** Reads the number in a line such as `$12`. If the line is incomplete, returns −1 without consuming it. */
   private readNumber(otherwise: string): number {
     const { bytes, end } = this
     let at = this.at + 1
@@ -159,10 +166,10 @@ export class RequestReader {
     return value
   }
 
-  /** An inline command: words between blanks, as typed into a terminal. */
+  /** Parses an inline command: space-separated words, as typed in a terminal. */
   private readLine(): boolean {
     const { bytes, from, end } = this
-    // The first byte of a TLS handshake, which has no line that would end.
+    // 0x16 starts a TLS handshake. Reject it now instead of waiting for a newline that may never arrive.
     if (bytes[from] === 0x16) throw new ProtocolError('this port speaks no TLS')
     const stop = bytes.indexOf(LF, from)
     if (stop < 0 || stop >= end) {

@@ -1,35 +1,39 @@
 /**
- * Keys and values as bytes in large buffers: no string or object per entry, so the garbage collector has nothing to visit.
+ * Stores keys and values in large buffers (segments). There's no string or object per entry for the garbage collector
+ * to visit.
  *
- * A record is three 32-bit words (slot, key length, value length), then key and value. Records are appended to the newest
- * segment. Deleting one leaves a hole; when holes are a fifth of the memory, the emptiest segments are cleaned: what is
- * alive in them is appended again, and their buffers are used for new segments. Cleaning a segment takes about 0.1 ms.
- * A record too long for that has a segment of its own.
+ * A record consists of three 32-bit words (slot, key length, and value length), followed by the key and value. Records
+ * are appended to the newest segment, and deleting one leaves a hole. When holes take up a fifth of the memory, the
+ * emptiest segments are compacted ("cleaned"): their live records are appended again, and their buffers are reused.
+ * This takes about 0.1 ms per segment. A large record gets its own segment.
  *
  * Reference: S. Rumble et al., "Log-structured Memory for DRAM-based Storage", FAST 2014.
  */
 import { NO_BYTES } from '../redis/format/envelope.js'
 import { copyBytes } from '../redis/transport/resp-writer.js'
 
-/** In the place of a slot: the record is deleted. */
+/** Replaces the slot number in a record's header to mark the record as deleted. */
 const DELETED = -1
 const HEADER_WORDS = 3
 const MAX_SEGMENT_BYTES = 2 ** 18
 const MIN_SEGMENT_BYTES = 2 ** 13
-/** Buffers that are kept for new segments. Others would be free only after the next garbage collection. */
+/** How many released buffers to keep for reuse. Discarded buffers aren't freed until the next garbage collection. */
 const MAX_SPARES = 2
 
 export class Records {
-  /** By segment: the buffer as bytes and as words, the bytes of its living records, the words written. */
+  /**
+   * Indexed by segment: byte and word views of its buffer, the size of its live records, and the number of words
+   * written.
+   */
   readonly bytes: Uint8Array[] = []
   readonly words: Int32Array[] = []
   private readonly live: number[] = []
   private readonly written: number[] = []
-  /** Bytes of all buffers. */
+  /** The total size of all segments, in bytes. */
   allocated = 0
-  /** Bytes of all living records. */
+  /** The total size of all live records, in bytes. */
   liveBytes = 0
-  /** Where the record lies that was added last: its segment, and its first word in there. */
+  /** The location of the most recently added record: its segment and its offset in words. */
   segment = -1
   offset = 0
   private readonly segmentBytes: number
@@ -38,7 +42,7 @@ export class Records {
   private head = -1
   private isCleaning = false
 
-  /** @param onMoved - called when cleaning has moved the record of a slot to `this.segment` and `this.offset` */
+  /** @param onMoved - Called after compaction moves a slot's record to `this.segment` and `this.offset`. */
   constructor(
     maxMemory: number,
     private readonly onMoved: (slot: number) => void,
@@ -69,7 +73,7 @@ export class Records {
     return this.bytes[segment]!.subarray(start, start + this.words[segment]![offset + 1]!)
   }
 
-  /** The first byte of the value in `this.bytes[segment]`. */
+  /** Returns the value's byte offset in `this.bytes[segment]`. */
   valueStart(segment: number, offset: number): number {
     return 4 * (offset + HEADER_WORDS) + this.words[segment]![offset + 1]!
   }
@@ -78,7 +82,7 @@ export class Records {
     return this.words[segment]![offset + 2]!
   }
 
-  /** Appends a record without a value; {@link setValue} follows. */
+  /** Appends a record with space for its value. The caller must then call {@link setValue}. */
   add(slot: number, keys: Uint8Array, keyAt: number, keyLength: number, valueLength: number): void {
     this.allocate(Records.sizeOf(keyLength, valueLength))
     const { segment, offset } = this
@@ -89,7 +93,7 @@ export class Records {
     copyBytes(keys, keyAt, keyLength, this.bytes[segment]!, 4 * (offset + HEADER_WORDS))
   }
 
-  /** Overwrites a value with one that makes the record no longer and no shorter in words. */
+  /** Overwrites a value in place. The record's size in words must stay the same. */
   setValue(segment: number, offset: number, value: Uint8Array): void {
     this.words[segment]![offset + 2] = value.length
     copyBytes(value, 0, value.length, this.bytes[segment]!, this.valueStart(segment, offset))
@@ -151,7 +155,10 @@ export class Records {
     if (length === this.segmentBytes && this.spares.length < MAX_SPARES) this.spares.push(buffer as ArrayBuffer)
   }
 
-  /** Cleans the emptiest segments until holes take a fifth of the others at most, or it is not worth it. */
+  /**
+   * Compacts the emptiest segments until holes take up about a fifth of the space or less, or no segment is worth
+   * compacting.
+   */
   private clean(): void {
     this.isCleaning = true
     for (;;) {

@@ -1,5 +1,6 @@
 /**
- * Scripts that run natively, by their digest: a node has no Lua. Tests compare each with a server that runs the script.
+ * The embedded server can't run Lua, so it maps the SHA-1 digests of known scripts to TypeScript ports. Tests compare
+ * each port with the Lua script on a real server.
  */
 
 import { FOREVER } from '@mtaio/core/engine'
@@ -11,7 +12,10 @@ import * as format1 from './format-1-scripts.js'
 import { increment } from './increment-script.js'
 import type { NativeScript } from './native-script.js'
 
-/** rate-limit-redis: counts a hit in a window that argument `windowAt` says, in ms. */
+/**
+ * Ports the rate-limit-redis script that counts a hit. `windowAt` is the index of the argument with the window length
+ * in ms.
+ */
 function hit(windowAt: number, mayRestart: boolean): NativeScript {
   return (request, keys, node) => {
     const { store, out, now } = node
@@ -30,7 +34,7 @@ function hit(windowAt: number, mayRestart: boolean): NativeScript {
   }
 }
 
-/** rate-limit-redis: the hits and the rest of the window. */
+/** Ports the rate-limit-redis script that returns the hit count and the time left in the window. */
 const hitsOf: NativeScript = (request, _keys, node) => {
   const slot = node.find(request, 3)
   node.out.array(2)
@@ -55,7 +59,8 @@ function underAllDigests({ sha1, released }: VersionedScript, twin: NativeScript
 }
 
 export const SCRIPTS: ReadonlyMap<string, NativeScript> = new Map<string, NativeScript>([
-  // A released digest whose script did something else than today's needs a row of its own below these, which replaces theirs.
+  // Older digests map to the current implementation. If an older script behaves differently, override its digest in a
+  // later row.
   ...underAllDigests(APPLY, apply),
   ...underAllDigests(INCREMENT, increment),
   ['5a34210b8292f12e8e407a8dcf629e0b8f3c42a6', applyOfRelease1_2],
@@ -65,7 +70,8 @@ export const SCRIPTS: ReadonlyMap<string, NativeScript> = new Map<string, Native
   [SET_IF_NEWER.sha1, format1.setIfNewer],
   [SET_IF_NEWEST.sha1, format1.setIfNewest],
   [INCREMENT_FORMAT_1.sha1, format1.increment],
-  // rate-limit-redis 4.0 to 4.2.2, 4.2.3 to 5, 6; all of them read by the last one.
+  // The increment scripts of rate-limit-redis 4.0 to 4.2.2, 4.2.3 to 5, and 6, followed by the read script that they
+  // all share.
   ['3f424a504987d231baa2e19159bb5def8ad32f87', hit(1, true)],
   ['81dbecea94d2d10514719b20ed51faf711529d9d', hit(1, true)],
   ['895b92e1712734e1b464999be23953485475357b', hit(0, false)],

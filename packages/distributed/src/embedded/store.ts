@@ -1,10 +1,10 @@
 /**
- * The entries of a node: bytes by key, with a deadline each, bounded by number and by memory. Does not read a clock: each
- * call is given `now`, in epoch milliseconds.
+ * The embedded server's key-value store, with expiration and limits on entry count and memory. It never reads the
+ * clock: callers pass `now`, in ms since the epoch.
  *
- * An entry has a slot, a small integer. What is known of it beside its bytes stands in pages of 4096 slots, which are added
- * one at a time. Keys are found through buckets, each a chain of slots. Their number is fixed, so no call has to copy a large
- * table.
+ * Each entry is identified by a small integer, its *slot*. Entry metadata is stored in pages of 4096 slots, allocated
+ * one at a time. Keys are looked up in a chained hash table with a fixed number of buckets, so no operation has to wait
+ * for a rehash.
  */
 
 import { randomInt } from 'node:crypto'
@@ -16,15 +16,23 @@ import { Records } from './records.js'
 const PAGE_BITS = 12
 const PAGE_SLOTS = 1 << PAGE_BITS
 const PAGE_MASK = PAGE_SLOTS - 1
-/** Six words a slot: hash, next slot of the chain + 1, segment (−1 in a free slot), offset, and the deadline in the last two. */
+/**
+ * Each slot has six words: the hash, the next slot in the chain + 1, the segment (−1 if free), the offset, and two for
+ * the expiration time.
+ */
 const SLOT_WORDS = 6
 const NEXT = 1
 const SEGMENT = 2
 const OFFSET = 3
 const FREE = -1
-/** Four words more a slot: its bucket, and about what the eviction policy keeps. */
+/**
+ * The estimated memory per page. It includes four extra words per slot for the hash bucket and the eviction policy's
+ * data.
+ */
 const PAGE_BYTES = PAGE_SLOTS * (SLOT_WORDS + 4) * 4
-/** Bytes of `maxMemory` for each bucket: chains of the smallest entries are a few slots long. */
+/**
+ * There's one hash bucket per this many bytes of `maxMemory`, which keeps chains short even with the smallest entries.
+ */
 const BYTES_PER_BUCKET = 512
 /** A larger table costs more than longer chains: each search would read another page of memory. */
 const MAX_BUCKETS = 2 ** 20
@@ -39,7 +47,10 @@ function isInvalidation(bytes: Uint8Array, start: number, length: number): boole
 
 const [HASH_SIGN, SLASH] = [0x23, 0x2f]
 
-/** Whether a key has `#//` in it, as markers and the other keys have that a cache keeps for itself (redis/format/keys.ts). */
+/**
+ * Whether a key contains `#//`, which identifies a cache's internal keys, such as invalidation markers
+ * (redis/format/keys.ts).
+ */
 function isBookkeeping(key: Uint8Array): boolean {
   for (let at = key.indexOf(HASH_SIGN); at >= 0; at = key.indexOf(HASH_SIGN, at + 1)) {
     if (key[at + 1] === SLASH && key[at + 2] === SLASH) return true
@@ -49,7 +60,7 @@ function isBookkeeping(key: Uint8Array): boolean {
 
 export interface ByteStoreOptions {
   readonly maxSize?: number | undefined
-  /** Bytes, at least 1 MB. */
+  /** The memory limit in bytes. Must be at least 1 MiB. */
   readonly maxMemory: number
   readonly evictionPolicy: PolicyFactory
 }
@@ -58,22 +69,22 @@ export class ByteStore {
   size = 0
   evictions = 0
   expirations = 0
-  /** Called with the key before an entry is written, deleted, evicted, expires or gets another deadline. */
+  /** Called with the key before an entry is written, deleted, evicted, expired, or given a new TTL. */
   onChange: ((key: Uint8Array) => void) | undefined
   private records!: Records
   private policy!: Policy
   private words: Int32Array[] = []
   private deadlines: Float64Array[] = []
-  /** The first slot of each chain + 1. Their number is a power of two. */
+  /** The first slot of each hash chain, plus 1 so that 0 means empty. The length is a power of two. */
   private buckets!: Int32Array
-  /** Slots handed out so far; of those, the free one to use next. */
+  /** `end` is the number of slots allocated so far, and `free` is the head of the free list. */
   private end = 0
   private free = -1
-  /** Entries that are never evicted, and the bytes of their records. */
+  /** The number and total size of the entries that are never evicted (invalidation timestamps). */
   private pinned = 0
   private pinnedBytes = 0
   private swept = 0
-  // Secret, so that keys cannot be chosen that all fall into one bucket.
+  // The hash key is random so that an attacker can't choose keys that all fall into one bucket.
   private readonly k0 = randomInt(2 ** 32) | 0
   private readonly k1 = randomInt(2 ** 32) | 0
 
@@ -103,7 +114,10 @@ export class ByteStore {
     this.free = -1
   }
 
-  /** The slot of a key, valid until the next write; −1 where there is no entry. Removes the entry if it has expired. */
+  /**
+   * Returns a key's slot, which is valid until the next write, or −1 if the key doesn't exist. Removes the entry if it
+   * has expired.
+   */
   find(bytes: Uint8Array, start: number, length: number, now: number): number {
     const hash = this.hash(bytes, start, length)
     const slot = this.lookUp(hash, bytes, start, length)
@@ -115,8 +129,9 @@ export class ByteStore {
   }
 
   /**
-   * Reports a read of an entry to the eviction policy. FIFO ignores reads, so it would evict a marker before the records that need
-   * it, and all of them would miss at once. There, a marker that is used goes to the end of the queue.
+   * Reports a read to the eviction policy. FIFO ignores reads, so it would evict an invalidation marker before the
+   * records that depend on it, turning them all into misses. To prevent that, reading a marker moves it to the back of
+   * the FIFO queue.
    */
   touch(slot: number): void {
     if (this.isPinned(slot)) return
@@ -127,7 +142,7 @@ export class ByteStore {
     } else policy.onHit(slot)
   }
 
-  /** The buffer with the value of a slot: {@link valueLength} bytes from {@link valueStart} on. */
+  /** Returns the buffer that contains a slot's value. Use {@link valueStart} and {@link valueLength} to locate it. */
   bytesOf(slot: number): Uint8Array {
     return this.records.bytes[this.at(slot, SEGMENT)]!
   }
@@ -146,7 +161,7 @@ export class ByteStore {
     return this.bytesOf(slot).subarray(start, start + this.valueLength(slot))
   }
 
-  /** Epoch ms; `Infinity` for an entry that does not expire. */
+  /** Returns the expiration time in ms since the epoch, or `Infinity` if the entry never expires. */
   expiryOf(slot: number): number {
     return this.deadlines[slot >>> PAGE_BITS]![(slot & PAGE_MASK) * 3 + 2]!
   }
@@ -161,7 +176,7 @@ export class ByteStore {
     const { policy, records } = this
     const bytes = Records.sizeOf(keyLength, value.length)
     const pin = isInvalidation(value, 0, value.length)
-    // It would not fit, whatever is evicted.
+    // Reject an entry that wouldn't fit even after evicting everything else.
     if (this.memoryFor(this.pinnedBytes + bytes) > this.options.maxMemory) return false
     const hash = this.hash(keys, keyAt, keyLength)
     let slot = this.lookUp(hash, keys, keyAt, keyLength)
@@ -171,13 +186,13 @@ export class ByteStore {
     }
     const isInPlace = slot >= 0 && records.sizeAt(this.at(slot, SEGMENT), this.at(slot, OFFSET)) === bytes
     if (!isInPlace && (slot >= 0 || pin || !policy.admits)) this.makeRoom(slot < 0 && !pin ? 1 : 0, bytes)
-    // The entry itself may have been evicted.
+    // `makeRoom` may have evicted the entry that's being overwritten.
     const isNew = slot < 0 || this.at(slot, SEGMENT) === FREE
     if (isNew) slot = this.take(hash)
     if (this.onChange !== undefined) this.onChange(keys.subarray(keyAt, keyAt + keyLength))
     if (!isInPlace) {
       records.add(slot, keys, keyAt, keyLength, value.length)
-      // Adding may have moved the old record: its place is read only now.
+      // `add` can trigger compaction and move the old record, so read its location afterward.
       if (!isNew) records.delete(this.at(slot, SEGMENT), this.at(slot, OFFSET))
       this.locate(slot)
     }
@@ -221,13 +236,14 @@ export class ByteStore {
   }
 
   /**
-   * Passes about `count` keys to `visit`, which must not write. An entry that is there during the whole walk is visited.
+   * Passes about `count` keys to `visit`, which must not write. A full scan visits every entry that exists throughout
+   * the scan.
    *
-   * @param cursor - 0 at first, then what the last call returned
-   * @returns 0 at the end
+   * @param cursor - 0 to start a scan, or the result of the previous call.
+   * @returns The next cursor, or 0 when the scan is complete.
    */
   scan(cursor: number, count: number, now: number, visit: (key: Uint8Array) => void): number {
-    // An entry keeps its slot, so the slots are the order of the walk.
+    // Entries never change slots, so the slot number is a stable cursor.
     let visited = 0
     for (let slot = cursor; slot < this.end; slot++) {
       if (visited >= count || slot - cursor >= 10 * count + PAGE_SLOTS) return slot
@@ -239,7 +255,7 @@ export class ByteStore {
     return 0
   }
 
-  /** Removes expired entries among the next slots: a fortieth of all, or a thousand. */
+  /** Removes expired entries from the next 1/40 of the slots, or the next 1,000 slots if that's more. */
   sweep(now: number): void {
     for (let i = Math.min(this.end, Math.max(1000, this.end / 40)); i > 0; i--) {
       if (this.swept >= this.end) this.swept = 0
@@ -258,7 +274,7 @@ export class ByteStore {
     this.words[slot >>> PAGE_BITS]![(slot & PAGE_MASK) * SLOT_WORDS + word] = value
   }
 
-  /** The record of a slot is now where `records` has put the last one. */
+  /** Points a slot at the record that was most recently added or moved. */
   private locate(slot: number): void {
     const words = this.words[slot >>> PAGE_BITS]!
     const at = (slot & PAGE_MASK) * SLOT_WORDS
@@ -289,7 +305,7 @@ export class ByteStore {
     return hash & (this.buckets.length - 1)
   }
 
-  /** A free slot, in the chain of its bucket. */
+  /** Allocates a slot and links it into the bucket for `hash`. */
   private take(hash: number): number {
     let slot = this.free
     if (slot >= 0) this.free = this.at(slot, NEXT) - 1
@@ -319,7 +335,7 @@ export class ByteStore {
     }
   }
 
-  /** The most memory that is allocated for records of so many bytes. */
+  /** Returns an upper bound on the memory needed to hold `bytes` bytes of records. */
   private memoryFor(bytes: number): number {
     return this.records.memoryFor(bytes) + this.words.length * PAGE_BYTES
   }
@@ -339,7 +355,7 @@ export class ByteStore {
     let v2 = 0x6c796765 ^ v0
     let v3 = 0x74656462 ^ v1
     const words = length >> 2
-    // A round for each word, one for the rest with the length, three to finish.
+    // Run one round per word, one for the trailing bytes and the length, and three finalization rounds.
     for (let word = 0; word < words + 4; word++) {
       let mixed = 0
       if (word < words) {

@@ -1,29 +1,29 @@
 /**
- * Client tracking: clients that keep copies are notified when a key changes, is evicted or expires.
+ * Implements client tracking, which notifies clients with a local cache when a key changes, is evicted, or expires.
  *
- * Redis remembers which client has read which key. Here every tracking client is notified of all changes under its prefixes, whether it
- * has read the key or not: a client ignores what it does not hold, and no memory is taken per read.
+ * By default, Redis remembers which keys each client has read. This server instead broadcasts every change that matches
+ * a client's prefixes, so reads use no extra memory. Clients ignore keys that they haven't cached.
  */
 import { RespWriter } from '../redis/transport/resp-writer.js'
 import type { RequestReader } from './protocol.js'
 import type { ByteStore } from './store.js'
 
-/** What a client has sent since MULTI. */
+/** The commands that a client has queued since MULTI. */
 export interface Queue {
   readonly requests: RequestReader[]
   bytes: number
-  /** One of them was refused, so none will run. */
+  /** Whether a command was rejected while queuing, in which case EXEC aborts the transaction. */
   isSpoiled: boolean
 }
 
-/** What a node knows of a client. */
+/** The server's state for one client connection. */
 export class Client {
   protocol: 2 | 3 = 2
   /** Set by QUIT: the connection ends after the reply. */
   isClosing = false
   queue: Queue | undefined
 
-  /** @param send - sends a message that answers no command */
+  /** @param send - Sends the client a push message, such as an invalidation. */
   constructor(
     readonly id: number,
     public isLoggedIn: boolean,
@@ -41,7 +41,7 @@ export class Tracking {
     this.writer.protocol = 3
   }
 
-  /** Notifies a client of changes to keys with one of the prefixes, a character for each byte. */
+  /** Subscribes a client to changes to keys that start with any of the prefixes, which are Latin-1 strings. */
   add(client: Client, prefixes: readonly string[]): void {
     const { prefixes: before = [], changed = new Set<string>() } = this.clients.get(client) ?? {}
     this.clients.set(client, { prefixes: [...new Set([...before, ...prefixes])], changed })
@@ -50,7 +50,7 @@ export class Tracking {
 
   delete(client: Client): void {
     this.clients.delete(client)
-    // Without it, writes skip the notification.
+    // Remove the callback so that writes skip the notification work when no client is tracking.
     if (this.clients.size === 0) this.store.onChange = undefined
   }
 
@@ -78,7 +78,7 @@ export class Tracking {
       if (!isCleared) for (const name of changed) writer.bulk(Buffer.from(name, 'latin1'))
       changed.clear()
       const message = writer.take()
-      // RESP2 has no form for a message that answers no command.
+      // RESP2 doesn't support push messages.
       if (client.protocol === 3) client.send(message)
     }
   }

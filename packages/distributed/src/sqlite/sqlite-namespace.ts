@@ -1,4 +1,4 @@
-/** The entries of one namespace in a file: each call becomes a job of the queue. */
+/** Implements the store operations for one namespace in an SQLite file. Each operation runs as a `JobQueue` job. */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '@mtaio/core'
 import { quoted } from '@mtaio/core/engine'
@@ -43,7 +43,7 @@ import type { JobQueue } from './file/job-queue.js'
 import type { Limits } from './file/limits.js'
 import type { Housekeeping } from './housekeeping/housekeeping.js'
 
-/** What the namespaces of one store share. */
+/** The dependencies shared by all namespaces of an `SqliteStore`. */
 export interface SqliteContext {
   readonly file: CacheFile
   readonly queue: JobQueue
@@ -51,7 +51,7 @@ export interface SqliteContext {
   readonly housekeeping: Housekeeping
   readonly limits: Limits
   readonly clock: Clock
-  /** ms since the epoch. */
+  /** Returns the current time, in ms since the epoch. */
   now(): number
 }
 
@@ -94,7 +94,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
       logChange(database, 'load', key, at)
       return { ...run(database), isForced: true }
     }
-    // Without the lock the earlier loads are not refused, but the fill of this one still replaces their values.
+    // If the forced load's start can't be logged, fall back to a plain read. Earlier loads can then still cache their
+    // results, but this load will overwrite them.
     return this.#change(call, beginLoad).catch(() => queue.read(job))
   }
 
@@ -114,7 +115,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     if (database === earlier.database && later.position <= earlier.position) return false
     const tags = [earlier.entry?.tags, earlier.callerTags, later.callerTags].flatMap((each) => this.#storedTags(each))
     try {
-      // The row is that of the later read: a fill since then is the one of the very load that the caller could share.
+      // Use the row version from the later read instead of rereading it. A value cached since then comes from the load
+      // that the caller wants to join, so it isn't a conflict.
       const key = this.names.stored(name)
       return database.read(() => changeSince(database, key, tags, earlier, later.valueVersion)) !== undefined
     } catch {
@@ -126,7 +128,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     const { queue, backlog, housekeeping, now } = this.context
     const key = this.names.stored(name)
     const isCleanUp = options?.ifPresent === true
-    // Behind a lock an absent key needs its trace all the same, because the lock's holder may be storing an old value.
+    // Only skip the cleanup of a missing key when the disk is full. If the file is just locked, the deletion must still
+    // be logged, because the lock holder may be storing a stale value.
     if (isCleanUp && housekeeping.isOutOfRoom && !(await this.#mayHaveRow(key, deadline))) return false
     housekeeping.hasDeleted = true
     const run = (database: Database): boolean => {
@@ -134,7 +137,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
       deleteKey(database, key, now())
       return liveEntryIn(found) !== undefined || found.error !== undefined
     }
-    // The clean-up after a refused write must not cost more than that write could.
+    // On a full disk, a `'removal'` soon discards the whole file. Cleaning up after a failed write must not be more
+    // destructive than the write itself.
     const purpose = isCleanUp ? 'write' : 'removal'
     return queue.write({ purpose, deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
   }
@@ -145,7 +149,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     return this.#change(call, (database, now) => {
       if (row === undefined && found.isForced) return removeForForcedLoad(database, this.names, key, found, now)
       const current = findUnchanged(database, key, found, now)
-      // A new entry would carry the old lifetime, but a deletion loses nothing by passing a renewal.
+      // If the TTL was renewed since the read, a replacement would restore the old TTL, so reject it. A deletion can
+      // safely proceed.
       const isRenewed = found.entry !== undefined && current?.version !== found.version
       if (current === undefined || (isRenewed && row !== undefined)) return false
       if (row === undefined) deleteKey(database, key, now)
@@ -218,7 +223,7 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     } catch (error) {
       const cause = error as CacheError
       if (invalidation.kind !== 'clear' || !needsNewFile(cause) || !file.discard(cause)) throw error
-      // Any write opens an empty file.
+      // Run a no-op write to make the queue create and open the empty replacement file.
       await queue.write({ deadline: clock.now() + call.timeout, run: () => undefined })
     }
   }
@@ -248,7 +253,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     progress?.tookEffect()
     housekeeping.hasDeleted = true
     housekeeping.hasInvalidated ||= invalidation.kind === 'clear' || step.unfinished.length > 0
-    // The remaining steps free the room, and what half of the call's time is not enough for is left to housekeeping.
+    // The invalidation has taken effect, and the remaining steps only free space. Unless the caller needs the deleted
+    // keys, stop at half the timeout and leave the rest to housekeeping.
     const end = listsKeys ? Number.POSITIVE_INFINITY : call.deadline - call.timeout / 2
     for (;;) {
       for (const key of step.deleted) onDeleted?.(this.names.given(key))
@@ -302,7 +308,10 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     return queue.read({ deadline, run })
   }
 
-  /** If this write fails, the key stays as it is: the front decides whether the old value has to go. */
+  /**
+   * Queues a write. If it fails, the key is left unchanged, and the cache layer (`front/`) decides whether to delete
+   * the previous value.
+   */
   #change<R>({ deadline, timeout }: StoreCall, change: (database: Database, now: number) => R): Promise<R> {
     const { queue, now } = this.context
     return queue.write({ deadline, timeout, run: (database) => change(database, now()) })
@@ -336,13 +345,16 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
   }
 }
 
-/** `NaN` unless the entry is a number that is not encrypted. */
+/** Returns the entry's numeric value, or `NaN` if it isn't a plain, unencrypted number. */
 function numberIn({ codec, compressed, seal, payload }: StoredEntry): number {
   const isBareNumber = codec === NUMBER && !compressed && seal === undefined && payload.length === 8
   return isBareNumber ? asBuffer(payload).readDoubleBE() : Number.NaN
 }
 
-/** A new lifetime is no write of the value, so loads under way are still stored. */
+/**
+ * Returns the row metadata for a TTL renewal. A renewal doesn't count as a write, so in-flight loads can still cache
+ * their results.
+ */
 function renewalOf({ valueVersion }: FileLookup): Origin {
   return { beganAt: null, lastWrite: valueVersion }
 }

@@ -1,4 +1,7 @@
-/** The `CacheStore` over an SQLite file. `schema.ts` explains the design, and `job-queue.ts` when things run. */
+/**
+ * The `CacheStore` implementation for SQLite. See `file/schema.ts` for the data model and `file/job-queue.ts` for
+ * scheduling.
+ */
 import type { Clock } from '@mtaio/core'
 import { systemClock } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
@@ -17,15 +20,15 @@ import { type SqliteContext, SqliteNamespace } from './sqlite-namespace.js'
 export interface SqliteStoreParts extends CacheFileOptions {
   /** The name of the cache. One file can hold several. */
   readonly root: string
-  /** A test's clock. */
+  /** Overrides the clock in tests. */
   readonly clock: Required<Clock> | undefined
-  /** A simulation's event loop. */
+  /** Overrides the event loop in simulation tests. */
   readonly loop?: EventLoop | undefined
-  /** Whole ms since the epoch. */
+  /** Returns the current time as an integer, in ms since the epoch. */
   now(): number
-  /** For failures that have no caller. */
+  /** Reports background errors, which can't be thrown to a caller. */
   onError(error: CacheError): void
-  /** For the entries that this process evicts, from any cache in the file. */
+  /** Called with the number of entries that this process evicted, including those of other caches in the same file. */
   readonly onEvicted?: ((count: number) => void) | undefined
 }
 

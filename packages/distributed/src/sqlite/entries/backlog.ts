@@ -1,9 +1,9 @@
 /**
- * Deletions and invalidations that this process could not write, because the file was locked or the disk full. Among them are
- * the deletions by which the front cleans up after a failed write.
+ * The retry queue for deletions and invalidations that this process couldn't write because the file was locked or the
+ * disk was full. This includes the deletion of a key's previous value after a failed write.
  *
- * They are written before anything else as soon as that is possible. Until then reads of this process miss what they concern.
- * A backlog that overflows drops the names of the namespaces that have the most, and deletes all entries of those namespaces.
+ * The queue is flushed before any other write. Until then, this process treats the affected entries as misses. If the
+ * queue overflows, the namespaces with the most queued items are marked for complete deletion instead.
  */
 import { groupsToDrop, MAX_LOST_NAMESPACES } from '../../store/overflow.js'
 import type { Database } from '../file/database.js'
@@ -11,7 +11,7 @@ import { deleteKey } from './entry-rows.js'
 import { type InvalidationKind, invalidate } from './invalidation.js'
 
 export const MAX_BACKLOG = 10_000
-/** Per transaction. An attempt that fails then costs little. */
+/** The number of queued items written per transaction. It's small so that a failed attempt wastes little work. */
 const STEP = 100
 
 export class Backlog {
@@ -21,12 +21,12 @@ export class Backlog {
     'delete-tag': new Set<string>(),
     'expire-tag': new Set<string>(),
   }
-  /** The prefixes that stand for the dropped names. */
+  /** The prefixes of namespaces to delete completely, because their queued items were dropped on overflow. */
   readonly #lost = new Set<string>()
 
   /**
-   * @param cachePrefix - what all names of the cache start with
-   * @param onOverflow - called once until the backlog was written
+   * @param cachePrefix - The prefix of all stored keys and tags in this cache.
+   * @param onOverflow - Called on the first overflow, and not again until the overflowed namespaces have been deleted.
    */
   constructor(
     private readonly cachePrefix: string,
@@ -63,7 +63,10 @@ export class Backlog {
     if (!isRepeated) this.onOverflow()
   }
 
-  /** Returns the `ownPrefix` of a name (`names.ts`). The prefix of a `clear` has no colon, and stands for itself. */
+  /**
+   * Returns the namespace prefix of a stored name (`ownPrefix` in names.ts). A prefix queued by `clear` has no colon
+   * and is returned unchanged.
+   */
   #namespaceOf(name: string): string {
     const colon = name.indexOf(':', this.cachePrefix.length)
     return colon < 0 ? name : name.slice(0, colon + 1)
@@ -83,9 +86,12 @@ export class Backlog {
     return tags.some((tag) => names['delete-tag'].has(tag) || names['expire-tag'].has(tag))
   }
 
-  /** Writes all of it, in transactions of its own. What is left when one fails, or when `beforeCommit` throws, stays. */
+  /**
+   * Flushes the queue in separate transactions. If one fails or `beforeCommit` throws, the unwritten items stay queued.
+   */
   write(database: Database, now: number, beforeCommit: () => void): void {
-    // Tags come last, because they remove pages. Another process would build those again from parts that are yet to be deleted.
+    // Tags go last because they invalidate parent entries, which another process could otherwise rebuild from child
+    // entries that haven't been deleted yet.
     const kinds = ['prefix', 'key', 'delete-tag', 'expire-tag'] as const
     const queued = kinds.map((kind) => [kind, this.#names[kind]] as const)
     for (const [kind, own] of [['prefix', this.#lost] as const, ...queued]) {

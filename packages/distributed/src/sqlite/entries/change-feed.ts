@@ -1,4 +1,7 @@
-/** The changes of all processes for a near cache: the rows of `entries`, `rewrites` and `changes` that are newer than the last look. */
+/**
+ * Notifies a near cache of changes made by any process, by polling the `entries`, `rewrites`, and `changes` tables for
+ * new rows.
+ */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { type ChangeFeed, type ChangeListener, MAX_STALENESS } from '../../store/cache-store.js'
 import type { Database } from '../file/database.js'
@@ -8,26 +11,29 @@ import { type Names, parseName } from './names.js'
 
 export interface FeedParts {
   readonly queue: JobQueue
-  /** Of the cache itself. */
+  /** The key encoding for the cache's root namespace. */
   readonly names: Names
-  /** For deadlines. */
+  /** The clock used for job deadlines. */
   readonly clock: Clock
-  /** That of the near cache. */
+  /** The near cache's clock, used for polling and for its staleness limit. */
   readonly nearClock: Required<Clock>
 }
 
 interface Look {
   readonly database: Database
   readonly position: number
-  /** `undefined` if some may be missing. */
+  /** The changes since the previous poll, or `undefined` if some may have been missed. */
   readonly changes: readonly [kind: ChangeKind, name: string][] | undefined
 }
 
-/** Between two looks, ms. One that finds nothing is a single statement. */
+/** The polling interval, in ms. A poll that finds no changes costs a single statement. */
 const POLL = 25
-/** Looks after the last `verify`, which comes twice a second while the near cache is read. */
+/**
+ * Polling stops this many polls after the last `verify` call. A near cache calls `verify` twice per second while it's
+ * being read.
+ */
 const MAX_POLLS = 1000 / POLL
-/** With more changes than this between two looks, the near cache starts anew. */
+/** If a poll finds more changes than this, the near cache is reset instead. */
 const MAX_CHANGES = 10_000
 
 export class PollingFeed implements ChangeFeed {
@@ -61,7 +67,7 @@ export class PollingFeed implements ChangeFeed {
     }, POLL)
   }
 
-  /** @param patience - how long it waits for a file that cannot even be read, ms */
+  /** @param patience - How long to wait if the file is temporarily unreadable, in ms. */
   async #poll(patience: number): Promise<void> {
     const { queue, clock, nearClock } = this.parts
     const begunAt = nearClock.now()
@@ -72,7 +78,8 @@ export class PollingFeed implements ChangeFeed {
       for (const [kind, name] of look.changes ?? []) this.#report(kind, name)
       this.listener.onVerified(begunAt + MAX_STALENESS, look.changes === undefined)
     } catch {
-      // Without `onVerified` the near cache stops answering, and the reads that take its place report the error.
+      // Safe to ignore: without `onVerified`, the near cache stops serving values, so reads go to the file and report
+      // the error.
     }
   }
 

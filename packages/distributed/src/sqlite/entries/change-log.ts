@@ -1,28 +1,35 @@
 /**
- * The table `changes`: what was deleted or invalidated lately, for loads under way and for near caches.
+ * The `changes` table logs recent deletions and invalidations so that in-flight loads and near caches can detect them.
  *
- * It is bounded by age and by size. Forgetting a change raises the *horizon*, and whoever has read before the horizon is told that
- * anything may have changed. So a forgotten change costs a miss, and never brings an old value back.
+ * The log is limited by age and size. Pruning a change raises the *horizon*, the sequence number up to which history is
+ * incomplete. A reader whose position is below the horizon must assume that anything may have changed. Pruning can
+ * therefore cause a miss, but never brings back a stale value.
  */
 import type { Database } from '../file/database.js'
 
-/** `'load'` is the start of a forced load. It changes no entry, and only refuses the fills of earlier loads. */
+/**
+ * `'load'` marks the start of a forced load. It doesn't change any entry, but stops earlier loads from caching their
+ * results.
+ */
 export type ChangeKind = 'key' | 'load' | 'tag' | 'prefix'
 
-/** How long a change is remembered, ms: as long as on Redis. A load that takes longer may not be stored. */
+/** How long a change stays in the log, in ms (the same as on Redis). A load that takes longer might not be cached. */
 const CHANGE_TTL = 300_000
-/** A row and its index entry, without the name that both have. */
+/** The estimated size of a row and its index entry, excluding the name stored in each. */
 const ROW_BYTES = 40
 const TRIM_STEP = 256
 
-/** Records a change that is made now, and returns its number. */
+/** Logs a change and returns its sequence number. */
 export function logChange(database: Database, kind: ChangeKind, name: string, now: number): number {
   const id = ++database.changeState().sequence
   insertChange(database, id, kind, name, now, null)
   return id
 }
 
-/** For an entry that goes although its key was not named: a load that began before it was written must still not be stored. */
+/**
+ * Logs the last write of an entry that's being removed by expiration, eviction, or a tag. Even with the row gone, a
+ * load that began before that write must not be cached.
+ */
 export function rememberWrite(
   database: Database,
   version: number,
@@ -35,7 +42,7 @@ export function rememberWrite(
   else raiseHorizon(database, version)
 }
 
-/** Whether the key or tag has a change after `position`. */
+/** Whether a change to the key or tag was logged after the sequence number `position`. */
 export function isChangedSince(
   database: Database,
   kind: Exclude<ChangeKind, 'prefix'>,
@@ -50,7 +57,8 @@ export function isPrefixDeletedSince(database: Database, key: string, position: 
   const before = database.sql(
     "SELECT name, id FROM changes WHERE kind = 'prefix' AND name <= ? ORDER BY name DESC LIMIT 1",
   )
-  // The name that sorts last before a prefix of the key shows which longer ones cannot be there, so a few lookups do for any number.
+  // Find the closest logged prefix that sorts at or before the candidate. Only the part they have in common can still
+  // match, so a few lookups are enough even with many logged prefixes.
   for (let longest = key; longest !== ''; ) {
     const [name, id] = before.get<[string, number]>(longest) ?? ['', 0]
     let common = 0
@@ -65,21 +73,21 @@ export function hasOldChanges(database: Database, now: number): boolean {
   return (database.number('SELECT made_at FROM changes ORDER BY id LIMIT 1') ?? now) <= now - CHANGE_TTL
 }
 
-/** Forgets some of the changes that are too old. */
+/** Prunes one batch of changes that are older than `CHANGE_TTL`. */
 export function forgetOldChanges(database: Database, now: number): void {
   forgetWhile(database, (madeAt) => madeAt <= now - CHANGE_TTL)
 }
 
-/** Forgets the oldest changes until the rest fits. */
+/** Prunes the oldest changes until the log fits in `maxBytes`. */
 export function fitChanges(database: Database, maxBytes: number): void {
   const isTooLarge = (): boolean => database.state.changeBytes > maxBytes
   while (isTooLarge()) {
-    // Without a row the count is wrong: someone has edited the table.
+    // If the table is already empty, it was edited externally and the byte count is wrong, so reset it.
     if (!forgetWhile(database, isTooLarge)) database.changeState().changeBytes = 0
   }
 }
 
-/** Returns whether it has forgotten any. */
+/** Prunes up to one batch of the oldest changes while `mustGo` returns `true`. Returns whether any were pruned. */
 function forgetWhile(database: Database, mustGo: (madeAt: number) => boolean): boolean {
   const oldest = database.sql(`SELECT id, length(name), made_at FROM changes ORDER BY id LIMIT ${TRIM_STEP}`)
   let last = 0

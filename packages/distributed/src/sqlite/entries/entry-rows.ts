@@ -1,4 +1,7 @@
-/** Reads, stores and removes single rows of `entries`. Keys and tags are those of the file. */
+/**
+ * Reads, writes, and removes individual rows of the `entries` table. Keys and tags are in their stored form (see
+ * names.ts).
+ */
 import { CacheSerializationError } from '@mtaio/exceptions'
 import type { Lookup, StoredEntry } from '../../store/cache-store.js'
 import { type Database, SEQUENCE } from '../file/database.js'
@@ -9,21 +12,24 @@ import { decodeRecord, encodeRecord } from './record.js'
 import { logRewrite } from './rewrites.js'
 
 export interface FileLookup extends Lookup {
-  /** Numbers of the sequence only compare within one file. */
+  /** The database that was read. Sequence numbers from different files can't be compared. */
   readonly database: Database
-  /** The id of the key's row, also where that counts as absent; 0 without one. */
+  /** The ID of the key's row, even if the entry is expired or invalidated. It's 0 if there's no row. */
   readonly id: number
-  /** Of that row. */
+  /** The sequence number of the row's latest update, or 0 if there's no row. */
   readonly version: number
-  /** The version that stored the row's value, or the start of its forced load. A `touch` since then has not changed it. */
+  /**
+   * The sequence number at which the value was stored, or at which its forced load began. Unlike `version`, `touch`
+   * doesn't change it.
+   */
   readonly valueVersion: number
-  /** No change up to this number is newer than the read. */
+  /** The read reflects every change up to this sequence number. */
   readonly position: number
-  /** ms since the epoch. */
+  /** When the read happened, in ms since the epoch. */
   readonly readAt: number
-  /** The tags that the reader has named, as it gave them. */
+  /** The tags that the caller passed to the read, without the namespace prefix. */
   callerTags?: readonly string[] | undefined
-  /** True if the read has begun a forced load. `position` is then the number of that start. */
+  /** Whether this read started a forced load. If so, `position` is the sequence number logged for that start. */
   isForced?: boolean | undefined
 }
 
@@ -35,18 +41,24 @@ export interface NewRow {
   readonly head: Uint8Array | undefined
   readonly keptUntil: number
   readonly tags: readonly string[]
-  /** About how much room it takes. */
+  /** The approximate size on disk, including the key and tags. */
   readonly bytes: number
 }
 
-/** What the row of a loaded or touched value records for the loads of its key, because neither counts as a write. */
+/**
+ * Metadata for a row stored by a load or `touch`. Neither counts as a write, so concurrent loads use this to decide
+ * whether they can still cache their results.
+ */
 export interface Origin {
-  /** When the load began; -1 for a forced load, whose `lastWrite` is its start; `null` for a touch. */
+  /**
+   * When the load began, or `null` for `touch`. For a forced load, it's -1, and `lastWrite` holds the sequence number
+   * of its start.
+   */
   readonly beganAt: number | null
   readonly lastWrite: number
 }
 
-/** What the removal of a row needs: `OLD_ROW` in a query. */
+/** The columns needed to remove a row. Select them with `OLD_ROW`. */
 export type OldRow = [id: number, key: string, writtenAt: number, recordBytes: number, version: number]
 export const OLD_ROW = 'id, key, written_at, length(record), version'
 
@@ -63,18 +75,21 @@ type Columns = [
 const VALUE_VERSION = 'iif(load_began_at >= 0, version, coalesce(last_write, version))'
 const SELECT_WHOLE = selectsOf('record')
 const SELECT_HEAD = selectsOf('coalesce((SELECT head FROM heads WHERE entry = id AND of_version = version), record)')
-/** A deletion that finds no tags costs more than asking here. */
+/** Also checks whether the row has tags, which is cheaper than running a DELETE that matches nothing. */
 const SELECT_OVERWRITTEN = 'SELECT id, EXISTS (SELECT 1 FROM tags WHERE entry = id) FROM entries WHERE key = ?'
 const NO_ROW: Columns = [0, 0, 0, new Uint8Array(), null, 0, 0]
-/** An entry with a longer payload gets a row in `heads`. */
+/** Entries with a larger payload also get a row in `heads`, so that their metadata can be read without the payload. */
 const LARGE_PAYLOAD = 2 * PAGE_BYTES
-/** The other columns and the index entry. */
+/** The estimated overhead of a row and its index entry, excluding the key and record. */
 const ROW_BYTES = 32
 
 export interface FindOptions {
-  /** Whether `position` has to be the present one, for a later fill or change. Otherwise it is the version of the row. */
+  /**
+   * Whether to return the current sequence number as `position`, which a later conditional write needs. Otherwise,
+   * `position` is the row's version.
+   */
   readonly withPosition?: boolean
-  /** An unfinished deletion of a prefix that is not to count. */
+  /** The ID of an unfinished prefix deletion to ignore. */
   readonly ignoring?: number
   /** Whether a large payload may be left out. */
   readonly isHeadEnough?: boolean
@@ -86,14 +101,15 @@ function selectsOf(record: string): { readonly plain: string; readonly withPosit
   const columns = `id, version, ${VALUE_VERSION}, ${record}, stale_since, EXISTS (SELECT 1 FROM unfinished)`
   return {
     plain: `SELECT ${columns}, 0 AS position FROM entries WHERE key = ?`,
-    // The second row is for an absent key. As a `LEFT JOIN` this takes three times as long in SQLite 3.54.
+    // The `UNION ALL` row supplies the sequence number when the key is missing. A `LEFT JOIN` is three times slower in
+    // SQLite 3.54.
     withPosition: `
       SELECT ${columns}, (SELECT ${SEQUENCE} FROM state) FROM entries WHERE key = ?
       UNION ALL SELECT 0, 0, 0, NULL, NULL, 0, ${SEQUENCE} FROM state`,
   }
 }
 
-/** What a key holds at `now`. One statement, unless an invalidation is unfinished. */
+/** Looks up a key as of `now`. This takes a single statement unless an invalidation is still in progress. */
 export function findEntry(database: Database, key: string, now: number, options: FindOptions = {}): FileLookup {
   const select = options.isHeadEnough ? SELECT_HEAD : SELECT_WHOLE
   const row = database.sql(options.withPosition ? select.withPosition : select.plain).get<Columns>(key) ?? NO_ROW
@@ -113,7 +129,8 @@ export function findEntry(database: Database, key: string, now: number, options:
   if (id === 0) return absent
   let expiredAt = expiredByTag ?? undefined
   if (hasUnfinished) {
-    // Between two statements, another process could delete the row and finish the invalidation.
+    // Retry in a transaction. Otherwise, another process could delete the row and finish the invalidation between our
+    // two statements.
     if (!database.isInTransaction) return database.read(() => findEntry(database, key, now, options))
     for (const [kind, madeAt] of unfinishedFor(database, absent, key, options.ignoring ?? 0)) {
       if (kind !== 'expire-tag') return absent
@@ -145,7 +162,10 @@ export function rowBytes(key: string, recordBytes: number): number {
   return ROW_BYTES + 2 * key.length + recordBytes
 }
 
-/** Replaces what the key holds. An existing row is changed in its place: moving it would leave pages half empty. */
+/**
+ * Inserts or overwrites a key's row. An existing row is updated in place, because moving it would leave pages half
+ * empty.
+ */
 export function storeRow(database: Database, row: NewRow, now: number, origin?: Origin): void {
   const { key, record, head, keptUntil, tags, bytes } = row
   database.storedBytes += bytes
@@ -169,7 +189,10 @@ export function storeRow(database: Database, row: NewRow, now: number, origin?: 
   for (const tag of tags) database.sql('INSERT OR IGNORE INTO tags VALUES (?, ?)').run(id, tag)
 }
 
-/** Deletes a key. That is a change also if it holds nothing. */
+/**
+ * Deletes a key. The deletion is logged even if the key doesn't exist, so that in-flight loads don't cache stale
+ * values.
+ */
 export function deleteKey(database: Database, key: string, now: number): void {
   database.sql('DELETE FROM entries WHERE key = ?').run(key)
   logChange(database, 'key', key, now)
@@ -186,7 +209,7 @@ export function retireRow(
   rememberWrite(database, version, key, writtenAt, now, cause)
 }
 
-/** The invalidations since a row was written that concern it, and have not reached it yet. */
+/** Returns the in-progress invalidations that match a row and began after it was written. */
 function unfinishedFor(
   database: Database,
   { id, version }: FileLookup,

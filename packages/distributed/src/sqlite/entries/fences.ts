@@ -1,4 +1,7 @@
-/** Whether a key has changed since it was read, by any process. The functions that decide on a write run in its transaction. */
+/**
+ * Prevents stale writes by checking whether any process has changed a key since it was read. A check that guards a
+ * write runs in the same transaction as the write.
+ */
 import type { FillResult, StoredEntry } from '../../store/cache-store.js'
 import type { Database } from '../file/database.js'
 import { isChangedSince, isPrefixDeletedSince } from './change-log.js'
@@ -15,7 +18,7 @@ import {
 } from './entry-rows.js'
 import type { Names } from './names.js'
 
-/** An entry that has expired long ago, so every read finds its key absent. */
+/** A placeholder entry that expired long ago, so every read treats it as a miss. */
 const NO_VALUE: StoredEntry = {
   codec: 0,
   compressed: false,
@@ -30,12 +33,13 @@ const NO_VALUE: StoredEntry = {
 }
 
 /**
- * Stores the value of a load that began with `found`, unless the key has changed since. The fill of another load is no change: of two
- * loads that overlap, the one that began later stays, because it has the newer view of the source.
+ * Caches a loaded value, unless the key has changed since `found`, the read that started the load. A value cached by
+ * another load doesn't count as a change: when two loads overlap, the one that started later wins, because it saw newer
+ * data.
  *
- * The value of a forced load counts as a write at the start of that load. So it refuses the loads that began earlier, and no others.
+ * A forced load's value counts as a write made when that load started, so it only blocks loads that started earlier.
  *
- * @param tags - those of the new entry and of the one that was found
+ * @param tags - The tags of both the new entry and the entry in `found`.
  */
 export function fillRow(
   database: Database,
@@ -46,7 +50,8 @@ export function fillRow(
 ): FillResult {
   const { lastWrite, isOvertaken } = rowSince(database, row.key, found)
   const change = changeSince(database, row.key, tags, found, lastWrite, found.isForced)
-  // The change may only be one that the file has forgotten. After `'invalidated'` a forced load removes the old value.
+  // `'changed'` may only mean that the change log was pruned. If no write is confirmed, return `'invalidated'` so that
+  // the forced load removes the stale value.
   if (change === 'changed' && found.isForced && !isWrittenSince(database, row.key, found, lastWrite))
     return 'invalidated'
   if (change !== undefined) return change
@@ -56,8 +61,8 @@ export function fillRow(
 }
 
 /**
- * Removes what is older than a forced load that has no value to store, which includes the values of the loads that began before it.
- * Returns `false` if the key holds something newer.
+ * Removes the previous value when a forced load has nothing to store, including a value cached by a load that started
+ * earlier. Returns `false` if the key holds newer data.
  */
 export function removeForForcedLoad(
   database: Database,
@@ -68,7 +73,7 @@ export function removeForForcedLoad(
 ): boolean {
   const { lastWrite, isOvertaken } = rowSince(database, key, found)
   if ((isOvertaken && found.database === database) || isWrittenSince(database, key, found, lastWrite)) return false
-  // A deletion would refuse the forced loads that have begun since.
+  // Store an expired placeholder, because a deletion would stop newer forced loads from caching their results.
   if (found.database === database && isChangedSince(database, 'load', key, found.position)) {
     storeRow(database, newRow(names, key, NO_VALUE), now, originOfForced(found))
   } else deleteKey(database, key, now)
@@ -76,10 +81,11 @@ export function removeForForcedLoad(
 }
 
 /**
- * What has happened to a key or one of the tags since `found` was read; `undefined` if nothing.
+ * Returns whether the key was `'changed'` or `'invalidated'` since `found` was read, or `undefined` if neither
+ * happened.
  *
- * @param lastWrite - the number of the key's latest write, as far as its row tells; 0 without one
- * @param ignoresStarts - whether it does not matter that a forced load has begun
+ * @param lastWrite - The sequence number of the key's latest write according to its row, or 0 if there's none.
+ * @param ignoresStarts - Whether to ignore forced loads that have started since the read.
  */
 export function changeSince(
   database: Database,
@@ -99,7 +105,10 @@ export function changeSince(
   return isInvalidated ? 'invalidated' : undefined
 }
 
-/** What the key holds, if that is what was found: the same value with any lifetime, no staler than it was, or still nothing. */
+/**
+ * Reads the key again, and returns the result only if it still matches `found`: either it's still missing, or it has
+ * the same value and hasn't become stale. TTL changes are ignored.
+ */
 export function findUnchanged(
   database: Database,
   key: string,
@@ -122,12 +131,18 @@ function isWrittenSince(database: Database, key: string, found: FileLookup, last
   return lastWrite > found.position || isChangedSince(database, 'key', key, found.position)
 }
 
-/** Whether the key was deleted after `position`, or written and removed again. If that is no longer known, it may have been. */
+/**
+ * Whether the key was deleted, or written and then removed, after `position`. Assumes that it was if the change log no
+ * longer goes back that far.
+ */
 function isRemovedSince(database: Database, key: string, position: number): boolean {
   return database.state.horizon > position || isChangedSince(database, 'key', key, position)
 }
 
-/** Returns the number of the key's latest write, and whether its row holds the value of a load that began after `found` was read. */
+/**
+ * Returns the sequence number of the key's latest write, and whether its value came from a load that started after
+ * `found` was read.
+ */
 function rowSince(database: Database, key: string, found: FileLookup): { lastWrite: number; isOvertaken: boolean } {
   const query = database.sql('SELECT version, coalesce(last_write, version), load_began_at FROM entries WHERE key = ?')
   const [version, lastWrite, beganAt] = query.get<[number, number, number | null]>(key) ?? [0, 0, null]

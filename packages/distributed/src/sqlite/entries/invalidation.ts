@@ -1,9 +1,10 @@
 /**
- * Invalidation by tag and by prefix; `clear` is the deletion of a prefix.
+ * Invalidation by tag or prefix. `clear` is implemented as a prefix deletion.
  *
- * It takes effect with one commit, however many entries it concerns. That commit deals with the first few hundred. If more are left,
- * the invalidation goes into the table `unfinished`, which every read checks, and later commits deal with the rest in steps. Any
- * process can take those steps, so one that is killed leaves nothing half invalidated.
+ * An invalidation takes effect in one commit, no matter how many entries it matches. That commit processes the first
+ * few hundred. If more remain, it records the invalidation in the `unfinished` table, which every read checks, and
+ * later commits process the rest in batches (steps). Any process can continue the work, so a crash never leaves an
+ * invalidation half applied.
  */
 
 import type { Database } from '../file/database.js'
@@ -14,25 +15,28 @@ import { StepBudget } from './step-budget.js'
 
 export type InvalidationKind = 'prefix' | 'delete-tag' | 'expire-tag'
 
-/** A row of `unfinished`. */
+/** A row of the `unfinished` table: an invalidation that still has entries to process. */
 type Task = [id: number, kind: InvalidationKind, name: string, madeAt: number, resumeAt: string | number]
 
 export interface Step {
-  /** The invalidations that need more steps. */
+  /** The IDs of the invalidations that still have entries to process. */
   readonly unfinished: number[]
-  /** The keys of the live entries that a prefix has deleted, if they were asked for. */
+  /** The keys of the live entries removed by a prefix deletion. Only collected if `listsKeys` is set. */
   readonly deleted: string[]
 }
 
-/** The tags that one commit takes. A longer list takes effect with several commits. */
+/** The maximum number of tags per write job. Longer lists are split and may take effect across several commits. */
 export const MAX_NAMES = 256
-/** For so long after a step others leave the next one to the same process, which reports the deleted keys, ms. */
+/**
+ * How long other processes leave an invalidation alone after each batch, in ms, so that the process that started it can
+ * report all deleted keys.
+ */
 const CLAIM = 2000
-/** With a bare parameter, SQLite compiles the statement anew for each value. */
+/** Without the CAST, SQLite recompiles the statement for each value of the LIMIT parameter. */
 const LIMIT = 'LIMIT CAST(? AS INTEGER)'
 const TASK = 'id, kind, name, made_at, resume_at'
 
-/** Invalidates the tags or prefixes, and takes the first step. */
+/** Invalidates the tags or prefixes, and processes the first batch of matching entries. */
 export function invalidate(
   database: Database,
   kind: InvalidationKind,
@@ -55,7 +59,7 @@ export function invalidate(
   return step
 }
 
-/** Takes the next step of these invalidations. */
+/** Processes the next batch of entries for the given unfinished invalidations. */
 export function resume(database: Database, ids: readonly number[], now: number, listsKeys = false): Step {
   const budget = new StepBudget()
   const deleted: string[] = []
@@ -74,14 +78,17 @@ export function resume(database: Database, ids: readonly number[], now: number, 
   return { unfinished: ids.slice(finished), deleted }
 }
 
-/** Some of the unfinished invalidations that no process is working on. */
+/** Returns the IDs of up to 100 unfinished invalidations that no process has claimed. */
 export function unclaimedInvalidations(database: Database, now: number): number[] {
   const query = database.sql('SELECT id FROM unfinished WHERE claimed_until NOT BETWEEN ? AND ? ORDER BY id LIMIT 100')
-  // A claim that is further ahead is from before the clock was set back.
+  // Ignore claims that end too far in the future, because they were made before the clock was set back.
   return query.all<[number]>(now, now + 2 * CLAIM).map(([id]) => id)
 }
 
-/** Returns where to go on; `undefined` when no entry is left. */
+/**
+ * Processes an invalidation until the budget runs out. Returns the key or ID to resume at, or `undefined` when it's
+ * finished.
+ */
 function advance(
   database: Database,
   task: Task,
@@ -111,7 +118,7 @@ function advancePrefix(
     if (version > taskId) continue
     if (deleted && liveEntryIn(findEntry(database, key, now, { ignoring: taskId, isHeadEnough: true })))
       deleted.push(key)
-    // The row leaves no trace of its own: the change of the prefix is newer, and covers its key.
+    // There's no need to log this deletion: the logged prefix deletion is newer than the row and covers its key.
     database.sql('DELETE FROM entries WHERE id = ?').run(id)
   }
   return undefined
@@ -126,7 +133,7 @@ function advanceTag(
   const query = database.sql(`
     SELECT ${OLD_ROW} FROM tags JOIN entries ON id = entry
     WHERE tag = ? AND entry >= ? AND entry < ? ORDER BY entry ${LIMIT}`)
-  // The earliest expiration counts: a later one must not make a stale value younger.
+  // Keep the earliest `stale_since`, so that expiring a tag again doesn't extend how long a stale value can be served.
   const expire = database.sql('UPDATE entries SET stale_since = ? WHERE id = ? AND coalesce(stale_since > ?, 1)')
   for (const row of query.all<OldRow>(tag, resumeAt, taskId, budget.rowsLeft + 1)) {
     const [id, , , recordBytes, version] = row

@@ -1,8 +1,8 @@
 /**
- * Explains a key of a file. It only reads.
+ * Implements `explain` for SQLite, without writing to the file.
  *
- * Deletions and invalidations remove rows, so what has become of an entry is told by the table `changes`, for as long as that
- * remembers it.
+ * Deletions and invalidations remove rows, so the reason that an entry is missing comes from the `changes` table, and
+ * is only available until that log is pruned.
  */
 import type { StoredEntry } from '../../store/cache-store.js'
 import type { InvalidatedBy, KeyReport } from '../../store/key-report.js'
@@ -16,11 +16,13 @@ type Report = KeyReport<StoredEntry>
 /** A row of `changes` or `unfinished`. */
 type Change = [id: number, kind: string, name: string, madeAt: number]
 
-/** Tags that a remark lists. */
+/** The maximum number of recently invalidated tags to list in a report. */
 const MAX_TAGS = 5
 const COVERS_KEY = `kind = 'prefix' AND name = substr(?, 1, length(name))`
 
-/** @param now - ms since the epoch */
+/**
+ * Reports a key's state and, if known, why it's stale or missing. @param now - The current time, in ms since the epoch.
+ */
 export function reportOnKey(database: Database, names: Names, name: string, now: number): Report {
   const key = names.stored(name)
   return database.read(() => {
@@ -34,7 +36,7 @@ export function reportOnKey(database: Database, names: Names, name: string, now:
   })
 }
 
-/** The first of an entry's tags that was expired since it was written. */
+/** Returns the first of the entry's tags to be expired after the entry was written. */
 function expiredTagOf(database: Database, id: number, version: number): InvalidatedBy | undefined {
   const query = database.sql(`
     SELECT changes.id, kind, name, made_at FROM tags JOIN changes ON kind = 'tag' AND name = tag
@@ -43,7 +45,7 @@ function expiredTagOf(database: Database, id: number, version: number): Invalida
   return change && causeOf(change)
 }
 
-/** For a row that waits for its removal. */
+/** Reports on an expired or invalidated entry whose row hasn't been removed yet. */
 function reportOnEnded(database: Database, key: string, id: number, version: number): Report {
   const entry = decodeRecord(key, database.sql('SELECT record FROM entries WHERE id = ?').get(id)![0])
   const query = database.sql(`
@@ -56,7 +58,7 @@ function reportOnEnded(database: Database, key: string, id: number, version: num
   return { state: by.kind === 'prefix' ? 'deleted' : 'invalidated', entry, by, endedAt: change[3] }
 }
 
-/** For a key without a row: by the latest change that covers it. */
+/** Reports on a key that has no row, using the latest logged change that matches it. */
 function reportOnRemoved(database: Database, names: Names, key: string): Report {
   const query = database.sql(`
     SELECT id, kind, name, made_at FROM changes
@@ -87,7 +89,7 @@ function reportOnKeyChange(database: Database, [id, , , madeAt]: Change): Report
   return { state: 'invalidated', by: { kind: 'tag', tag: partsOf(cause).name! } }
 }
 
-/** A sentence on the tags of the namespace that were invalidated after a change. */
+/** Returns a sentence listing the namespace's tags that were invalidated after the sequence number `id`, if any. */
 function tagsSince(database: Database, names: Names, id: number): string | undefined {
   const query = database.sql(`
     SELECT name FROM changes WHERE kind = 'tag' AND name >= ? AND name < ? AND id > ? ORDER BY id DESC LIMIT ${MAX_TAGS}`)

@@ -1,7 +1,10 @@
-/** The right to load a key for all processes. It ends by itself, because its holder may be killed. */
+/**
+ * A lease lets one process load a key on behalf of all the others. Leases expire automatically in case the holder is
+ * killed.
+ */
 import type { Database } from '../file/database.js'
 
-/** Returns whether `owner` has got it. */
+/** Tries to acquire the lease on a key for `owner`, and returns whether it succeeded. */
 export function takeLease(database: Database, key: string, owner: string, ttl: number, now: number): boolean {
   const upsert = database.sql(`
     INSERT INTO leases VALUES (?, ?, ?)
@@ -9,7 +12,7 @@ export function takeLease(database: Database, key: string, owner: string, ttl: n
   return upsert.run(key, owner, Math.min(Math.ceil(now + ttl), Number.MAX_SAFE_INTEGER), now).changes > 0
 }
 
-/** The lease of another owner stays. */
+/** Releases the lease only if `owner` still holds it. */
 export function releaseLease(database: Database, key: string, owner: string): void {
   database.sql('DELETE FROM leases WHERE key = ? AND owner = ?').run(key, owner)
 }

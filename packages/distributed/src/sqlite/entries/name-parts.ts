@@ -1,14 +1,17 @@
-/** Takes a name in the file apart, without knowing its cache. */
+/** Parses a stored key, tag, or prefix without knowing which cache it belongs to. */
 import { Names, parseName } from './names.js'
 
 export interface NameParts {
-  /** That of the cache, then those of the namespaces. */
+  /** The cache name, followed by the namespace names. */
   readonly names: readonly string[]
   /** The key, tag or prefix; `undefined` for the prefix that `clear` deletes. */
   readonly name: string | undefined
 }
 
-/** The name of a cache has no slash, and is escaped like any other text. */
+/**
+ * Splits a stored name into its parts. A cache name can't contain a slash, so it ends at the first one. It's unescaped
+ * like any other text.
+ */
 export function partsOf(stored: string): NameParts {
   const nameless = new Names([''])
   const slash = stored.indexOf('/')

@@ -1,44 +1,44 @@
 /**
- * How keys, tags and prefixes are spelled in the file: `mtaio/users/:7` is the key `7` in the namespace `users` of the cache `mtaio`.
- * All that `clear` removes thus starts with one prefix, `mtaio/users/`.
+ * Encodes keys, tags, and prefixes for storage. For example, `mtaio/users/:7` is the key `7` in the `users` namespace
+ * of the `mtaio` cache. Everything that `clear` removes therefore shares one prefix, `mtaio/users/`.
  *
- * NUL, at which Node 22 cuts text off, and surrogates, which UTF-8 has only in pairs, become U+0001 and four hexadecimal digits. Each
- * UTF-16 unit is escaped by itself, so a prefix stays a prefix.
+ * Node.js 22 truncates text at NUL, and UTF-8 can't encode lone surrogates, so NUL and surrogates are escaped as U+0001
+ * plus four hex digits. Each UTF-16 code unit is escaped separately so that prefix matching still works.
  */
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what it has to find
 const UNSAFE = /[\0\x01\ud800-\udfff]/g
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape character
 const ESCAPED = /\x01(.{4})/g
-/** Sorts after all that a name can have. */
+/** Sorts after every character that a stored name can contain. */
 const LAST_CHARACTER = '\u{10ffff}'
 
 export class Names {
-  /** What the names of this namespace and of those within it start with. */
+  /** The prefix of all stored names in this namespace and its nested namespaces. */
   readonly treePrefix: string
-  /** What the names of this namespace start with. */
+  /** The prefix of the stored names in this namespace only. */
   readonly ownPrefix: string
 
-  /** @param names - that of the cache, then those of the namespaces */
+  /** @param names - The cache name, followed by the namespace names. */
   constructor(names: readonly string[]) {
     this.treePrefix = escapeText(`${names.join('/')}/`)
     this.ownPrefix = `${this.treePrefix}:`
   }
 
-  /** The name in the file of a key, tag or prefix. */
+  /** Returns the stored form of a key, tag, or prefix. */
   stored(name: string): string {
     return this.ownPrefix + escapeText(name)
   }
 
-  /** The reverse of `stored`. */
+  /** Converts a stored name back to the key, tag, or prefix that the caller passed. */
   given(stored: string): string {
     return unescapeText(stored.slice(this.ownPrefix.length))
   }
 }
 
 /**
- * Splits a name in the file into the path of its namespace, as a `ChangeListener` has it, and the rest. A tree prefix has no rest.
- * Returns `undefined` for a name of another cache.
+ * Splits a stored name into its namespace path (in the form that `ChangeListener` expects) and its key, tag, or prefix.
+ * For a `treePrefix`, `name` is `undefined`. Returns `undefined` if the name belongs to another cache.
  */
 export function parseName(cache: Names, stored: string): { path: string; name: string | undefined } | undefined {
   if (!stored.startsWith(cache.treePrefix)) return undefined
@@ -48,7 +48,7 @@ export function parseName(cache: Names, stored: string): { path: string; name: s
   return { path: within.slice(0, colon).slice(0, -1), name: within.slice(colon + 1) }
 }
 
-/** The names with a prefix are those from the prefix up to this. */
+/** Returns the exclusive upper bound for a range query over the names that start with `prefix`. */
 export function endOfPrefix(prefix: string): string {
   return prefix + LAST_CHARACTER
 }

@@ -1,24 +1,25 @@
 /**
- * An entry as the bytes of the column `record`. Big endian:
+ * The binary format of an entry in the `record` column. Numbers are big-endian:
  *
- *   u32      CRC-32 of all that follows, seeded with a hash of the key
+ *   u32      CRC-32 of the remaining bytes, seeded with a hash of the key
  *   u8       the codec in bits 0–3; bit 4: compressed; bit 5: has details
  *   float64  expiresAt
- *   u32, …   the length of the details and their JSON, if it has any
+ *   u32, …   the length and JSON text of the details, if present
  *   …        the payload
  *
- * SQLite has no checksums. Without ours, a damaged page or index would be a wrong value.
+ * SQLite doesn't checksum database pages, so without our own checksum, a corrupt page or index could return a wrong
+ * value.
  */
 
 import { crc32 } from '../../codec/crc32.js'
 import { asBuffer } from '../../codec/utf8.js'
 import type { StoredEntry } from '../../store/cache-store.js'
 
-/** What most entries lack. JSON has `null` for `Infinity`. */
+/** Optional metadata that most entries don't have. It's stored as JSON, where `null` represents `Infinity`. */
 interface Details {
   readonly staleFor?: number | null | undefined
   readonly sliding?: { readonly window: number; readonly limit: number | null } | undefined
-  /** In base64. */
+  /** The authentication data of an encrypted entry, in base64. */
   readonly seal?: string | undefined
   readonly tags?: readonly string[] | undefined
   readonly fingerprint?: string | undefined
@@ -47,7 +48,7 @@ export function encodeRecord(key: string, entry: StoredEntry): Uint8Array {
   return record
 }
 
-/** Returns `undefined` unless the bytes are what was written under this key. */
+/** Decodes a record. Returns `undefined` if it's corrupt or was written for a different key. */
 export function decodeRecord(key: string, bytes: unknown): StoredEntry | undefined {
   if (!ArrayBuffer.isView(bytes) || bytes.byteLength < HEAD_BYTES) return undefined
   const record = asBuffer(bytes as Uint8Array)
@@ -85,7 +86,7 @@ function detailsOf({ staleFor, sliding, seal, tags, fingerprint, loadedTtl }: St
 }
 
 function checksumOf(key: string, record: Uint8Array): number {
-  // FNV-1a over its UTF-16 units, which saves encoding the key.
+  // Hash the key's UTF-16 code units with FNV-1a, which avoids encoding it as UTF-8.
   let seed = 0x811c9dc5
   for (let at = 0; at < key.length; at++) seed = Math.imul(seed ^ key.charCodeAt(at), 0x01000193)
   return crc32(record, seed >>> 0, record.length, FLAGS_AT)

@@ -1,10 +1,14 @@
 /**
- * The table `rewrites`: which entries were overwritten in the last seconds. An overwritten row keeps its place, so near caches could not
- * find it by its version without an index, whose upkeep would cost more than the write.
+ * The `rewrites` table lists the entries overwritten in the last few seconds, so that near caches can find them.
+ * Overwritten rows keep their IDs, so the alternative is an index on `version`, which would cost more to maintain than
+ * the write itself.
  */
 import type { Database } from '../file/database.js'
 
-/** Near caches look many times a second. One that has missed more starts anew, ms. */
+/**
+ * How long an overwrite stays in the table, in ms. Near caches poll many times per second, and are reset if they miss a
+ * pruned row.
+ */
 const REWRITE_TTL = 5000
 
 export function logRewrite(database: Database, version: number, id: number, now: number): void {
@@ -15,7 +19,7 @@ export function hasOldRewrites(database: Database, now: number): boolean {
   return (database.number('SELECT made_at FROM rewrites ORDER BY version LIMIT 1') ?? now) <= now - REWRITE_TTL
 }
 
-/** Keeps those that are recent and among the latest `count` changes. */
+/** Prunes the `rewrites` table, keeping only rows that are both recent and among the latest `count` changes. */
 export function forgetRewrites(database: Database, count: number, now: number): void {
   const { sequence } = database.state
   const query = 'SELECT version FROM rewrites WHERE version > ? AND made_at > ? ORDER BY version LIMIT 1'

@@ -1,14 +1,17 @@
-/** How many rows one step of a long job removes, so that it holds the event loop and the write lock for a few ms only. */
+/**
+ * Limits how many rows a long job removes per batch, so that it only blocks the event loop and holds the write lock for
+ * a few ms.
+ */
 
 const MAX_ROWS = 256
-/** Freeing a large value visits each of its pages. */
+/** Batches are also limited by size, because deleting a large value visits each of its pages. */
 const MAX_BYTES = 4 * 1024 * 1024
 
 export class StepBudget {
   rowsLeft = MAX_ROWS
   #bytesLeft = MAX_BYTES
 
-  /** Counts a row; returns `false` if it has to wait for the next step. The first one never does. */
+  /** Charges a row to the budget. Returns `false` if it must wait for the next batch. The first row always fits. */
   spend(bytes: number): boolean {
     if (this.rowsLeft === 0) return false
     this.#bytesLeft -= bytes

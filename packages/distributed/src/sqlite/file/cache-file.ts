@@ -1,6 +1,7 @@
 /**
- * The file at a path: opens it when it is first needed, creates it if it is missing, follows the path when the file or its logs are
- * deleted or replaced, and gives a damaged file up. Only a file that is ours is ever replaced with an empty one.
+ * Manages the connection to the cache file. It opens the file on first use, creates it if needed, reopens it if it or
+ * its write-ahead log (WAL) files are deleted or replaced, and stops using it if it's corrupt. It never replaces
+ * another application's file with an empty one.
  */
 
 import type { BigIntStats } from 'node:fs'
@@ -24,7 +25,7 @@ import {
 } from './open-file.js'
 
 export interface CacheFileOptions {
-  /** Absolute. */
+  /** The absolute path to the cache file. */
   readonly path: string
   readonly mustExist: boolean
   readonly limits: Limits
@@ -36,29 +37,35 @@ interface OpenFile {
   readonly logs: readonly { readonly path: string; readonly inode: number | undefined }[]
 }
 
-/** After these the file is left alone until it changes. */
+/** Error codes that retrying won't fix. After one of these, the file isn't reopened until it changes on disk. */
 const LASTING_PROBLEMS: readonly string[] = ['FILE_DAMAGED', 'FOREIGN_FILE', 'NEWER_SCHEMA']
-/** How long the processes whose log was deleted get to copy it into the file, ms. An idle one looks at its files once per second. */
+/**
+ * How long to wait, in ms, for processes that still have a deleted WAL open to checkpoint it. An idle process checks
+ * its files once per second.
+ */
 const LOST_LOG_WAIT = 1250
 
 export class CacheFile {
   readonly path: string
-  /** Where the links in the path led when it was last opened. SQLite puts the logs there. */
+  /** The path with symlinks resolved, as of the last open. SQLite creates the WAL files next to it. */
   realPath: string
   #open: OpenFile | undefined
   #refusal: { readonly error: CacheError; readonly stamp: string } | undefined
-  /** An error can pass `failure` twice, and the path may lead to a healthy file by then. */
+  /**
+   * Errors that `failure` has already handled. Handling one twice could block a healthy file that has since replaced
+   * the bad one.
+   */
   readonly #judged = new WeakSet<CacheError>()
-  /** Of the file that the last attempt to open has found. */
+  /** The inode found by the most recent attempt to open the file. */
   #triedInode: number | undefined
-  /** A file that the next opening replaces with an empty one. */
+  /** Identifies a file to replace with an empty one the next time it's opened. */
   #discarded: { readonly identity: string | undefined; readonly cause: CacheError } | undefined
   /** When this process first found that the file's log was deleted while other processes still have it open. */
   #logLostAt: number | undefined
 
   /**
-   * @param onOpening - called before each attempt to open it
-   * @param onDiscarded - called in the process that has replaced it with an empty one
+   * @param onOpening - Called before each attempt to open the file.
+   * @param onDiscarded - Called after this process replaces the file with an empty one.
    */
   constructor(
     private readonly options: CacheFileOptions,
@@ -74,7 +81,7 @@ export class CacheFile {
     return this.#open !== undefined
   }
 
-  /** @throws what `failure` has to be given */
+  /** Returns the database, opening it if needed. Callers must pass any error that it throws to `failure`. */
   database(): Database {
     if (this.#open !== undefined) return this.#open.database
     if (this.#refusal?.stamp === stampOf(lookAt(this.path))) throw this.#refusal.error
@@ -83,27 +90,33 @@ export class CacheFile {
     return this.#openNow()
   }
 
-  /** Returns the error for callers, and stops using a file that must not be written to. */
+  /**
+   * Converts a failure to a `CacheError`. If the file is corrupt or incompatible, also stops using it until it changes.
+   */
   failure(cause: unknown): CacheError {
     const error = asCacheError(this.path, cause)
     if (!LASTING_PROBLEMS.includes(error.code) || this.#judged.has(error)) return error
     this.#judged.add(error)
     const inode = this.#open?.inode ?? this.#triedInode
-    // A file that was truncated reads as damaged, and `close` replaces it.
+    // A truncated file also appears corrupt, but `close` replaces it, so it doesn't need to be blocked.
     const isTruncated = sizeOf(this.path) === 0
     this.close()
-    // Another process may replace the file at any moment, so the same look has to identify it and to give the stamp.
+    // Another process can replace the file at any time, so take the inode and the change stamp from the same `stat`
+    // call.
     const stats = lookAt(this.path)
     if (!isTruncated && Number(stats?.ino) === inode) this.#refusal = { error, stamp: stampOf(stats) }
     return error
   }
 
-  /** Whether the path leads to another file than the open one. This is a quarter of the cost of `closeIfReplaced`. */
+  /** Whether the path no longer points to the open file. This check costs a quarter as much as `closeIfReplaced`. */
   get hasMoved(): boolean {
     return this.#open !== undefined && inodeOf(this.path) !== this.#open.inode
   }
 
-  /** If the file or its logs were deleted or replaced, other processes use new ones, and their changes would never be seen here. */
+  /**
+   * Closes the connection if the file or its WAL files were deleted or replaced. Other processes would use the new
+   * files, so this connection would never see their changes.
+   */
   closeIfReplaced(): void {
     if (this.#open === undefined) return
     const { database, inode, logs } = this.#open
@@ -114,20 +127,25 @@ export class CacheFile {
     if (lostLogs.length === 0) this.#restoreGuard(inode)
     if (!isFileGone && !isTruncated && lostLogs.length === 0) return
     if (!isFileGone && (isTruncated || lostLogs.some((log) => fs().existsSync(log.path)))) {
-      // The log refers to pages that are gone, or another program has begun a second log, and each lacks deletions of the other.
+      // The data can't be trusted: either the WAL refers to truncated pages, or another program started a second WAL
+      // and each is missing the other's deletions.
       this.discard(lostLogError(this.path))
       this.database()
       return
     }
     try {
-      // Only the processes that have this log open can still save its commits.
+      // Checkpoint before disconnecting, because only processes that still have a deleted WAL open can save its
+      // commits.
       database.exec('PRAGMA wal_checkpoint(FULL)')
     } finally {
       this.#disconnect()
     }
   }
 
-  /** Closes the file, and has the next call start with an empty one. Returns `false`, and does nothing, unless the file is ours. */
+  /**
+   * Closes the file and marks it to be replaced with an empty one on next use. If it isn't our cache file, does nothing
+   * and returns `false`.
+   */
   discard(cause: CacheError): boolean {
     try {
       const isOurs = this.#open === undefined ? hasOurHeader(this.path) : !this.hasMoved
@@ -145,18 +163,21 @@ export class CacheFile {
     try {
       this.closeIfReplaced()
     } catch {
-      // The next process that opens the file meets the same trouble, and reports it.
+      // Safe to ignore: the next process to open the file will hit the same error and report it.
     }
     this.#disconnect()
   }
 
-  /** Without the guard, a file that is moved in would get the open logs. Cleaners of old files delete it, because it never changes. */
+  /**
+   * Recreates a missing `-guard` file, which cleanup tools may delete because it's never modified. Without it, a
+   * database moved to this path would be paired with our WAL.
+   */
   #restoreGuard(inode: number | undefined): void {
     if (fs().existsSync(this.realPath + GUARD_SUFFIX)) return
     try {
       guarded(this.realPath, (_, claimLogs) => claimLogs(inode))
     } catch {
-      // Another process is restoring it, or the next check does.
+      // Either another process is restoring the guard file, or the next check will retry.
     }
   }
 
@@ -182,7 +203,7 @@ export class CacheFile {
       const startsAnew = cause !== undefined
       if (startsAnew) {
         replaceWithEmpty(realPath)
-        // A listener may use the cache, which must not happen while the guard is held.
+        // Defer the callback, because a listener may use the cache, which isn't allowed while the guard file is locked.
         runInMicrotask(() => this.onDiscarded(discardedError(path, cause)))
       }
       this.#discarded = undefined
@@ -208,9 +229,10 @@ export class CacheFile {
   }
 
   /**
-   * Whether the file lacks commits for good, because its log was deleted and the processes that have it open do not save it.
+   * Whether commits are permanently lost because the WAL was deleted and the processes that have it open didn't
+   * checkpoint it in time.
    *
-   * @throws CacheConnectionError `'BUSY'` while they still may
+   * @throws CacheConnectionError `'BUSY'` while those processes still have time to do so
    */
   #hasLostItsLog(target: Target): boolean {
     const { path, clock } = this
@@ -222,7 +244,7 @@ export class CacheFile {
   }
 }
 
-/** Returns `undefined` if the path leads to no file, for whatever reason. */
+/** Returns the file's stats, or `undefined` if `stat` fails for any reason. */
 function lookAt(path: string): BigIntStats | undefined {
   try {
     return statOf(path)
@@ -231,7 +253,7 @@ function lookAt(path: string): BigIntStats | undefined {
   }
 }
 
-/** Differs once the file was changed or replaced. */
+/** Returns a fingerprint that changes when the file is modified or replaced. */
 function stampOf(stats: BigIntStats | undefined): string {
   return stats === undefined ? 'missing' : `${stats.ino} ${stats.size} ${stats.ctimeNs}`
 }

@@ -3,21 +3,24 @@ import type { Connection, Statement } from './driver.js'
 import { fileError } from './errors.js'
 import { checkVersion } from './schema.js'
 
-/** The row of the table `state`. */
+/** The single row of the `state` table. */
 export interface State {
-  /** The number of the latest change. The table may be behind the latest version of an entry, so that a write need not update it. */
+  /**
+   * The sequence number of the latest change. Entry writes skip updating the stored column, so it can lag (see
+   * `SEQUENCE`).
+   */
   sequence: number
-  /** Changes up to this number may have left no trace. */
+  /** Changes up to this sequence number may have been pruned from the `changes` table. */
   horizon: number
-  /** The table `rewrites` has lost the versions up to this one. */
+  /** Overwrites up to this sequence number have been pruned from the `rewrites` table. */
   rewriteHorizon: number
-  /** About how much room the table `changes` takes. */
+  /** The approximate size of the `changes` table, in bytes. */
   changeBytes: number
-  /** Eviction has passed the entries up to this id. */
+  /** The eviction cursor: entries up to this ID have already been considered for eviction. */
   hand: number
 }
 
-/** The number of the latest committed change, in a query from `state`. */
+/** An SQL expression for the latest committed sequence number. Use it in a query on the `state` table. */
 export const SEQUENCE = `max(
   sequence, coalesce((SELECT max(id) FROM entries), 0), coalesce((SELECT max(version) FROM rewrites), 0))`
 
@@ -27,14 +30,14 @@ export class Database {
   readonly #connection: Connection
   readonly #statements = new Map<string, Statement>()
   #isInTransaction = false
-  /** Only within `write`. */
+  /** The working copy of the state. It's only set during a write transaction. */
   #state: State | undefined
   #mustSaveState = false
   /** The state after this connection's latest commit, and the `data_version` for which it holds. */
   #committed: { readonly state: State; readonly dataVersion: number } | undefined
-  /** The sequence when this connection's latest write transaction began. */
+  /** The sequence number at the start of this connection's latest write transaction. */
   sequenceAtBegin = 0
-  /** About how much this connection has stored, or tried to store, since it was opened. */
+  /** The approximate number of bytes that this connection has stored, including writes that were rolled back. */
   storedBytes = 0
 
   constructor(
@@ -44,7 +47,7 @@ export class Database {
     this.#connection = connection
   }
 
-  /** The statement, which is prepared once. */
+  /** Returns a prepared statement, cached by its SQL text. */
   sql(text: string): Statement {
     let statement = this.#statements.get(text)
     if (statement === undefined) {
@@ -54,7 +57,7 @@ export class Database {
     return statement
   }
 
-  /** The only column of the first row; `undefined` without one. */
+  /** Runs a query that selects a single number. Returns `undefined` if there's no row or the value is NULL. */
   number(text: string, ...parameters: (string | number)[]): number | undefined {
     return this.sql(text).get<[number | null]>(...parameters)?.[0] ?? undefined
   }
@@ -67,7 +70,7 @@ export class Database {
     return this.#isInTransaction
   }
 
-  /** Runs `body` on one snapshot: that of the transaction under way, if there is one. */
+  /** Runs `body` on a consistent snapshot, reusing the current transaction if there is one. */
   read<R>(body: () => R): R {
     return this.#isInTransaction ? body() : this.#transaction('BEGIN', body)
   }
@@ -75,10 +78,11 @@ export class Database {
   /** Runs `body` with the write lock, and commits all of it or nothing. */
   write<R>(body: () => R): R {
     const known = this.#committed
-    // `body` changes the state in place, so nothing is known after a rollback.
+    // `body` mutates the cached state, so drop it now in case the transaction rolls back.
     this.#committed = undefined
     const { result, committed } = this.#transaction('BEGIN IMMEDIATE', () => {
-      // This number changes when another connection commits. Until then the schema and the state are as this one left them.
+      // `data_version` changes when another connection commits. If it hasn't changed, we can skip rereading the schema
+      // version and state.
       const dataVersion = this.number('PRAGMA data_version')!
       const isKnown = known?.dataVersion === dataVersion
       if (!isKnown) this.checkVersion()
@@ -94,28 +98,37 @@ export class Database {
     return result
   }
 
-  /** A newer release may migrate the file while it is open here. @throws CacheConnectionError if one has */
+  /**
+   * Checks the schema version, because a newer release can migrate the file while it's open. @throws
+   * CacheConnectionError on a mismatch
+   */
   checkVersion(): void {
     checkVersion(this.number('PRAGMA user_version')!, this.path)
   }
 
-  /** Within `write` it includes what is not committed yet. */
+  /** The current state. During a write transaction, it includes uncommitted changes. */
   get state(): Readonly<State> {
     return this.#state ?? this.#loadState()
   }
 
-  /** The sequence within `write`, else 0. */
+  /** The current sequence number during a write transaction, or 0 outside one. */
   get uncommittedSequence(): number {
     return this.#state?.sequence ?? 0
   }
 
-  /** The state, to be changed and saved with the commit. Whatever removes an entry calls this, as its version may be the latest. */
+  /**
+   * Returns the mutable state and marks it to be saved on commit. Code that removes an entry must call this, because
+   * that row may be the only record of the latest sequence number.
+   */
   changeState(): State {
     this.#mustSaveState = true
     return this.#state!
   }
 
-  /** Takes the next number of the sequence for a row of `entries` or `rewrites`, which records it by itself. */
+  /**
+   * Allocates a sequence number for a row in `entries` or `rewrites`. The row records the number, so `state` doesn't
+   * need saving.
+   */
   nextVersion(): number {
     return ++this.#state!.sequence
   }
@@ -144,7 +157,7 @@ export class Database {
     try {
       this.exec('ROLLBACK')
     } catch {
-      // After a full disk or an I/O error, SQLite may have rolled back by itself.
+      // After a full disk or an I/O error, SQLite may already have rolled back automatically.
     }
   }
 

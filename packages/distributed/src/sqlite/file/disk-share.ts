@@ -1,8 +1,10 @@
 /**
- * How much of its disk a cache file takes. SQLite needs free space even to delete: every commit goes to the log first.
+ * Limits how much of the disk a cache file uses. SQLite needs free space even to delete, because every commit goes to
+ * the write-ahead log (WAL) first.
  *
- * - A disk with less room than `maxBytes` lowers the limits, so that eviction leaves a margin free.
- * - Another program can take that margin at any moment. The file `-reserve` holds the space that it takes to evict then.
+ * - If the disk has too little space for `maxBytes`, the limits are lowered so that eviction leaves a margin free.
+ * - Another program can use up that margin at any time, so the `-reserve` file sets aside enough space to commit
+ *   evictions.
  */
 
 import { randomBytes } from 'node:crypto'
@@ -14,15 +16,18 @@ import { freeBytesIn, sizeOf } from './file-system.js'
 import { type Limits, limitsOf } from './limits.js'
 import { PAGE_BYTES } from './schema.js'
 
-/** The margin is a quarter of the room that the cache could have, up to this. */
+/** The cache leaves a quarter of its available disk space free, up to this many bytes. */
 const MAX_MARGIN = 32 * 1024 * 1024
-/** The log is cut back to so many times its limit whenever it starts anew. */
+/** Whenever the WAL restarts, SQLite truncates it to this multiple of its size limit. */
 const LOG_SLACK = 1.25
-/** How long the size at which the file could not grow stays its limit, ms. The quota may have been raised by then. */
+/**
+ * After the file hits a quota, its size at that point is used as the limit for this many ms. The quota may be raised in
+ * the meantime.
+ */
 const CEILING_TTL = 600_000
 
 export class DiskShare {
-  /** Those of `maxBytes`, or lower ones for this disk. */
+  /** The effective limits: those derived from `maxBytes`, or lower ones if disk space is short. */
   limits: Limits
   #ceiling = { bytes: 0, until: 0 }
 
@@ -46,13 +51,13 @@ export class DiskShare {
     return freeBytesIn(dirname(this.file.realPath))
   }
 
-  /** What the cache takes, and what it could still take. */
+  /** The total space available to the cache: its current files plus free disk space, capped by any detected quota. */
   get roomBytes(): number {
     const room = this.fileBytes + this.logBytes + sizeOf(this.#reservePath) + this.freeBytes
     return this.now() < this.#ceiling.until ? Math.min(room, this.#ceiling.bytes) : room
   }
 
-  /** Looks at the disk, and sets the limits and the size of the log by it. */
+  /** Recomputes the limits from the available disk space, and configures the WAL size to match. */
   measure(database: Database): void {
     const room = this.roomBytes
     const usable = Math.floor(room - Math.min(room / 4, MAX_MARGIN))
@@ -63,28 +68,32 @@ export class DiskShare {
       PRAGMA journal_size_limit = ${Math.floor(wal * LOG_SLACK)}`)
   }
 
-  /** The file could not grow. If the disk has room, the cause is a quota or a limit on the size of files, which no call reveals. */
+  /**
+   * Records that the file couldn't grow. If the disk has free space, the cause is a quota or file size limit. We can't
+   * query those, so the current size becomes the limit.
+   */
   noteRefusedGrowth(): void {
     const { logBytes } = this
     if (this.freeBytes <= logBytes) return
     this.#ceiling = { bytes: Math.max(this.fileBytes, logBytes), until: this.now() + CEILING_TTL }
   }
 
-  /** Makes the reserve for a file that is large enough to be worth saving. */
+  /** Creates the `-reserve` file if the disk has space and the cache is large enough to be worth protecting. */
   keepReserve(): void {
     const { wal } = this.limits
     const bytes = Math.floor(Math.min(wal * LOG_SLACK, this.configured.maxBytes / 16))
     const [fileBytes, reserved] = [this.fileBytes, sizeOf(this.#reservePath)]
     if (reserved > 0 || fileBytes < 2 * bytes || this.freeBytes < bytes + wal) return
     try {
-      // Zeros would take no room on a file system that compresses.
+      // Write random bytes, because zeros wouldn't reserve any space on a compressing file system.
       fs().writeFileSync(this.#reservePath, randomBytes(bytes), { mode: 0o600, flag: 'wx' })
     } catch {
-      // Another process was first, or the disk has filled: then the part that was written is the reserve.
+      // Either another process created the reserve first, or the disk filled up and the partial file serves as the
+      // reserve.
     }
   }
 
-  /** Removes the reserve of a file that has become smaller than it. */
+  /** Deletes the `-reserve` file if it's now larger than the cache file. */
   dropNeedlessReserve(): void {
     if (this.fileBytes < sizeOf(this.#reservePath)) this.releaseReserve()
   }

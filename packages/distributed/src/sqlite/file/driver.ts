@@ -1,20 +1,21 @@
 /**
- * Finds SQLite: `node:sqlite`, else the optional peer `better-sqlite3`. Both are loaded when the first cache is created, by calls that
- * bundlers do not follow, so a program without a file cache needs neither.
+ * Loads an SQLite driver: `node:sqlite` if available, or else the optional peer dependency `better-sqlite3`. The driver
+ * is loaded when the first cache is created, in a way that bundlers don't follow, so programs that don't use SQLite
+ * need neither.
  */
 import Module from 'node:module'
 import { CacheConfigError } from '@mtaio/exceptions'
 
 export type SqlValue = string | number | Uint8Array | null
 
-/** A prepared statement. Rows are arrays, which both drivers make faster than objects. */
+/** A prepared statement. Rows are returned as arrays, which both drivers create faster than objects. */
 export interface Statement {
   run(...parameters: SqlValue[]): { readonly changes: number }
   get<Row extends SqlValue[]>(...parameters: SqlValue[]): Row | undefined
   all<Row extends SqlValue[]>(...parameters: SqlValue[]): Row[]
 }
 
-/** A connection that never waits for a lock: a busy database is an error at once. */
+/** A connection that never waits for a lock. If the database is busy, it throws immediately. */
 export interface Connection {
   exec(sql: string): void
   prepare(sql: string): Statement
@@ -34,17 +35,18 @@ interface NodeSqlite {
 type BetterSqlite = new (path: string, options: object) => NativeDatabase<{ reader: boolean; raw(): Statement }>
 
 const PEER = 'better-sqlite3'
-/** Later versions end the process with a segmentation fault on Node 20. */
+/** Later major versions of better-sqlite3 crash with a segmentation fault on Node.js 20. */
 const LAST_PEER_FOR_NODE_20 = 12
 /**
- * Earlier versions bring an SQLite that can damage a file which several processes write to. The range in package.json allows them,
- * because npm would otherwise refuse to install this package beside one, also for programs that use no file.
+ * Earlier versions of better-sqlite3 bundle an SQLite that can corrupt a file with multiple writer processes. The range
+ * in package.json still allows them, because npm would otherwise refuse to install this package alongside them, even
+ * for programs that don't use `SqliteCache`.
  */
 const FIRST_SAFE_PEER = '12.8.0'
 
 let loaded: Driver | undefined
 
-/** @throws CacheConfigError `'NO_SQLITE'` that says what to install */
+/** @throws CacheConfigError `'NO_SQLITE'`, with installation instructions, if no driver is available */
 export function loadDriver(): Driver {
   loaded ??= builtInDriver() ?? peerDriver()
   return loaded
@@ -66,7 +68,7 @@ function builtInDriver(): Driver | undefined {
 function peerDriver(): Driver {
   try {
     const Database = requirePeer()
-    // Its native part is loaded with the first database.
+    // better-sqlite3 loads its native addon lazily, so open a database now to check that it works.
     new Database(':memory:', {}).close()
     return (path, readonly) =>
       connectionOf(new Database(path, { readonly, timeout: 0 }), (statement) =>
@@ -82,7 +84,8 @@ function peerDriver(): Driver {
 function requirePeer(): BetterSqlite {
   // Webpack rewrites calls of an imported `createRequire`.
   const { createRequire } = Module
-  // In a bundle this module has no URL, or one from the machine that built it. The peer is then found from the program.
+  // In a bundle, `import.meta.url` may be missing or point to the build machine, so also resolve from the program's
+  // entry point.
   const origins = [import.meta.url, process.argv[1]].filter((origin) => origin !== undefined)
   let failure: unknown
   for (const origin of origins) {
@@ -116,7 +119,10 @@ function connectionOf<Extras>(
   }
 }
 
-/** For Node before 22.16, whose rows are always objects. So the names of a query's columns have to differ, and be no numbers. */
+/**
+ * Converts rows to arrays for Node.js versions before 22.16, which only return objects. This requires a query's column
+ * names to be unique and non-numeric.
+ */
 function withArrayRows(statement: Statement): Statement {
   return {
     run: (...parameters) => statement.run(...parameters),
@@ -129,7 +135,10 @@ function withArrayRows(statement: Statement): Statement {
   }
 }
 
-/** Node 22 prints a warning when `node:sqlite` is loaded. The users of a command-line tool would see it at every run, and can do nothing about it. */
+/**
+ * Suppresses the warning that Node.js 22 prints when `node:sqlite` is loaded. Users of a CLI tool would see it on every
+ * run and couldn't act on it.
+ */
 function withoutExperimentalWarning<R>(load: () => R): R {
   const { emitWarning } = process
   process.emitWarning = (warning: string | Error, ...rest: unknown[]): void => {

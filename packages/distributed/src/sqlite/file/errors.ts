@@ -1,4 +1,4 @@
-/** What goes wrong with a file, as `CacheConnectionError`s that name it in their message and as `node`. */
+/** Converts cache file failures to `CacheConnectionError`s, with the path in the message and the `node` property. */
 import { dirname } from 'node:path'
 import { CacheConnectionError, CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
@@ -20,7 +20,9 @@ const PROBLEMS = {
 
 export type FileProblem = keyof typeof PROBLEMS
 
-/** By SQLite's primary result codes (https://sqlite.org/rescode.html), and by the codes of `node:fs`. */
+/**
+ * Maps SQLite's primary result codes (https://sqlite.org/rescode.html) and `node:fs` error codes to our error codes.
+ */
 const CAUSES: readonly (readonly [problem: FileProblem, name: string, number?: number])[] = [
   ['BUSY', 'SQLITE_BUSY', 5],
   ['BUSY', 'SQLITE_LOCKED', 6],
@@ -36,14 +38,15 @@ const CAUSES: readonly (readonly [problem: FileProblem, name: string, number?: n
   ['FILE_NOT_WRITABLE', 'EROFS'],
   ['FILE_DAMAGED', 'SQLITE_CORRUPT', 11],
   ['FILE_DAMAGED', 'SQLITE_NOTADB', 26],
-  // Our statements are valid and break no constraint, unless tables or rows are not as we left them.
+  // Our statements are valid and respect all constraints, so these errors mean that the tables were corrupted or
+  // modified externally.
   ['FILE_DAMAGED', 'SQLITE_ERROR', 1],
   ['FILE_DAMAGED', 'SQLITE_CONSTRAINT', 19],
 ]
 
-/** SQLite's code for a write that the system has refused for another reason than ENOSPC, such as a quota. */
+/** SQLite's code for a write that the OS rejected for a reason other than ENOSPC, such as a quota. */
 const IOERR_WRITE = 778
-/** Opening a file takes 32 KiB for the index of the log, and about as much for the tables. */
+/** Opening a cache file needs 32 KiB of disk space for the WAL index, and about as much for the tables. */
 const MIN_FREE_BYTES = 64 * 1024
 
 export function fileError(path: string, problem: FileProblem, cause?: unknown): CacheConnectionError {
@@ -52,42 +55,48 @@ export function fileError(path: string, problem: FileProblem, cause?: unknown): 
   return new CacheConnectionError(`the cache file ${path} ${PROBLEMS[problem]}${detail}`, facts)
 }
 
-/** The error of a driver or of `node:fs` as ours. */
+/** Converts an error from the SQLite driver or `node:fs` to a `CacheError`. */
 export function asCacheError(path: string, cause: unknown): CacheError {
   if (cause instanceof CacheError) return cause
-  // `node:sqlite` has the extended code as a number, `better-sqlite3` its name.
+  // `node:sqlite` reports the extended result code as a number (`errcode`), and `better-sqlite3` as a name (`code`).
   const { errcode = 0, code } = cause as { errcode?: number; code?: unknown }
   const known = CAUSES.find(([, name, number]) => (errcode & 0xff) === number || String(code).startsWith(name))
   if (known !== undefined) return fileError(path, known[0], cause)
-  // SQLite reports an index of the log that cannot grow as an I/O error, whatever the reason.
+  // SQLite reports a generic I/O error when the WAL index can't grow, so check whether the disk is full.
   const isIoError = (errcode & 0xff) === (IOERR_WRITE & 0xff) || String(code).startsWith('SQLITE_IOERR')
   return fileError(path, isIoError && freeBytesIn(dirname(path)) < MIN_FREE_BYTES ? 'DISK_FULL' : 'FILE_IO', cause)
 }
 
-/** Whether less data may help: the disk is full, or a write was refused, which is how a quota shows. */
+/**
+ * Whether freeing space might fix the error: either the disk is full, or the OS rejected a write, which can indicate a
+ * quota.
+ */
 export function mayLackRoom({ code, cause }: CacheError): boolean {
   const driverError = cause as { errcode?: number; code?: unknown } | undefined
   return code === 'DISK_FULL' || driverError?.errcode === IOERR_WRITE || driverError?.code === 'SQLITE_IOERR_WRITE'
 }
 
-/** Whether an empty file would help. While another program pins the log, the old file would keep its room on the disk. */
+/**
+ * Whether replacing the file with an empty one would fix the error. It wouldn't free any space while another program's
+ * read transaction holds the old files open.
+ */
 export function needsNewFile({ code, cause }: CacheError): boolean {
   return code === 'FILE_DAMAGED' || (code === 'DISK_FULL' && (cause as CacheError | undefined)?.code !== 'LOG_PINNED')
 }
 
-/** The event for a file that was given up. It has the code of its cause. */
+/** Returns the error to report after the file is replaced with an empty one. It has the same code as its cause. */
 export function discardedError(path: string, cause: CacheError): CacheConnectionError {
   const text = `the cache file ${path} was replaced with an empty one, and all its entries are lost: ${cause.message}`
   return new CacheConnectionError(text, { code: cause.code, node: path, cause })
 }
 
-/** For a file whose log does not fit it, so that it may lack deletions. */
+/** Returns the error for a file that no longer matches its WAL, and may therefore still contain deleted entries. */
 export function lostLogError(path: string): CacheConnectionError {
   const text = 'the file was truncated, or its -wal or -shm file was deleted while it was in use'
   return new CacheConnectionError(text, { code: 'FILE_DAMAGED', node: path })
 }
 
-/** @param waited - ms */
+/** @param waited - How long the operation waited for the lock, in ms. */
 export function lockedTooLong(path: string, isWrite: boolean, waited: number, cause: CacheError): CacheTimeoutError {
   const text = `${isWrite ? 'a write' : 'a read'} has waited ${aboutMs(waited)}, because the cache file ${path} was locked by another process: end that transaction; ${LIMIT_ADVICE}`
   return new CacheTimeoutError(text, { node: path, cause })

@@ -1,4 +1,4 @@
-/** The path of a cache file, from what users write. */
+/** Resolves the `path` option, which can be a path or a URL, to an absolute file path. */
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
@@ -13,9 +13,9 @@ export function isFileUrl(text: string): boolean {
 }
 
 /**
- * Returns an absolute path, so that the cache stays where it is if the working directory changes.
+ * Returns an absolute path, so that changing the working directory doesn't affect the cache.
  *
- * @throws CacheConfigError that does not quote a URL, which may have a password
+ * @throws CacheConfigError if the path is invalid. The message omits the input, because a URL can contain a password.
  */
 export function filePathOf(given: unknown): string {
   const text = typeTagOf(given) === 'URL' ? String(given) : given
@@ -25,7 +25,7 @@ export function filePathOf(given: unknown): string {
   if (path.trim() === '' || /[/\\]$|\0/.test(path) || /^[a-z][a-z\d+.-]+:\/\//i.test(path)) {
     throw new CacheConfigError(`path must name a file: ${FORMS}`)
   }
-  // No shell has expanded what comes from an .env file.
+  // Expand `~` ourselves, because values from an .env file don't pass through a shell.
   return resolve(/^~[/\\]/.test(path) ? join(homedir(), path.slice(2)) : path)
 }
 
@@ -36,7 +36,8 @@ function pathInUrl(url: string): string {
       'the URL of a cache file takes no options: pass them beside it, and write ? as %3F and # as %23',
     )
   }
-  // After two slashes a URL has a host. Keyv's `sqlite://data/cache.db` has a relative path there, and `file://./cache.db` is as clear.
+  // In a standard URL, `//` is followed by a host. We also accept a relative path there, as in Keyv's
+  // `sqlite://data/cache.db` or the unambiguous `file://./cache.db`.
   const host = slashes === undefined ? '' : rest.split('/')[0]!
   const isLocal = /^(localhost)?$/i.test(host)
   const isPath = scheme.toLowerCase() !== 'file' || host === rest || /^(\.\.?|~|[a-z]:)$/i.test(host)
@@ -51,7 +52,10 @@ function pathInUrl(url: string): string {
   }
 }
 
-/** Windows refuses a file URL without a drive. It gets the current one, as a plain path does. Other systems have none. */
+/**
+ * Returns the current drive if the path has none, because Windows rejects file URLs without one. Returns `''` on other
+ * systems.
+ */
 function driveFor(path: string): string {
   return /^\/[a-z]([:|]|%3a)/i.test(path) ? '' : pathToFileURL('/').pathname.slice(0, -1)
 }

@@ -1,4 +1,4 @@
-/** What a cache file needs of the file system: the files that belong to it, their identities, and how they are created. */
+/** File system helpers for inspecting, identifying, and creating a cache file and its companion files. */
 
 import type { BigIntStats } from 'node:fs'
 import { dirname, resolve } from 'node:path'
@@ -6,14 +6,16 @@ import { fs } from '../../builtins.js'
 
 /** The write-ahead log and its index. SQLite finds them by their names alone. */
 export const LOG_SUFFIXES = ['-wal', '-shm'] as const
-/** As many links in a row as Linux follows. */
+/** The maximum length of a symlink chain, which matches the Linux limit. */
 const MAX_LINKS = 40
 
 export function statOf(path: string): BigIntStats | undefined {
   return fs().statSync(path, { bigint: true, throwIfNoEntry: false })
 }
 
-/** Tells files apart that are open: no other file can get their inodes meanwhile. */
+/**
+ * Returns the inode number. It only identifies a file while the file is open, because inodes can be reused afterward.
+ */
 export function inodeOf(path: string): number | undefined {
   return fs().statSync(path, { throwIfNoEntry: false })?.ino
 }
@@ -22,30 +24,41 @@ export function sizeOf(path: string): number {
   return fs().statSync(path, { throwIfNoEntry: false })?.size ?? 0
 }
 
-/** Tells files apart that nobody keeps open. A new file often gets the inode of the one that was just deleted. */
+/**
+ * Identifies a file even when it isn't open. The birth time is included because a new file often reuses the inode of a
+ * deleted one.
+ */
 export function identityOf(path: string): string | undefined {
   const stats = statOf(path)
   return stats && `${stats.ino} ${stats.birthtimeNs}`
 }
 
-/** Whether this file shows that times of birth are real. If the system has none, Node reports the time of the last change instead. */
+/**
+ * Whether this file proves that the file system supports birth times. Without that support, Node.js reports the ctime
+ * instead.
+ */
 export function hasBirthTime(path: string): boolean {
   const stats = statOf(path)
   return stats !== undefined && stats.birthtimeNs !== stats.ctimeNs
 }
 
-/** How much this user can still write to the disk of a folder; `Infinity` if the file system does not say. */
+/**
+ * Returns the bytes available to this user on a directory's disk, or `Infinity` if the file system doesn't report them.
+ */
 export function freeBytesIn(folder: string): number {
   try {
     const { blocks, bavail, bfree, bsize } = fs().statfsSync(folder)
     if (blocks > 0) return bsize * (process.geteuid?.() === 0 ? bfree : bavail)
   } catch {
-    // A write finds out.
+    // Assume that there's space. If there isn't, a later write will fail and report it.
   }
   return Number.POSITIVE_INFINITY
 }
 
-/** Creates an empty file and its folders, for their owner only. If the path is a link, its target is created. */
+/**
+ * Creates an empty file and its parent directories with owner-only permissions. If the path is a symlink, creates its
+ * target.
+ */
 export function createFile(path: string): void {
   let target = path
   for (
@@ -59,7 +72,10 @@ export function createFile(path: string): void {
   createFileLike(target, undefined)
 }
 
-/** Creates an empty file, unless it exists: for the users of `model`, or without one for its owner only. */
+/**
+ * Creates an empty file unless it exists. The file gets the permissions of `model`, or owner-only permissions by
+ * default.
+ */
 export function createFileLike(path: string, model: BigIntStats | undefined): void {
   let descriptor: number
   try {
@@ -73,7 +89,8 @@ export function createFileLike(path: string, model: BigIntStats | undefined): vo
     fs().fchmodSync(descriptor, Number(model.mode) & 0o777)
     if (process.geteuid?.() === 0) fs().fchownSync(descriptor, Number(model.uid), Number(model.gid))
   } catch {
-    // Some file systems have no permissions, and root in a container may lack the right to give a file away.
+    // This is best effort: some file systems have no permissions, and root in a container may not be allowed to change
+    // a file's owner.
   } finally {
     fs().closeSync(descriptor)
   }

@@ -1,11 +1,12 @@
 /**
- * Decides when the work on a file runs. SQLite's calls are synchronous, so this is what keeps them from holding the event loop.
+ * Schedules reads and writes on the cache file so that SQLite's synchronous calls don't block the event loop for long.
  *
- * - The writes of one turn of the event loop share a transaction, and are answered after its commit.
- * - A read runs at once. The front holds it back until the earlier writes of its key are answered.
- * - While another process has the lock, writes wait on a timer until their deadlines. Reads go on.
- * - Waiting behind the jobs of this process is no reason to fail: each commit gives the jobs that are left their time anew.
- * - A job that fails was rolled back or has never run, and its error says so.
+ * - Writes from the same event loop iteration share a transaction, and resolve after it commits.
+ * - Reads normally run immediately. The cache layer (`front/`) delays a read until earlier writes to its key have
+ *   settled.
+ * - While another process holds the lock, writes retry on a timer until their deadlines. Reads continue.
+ * - Jobs don't time out just for waiting behind this process's other jobs: each commit restarts their timeouts.
+ * - If a failed job was rolled back or never ran, its error is marked with `markRefused`.
  */
 import { performance } from 'node:perf_hooks'
 import type { Clock } from '@mtaio/core'
@@ -18,47 +19,51 @@ import type { Database } from './database.js'
 import { lockedTooLong, mayLackRoom } from './errors.js'
 
 /**
- * What a job is for, which decides what a full disk may cost. `'upkeep'` is a read or housekeeping, `'removal'` a caller's deletion or
- * invalidation, and `'write'` any other change that a caller has asked for.
+ * The kind of job, which determines how much cached data can be dropped to run it on a full disk. `'upkeep'` is a read
+ * or housekeeping, `'removal'` is a caller's deletion or invalidation, and `'write'` is any other change requested by a
+ * caller.
  */
 export type Purpose = 'upkeep' | 'write' | 'removal'
 
 /** Why jobs cannot run now. */
 export interface Obstacle {
   readonly error: CacheError
-  /** Whether the jobs wait for it to pass, until their deadlines. */
+  /** Whether the problem may be temporary. If so, jobs keep waiting until their deadlines. */
   readonly mayPass: boolean
 }
 
 export interface Job<R> {
-  /** Of a write. @defaultValue `'write'` */
+  /** The kind of write, for disk-full recovery. Reads leave it unset. @defaultValue `'write'` */
   readonly purpose?: Purpose
   readonly deadline: number
-  /** How long it waits for the lock after the latest commit of this process, also beyond its deadline, ms. */
+  /** How long the job can wait for the lock after this process's latest commit, in ms, even past `deadline`. */
   readonly timeout?: number | undefined
-  /** May be rolled back and run again, so it changes nothing but the database. */
+  /** Runs the job. It can be rolled back and retried, so it must have no side effects outside the database. */
   run(database: Database): R
-  /** Called when it has failed for good, before any later job runs. */
+  /** Called when the job fails permanently, before any later job runs. */
   onFailure?(): void
 }
 
-/** What happens around the jobs of each write transaction. */
+/** Hooks that let housekeeping run before, during, and after each write transaction. */
 export interface WriteHooks {
   beforeBegin(database: Database): void
   /** Whether the transaction has stored so much that further jobs belong in the next one. */
   isFull(database: Database): boolean
   beforeCommit(database: Database): void
-  /** Never throws. */
+  /** Must not throw, because the transaction has already committed. */
   afterCommit(database: Database, purpose: Purpose): void
-  /** Called after a failure that may be for lack of room on the disk. Returns `undefined` if the jobs can run again. */
+  /**
+   * Tries to free disk space after a failure that may mean the disk is full. Returns `undefined` if the jobs can be
+   * retried.
+   */
   recover(error: CacheError, purpose: Purpose): Obstacle | undefined
 }
 
-/** The event loop, as far as the queue depends on it. A simulation brings its own. */
+/** The event loop functions that the queue uses. Simulation tests supply their own implementation. */
 export interface EventLoop {
-  /** Monotonic ms that also pass during a synchronous call. */
+  /** Returns a monotonic time in ms that advances even during synchronous calls. */
   now(): number
-  /** Calls `turn` in the next turn; after a short pause if another process has the lock. */
+  /** Calls `turn` in the next event loop iteration, or after a short delay if another process holds the lock. */
   schedule(turn: () => void, isLocked: boolean): void
 }
 
@@ -72,15 +77,22 @@ interface Queued {
 }
 
 const MAX_BATCH = 1024
-/** A transaction takes no further job after so many ms. */
+/** A transaction stops accepting more jobs after this many ms. */
 const MAX_BATCH_TIME = 10
-/** After so many reads the next one waits for a turn of the event loop: a loop of `await get` must not starve timers and sockets. */
+/**
+ * After this many consecutive reads, yield to the event loop so that an `await get()` loop can't starve timers and
+ * sockets.
+ */
 const MAX_READS_IN_A_ROW = 256
-/** Between two attempts to get the lock, ms. SQLite has no queue for it, so whoever pauses longer than the others starves. */
+/**
+ * The maximum delay between attempts to get the write lock, in ms. SQLite doesn't queue waiters, so a process that
+ * backs off longer than the others would starve.
+ */
 const MAX_PAUSE = 4
 /**
- * The file and its logs are compared with their paths after so many ms, because that costs more than a read. A transaction always
- * checks the file. A commit into a log that was just deleted is not lost: the log is copied into the file when its loss is noticed.
+ * The interval, in ms, between checks that the file and its WAL haven't been replaced. They're throttled because they
+ * cost more than a read, but transactions always check the main file. A commit to a just-deleted WAL isn't lost,
+ * because the WAL is checkpointed when the deletion is detected.
  */
 const PATH_CHECK_PAUSE = 1
 
@@ -96,9 +108,9 @@ export class JobQueue {
   #queue: Queued[] = []
   #isScheduled = false
   #readsInARow = 0
-  /** So many of the next jobs get a transaction each, to find out which of them fails. */
+  /** After a batch fails, this many jobs are retried in separate transactions to isolate the one that failed. */
   #suspects = 0
-  /** Whether room was made for the first jobs already. */
+  /** Whether disk-full recovery has already run for the jobs at the front of the queue. */
   #hasRecovered = false
   #pathCheckDueAt = Number.NEGATIVE_INFINITY
   #committedAt = Number.NEGATIVE_INFINITY
@@ -111,7 +123,10 @@ export class JobQueue {
     private readonly loop: EventLoop = REAL_LOOP,
   ) {}
 
-  /** A job of several statements has to use `Database.read`. */
+  /**
+   * Runs a read, immediately if possible. A job with several statements must use `Database.read` to get a consistent
+   * snapshot.
+   */
   read<R>(job: Job<R>): Promise<R> {
     if (this.#isClosed || this.#readsInARow++ >= MAX_READS_IN_A_ROW) return this.#enqueue(job, false)
     try {
@@ -128,7 +143,7 @@ export class JobQueue {
     return this.#enqueue(job, true)
   }
 
-  /** Refuses further jobs, and resolves when those that it has are over. */
+  /** Stops accepting jobs, and resolves once all queued jobs have settled. */
   async close(): Promise<void> {
     const ends = this.#queue.map((queued) => endOf(queued))
     this.#isClosed = true
@@ -166,7 +181,9 @@ export class JobQueue {
     if (this.#isScheduled) this.loop.schedule(this.#turn, isLocked)
   }
 
-  /** Runs the first jobs in one transaction. Returns whether they have to wait, for the lock or for room. */
+  /**
+   * Runs the next batch of jobs in one transaction. Returns `true` if they must wait for the lock or for disk space.
+   */
   #runBatch(): boolean {
     const batch = this.#queue.slice(0, this.#suspects > 0 ? 1 : MAX_BATCH)
     try {
@@ -186,7 +203,10 @@ export class JobQueue {
     return false
   }
 
-  /** Makes room on a full disk, once. Returns `undefined` if the jobs are to run again. */
+  /**
+   * Tries to free space if the disk is full, allowing one retry per batch. Returns `undefined` if the jobs should be
+   * retried.
+   */
   #afterRecovery(error: CacheError, purpose: Purpose): Obstacle | undefined {
     if (this.#hasRecovered || !mayLackRoom(error)) return obstacleOf(error)
     try {
@@ -195,13 +215,13 @@ export class JobQueue {
     } catch (cause) {
       return obstacleOf(this.file.failure(cause))
     }
-    // Any other refusal may also be a failing disk, which the caller has to hear of.
+    // Only retry for a full disk. Other write errors could mean a failing disk, so the caller needs to see them.
     if (error.code !== 'DISK_FULL') return obstacleOf(error)
     this.#hasRecovered = true
     return undefined
   }
 
-  /** Returns the results of as many jobs as it had time for, at least one. */
+  /** Runs as many jobs as fit within a transaction's time and size limits (at least one), and returns their results. */
   #transact(batch: readonly Queued[]): unknown[] {
     const { hooks, loop } = this
     const database = this.#databaseAtPath(true)
@@ -224,7 +244,7 @@ export class JobQueue {
     return results
   }
 
-  /** Ends the jobs whose time is over, and runs the reads. */
+  /** While writes are blocked, runs the queued reads and fails the jobs that have timed out. */
   #goOnWithoutWriting(cause: CacheError): void {
     const now = this.clock.now()
     let timeout: CacheError | undefined
@@ -242,7 +262,7 @@ export class JobQueue {
     }
   }
 
-  /** Returns whether the read is over. */
+  /** Attempts a queued read. Returns `true` if it settled, or `false` if it must keep waiting. */
   #tryRead({ job, resolve, reject }: Queued): boolean {
     if (!this.file.isOpen) return false
     try {
@@ -257,7 +277,8 @@ export class JobQueue {
 
   #fail({ job, reject }: Queued, error: CacheError): void {
     job.onFailure?.()
-    // A failing disk may have got the whole commit into the log, where the recovery after a crash would find it.
+    // After an I/O error, the outcome is unknown: the commit may have reached the WAL, where crash recovery would find
+    // it.
     const isUnknown = error.code === 'FILE_IO' && this.file.isOpen && !mayLackRoom(error)
     reject(isUnknown ? error : markRefused(error))
   }
@@ -274,7 +295,7 @@ function obstacleOf(error: CacheError): Obstacle {
   return { error, mayPass: error.code === 'BUSY' }
 }
 
-/** The purpose of a transaction is the weightiest among its jobs. */
+/** Returns the highest-priority purpose in the batch: `'removal'`, then `'write'`, then `'upkeep'`. */
 function purposeOf(batch: readonly Queued[]): Purpose {
   let purpose: Purpose = 'upkeep'
   for (const { job, isWrite } of batch) {

@@ -1,26 +1,28 @@
-/** How `maxBytes` is shared out. */
+/** Derives the cache file's internal size limits from `maxBytes`. */
 import { PAGE_BYTES } from './schema.js'
 
-/** In bytes. */
+/** The size limits for a cache file, in bytes unless noted otherwise. */
 export interface Limits {
   readonly maxBytes: number
-  /** The write-ahead log is copied into the file when it has grown to this. */
+  /** The write-ahead log size that triggers a checkpoint. */
   readonly wal: number
-  /** The pages in use, beyond which entries are evicted. */
+  /** Entries are evicted when the database pages in use exceed this size. */
   readonly used: number
-  /** The part of those for recent deletions and invalidations. */
+  /** The portion of `used` allowed for the log of recent deletions and invalidations. */
   readonly changes: number
-  /** How many overwrites near caches can still learn of: a count, of 16 bytes each. */
+  /** The number of overwrites kept for near caches to poll. This is a row count, and each row takes about 16 bytes. */
   readonly rewrites: number
-  /** One entry, or the entries of one transaction. */
+  /** The maximum size of one entry, or of all the entries in a cache transaction. */
   readonly write: number
-  /** How much a process writes between two looks at the size of the file. */
+  /** How much a process can write before it checks the file size again. */
   readonly unchecked: number
 }
 
-/** The empty tables take 56 KiB, and a commit adds several pages to the log. */
+/** The lower bound for `maxBytes`. The empty tables take 56 KiB, and each commit adds several pages to the WAL. */
 const MIN_BYTES = 256 * 1024
-/** SQLite's own default. Copying the log blocks the event loop, so a longer one would mean longer pauses. */
+/**
+ * SQLite's default checkpoint threshold. Checkpoints block the event loop, so a larger WAL would cause longer pauses.
+ */
 const MAX_WAL_BYTES = 1000 * PAGE_BYTES
 const MAX_UNCHECKED_BYTES = 256 * 1024
 const MAX_REWRITES = 10_000

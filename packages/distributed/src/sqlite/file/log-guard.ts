@@ -1,14 +1,17 @@
 /**
- * Keeps a database from being opened with the log of another one.
+ * Prevents a database from being opened with another database's write-ahead log (WAL).
  *
- * Nothing in a `-wal` file says which database it belongs to, and SQLite leaves the log behind if its database was moved or replaced
- * (`sqlite3PagerClose`). After `mv warm.db cache.db`, the next connection would therefore copy pages of the old file into the new one.
+ * A `-wal` file doesn't identify its database, and SQLite leaves it behind if the database is moved or replaced
+ * (`sqlite3PagerClose`). After `mv warm.db cache.db`, the next connection would therefore copy the old file's pages
+ * into the new one.
  *
- * So the file `-guard` records which database the logs were made for. It is a small database itself, because SQLite's lock on it ends
- * with a process that is killed: only the holder of that lock opens the cache file, or removes its logs.
+ * To prevent that, a `-guard` file records which database owns the WAL files. A process must lock the guard before
+ * opening the cache file or removing its WAL files. The guard is itself a small database, because SQLite's lock is
+ * released automatically if the process is killed.
  *
- * A database is known by its inode and its time of birth. Once no process has it open, `tar x` or `rm` and `cp` often give the next
- * file the same inode. The time has a table of its own, because release 1.1.0 shares the guard and knows only the table `owner`.
+ * A database is identified by its inode and birth time, because `tar x`, or `rm` followed by `cp`, often reuses the
+ * inode of a closed file. The birth time is in a separate table for compatibility with 1.1.0 processes, which share the
+ * guard but only know the `owner` table.
  */
 
 import { dirname } from 'node:path'
@@ -22,16 +25,20 @@ type Owner = [file: string, ...logs: string[]]
 
 type Inode = number | undefined
 
-/** `closeGuarded` pauses for 1 ms between attempts. Opening a file takes about that long, and a frozen process must not block for good. */
+/**
+ * How many times `closeGuarded` tries to lock the guard, 1 ms apart. Opening a file holds the lock for about 1 ms, and
+ * a frozen process must not block closing forever.
+ */
 const CLOSE_ATTEMPTS = 50
 
 export const GUARD_SUFFIX = '-guard'
 
 /**
- * Takes the lock, removes the logs that belong to a former file of this path, and runs `body`.
+ * Locks the guard file, removes any WAL files left by a previous database at this path, and runs `body`.
  *
- * @param body - gets the inode of the file that the remaining logs belong to, and calls `claimLogs` for the file that it has opened
- * @throws an error that means `'BUSY'` while another process has the lock
+ * @param body - Receives the inode of the database that owns the remaining WAL files. If it opens a database, it must
+ *   call `claimLogs` with that file's inode.
+ * @throws an error that maps to `'BUSY'` if another process holds the lock
  */
 export function guarded<R>(realPath: string, body: (inode: Inode, claimLogs: (opened: Inode) => void) => R): R {
   const guardPath = realPath + GUARD_SUFFIX
@@ -61,10 +68,12 @@ export function guarded<R>(realPath: string, body: (inode: Inode, claimLogs: (op
 }
 
 /**
- * Closes a connection while no other process opens the file. The last connection deletes the logs by their names after its
- * checkpoint. If another file has been moved in and opened by then, those would be the logs of the new file.
+ * Closes a connection while holding the guard lock, so that no other process opens the file meanwhile. The last
+ * connection deletes the WAL files by name after its checkpoint, so it could otherwise delete those of a database that
+ * was just moved in and opened.
  *
- * Taking the guard also removes the logs of a file that was replaced, and the guard itself after the last connection.
+ * Locking the guard also cleans up the WAL files of a replaced database, and removes the guard after the last
+ * connection closes.
  */
 export function closeGuarded(realPath: string, connection: Pick<Connection, 'close'>): void {
   let isClosed = false
@@ -89,7 +98,7 @@ function lock(guardPath: string, realPath: string): Connection {
   const guard = loadDriver()(guardPath, false)
   try {
     guard.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; BEGIN EXCLUSIVE')
-    // The previous holder may have removed the file that is now locked.
+    // The previous lock holder may have deleted the guard file, in which case our lock protects nothing.
     if (inodeOf(guardPath) !== inode) throw fileError(realPath, 'BUSY')
     ownerIn(guard)
     return guard
@@ -97,7 +106,8 @@ function lock(guardPath: string, realPath: string): Connection {
     guard.close()
     const isReplaced = inodeOf(guardPath) !== inode
     if (!isReplaced && asCacheError(guardPath, cause).code !== 'FILE_DAMAGED') throw cause
-    // The guard is not flushed, so a power failure can damage it. The next attempt makes a new one.
+    // The guard file isn't synced to disk, so a power failure can corrupt it. Delete it, and the next attempt will
+    // recreate it.
     if (!isReplaced) fs().rmSync(guardPath, { force: true })
     throw fileError(realPath, 'BUSY', cause)
   }
@@ -108,19 +118,28 @@ function ownerIn(guard: Connection): Owner | undefined {
   return guard.prepare('SELECT file, wal, shm FROM owner').get<Owner>()
 }
 
-/** The identity that the owner's database had; `undefined` if release 1.1.0 has recorded that owner. */
+/**
+ * Returns the database's recorded inode and birth time, or `undefined` if the owner row came from a 1.1.0 process,
+ * which doesn't record birth times.
+ */
 function birthIn(guard: Connection, owner: Owner): string | undefined {
   if (guard.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'birth'").get() === undefined) return undefined
   return guard.prepare('SELECT identity FROM birth WHERE owner = ?').get<[string]>(owner.join())?.[0]
 }
 
-/** Whether another file has taken the inode of the recorded one. In doubt it has not, because the logs may be in use. */
+/**
+ * Whether a different file has reused the recorded inode. Returns `false` when unsure, because the WAL files may still
+ * be in use.
+ */
 function isReborn(realPath: string, recorded: string | undefined): boolean {
   if (recorded === undefined || recorded === identityOf(realPath)) return false
   return [realPath, `${realPath}-wal`, dirname(realPath)].some(hasBirthTime)
 }
 
-/** The paths of the recorded logs that still exist. Other logs came with the database, as in a copy of the whole folder. */
+/**
+ * Returns the recorded WAL files that still exist. Unrecorded ones arrived with the database, for example in a copy of
+ * the whole directory.
+ */
 function ownedLogs(realPath: string, [, ...identities]: Owner): string[] {
   return LOG_SUFFIXES.map((suffix) => realPath + suffix).filter((log, index) => identityOf(log) === identities[index])
 }
@@ -129,6 +148,6 @@ function remove(guardPath: string): void {
   try {
     fs().rmSync(guardPath, { force: true })
   } catch {
-    // Windows does not remove an open file. A guard without logs does no harm.
+    // Windows can't delete an open file. A leftover guard file is harmless.
   }
 }

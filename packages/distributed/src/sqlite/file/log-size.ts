@@ -1,10 +1,13 @@
 /**
- * Keeps the write-ahead log short.
+ * Limits the size of the write-ahead log (WAL).
  *
- * SQLite starts the log anew only if all of it was copied when a write begins. While several processes write without a pause that
- * never happens, and the log would grow without end. A truncating checkpoint keeps the other writers out while it copies. No
- * checkpoint gets past the snapshot of an open read transaction, though. That is reported, and writes stop before the log has
- * taken the room that the file needs for the copy: otherwise the disk would stay full after the reader has gone.
+ * SQLite only restarts the WAL if it's fully checkpointed when a write begins. That never happens while several
+ * processes write continuously, so the WAL would grow forever. We therefore run a truncating checkpoint, which blocks
+ * other writers.
+ *
+ * However, no checkpoint can get past the snapshot of an open read transaction. In that case, we report an error and
+ * stop writes before the WAL uses up the space needed to checkpoint it. Otherwise, the disk would stay full even after
+ * the reader finished.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { Database } from './database.js'
@@ -13,17 +16,20 @@ import { fileError } from './errors.js'
 import { pageCount } from './pages.js'
 import { MIN_COMMIT_BYTES, PAGE_BYTES } from './schema.js'
 
-/** The log is looked at after so many commits, also if they stored nothing. */
+/** The WAL size is checked after this many commits, even if they stored no entries. */
 const COMMITS_PER_CHECK = 32
-/** A reader is reported when the log has grown by half of `maxBytes` behind it, within these bounds. */
+/**
+ * `LOG_PINNED` is reported once the WAL has grown by half of `maxBytes`, clamped to this range, while a reader blocks
+ * checkpoints.
+ */
 const PINNED_BYTES = { min: 1024 * 1024, max: 64 * 1024 * 1024 }
 
 export class LogSize {
   #mustShrink = false
   #commitsSinceCheck = 0
-  /** Whether the log is too long, and could not start anew so far. */
+  /** Whether the WAL is too large and hasn't been restarted successfully yet. */
   #isBlocked = false
-  /** The frame that checkpoints do not get past, and the length of the log in frames when that was first seen. */
+  /** The WAL frame at which checkpoints are stuck, and the WAL's length in frames when that was first detected. */
   #pin: { readonly frame: number; readonly length: number; isReported: boolean } | undefined
 
   constructor(
@@ -39,16 +45,17 @@ export class LogSize {
     return this.disk.logBytes > 2 * this.disk.limits.wal
   }
 
-  /** A process that has just opened the file may meet a log that others have let grow. */
+  /** Checks the WAL size after the file is opened, because other processes may have let it grow. */
   noteOpened(): void {
     this.#isBlocked = this.#mustShrink = this.isTooLong
   }
 
   /**
-   * Deletions go on for longer than writes that store something.
+   * Checks that there's disk space for a commit while the WAL can't restart. Deletions need less space, so they keep
+   * working after other writes are rejected.
    *
-   * @param stored - the bytes that the transaction has stored so far
-   * @throws CacheConnectionError `'DISK_FULL'` if the commit would take room that the copy of the log needs
+   * @param stored - The bytes that the transaction has stored so far.
+   * @throws CacheConnectionError `'DISK_FULL'` if the commit would use space needed to checkpoint the WAL
    */
   checkRoom(database: Database, stored: number): void {
     if (!this.#isBlocked) return
@@ -58,7 +65,10 @@ export class LogSize {
     if (freeBytes < growth + commit) throw fileError(database.path, 'DISK_FULL')
   }
 
-  /** Copies the log into the file, so that the next commit writes it from its start. Returns `false` if a connection prevents that. */
+  /**
+   * Checkpoints the WAL so that the next commit reuses it from the start. Returns `false` if another connection
+   * prevents that.
+   */
   restart(database: Database): boolean {
     const isRestarted = database.number('PRAGMA wal_checkpoint(RESTART)') === 0
     if (isRestarted) this.#isBlocked = false
@@ -73,7 +83,10 @@ export class LogSize {
     this.#mustShrink = true
   }
 
-  /** Does not wait for other processes, and tries again after the next commit. */
+  /**
+   * Truncates the WAL if needed. If another process blocks the checkpoint, it's retried after the next commit instead
+   * of waiting.
+   */
   afterCommit(database: Database): void {
     if (++this.#commitsSinceCheck > COMMITS_PER_CHECK) {
       this.#commitsSinceCheck = 0
@@ -84,7 +97,7 @@ export class LogSize {
     const [isBusy, length, copied] = database.sql('PRAGMA wal_checkpoint(TRUNCATE)').get<[number, number, number]>()!
     this.#isBlocked = this.#mustShrink = isBusy !== 0
     if (!isBusy) this.#pin = undefined
-    // The numbers are -1 while another process is making a checkpoint.
+    // SQLite returns -1 for both frame counts while another process is running a checkpoint.
     else if (length >= 0) this.#notePin(database, copied, length)
   }
 

@@ -1,7 +1,8 @@
 /**
- * The steps of opening a cache file. Nothing is written to a file before it is known to be ours.
+ * Opens and validates a cache file. Nothing is written until the file is known to be empty or one of our caches.
  *
- * A file in use is only opened through SQLite: closing any other descriptor of it would drop all POSIX locks of this process on it.
+ * A file that's in use must only be opened through SQLite, because closing any other descriptor for it would release
+ * all of this process's POSIX locks on it.
  */
 
 import { dirname } from 'node:path'
@@ -11,30 +12,34 @@ import { asCacheError, fileError } from './errors.js'
 import { createFileLike, inodeOf, LOG_SUFFIXES, sizeOf, statOf } from './file-system.js'
 import { completeTables, HEADER_BYTES, hasTables, isOurHeader, PAGE_BYTES } from './schema.js'
 
-/** Of pages, per connection. With SQLite's 2 MiB, the index of 100,000 keys does not fit. */
+/** The page cache size per connection. SQLite's default of 2 MiB can't hold the index for 100,000 keys. */
 const PAGE_CACHE_KIB = 16 * 1024
-/** Up to this size a file is checked as a whole when it is opened, which takes a few ms. Damage in a larger one shows when it is read. */
+/**
+ * Files up to this size get an integrity check when opened, which takes a few ms. In larger files, corruption is
+ * detected on read.
+ */
 const MAX_CHECKED_BYTES = 4 * 1024 * 1024
 
 /** The file that is being opened. */
 export interface Target {
-  /** As the user knows it, for errors. */
+  /** The path before symlinks are resolved, for error messages. */
   readonly path: string
   readonly realPath: string
-  /** Of the file that the logs at the path belong to. */
+  /** The expected inode: that of the database that owns the WAL files at this path. */
   readonly inode: number | undefined
 }
 
 export function connect(target: Target, mustHoldCache: boolean): Connection {
   const { path, realPath } = target
-  // A connection that may write copies the log into the file when it closes, also in the database of another application.
+  // Check ownership read-only first. A writable connection checkpoints the WAL when it closes, which would modify
+  // another application's database.
   if (fs().existsSync(`${realPath}-wal`)) checkOwner(target)
   const connection = openExactly(target, false)
   try {
     const isNew = !hasTables(connection, path)
     if (isNew && mustHoldCache) throw fileError(path, 'FILE_NOT_FOUND')
     if (!isNew && sizeOf(realPath) <= MAX_CHECKED_BYTES) checkPages(connection, path)
-    // Only a database without a page accepts these.
+    // These settings only take effect before the database's first page is written.
     if (isNew) connection.exec(`PRAGMA page_size = ${PAGE_BYTES}; PRAGMA auto_vacuum = INCREMENTAL`)
     configure(connection, path)
     completeTables(connection, path)
@@ -48,14 +53,17 @@ export function connect(target: Target, mustHoldCache: boolean): Connection {
 export function checkFile(path: string, realPath: string): void {
   const stats = fs().statSync(realPath)
   if (!stats.isFile()) throw fileError(path, 'FILE_IO', new Error('it is a folder or a device, not a file'))
-  // SQLite takes a file of one byte for an empty one, and would overwrite it.
+  // SQLite treats a one-byte file as empty and would overwrite it.
   if (stats.size === 1) throw fileError(path, 'FILE_DAMAGED')
-  // SQLite would open it for reading only. A cache that cannot delete must not answer either.
+  // Without write access, SQLite falls back to read-only mode. A cache that can't delete entries would serve stale
+  // data, so fail instead.
   fs().accessSync(realPath, fs().constants.R_OK | fs().constants.W_OK)
   fs().accessSync(dirname(realPath), fs().constants.W_OK)
 }
 
-/** Only reads. @throws CacheConnectionError unless the database is empty or ours */
+/**
+ * Checks, without writing, that the database is empty or one of our caches. @throws CacheConnectionError if it isn't
+ */
 export function checkOwner(target: Target): void {
   const { path } = target
   let connection: Connection | undefined
@@ -64,7 +72,7 @@ export function checkOwner(target: Target): void {
     hasTables(connection, path)
   } catch (cause) {
     const error = asCacheError(path, cause)
-    // A reader cannot do all that opening may need, such as rolling back a journal.
+    // Ignore write errors, because a read-only connection can't perform recovery steps such as rolling back a journal.
     if (error.code !== 'FILE_NOT_WRITABLE') throw error
   } finally {
     connection?.close()
@@ -72,10 +80,11 @@ export function checkOwner(target: Target): void {
 }
 
 /**
- * Whether a connection uses the file although it has no log, as after `rm cache.db-*`. A second log would damage the file.
+ * Whether another connection is using the file even though its WAL is gone, as happens after `rm cache.db-*`. Creating
+ * a second WAL would corrupt the file.
  *
- * Every connection in WAL mode holds a shared lock on the file. In exclusive mode, SQLite asks for the exclusive lock before it
- * creates a log (`pagerOpenWal`), so a refusal leaves nothing behind.
+ * Every connection in WAL mode holds a shared lock on the file. In exclusive mode, SQLite requests the exclusive lock
+ * before it creates a WAL (`pagerOpenWal`), so a failed probe leaves no files behind.
  */
 export function isUsedWithoutLog(target: Target): boolean {
   const { path, realPath } = target
@@ -92,7 +101,7 @@ export function isUsedWithoutLog(target: Target): boolean {
   }
 }
 
-/** For a file that SQLite cannot open. */
+/** Reads the header directly to check whether a file that SQLite can't open is one of our caches. */
 export function hasOurHeader(realPath: string): boolean {
   const header = Buffer.alloc(HEADER_BYTES)
   const descriptor = fs().openSync(realPath, 'r')
@@ -104,12 +113,13 @@ export function hasOurHeader(realPath: string): boolean {
   return isOurHeader(header)
 }
 
-/** Puts an empty file with the same permissions in its place. Other processes see that the file was replaced, and follow. */
+/** Replaces the file with an empty one that has the same permissions. Other processes detect this and reopen it. */
 export function replaceWithEmpty(realPath: string): void {
   const draft = `${realPath}-new`
   fs().rmSync(draft, { force: true })
   createFileLike(draft, statOf(realPath))
-  // The file goes first: if this process is killed in between, the old file must not be left without the deletions in its log.
+  // Replace the database before deleting its WAL. In the opposite order, a crash in between would lose the WAL's
+  // deletions and revive stale entries.
   fs().renameSync(draft, realPath)
   for (const suffix of LOG_SUFFIXES) fs().rmSync(realPath + suffix, { force: true })
 }
@@ -133,7 +143,8 @@ function checkPages(connection: Connection, path: string): void {
 function configure(connection: Connection, path: string): void {
   const [mode] = connection.prepare('PRAGMA journal_mode = WAL').get<[string]>()!
   if (mode !== 'wal') throw fileError(path, 'FILE_IO', new Error('its file system has no shared memory for WAL mode'))
-  // With NORMAL a commit is handed to the operating system and not flushed: it survives the process, and only a power failure can undo it.
+  // With `synchronous = NORMAL`, commits reach the OS but aren't synced to disk. They survive a process crash, but a
+  // power failure or OS crash can undo them.
   connection.exec(`
     PRAGMA synchronous = NORMAL;
     PRAGMA foreign_keys = ON;

@@ -1,4 +1,4 @@
-/** The pages of a file: how many it has, and giving free ones back. */
+/** Helpers for counting database pages and returning free ones to the file system. */
 import type { Database } from './database.js'
 
 export function pageCount(database: Database): number {

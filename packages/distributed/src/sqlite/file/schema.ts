@@ -1,24 +1,24 @@
 /**
- * The tables of a cache file. Files of this schema must open in every later release: a change needs a new version and a migration,
- * unless the earlier releases can ignore it.
+ * The cache file's schema. Every later release must be able to open these files, so a schema change needs a new version
+ * and a migration, unless earlier releases can safely ignore it.
  *
- * Every change takes the next number of one *sequence*: a write as the version of its entry, a deletion or invalidation as the id of a
- * row in `changes`. So "has this changed since I read it?" is a comparison of numbers, and the rows after a number are what a near
- * cache has to hear of.
+ * Every change gets the next number in a single *sequence*. A write stores it as the entry's version, and a deletion or
+ * invalidation stores it as the ID of a row in `changes`. Checking for changes since a read is therefore a numeric
+ * comparison, and a near cache only needs the rows after the last number it saw.
  *
- * A commit costs about as much as the pages that it changes, so a write changes two: for a new key the end of `entries` and the index
- * of keys, for another its row and the end of `rewrites`.
+ * A commit's cost is roughly proportional to the pages it modifies, so a typical write only modifies two. An insert
+ * changes the end of `entries` and the key index, and an overwrite changes the existing row and the end of `rewrites`.
  *
- * Times are ms since the epoch. Keys, tags and prefixes are spelled as in `names.ts`.
+ * Times are in ms since the epoch. See `names.ts` for how keys, tags, and prefixes are encoded.
  */
 import type { Connection } from './driver.js'
 import { fileError } from './errors.js'
 
-/** 'mtai' in ASCII, in the header of the file. */
+/** 'mtai' in ASCII. It's stored in the database header to identify our cache files. */
 const APPLICATION_ID = 0x6d746169
 export const SCHEMA_VERSION = 1
 export const PAGE_BYTES = 4096
-/** The log needs this much room for a small commit. */
+/** The WAL space needed for a small commit. */
 export const MIN_COMMIT_BYTES = 16 * PAGE_BYTES
 export const HEADER_BYTES = 100
 
@@ -95,7 +95,10 @@ const TABLES = `
   PRAGMA user_version = ${SCHEMA_VERSION};
 `
 
-/** The first release of schema 1 does not know these. It keeps them valid all the same, so it can share a file that has them. */
+/**
+ * Backward-compatible additions to schema 1. Clients that don't know about them still keep them valid, so they can
+ * share the file.
+ */
 const ADDITIONS = `
   -- A large record without its payload, because SQLite cannot read a part of a column. It counts only for the entry of that version.
   CREATE TABLE IF NOT EXISTS heads (
@@ -124,19 +127,25 @@ export function hasTables(connection: Connection, path: string): boolean {
   return true
 }
 
-/** Whether the first bytes of a file are those of a cache of this schema (https://sqlite.org/fileformat2.html, section 1.3). */
+/**
+ * Whether a database header has our application ID and schema version (https://sqlite.org/fileformat2.html, section
+ * 1.3).
+ */
 export function isOurHeader(header: Buffer): boolean {
   return header.readUInt32BE(68) === APPLICATION_ID && header.readUInt32BE(60) === SCHEMA_VERSION
 }
 
-/** @throws CacheConnectionError unless it is the one that this release writes */
+/** @throws CacheConnectionError if the file's schema version isn't the one that this release uses */
 export function checkVersion(version: number, path: string): void {
   if (version === SCHEMA_VERSION) return
   const cause = new Error(`its schema is ${version}, and this version has ${SCHEMA_VERSION}`)
   throw fileError(path, version > SCHEMA_VERSION ? 'NEWER_SCHEMA' : 'FILE_DAMAGED', cause)
 }
 
-/** Creates the tables that are missing. Of several processes, one does it. Closing the connection rolls a failure back. */
+/**
+ * Creates any missing tables, under the write lock so that only one process does it. On failure, the caller must close
+ * the connection to roll back.
+ */
 export function completeTables(connection: Connection, path: string): void {
   if (connection.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'heads'").get() !== undefined) return
   connection.exec('BEGIN IMMEDIATE')

@@ -1,4 +1,7 @@
-/** Runs the steps of housekeeping on a timer that keeps no process alive, and some last ones when the cache is closed. */
+/**
+ * Runs housekeeping in small steps on a timer, and again when the cache closes. The timer doesn't keep the process
+ * alive.
+ */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import type { Backlog } from '../entries/backlog.js'
@@ -15,30 +18,39 @@ export interface BackgroundParts {
   onError(error: CacheError): void
 }
 
-/** Between two steps, ms: while much is left to do, while reads or deletions wait to be saved, and otherwise. */
+/**
+ * The delay between housekeeping steps, in ms: `urgent` when a lot of work remains, `unsaved` when LRU updates or
+ * deletions are waiting to be written, and `idle` otherwise.
+ */
 const PAUSE = { urgent: 5, unsaved: 200, idle: 1000 }
-/** How long a step waits for the lock, ms. */
+/** How long a housekeeping step waits for the write lock, in ms. */
 const LOCK_WAIT = 20
-/** How long closing goes on with housekeeping, ms. A process that has cleared the cache may be the last one to use the file. */
+/**
+ * How long `close` can spend on housekeeping, in ms. It gets longer after a bulk invalidation, because no other process
+ * may open the file to reclaim the space.
+ */
 const CLOSING_TIME = { usual: 250, afterInvalidation: 30_000 }
 
 export class Background {
   #cancelTimer: CancelTimer | undefined
   #isStarted = false
   #isClosed = false
-  /** The code of the last failure: one that lasts is reported once. */
+  /** The code of the last reported error, so that a persistent failure is only reported once. */
   #reported: string | undefined
 
   constructor(private readonly parts: BackgroundParts) {}
 
-  /** A cache that is never used has no timer. */
+  /** Starts the housekeeping timer. It's called when the file is opened, so an unused cache never creates a timer. */
   start(): void {
     if (this.#isStarted) return
     this.#isStarted = true
     this.#schedule(PAUSE.unsaved)
   }
 
-  /** A short-lived process gets no other chance to save its reads and its backlog. */
+  /**
+   * Stops the timer and runs final housekeeping. This is a short-lived process's only chance to write its LRU updates
+   * and queued deletions.
+   */
   async close(): Promise<void> {
     const { clock, housekeeping } = this.parts
     this.#isClosed = true
@@ -49,7 +61,7 @@ export class Background {
     try {
       while (((await this.#step()) || (housekeeping.hasUnsavedUses && this.parts.file.isOpen)) && hasTime());
     } catch {
-      // Another process, or the next run, does the rest.
+      // Leave the remaining housekeeping to another process or the next run.
     }
   }
 
@@ -68,14 +80,14 @@ export class Background {
       const error = file.failure(cause)
       const isLocked = error instanceof CacheTimeoutError
       this.#schedule(isLocked ? PAUSE.unsaved : PAUSE.idle)
-      // The callers of what is in the backlog have had the error.
+      // If deletions are queued for retry, their callers already received this error, so don't report it again.
       if (isLocked || this.#isClosed || !backlog.isEmpty || error.code === this.#reported) return
       this.#reported = error.code
       onError(error)
     }
   }
 
-  /** Returns whether the next one should follow at once. */
+  /** Runs one housekeeping step. Returns `true` if urgent work remains. */
   async #step(): Promise<boolean> {
     const { file, queue, housekeeping, backlog, clock } = this.parts
     file.closeIfReplaced()

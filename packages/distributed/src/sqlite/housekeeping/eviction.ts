@@ -1,30 +1,31 @@
 /**
- * Approximate LRU without a write per read.
+ * Approximate LRU eviction that doesn't need a write for each read.
  *
- * An entry that was never used again is as old as its id, and the table is in that order. Reads are collected in memory, and saved
- * in batches into the narrow table `uses`, with the position of the sequence. An overwritten entry is put there when it comes up for
- * eviction. Eviction merges the two orders. Its *hand* marks how far it has come in the first: all entries behind it are in the second.
+ * Eviction merges two ordered lists. The first is the `entries` table, whose ID order is the LRU order for entries that
+ * haven't been used since insertion. The second is the narrow `uses` table: reads are collected in memory and saved
+ * there in batches, with the current sequence number. An overwritten entry is added to `uses` when it comes up for
+ * eviction. A cursor, `hand`, tracks progress through the first list, and every entry behind it is in the second.
  *
- * It departs from LRU in that reads count from when they are saved, and those beyond the batch's limit do not count.
+ * Unlike in exact LRU, a read is dated from when it's saved, and reads are ignored while the in-memory buffer is full.
  */
 
 import { OLD_ROW, type OldRow, retireRow, rowBytes } from '../entries/entry-rows.js'
 import type { Database } from '../file/database.js'
 
-/** Entries whose reads wait to be saved. About 1 MB. */
+/** The maximum number of recently read entries to buffer in memory (about 1 MB). */
 const MAX_UNSAVED = 32_768
 const SAVE_STEP = 1000
-/** Rows that are taken from each order at a time. */
+/** The number of eviction candidates fetched at a time from each of the `entries` and `uses` tables. */
 const WINDOW = 128
 
 /** `usedAt` is `null` for an entry that was not read. */
 type Candidate = [...OldRow, usedAt: number | null]
 
 export class Eviction {
-  /** Ids of entries. */
+  /** The IDs of entries whose reads haven't been saved to the `uses` table yet. */
   readonly #unsaved = new Set<number>()
 
-  /** How many entries it has evicted, also in transactions that were rolled back. */
+  /** The number of entries evicted, including in transactions that were rolled back. */
   evicted = 0
 
   get hasUnsavedUses(): boolean {
@@ -35,7 +36,10 @@ export class Eviction {
     if (this.#unsaved.size < MAX_UNSAVED) this.#unsaved.add(id)
   }
 
-  /** Saves some of the reads. While nothing is written the sequence stands still, so reading an entry again changes no page. */
+  /**
+   * Saves one batch of buffered reads. The sequence number only advances on writes, so in a read-only workload,
+   * repeated reads don't modify any pages.
+   */
   saveUses(database: Database): void {
     const ids: number[] = []
     for (const id of this.#unsaved) {
@@ -46,11 +50,11 @@ export class Eviction {
   }
 
   /**
-   * Removes the least recently used entries, but none of the transaction under way.
+   * Evicts the least recently used entries, except those written by the current transaction.
    *
-   * @param bytes - how much to free
-   * @param maxRows - how many rows to look at
-   * @returns whether it came to an end before it had looked at that many
+   * @param bytes - How many bytes to free.
+   * @param maxRows - The maximum number of rows to examine.
+   * @returns `true` if it freed enough or ran out of candidates, or `false` if it reached `maxRows`.
    */
   evict(database: Database, bytes: number, maxRows: number, now: number): boolean {
     let bytesLeft = bytes
@@ -86,7 +90,10 @@ function saveUses(database: Database, ids: readonly number[]): void {
   upsert.run(database.sequenceAtBegin, JSON.stringify(ids))
 }
 
-/** The next rows of both orders, oldest first, as far as both are known. */
+/**
+ * Returns the next eviction candidates, oldest first, by merging insertion order with read order. It stops where either
+ * query's window ends, because the order beyond that is unknown.
+ */
 function oldestOf(database: Database): { row: Candidate; rank: number; movesHand: boolean }[] {
   const byWrite = database
     .sql(`
@@ -99,7 +106,7 @@ function oldestOf(database: Database): { row: Candidate; rank: number; movesHand
       SELECT ${OLD_ROW}, position FROM uses JOIN entries ON id = entry
       WHERE position < ? ORDER BY position, entry LIMIT ${WINDOW}`)
     .all<Candidate>(byWrite[WINDOW - 1]?.rank ?? database.sequenceAtBegin + 1)
-    // A read at a position came after the write with that number.
+    // Add 0.5 because a read recorded at a sequence number happened after the write with that number.
     .map((row) => ({ row, rank: row[5]! + 0.5, movesHand: false }))
   const lastKnown = byRead[WINDOW - 1]?.rank ?? Number.POSITIVE_INFINITY
   return [...byWrite.filter(({ rank }) => rank < lastKnown), ...byRead].sort((a, b) => a.rank - b.rank)

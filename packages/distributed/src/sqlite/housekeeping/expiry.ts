@@ -1,24 +1,24 @@
 /**
- * Removes expired entries in steps. Reads never return them, so this only frees room.
+ * Removes expired entries incrementally. Reads never return them, so this only frees space.
  *
- * An index of expiry times would add a page to every commit, which costs a third of a write. So, like Redis, each step looks at some
- * entries, and the next one follows at once if many of them had expired.
+ * An index on expiration time would add a page to every commit, at a third of the cost of a write. Instead, as in
+ * Redis, each step examines a batch of entries, and the next step follows promptly if many of them had expired.
  */
 
 import { OLD_ROW, type OldRow, retireRow } from '../entries/entry-rows.js'
 import { StepBudget } from '../entries/step-budget.js'
 import type { Database } from '../file/database.js'
 
-/** Entries that one step looks at. */
+/** The number of entries checked for expiration in each step. */
 const WINDOW = 1000
-/** With so many expired ones among them, the next step is worth taking at once. */
+/** If a step finds at least this many expired entries, the next step runs without the usual delay. */
 const MANY = WINDOW / 20
 
 export class ExpirySweep {
-  /** The id that the next step begins with. */
+  /** The entry ID at which the next scan starts. */
   #next: number | undefined
 
-  /** Moves on by one window, and returns its expired rows. Only reads. */
+  /** Scans the next batch of entries and returns the expired rows, without writing to the database. */
   findExpired(database: Database, now: number): OldRow[] {
     const from = this.#next ?? randomId(database)
     const end = database.number(`SELECT id FROM entries WHERE id >= ? ORDER BY id LIMIT 1 OFFSET ${WINDOW}`, from)
@@ -33,7 +33,10 @@ export class ExpirySweep {
   }
 }
 
-/** Removes those of the rows that are still as they were found. Returns whether there are probably more. */
+/**
+ * Removes the given rows unless they've been overwritten since the scan. Returns whether more expired entries are
+ * likely.
+ */
 export function removeExpired(database: Database, rows: readonly OldRow[], now: number): boolean {
   let bytes = 0
   for (const row of rows) {
@@ -45,7 +48,10 @@ export function removeExpired(database: Database, rows: readonly OldRow[], now: 
   return rows.length >= MANY || bytes >= MANY * 1024
 }
 
-/** Processes that live for one step only would never get past the first window if they all began there. */
+/**
+ * Picks a random starting point for the scan. Otherwise, short-lived processes would only ever check the first batch of
+ * entries.
+ */
 function randomId(database: Database): number {
   const first = database.number('SELECT min(id) FROM entries') ?? 0
   const span = (database.number('SELECT max(id) FROM entries') ?? 0) - first

@@ -1,12 +1,14 @@
 /**
- * Makes room after a transaction has failed on a full disk.
+ * Frees space after a transaction fails because the disk is full.
  *
- * Commits need room in the log. The log can be used again from its start once it is copied into the file, and that needs room if the
- * file has grown. So a write evicts entries until the copy fits. Reads and housekeeping only try the copy: they remove nothing.
+ * Commits need space in the write-ahead log (WAL). The WAL can be reused after a checkpoint, but the checkpoint itself
+ * needs space if the database has grown. A failed write therefore evicts entries until the checkpoint fits. Reads and
+ * housekeeping only attempt the checkpoint, unless deletions are queued for retry.
  *
- * If not even an eviction can be committed, writes wait for a moment, because a disk is often full only briefly. After that a deletion
- * starts the cache anew, since other processes would go on reading what it was to remove. Other writes fail. They start the cache anew
- * only after a minute, since the cache's own files may be what fills the disk.
+ * If even an eviction can't be committed, writes wait briefly, because disks are often only full for a moment. After
+ * that, a deletion replaces the cache file with an empty one, since other processes would otherwise keep reading the
+ * stale entry. Other writes fail at first. After a minute, they replace the file too, because the cache's own files may
+ * be filling the disk.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { Backlog } from '../entries/backlog.js'
@@ -30,18 +32,24 @@ export interface FullDiskParts {
   readonly onEvicted?: ((count: number) => void) | undefined
 }
 
-/** `'log in use'`: another connection keeps the log from starting anew, so evicting would only make the log longer. */
+/**
+ * `'log in use'` means that another connection prevents the WAL from restarting, so evicting would only make the WAL
+ * grow.
+ */
 type Outcome = 'done' | 'no room' | 'log in use'
 
-/** What one commit frees at most. Its own pages have to fit into what is left of the log. */
+/** The maximum number of bytes to free per commit. The commit itself must fit in the remaining WAL space. */
 const MAX_STEP_BYTES = 256 * 1024
-/** How long writes wait for room that cannot be made, ms. That is within the default `operationTimeout`. */
+/** How long writes wait when no space can be freed, in ms. This is less than the default `operationTimeout`. */
 const MAX_WAIT = 1500
-/** How long no write must have been possible before a write that deletes nothing starts the cache anew, ms. */
+/**
+ * How long the disk must stay full, in ms, before a write other than a deletion replaces the cache file with an empty
+ * one.
+ */
 const MAX_STUCK = 60_000
 
 export class FullDisk {
-  /** Since when no room could be made for callers' writes. */
+  /** When we first failed to free space for a caller's write, or `undefined` if writes are succeeding. */
   #stuckSince: number | undefined
 
   constructor(private readonly parts: FullDiskParts) {}
@@ -50,21 +58,21 @@ export class FullDisk {
     return this.#stuckSince !== undefined
   }
 
-  /** Callers' writes are committed again. */
+  /** Records that callers' writes are succeeding again. */
   noteProgress(): void {
     this.#stuckSince = undefined
   }
 
   /**
-   * Returns what still keeps the jobs from running, if anything.
+   * Tries to free disk space. Returns `undefined` if the jobs can be retried, or else the reason they're still blocked.
    *
-   * @param attempted - the bytes that the failed transaction was to store
+   * @param attempted - The number of bytes that the failed transaction tried to store.
    */
   recover(error: CacheError, purpose: Purpose, attempted: number): Obstacle | undefined {
     const { file, backlog, now } = this.parts
     const database = file.database()
     let outcome = this.#restartLog(database)
-    // Housekeeping also writes the deletions that callers have left behind.
+    // Housekeeping can only evict when it's retrying callers' queued deletions.
     const mayEvict = purpose !== 'upkeep' || !backlog.isEmpty
     if (mayEvict && outcome !== 'log in use') outcome = this.#makeRoom(database, attempted)
     if (outcome === 'done') return undefined
@@ -73,7 +81,7 @@ export class FullDisk {
     if (purpose === 'upkeep') return { error: cause, mayPass: outcome === 'log in use' }
     this.#stuckSince ??= now()
     const stuckFor = now() - this.#stuckSince
-    // If the disk has room, the cache has met a quota or a limit on the size of files, which does not pass by itself.
+    // An error other than `DISK_FULL` indicates a quota or file size limit, which waiting won't fix.
     const isUrgent = purpose === 'removal' || error.code !== 'DISK_FULL'
     const isHopeless = outcome === 'no room' && stuckFor >= (isUrgent ? MAX_WAIT : MAX_STUCK)
     if (isHopeless && file.discard(error)) return undefined
@@ -83,7 +91,8 @@ export class FullDisk {
   #makeRoom(database: Database, attempted: number): Outcome {
     const { disk } = this.parts
     disk.releaseReserve()
-    // A value is in the log and in the file for a moment. One that would take most of the disk is no reason to evict.
+    // A value briefly needs twice its size, in the WAL and in the database. Don't evict for one that would take up most
+    // of the disk.
     const wanted = MIN_COMMIT_BYTES + (3 * attempted <= disk.roomBytes ? 2 * attempted : 0)
     let outcome = this.#restartLog(database)
     if (outcome === 'no room') disk.noteRefusedGrowth()
@@ -97,7 +106,7 @@ export class FullDisk {
     return outcome
   }
 
-  /** Copies the log into the file. Unlike a truncation, this keeps the log's room on the disk. */
+  /** Checkpoints and restarts the WAL. Unlike truncating it, this keeps its disk space allocated for later commits. */
   #restartLog(database: Database): Outcome {
     const { file, log } = this.parts
     try {
@@ -108,7 +117,7 @@ export class FullDisk {
     }
   }
 
-  /** Evicts some entries, and gives their pages back. */
+  /** Evicts a batch of entries and returns their pages to the file system. */
   #shrink(database: Database): 'shrunk' | 'empty' | 'no room' {
     const { file, disk, eviction, now, onEvicted } = this.parts
     const bytes = Math.min(MAX_STEP_BYTES, disk.limits.wal / 4)

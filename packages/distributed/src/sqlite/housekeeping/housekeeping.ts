@@ -1,6 +1,7 @@
 /**
- * Keeps a file near its limit and free of what has ended. Part of that goes with the writes, so that it keeps up with any load and also
- * happens in a process that lives for a moment. The rest is done in steps that `background.ts` asks for.
+ * Keeps the cache file near its size limit and removes expired data. Some of this work runs inside write transactions,
+ * so that it keeps up with heavy loads and happens even in short-lived processes. `background.ts` schedules the rest in
+ * small steps.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { Backlog } from '../entries/backlog.js'
@@ -22,11 +23,13 @@ import { Eviction } from './eviction.js'
 import { ExpirySweep, removeExpired } from './expiry.js'
 import { FullDisk } from './full-disk.js'
 
-/** What one commit frees at most beyond twice what it has stored: a file far above its limit shrinks in steps. */
+/**
+ * A commit frees at most this many bytes plus twice what it stored, so a file far above its limit shrinks gradually.
+ */
 const FREE_STEP_BYTES = 256 * 1024
-/** Eviction looks at one row for so many bytes that it is to free, at most. */
+/** Bounds the work per commit: eviction examines at most one row per this many bytes that it's allowed to free. */
 const BYTES_PER_CANDIDATE = 32
-/** Free pages stay in the file for later writes, up to this many or an eighth of it. */
+/** Free pages are kept for later writes, up to this many or an eighth of the file, whichever is larger. */
 const SPARE_PAGES = 64
 
 export interface HousekeepingParts {
@@ -35,30 +38,36 @@ export interface HousekeepingParts {
   readonly backlog: Backlog
   now(): number
   onError(error: CacheError): void
-  /** Called after the commit that has evicted them. */
+  /** Called after a commit with the number of entries that it evicted. */
   readonly onEvicted?: ((count: number) => void) | undefined
 }
 
-/** What a step has to do. */
+/** The work that `findChores` found for the next housekeeping step. */
 export interface Chores {
   readonly database: Database
   readonly expired: readonly OldRow[]
 }
 
 export class Housekeeping implements WriteHooks {
-  /** Whether this process has removed entries in bulk, and so owes the disk their room. */
+  /** Whether this process has removed entries in bulk. If so, `close` allows extra time to reclaim their disk space. */
   hasInvalidated = false
-  /** Whether it has deleted anything. A few large values count as bulk once their pages turn out to be surplus. */
+  /**
+   * Whether this process has deleted anything. Even a few deletions count as a bulk removal if they leave excess free
+   * pages.
+   */
   hasDeleted = false
   readonly #eviction = new Eviction()
   readonly #sweep = new ExpirySweep()
-  /** `Database.storedBytes` when the transaction began, and when the size was last looked at. */
+  /** The values of `Database.storedBytes` at the start of the transaction and at the last size check. */
   #storedAtBegin = 0
   #storedAtCheck = 0
   #evictedAtBegin = 0
-  /** Only a process that stores evicts: a tool that looks into a file need not know its limit. */
+  /**
+   * Whether eviction may be needed. Only storing entries sets this, so a tool that just inspects the file doesn't need
+   * the right `maxBytes`.
+   */
   #mayBeTooLarge = false
-  /** The connection that the size of the log was set for. */
+  /** The connection whose WAL size limits have been configured. */
   #configured: Database | undefined
   readonly #disk: DiskShare
   readonly #log: LogSize
@@ -107,7 +116,8 @@ export class Housekeeping implements WriteHooks {
     const unchecked = database.storedBytes - this.#storedAtCheck
     // While the disk counts as full, each commit measures it again, so that the limits rise as soon as it has room.
     if (isFirstWrite || unchecked >= this.#disk.limits.unchecked || this.isOutOfRoom) {
-      // A commit that cannot fit in both the log and the file would fill the disk before it fails.
+      // Fail early if the data can't fit in both the WAL and the database, because attempting the commit would fill the
+      // disk.
       if (2 * (database.storedBytes - this.#storedAtBegin) > this.#disk.roomBytes)
         throw fileError(database.path, 'DISK_FULL')
       const now = this.parts.now()
@@ -124,21 +134,22 @@ export class Housekeeping implements WriteHooks {
   }
 
   afterCommit(database: Database, purpose: Purpose): void {
-    // Behind a blocked log, deletions go on while other writes are refused.
+    // While the WAL can't restart, deletions succeed even though other writes are rejected, so they don't show that the
+    // disk has recovered.
     const hasStored = database.storedBytes > this.#storedAtBegin
     if (hasStored || (purpose !== 'upkeep' && !this.#log.isBlocked)) this.#fullDisk.noteProgress()
     this.parts.onEvicted?.(this.#eviction.evicted - this.#evictedAtBegin)
     try {
       this.#log.afterCommit(database)
     } catch {
-      // The commit stands. The next write meets the same trouble, if it lasts, and reports it.
+      // The commit succeeded, so ignore the checkpoint error. If the problem persists, the next write will report it.
     }
   }
 
   recover(error: CacheError, purpose: Purpose): Obstacle | undefined {
     const { file } = this.parts
     if (!file.isOpen) {
-      // Opening the file takes room, too.
+      // Even opening the file needs disk space, so delete the `-reserve` file and retry.
       this.#disk.releaseReserve()
       return undefined
     }
@@ -147,12 +158,15 @@ export class Housekeeping implements WriteHooks {
     return this.#fullDisk.recover(error, purpose, storedBytes - this.#storedAtBegin)
   }
 
-  /** The last connection that closes copies the log into the file, which may shrink only then. */
+  /**
+   * Deletes the `-reserve` file if it's no longer needed. The database may only shrink when the last connection closes
+   * and checkpoints the WAL.
+   */
   afterClose(): void {
     try {
       if (this.#configured !== undefined) this.#disk.dropNeedlessReserve()
     } catch {
-      // The next process that tidies up removes it.
+      // The next process that runs housekeeping will delete the reserve file.
     }
   }
 
@@ -171,7 +185,7 @@ export class Housekeeping implements WriteHooks {
     return isDue || this.#hasUrgentWork(database, now) ? { database, expired } : undefined
   }
 
-  /** Takes one step in a write transaction. Returns whether the next one should follow at once. */
+  /** Runs one housekeeping step inside a write transaction. Returns `true` if urgent work remains. */
   doChores(database: Database, chores: Chores): boolean {
     const now = this.parts.now()
     const hasMoreExpired = this.#tidy(database, chores.database === database ? chores.expired : [], now)
@@ -179,7 +193,7 @@ export class Housekeeping implements WriteHooks {
     if (surplus > 0) {
       this.hasInvalidated ||= this.hasDeleted
       releasePages(database, Math.min(surplus + SPARE_PAGES, FREE_STEP_BYTES / PAGE_BYTES))
-      // The file gets shorter with a checkpoint.
+      // Request a checkpoint, because the file doesn't shrink on disk until then.
       if (surplusPages(database) <= 0) this.#log.shrinkAfterCommit()
     }
     this.#log.checkAfterCommit()
@@ -192,7 +206,7 @@ export class Housekeeping implements WriteHooks {
     return unclaimedInvalidations(database, now).length > 0 || surplusPages(database) > 0
   }
 
-  /** Returns whether more entries have probably expired. */
+  /** Runs one batch of each routine cleanup task. Returns whether more expired entries are likely. */
   #tidy(database: Database, expired: readonly OldRow[], now: number): boolean {
     this.#eviction.saveUses(database)
     resume(database, unclaimedInvalidations(database, now), now)
@@ -202,25 +216,29 @@ export class Housekeeping implements WriteHooks {
     return removeExpired(database, expired, now)
   }
 
-  /** @param stored - what this process has stored since it last looked at the size */
+  /**
+   * Evicts entries and releases pages to bring the file toward its size limit. @param stored - The bytes that this
+   * process has stored since its last size check.
+   */
   #makeRoom(database: Database, stored: number): void {
     const { used } = this.#disk.limits
     const maxBytes = FREE_STEP_BYTES + 2 * stored
     const usedBytes = (): number => (pageCount(database) - freePages(database)) * PAGE_BYTES
-    // A disk may be short of room for a moment only, so its margin is regained no faster than entries are stored.
+    // Low disk space may be temporary, so shrink toward the lowered limit gradually, in proportion to the bytes being
+    // stored.
     const target = Math.min(this.parts.limits.used, Math.max(used, usedBytes() - 2 * stored))
     const excess = (): number => usedBytes() - target
     const wanted = excess()
     let isDone = wanted <= maxBytes
     if (wanted > 0) {
       const now = this.parts.now()
-      // What is invalidated already goes before what is live.
+      // Remove entries that are already invalidated before evicting live ones.
       const invalidated = unclaimedInvalidations(database, now)
       if (invalidated.length > 0) resume(database, invalidated, now)
       const bytes = Math.min(invalidated.length > 0 ? excess() : wanted, maxBytes)
       if (bytes > 0 && !this.#eviction.evict(database, bytes, maxBytes / BYTES_PER_CANDIDATE, now)) isDone = false
     }
-    // A large value makes the file grow before room is made for it.
+    // A large value grows the file before eviction runs, so release the excess pages afterward.
     const overshoot = Math.min(pageCount(database) * PAGE_BYTES - used, freePages(database) * PAGE_BYTES)
     if (overshoot > this.#disk.limits.wal / 2) {
       releasePages(database, Math.ceil(Math.min(overshoot, maxBytes) / PAGE_BYTES))
@@ -231,7 +249,8 @@ export class Housekeeping implements WriteHooks {
 }
 
 function surplusPages(database: Database): number {
-  // A copy that a tool has made may lack incremental vacuum, and could never get rid of them.
+  // A copy made by an external tool may have incremental vacuum disabled, in which case free pages can never be
+  // released.
   if (database.number('PRAGMA auto_vacuum') === 0) return 0
   return freePages(database) - Math.max(SPARE_PAGES, Math.floor(pageCount(database) / 8))
 }
