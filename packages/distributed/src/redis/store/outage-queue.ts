@@ -65,7 +65,7 @@ export function queueForUnreachableOwners(
 }
 
 async function mayHaveRecord(replica: Replica, key: string): Promise<boolean> {
-  const options = { deadline: replica.probeDeadline, isBackground: true }
+  const options = { deadline: replica.probeDeadline, background: true }
   const { reply } = await replica.request(['GETRANGE', key, '0', '0'], options)
   return !(reply instanceof Uint8Array) || reply.length > 0
 }
