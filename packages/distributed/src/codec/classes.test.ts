@@ -265,6 +265,6 @@ describe('a second copy of a registered class', () => {
     ['class User {}', 'class Order {}'],
     ['class e{constructor(t){this.name=t}}', 'class e{constructor(t){this.price=t}}'],
   ])('is not suspected of an unrelated class: %s and %s', (registered, other) => {
-    expect(store(registered, other)).toThrow('add its class to the option `classes`')
+    expect(store(registered, other)).toThrow('add its class to the `classes` option')
   })
 })

@@ -76,7 +76,7 @@ export class RegisteredClass {
     }
     if (codec.decode === undefined && hasHiddenState(codec.class)) {
       throw new CacheConfigError(
-        `${option} has private fields or extends a built-in class, so its properties do not restore it: ` +
+        `${option} has private fields or extends a built-in class, so it cannot be restored from its properties: ` +
           'register it as { class, encode, decode }',
       )
     }
@@ -99,7 +99,7 @@ export class RegisteredClass {
     }
     if (codec.decode !== undefined || isPlainObject(data)) return data
     throw new Refusal(
-      `an instance of ${this.name}, whose \`encode\` returned no plain object: give it a \`decode\`, too`,
+      `an instance of ${this.name}, whose \`encode\` did not return a plain object: return one, or give it a \`decode\` function`,
     )
   }
 

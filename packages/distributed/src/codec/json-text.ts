@@ -12,7 +12,7 @@ export function toJson(value: unknown): string {
   const text: string | undefined = JSON.stringify(value)
   if (text === undefined) {
     const what = typeof value === 'object' ? 'an object whose toJSON returns nothing' : quoted(value)
-    throw new Error(`JSON has no form for ${what}: store plain data`)
+    throw new Error(`JSON cannot represent ${what}: store plain data`)
   }
   checkContainers(text)
   return text

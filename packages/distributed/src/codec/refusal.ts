@@ -34,7 +34,7 @@ export class Refusal extends Error {
       seen.add(container)
       path = (path + step).slice(0, MAX_PATH_LENGTH)
     }
-    const reason = this.isCycle ? 'an object that contains itself: leave out the reference back' : this.message
+    const reason = this.isCycle ? 'an object that contains itself: remove the circular reference' : this.message
     this.message = `${path} is ${reason}${this.advice === undefined ? '' : `, or ${this.advice}`}`
   }
 }
@@ -58,21 +58,21 @@ export function unknownClass(instance: object): Refusal {
   if (types.isPromise(instance)) return new Refusal('a Promise: await it first')
   if (name === 'Response' || name === 'Request') {
     return new Refusal(
-      `a ${name}: store \`await ${name.toLowerCase()}.json()\` or its text, and what you need of its headers`,
+      `a ${name}: store \`await ${name.toLowerCase()}.json()\` or its text, along with any headers that you need`,
     )
   }
   return new Refusal(
     `an instance of ${name || 'a class'}, which would come back without its methods: ` +
-      "add its class to the option `classes`, or set `codec: 'json'` (which exposes fields that only @Exclude() hides)",
+      "add its class to the `classes` option, or set `codec: 'json'` (which exposes fields that only @Exclude() hides)",
   )
 }
 
 /** Returns the error for an instance whose class appears to be a duplicate of the one registered as `name`. */
 export function copiedClass(name: string): Refusal {
   return new Refusal(
-    `an instance of a class that looks like classes.${name}, but is another one. Each bundle of Next.js and each reload of a ` +
+    `an instance of a class that looks like classes.${name}, but is a different class. Each Next.js bundle and each reload of a ` +
       'module has its own copy of a class: if the cache is kept on `globalThis`, keep the class there too. ' +
-      'If the classes are unrelated, add this one to the option `classes` under another name',
+      'If the classes are unrelated, add this one to the `classes` option under another name',
   )
 }
 

@@ -199,7 +199,9 @@ describe('ValueCodec', () => {
     }
     expect(travel({ a: new Money(1) }, json)).toEqual({ a: { amount: 1 } })
     expect(() => travel(1n, json)).toThrow(CacheSerializationError)
-    expect(() => travel('a', { encode: () => 5 as never, decode: () => 1 })).toThrow(/no Uint8Array and no string/)
+    expect(() => travel('a', { encode: () => 5 as never, decode: () => 1 })).toThrow(
+      /must return a Uint8Array or a string/,
+    )
     const buffer = new Uint8Array(1)
     const reusing = new ValueCodec({ codec: { encode: (n) => buffer.fill(Number(n)), decode: (bytes) => bytes[0] } })
     expect(['1', '2'].map((n) => reusing.encode('key', n)).map((each) => reusing.decode('key', each))).toEqual([1, 2])

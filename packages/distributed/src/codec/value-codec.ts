@@ -169,10 +169,12 @@ function encodeCustom(value: unknown, codec: CustomCodec): Encoded {
   // Copy the bytes in case the encoder reuses its buffer.
   if (types.isUint8Array(encoded)) return encodedAs(format.CUSTOM_BYTES, new Uint8Array(encoded))
   if (typeof encoded !== 'string') {
-    throw new Error(`the option codec encoded it to ${quoted(encoded)}, which is no Uint8Array and no string`)
+    throw new Error(`codec.encode returned ${quoted(encoded)}, but it must return a Uint8Array or a string`)
   }
   if (isWellFormed(encoded)) return encodedAs(format.CUSTOM_TEXT, Buffer.from(encoded))
-  throw new Error('the option codec returned half of a surrogate pair, which UTF-8 lacks: escape it, or return bytes')
+  throw new Error(
+    'codec.encode returned half of a surrogate pair, which UTF-8 cannot represent: escape it, or return bytes',
+  )
 }
 
 function runZlib(method: 'deflateRaw' | 'inflateRaw', bytes: Uint8Array, options: ZlibOptions): Promise<Buffer> {
@@ -191,7 +193,7 @@ function encodedAs(codec: number, payload: Uint8Array): Encoded {
 }
 
 function tooLarge(key: string): CacheValueError {
-  const message = `the value of '${key}' is too large when encoded; at most ${MAX_BYTES} bytes are stored: store less, or in parts`
+  const message = `the value of '${key}' is too large when encoded; at most ${MAX_BYTES} bytes can be stored: store a smaller value, or split it across several keys`
   return new CacheValueError(message, { key })
 }
 

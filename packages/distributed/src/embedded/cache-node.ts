@@ -337,7 +337,7 @@ function checkOptions(options: CacheNodeOptions) {
   if (bytes < MIN_MEMORY) throw invalid('maxMemory', 'at least 1mb', maxMemory)
   createPolicy(evictionPolicy, 1)
   if (password !== undefined && (typeof password !== 'string' || password === '')) {
-    throw new CacheConfigError('password must be a non-empty string; without one, leave it out')
+    throw new CacheConfigError('password must be a non-empty string; omit the option to run without a password')
   }
   if (tls !== undefined) {
     checkTls(tls)

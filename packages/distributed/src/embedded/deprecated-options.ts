@@ -41,7 +41,7 @@ const IGNORED = {
 const REMOVED = {
   workers: 'a node uses one core; start several nodes, or use Valkey or Redis',
   users: 'give `password`, or use the ACLs of Valkey or Redis',
-  snapshot: 'a node keeps nothing over a restart; use Valkey or Redis',
+  snapshot: 'entries do not survive a restart; use Valkey or Redis',
   http: 'check health with PING, and read getStats()',
   clock: 'a node reads Date.now(); fake that in tests',
 }

@@ -38,7 +38,8 @@ export type CheckedSqliteOptions<T> = CheckedSharedOptions<T> & CacheFileOptions
 
 /** Validates the options and applies defaults. @throws CacheConfigError for an invalid option */
 export function checkSqliteOptions<T>(raw: SqliteCacheOptions<T>): CheckedSqliteOptions<T> {
-  if (typeof raw === 'string') throw new CacheConfigError('SqliteCache takes options: write new SqliteCache({ path })')
+  if (typeof raw === 'string')
+    throw new CacheConfigError('SqliteCache expects an options object, not a string: write new SqliteCache({ path })')
   checkKnownOptions(raw, ['path', 'maxBytes', 'mustExist', ...SHARED_OPTIONS], 'SqliteCache')
   const { path, maxBytes = '1gb', mustExist = false } = raw
   return {

@@ -200,7 +200,7 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     })
     const bytes = rows.reduce((sum, { row }) => sum + (row?.bytes ?? 0), 0)
     if (bytes > limits.write) {
-      const text = `the transaction writes ${bytes} bytes, and the cache file ${file.path} takes ${limits.write} at once: split it, or raise maxBytes`
+      const text = `the transaction writes ${bytes} bytes, but the cache file ${file.path} allows at most ${limits.write} bytes per transaction: split it, or raise maxBytes`
       throw new CacheTransactionError(text, { code: 'TOO_LARGE', node: file.path })
     }
     const run = (database: Database): string[] | undefined => {
@@ -328,7 +328,7 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     const { limits, file } = this.context
     const row = newRow(this.names, this.names.stored(name), entry)
     if (row.bytes <= limits.write) return row
-    const text = `the entry ${quoted(name)} has ${row.bytes} bytes, and the cache file ${file.path} takes ${limits.write} at once: store less, or raise maxBytes`
+    const text = `the entry ${quoted(name)} is ${row.bytes} bytes, but the cache file ${file.path} allows at most ${limits.write} bytes per entry: store a smaller value, or raise maxBytes`
     throw new CacheValueError(text, { key: name, node: file.path })
   }
 

@@ -76,6 +76,6 @@ export class SqliteStore implements CacheStore<FileLookup> {
 }
 
 function backlogFull(path: string): CacheConnectionError {
-  const text = `more than ${MAX_BACKLOG} deletions and writes could not be made in the cache file ${path}, which is all that is queued, so the namespaces with the most of them lose their entries as soon as the file can be written again`
+  const text = `the retry queue for the cache file ${path} is full because more than ${MAX_BACKLOG} deletions and writes failed; the namespaces with the most queued changes will be cleared as soon as the file is writable again`
   return new CacheConnectionError(text, { node: path, code: 'QUEUE_FULL' })
 }
