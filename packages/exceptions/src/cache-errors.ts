@@ -1,17 +1,24 @@
-/** The errors of every cache, local or distributed. Facts are fields; messages say what to do. */
+/**
+ * Errors that both local and shared caches throw. Their fields hold details for programs, and their messages explain
+ * the fix.
+ */
 import { brandError, MTAIOError, type MTAIOErrorOptions } from './mtaio-error.js'
 
-/** Facts that any cache error may carry. */
+/** Details that you can attach to any cache error. */
 export interface CacheErrorOptions extends MTAIOErrorOptions, Partial<Pick<CacheError, 'key' | 'node'>> {}
 
-/** Root of all cache errors. */
+/**
+ * The base class of all cache errors. Check `code` to tell failures apart, because messages can change between
+ * releases.
+ */
 export class CacheError extends MTAIOError {
-  // Only declared: logs do not show what an error does not have.
-  /** The key concerned, if one is. */
+  // These fields use `declare` so that they don't appear in logs as `undefined` when they aren't set.
+  /** The affected key, if any. */
   declare readonly key: string | undefined
-  /** The node concerned, as `host:port`, if one is. */
+  /** The affected server as `host:port`, if any. */
   declare readonly node: string | undefined
 
+  /** Creates an error with an optional `code`, `cause`, `key`, and `node`. */
   constructor(message: string, options: CacheErrorOptions = {}) {
     super(message, options)
     const { key, node } = options
@@ -20,43 +27,57 @@ export class CacheError extends MTAIOError {
   }
 }
 
-/** A key is invalid, or `getOrThrow` did not find it (`code: 'KEY_NOT_FOUND'`; otherwise `'INVALID_KEY'`). */
+/** Thrown when a key is invalid (code `'INVALID_KEY'`) or `getOrThrow` doesn't find it (code `'KEY_NOT_FOUND'`). */
 export class CacheKeyError extends CacheError {}
 
-/** A value cannot be stored: `undefined`, too large, or of a kind that cannot be stored. */
+/**
+ * Thrown when a value can't be stored, for example because it's `undefined`, is too large, has an unsupported type, or
+ * fails schema validation.
+ */
 export class CacheValueError extends CacheError {}
 
-/** An option, duration or argument is invalid. The message quotes it. */
+/** Thrown when an option, duration, or argument is invalid. The message identifies which one. */
 export class CacheConfigError extends CacheError {}
 
-/** Facts of a transaction that did not commit. */
+/** Details for a {@link CacheTransactionError}. */
 export interface CacheTransactionErrorOptions extends CacheErrorOptions {
+  /** The keys that conflicted, if any. */
   keys?: readonly string[] | undefined
 }
 
 /**
- * A transaction did not commit.
+ * Thrown when a transaction fails or its commit can't be confirmed. `code` gives the reason:
  *
- * `code` is `'CONFLICT'` (something read was changed; nothing applied), `'TOO_LARGE'` (it cannot fit; nothing applied),
- * `'CLOSED'` (used after its end), `'CROSS_PLACEMENT'` (keys without one placement tag) or `'UNKNOWN_OUTCOME'`.
+ * - `'CONFLICT'`: A key changed after the transaction read it. Nothing was written.
+ * - `'TOO_LARGE'`: The transaction doesn't fit in the cache. Nothing was written.
+ * - `'CLOSED'`: The transaction was used after it ended.
+ * - `'CROSS_PLACEMENT'`: The keys don't share a hash tag, such as `{user:7}`.
+ * - `'UNKNOWN_OUTCOME'`: The commit may or may not have been applied.
  */
 export class CacheTransactionError extends CacheError {
-  /** The keys that conflicted; empty where no key caused the failure. */
+  /** The keys that conflicted. It's empty if no particular key caused the failure. */
   readonly keys: readonly string[]
 
+  /** Creates a transaction error. Pass the reason as `code` and any conflicting keys as `keys`. */
   constructor(message: string, options: CacheTransactionErrorOptions = {}) {
     super(message, options)
     this.keys = options.keys ?? []
   }
 }
 
-/** A load exceeded `timeout` (code `'TIMEOUT'`), requested its own key (`'CYCLE'`), or failed in the background. */
+/**
+ * Indicates that a loader exceeded `timeout` (code `'TIMEOUT'`), requested its own key (code `'CYCLE'`), or failed in
+ * the background.
+ */
 export class CacheLoadError extends CacheError {}
 
-/** Another caller has held a lock until `timeout` (code `'LOCKED'`), or a holder has lost its lock (`'LOCK_LOST'`). */
+/**
+ * Indicates that a lock couldn't be acquired within `timeout` (code `'LOCKED'`), or was lost while it was held (code
+ * `'LOCK_LOST'`).
+ */
 export class CacheLockError extends CacheError {}
 
-/** The cache was closed and can no longer be used. */
+/** Thrown when you use a cache after closing it (code `'CLOSED'`). */
 export class CacheClosedError extends CacheError {}
 
 brandError(CacheError, 'CacheError', 'CACHE_ERROR')

@@ -1,42 +1,50 @@
-/** The errors between a client and its nodes. Each says which nodes failed, why, and what is known of the outcome. */
+/**
+ * Errors from shared caches. They report which servers failed, why, and whether the operation may have taken effect.
+ */
 import { CacheError, type CacheErrorOptions } from './cache-errors.js'
 import { brandError } from './mtaio-error.js'
 
-/** Bytes under a key could not be decoded, or a value could not be encoded. */
+/** Indicates that a value couldn't be serialized, or that stored data couldn't be deserialized. */
 export class CacheSerializationError extends CacheError {}
 
-/** Facts of a failure to reach nodes. */
+/** Details for a {@link CacheConnectionError}. */
 export interface CacheConnectionErrorOptions extends CacheErrorOptions {
+  /** The error from each server that failed, keyed by `host:port`. */
   causes?: ReadonlyMap<string, unknown> | undefined
 }
 
-/** No node could be reached. `causes` has the error of each. */
+/**
+ * Thrown when a shared cache is unreachable or its server rejects a command. Check `code` for the reason and `causes`
+ * for per-server errors.
+ */
 export class CacheConnectionError extends CacheError {
-  /** Each node that failed, as `host:port`, with its own error. */
+  /** The error from each server that failed, keyed by `host:port`. */
   declare readonly causes: ReadonlyMap<string, unknown>
 
+  /** Creates a connection error. Pass per-server errors as `causes`. */
   constructor(message: string, { causes = new Map(), ...options }: CacheConnectionErrorOptions = {}) {
     super(message, options)
-    // Logs show the only error once, as `cause`.
+    // A single error already appears in logs as `cause`, so only show `causes` if there are several.
     Object.defineProperty(this, 'causes', { value: causes, enumerable: causes.size > 1 })
   }
 }
 
-/** A deadline passed. Whether a write took effect is unknown. */
+/** Thrown when a cache operation times out. A write that timed out may still have been applied. */
 export class CacheTimeoutError extends CacheConnectionError {}
 
-/** Facts of a missed quorum. */
+/** Details for a {@link CacheQuorumError}. */
 export interface CacheQuorumErrorOptions
   extends CacheConnectionErrorOptions,
     Pick<CacheQuorumError, 'required' | 'acknowledged'> {}
 
-/** Too few replicas answered for the quorum. Those that did may have stored a write. */
+/** Thrown when too few replicas respond to reach a quorum. The replicas that did respond may have applied the write. */
 export class CacheQuorumError extends CacheConnectionError {
-  /** How many replicas had to answer. */
+  /** The number of replicas that had to respond. */
   readonly required: number
-  /** How many did. */
+  /** The number of replicas that responded. */
   readonly acknowledged: number
 
+  /** Creates a quorum error from the `required` and `acknowledged` replica counts. */
   constructor(message: string, options: CacheQuorumErrorOptions) {
     super(message, options)
     this.required = options.required
@@ -44,21 +52,25 @@ export class CacheQuorumError extends CacheConnectionError {
   }
 }
 
-/** Facts of a batch that failed in part. */
+/** Details for a {@link CacheBatchError}. */
 export interface CacheBatchErrorOptions
   extends CacheConnectionErrorOptions,
     Pick<CacheBatchError, 'succeeded' | 'failed'> {}
 
-/** Some keys of a batch failed; the others took effect. */
+/**
+ * Thrown when a batch operation fails for some keys, which are listed in `failed`. It still took effect for the keys in
+ * `succeeded`.
+ */
 export class CacheBatchError extends CacheConnectionError {
   /** Keys whose operation succeeded. */
   declare readonly succeeded: readonly string[]
   /** Keys whose operation failed, each with its error. */
   declare readonly failed: ReadonlyMap<string, unknown>
 
+  /** Creates a batch error from the keys that `succeeded` and `failed`. */
   constructor(message: string, options: CacheBatchErrorOptions) {
     super(message, options)
-    // Not enumerable: logs would show thousands of lines, a stack for each key.
+    // These properties aren't enumerable, because logging a stack trace for each key could print thousands of lines.
     Object.defineProperties(this, { succeeded: { value: options.succeeded }, failed: { value: options.failed } })
   }
 }

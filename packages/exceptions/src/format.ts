@@ -1,11 +1,12 @@
-/** Renders errors as text for people and logs, and wraps other errors in ours. */
+/** Utilities for formatting errors and wrapping them in mtaio's error classes. */
 import type { MTAIOError, MTAIOErrorOptions } from './mtaio-error.js'
 
 const MAX_CAUSES = 8
 
 /**
- * Renders an error and its causes, one line each, without stacks: `CacheQuorumError [QUORUM]: message`, then
- * `  caused by …`. Takes any value; follows at most 8 causes, so a circular chain ends.
+ * Formats an error and its causes without stack traces, as `CacheQuorumError [QUORUM]: message` followed by a
+ * `caused by …` line for each cause. Accepts any thrown value. It follows at most eight causes, so circular chains are
+ * safe.
  */
 export function formatException(error: unknown): string {
   const lines = [headline(error)]
@@ -18,10 +19,10 @@ export function formatException(error: unknown): string {
 }
 
 /**
- * Wraps any thrown value in an error of `type`, keeping it as `cause`. An error that already is of that type is
- * returned as it is, so wrapping twice adds nothing.
+ * Wraps any thrown value in an error of the given `type`, with the original as its `cause`. If the error already has
+ * that type and you don't pass `message`, it's returned unchanged.
  *
- * @param message - defaults to the original's message
+ * @param message - Defaults to the original error's message.
  */
 export function wrapException<E extends MTAIOError>(
   error: unknown,
@@ -32,7 +33,7 @@ export function wrapException<E extends MTAIOError>(
   return new type(message ?? messageOf(error), { cause: error })
 }
 
-/** Under Jest, the errors of Node's modules come from another realm. */
+/** `instanceof Error` isn't enough, because under Jest, errors from Node.js modules come from another realm. */
 function isError(value: unknown): value is Error {
   return value instanceof Error || Object.prototype.toString.call(value) === '[object Error]'
 }

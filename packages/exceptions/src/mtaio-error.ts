@@ -1,26 +1,30 @@
-/** The root of every error that mtaio throws, with an `instanceof` that works across two loaded copies of this package. */
+/** The base error class, with an `instanceof` check that works even if two copies of this package are loaded. */
 
-/** Options that every mtaio error accepts beside its message. */
+/** Options that every mtaio error constructor accepts. */
 export interface MTAIOErrorOptions {
   /** Stable, machine-readable reason, such as `'CONFLICT'`. Defaults to the class's own code. */
   code?: string | undefined
-  /** Why it happened; kept as the standard `Error.cause`. */
+  /** The underlying error, exposed as the standard `Error.cause`. */
   cause?: unknown
 }
 
-/** Root of all mtaio errors. `code` is stable across releases; messages are for people and may change. */
+/**
+ * The base class of all mtaio errors. Match on `code`, which is stable across releases, rather than on the message,
+ * which can change.
+ */
 export class MTAIOError extends Error {
   /** Stable, machine-readable reason. */
   readonly code: string
 
+  /** Creates an error with an optional `code` and `cause`. */
   constructor(message: string, options: MTAIOErrorOptions = {}) {
     super(message, options.cause === undefined ? undefined : { cause: options.cause })
     this.code = options.code ?? (this as unknown as Brand).defaultCode
   }
 
   /**
-   * An ESM and a CJS copy of this package can meet in one process. Each branded class therefore recognises
-   * instances by a registered symbol; a user's own subclass, which has no brand, keeps the ordinary rule.
+   * Makes `instanceof` work when a process loads both the ESM and CommonJS copies of this package. Built-in error
+   * classes recognize their instances by a `Symbol.for` property. Your own subclasses use the normal prototype check.
    */
   static override [Symbol.hasInstance](value: unknown): boolean {
     const { defaultCode, name } = this.prototype as unknown as Brand
@@ -30,7 +34,7 @@ export class MTAIOError extends Error {
   }
 }
 
-/** What each class of this package has on its prototype. */
+/** The properties that `brandError` adds to each error class's prototype. */
 interface Brand {
   readonly name: string
   readonly defaultCode: string
@@ -39,8 +43,8 @@ interface Brand {
 const brandOf = (name: string) => Symbol.for(`@mtaio/exceptions/${name}`)
 
 /**
- * Gives an error class its name, its default code and the brand by which other copies of the package know it.
- * Called once, beside each class of this package. Names are set by hand, as minifiers rename classes.
+ * Sets an error class's name, its default code, and the symbol that other copies of this package use to recognize it.
+ * Call it once per class. The name is passed explicitly because minifiers rename classes.
  */
 export function brandError(
   type: abstract new (...args: never[]) => MTAIOError,

@@ -1,4 +1,4 @@
-/** The choice of a policy: a function that brings its own code, or a name. */
+/** Selects an eviction policy by its factory function or its name. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { fifo } from './fifo.js'
 import { instantiatePolicy } from './instantiate.js'
@@ -10,22 +10,26 @@ import type { Policy, PolicyFactory } from './policy.js'
 const NAMES = { SIEVE: 'sieve', S3FIFO: 's3-fifo', WTinyLFU: 'w-tinylfu', ADAPTIVE: 'adaptive' } as const
 
 /**
- * The basic policies. `SIEVE`, `S3FIFO`, `WTinyLFU` and `ADAPTIVE` are only names, which a browser bundle refuses: import the
- * policy there, as in `evictionPolicy: wTinyLfu`.
+ * The built-in eviction policies. `LRU`, `LFU`, and `FIFO` work everywhere. `SIEVE`, `S3FIFO`, `WTinyLFU`, and
+ * `ADAPTIVE` are just name strings, which browser bundles reject. In a browser, import the policy instead, as in
+ * `evictionPolicy: wTinyLfu`.
  */
 export const EvictionPolicy = /* @__PURE__ */ withNames({
   /** Evicts the least recently used entry. */
   LRU: lru,
-  /** Evicts the least frequently used entry; among equals, the least recently used. */
+  /** Evicts the least frequently used entry. In a tie, it evicts the least recently used one. */
   LFU: lfu,
-  /** Evicts the oldest entry. Reads and updates do not matter. */
+  /** Evicts the oldest entry, regardless of reads and updates. */
   FIFO: fifo,
 })
 
-/** What the option `evictionPolicy` takes beside names: a basic policy, an imported one, or one of your own. */
+/** A built-in or custom policy factory. The `evictionPolicy` option accepts either this or a policy name. */
 export type EvictionPolicy = PolicyFactory
 
-/** Each member prints as its name. Those that are only names are not enumerable, so `Object.values` gives functions. */
+/**
+ * Makes each factory convert to its name as a string, and adds the name-only members. Those aren't enumerable, so
+ * `Object.values` only returns factories.
+ */
 function withNames<T extends Record<string, PolicyFactory>>(policies: T): T & typeof NAMES {
   for (const [member, factory] of Object.entries(policies)) factory.toString = () => member.toLowerCase()
   for (const [member, value] of Object.entries(NAMES)) Object.defineProperty(policies, member, { value })
@@ -33,9 +37,10 @@ function withNames<T extends Record<string, PolicyFactory>>(policies: T): T & ty
 }
 
 /**
- * Returns the policy of a name. Case, `-` and `_` do not count: `'LRU'`, `'s3fifo'`, `'W_TINYLFU'`. Brings the code of all.
+ * Looks up a policy by name, ignoring case, hyphens, and underscores, so `'LRU'`, `'s3fifo'`, and `'W_TINYLFU'` all
+ * work. Importing this function adds every policy to your bundle.
  *
- * @throws CacheConfigError that lists the names
+ * @throws `CacheConfigError` if the name is unknown. The message lists the valid names.
  */
 export function policyNamed(name: string): PolicyFactory {
   const letters = (text: string): string => text.toLowerCase().replace(/[\s_-]/g, '')
@@ -46,10 +51,11 @@ export function policyNamed(name: string): PolicyFactory {
 }
 
 /**
- * Makes the policy that a user chose. Brings the code of all policies; `instantiatePolicy` takes no names, and brings none.
+ * Creates a policy from its factory or name. Importing this function adds every policy to your bundle. To avoid that,
+ * use `instantiatePolicy`, which only accepts factories.
  *
- * @param capacity - entries, or units of weight; `Infinity` if there is no bound
- * @throws CacheConfigError unless `choice` is the name of a policy, or a function that returns one
+ * @param capacity - The cache's limit in entries or units of weight, or `Infinity` if it's unbounded.
+ * @throws `CacheConfigError` if `choice` is neither a policy name nor a function that returns a policy.
  */
 export function createPolicy(choice: PolicyFactory | PolicyName, capacity: number): Policy {
   return instantiatePolicy(typeof choice === 'string' ? policyNamed(choice) : choice, capacity)

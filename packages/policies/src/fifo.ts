@@ -1,10 +1,11 @@
-/** FIFO: evicts the oldest entry. Reads and updates do not matter. Exact, O(1), 8 bytes an entry. */
+/** Exact first-in, first-out eviction. Operations are O(1), and it uses 8 bytes per entry. */
 import { LRU } from './lru.js'
 import type { PolicyFactory } from './policy.js'
 
+/** An eviction policy that evicts the oldest entry, regardless of reads and updates. Pass it as `evictionPolicy`. */
 export const fifo: PolicyFactory = () => new FIFO()
 
-/** An LRU in which nothing but the arrival is a use. */
+/** The implementation of the {@link fifo} policy: an LRU list that ignores reads and updates. */
 export class FIFO extends LRU {
   override onHit(): void {}
   override onUpdate(): void {}

@@ -1,10 +1,12 @@
-/** Makes a policy from its factory. Brings the code of none, so a bundle has only the policies that it imports. */
+/** This module doesn't import any policies, so that bundles only include the ones that the application imports. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Policy, PolicyFactory } from './policy.js'
 
 /**
- * @param capacity - entries, or units of weight; `Infinity` if there is no bound
- * @throws CacheConfigError if `factory` is not a function that returns a policy
+ * Creates a policy from its factory. Unlike `createPolicy`, it doesn't add the built-in policies to your bundle.
+ *
+ * @param capacity - The cache's limit in entries or units of weight, or `Infinity` if it's unbounded.
+ * @throws `CacheConfigError` if `factory` isn't a function that returns a policy.
  */
 export function instantiatePolicy(factory: PolicyFactory, capacity: number): Policy {
   let policy: Policy | undefined

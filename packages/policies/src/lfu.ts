@@ -1,25 +1,34 @@
 /**
- * LFU: evicts the least frequently used entry; among equals, the least recently used. O(1), 16 bytes an entry.
+ * Least frequently used (LFU) eviction, with ties broken by recency. Operations are O(1), and it uses 16 bytes per
+ * entry.
  *
- * Structure. One list holds all entries in the order of eviction, so the victim is its first. Entries that were used equally
- * often lie side by side, and the newest of each such group is known. A use moves an entry behind the newest of the next
- * group; where nothing was used so often, behind that of its own. The arrival is the first use. Entries that were used
- * 511 times count as equal: what was popular long ago can leave, and `newest` stays in the processor's cache.
+ * One linked list holds all entries in eviction order. Entries with the same use count are adjacent, and `newest`
+ * points to the last entry in each such group. A use moves an entry to the end of the group with the next count, or
+ * after its own group if that one is empty. Insertion counts as the first use. Counts are capped at 511, so that
+ * formerly hot keys can still be evicted and `newest` fits in the CPU cache.
  *
- * Reference: K. Shah, A. Mitra, D. Matani, "An O(1) algorithm for implementing the LFU cache eviction scheme", 2010. Its list
- * of lists is one list here.
+ * Reference: K. Shah, A. Mitra, D. Matani, "An O(1) algorithm for implementing the LFU cache eviction scheme", 2010.
+ * This implementation flattens the paper's list of lists into one list.
  */
 import type { Policy, PolicyFactory } from './policy.js'
 import { grown } from './structures/columns.js'
 
 const MOST_USES = 511
 
+/**
+ * An eviction policy that evicts the least frequently used entry, or the least recently used one in a tie. Pass it as
+ * `evictionPolicy`.
+ */
 export const lfu: PolicyFactory = () => new LFU()
 
+/** The implementation of the {@link lfu} policy. Pass `lfu`, not this class, as `evictionPolicy`. */
 export class LFU implements Policy {
-  /** Of slot n, from 4n + 4 on: where its older and its newer neighbour begin, and its uses. The list closes at 0. */
+  /**
+   * A circular linked list with a sentinel at index 0. Slot `n` starts at index `4n + 4`, and holds its older
+   * neighbor's index, its newer neighbor's index, and its use count.
+   */
   private entries = new Int32Array(256)
-  /** By uses: the newest entry that was used so often, 0 if there is none. */
+  /** For each use count, the index in `entries` of the newest entry with that count, or 0 if there's none. */
   private readonly newest = new Int32Array(MOST_USES + 1)
 
   onInsert(slot: number): void {
@@ -36,7 +45,7 @@ export class LFU implements Policy {
     newest[1] = at
   }
 
-  /** One function, without calls: so V8 puts it into `cache.get`. */
+  /** Increments the entry's use count. It avoids calling helpers so that V8 can inline it into `cache.get`. */
   onHit(slot: number): void {
     const { entries, newest } = this
     const at = 4 * slot + 4

@@ -1,16 +1,21 @@
 /**
- * LRU: evicts the least recently used entry. Reads and updates are uses. Exact, O(1), 8 bytes an entry.
+ * Exact least recently used (LRU) eviction. Operations are O(1), and it uses 8 bytes per entry.
  *
- * The slots form a circle that closes in the pair at 0, so that neither end is a special case. Links are indexes of the
- * array. This policy is in every bundle of a cache, so it stands on its own.
+ * The slots form a circular linked list with a sentinel at index 0, so neither end needs special handling. Links are
+ * array indexes. Every cache bundle includes this policy, so it avoids depending on the shared list classes.
  */
 import type { Policy, PolicyFactory } from './policy.js'
 import { grown } from './structures/columns.js'
 
+/**
+ * An eviction policy that evicts the least recently used entry. Both reads and updates count as uses. Pass it as
+ * `evictionPolicy`.
+ */
 export const lru: PolicyFactory = () => new LRU()
 
+/** The implementation of the {@link lru} policy. Pass `lru`, not this class, as `evictionPolicy`. */
 export class LRU implements Policy {
-  /** The older and the newer neighbour of each slot, from 2 on. */
+  /** The linked list. The indexes of slot `n`'s older and newer neighbors are at `2n + 2` and `2n + 3`. */
   private links = new Int32Array(128)
 
   onInsert(slot: number): void {

@@ -1,4 +1,4 @@
-/** Every policy by the name that command lines and reports use. */
+/** The built-in policies, keyed by the names used on the command line and in reports. */
 import { adaptive } from './adaptive.js'
 import { fifo } from './fifo.js'
 import { lfu } from './lfu.js'
@@ -8,7 +8,10 @@ import { s3Fifo } from './s3-fifo.js'
 import { sieve } from './sieve.js'
 import { wTinyLfu } from './w-tinylfu.js'
 
-/** All policies, for programs that compare them or read a name from a file. It brings the code of each. */
+/**
+ * All built-in policies by name, for comparing them or selecting one from configuration. Importing this adds every
+ * policy to your bundle.
+ */
 export const POLICIES = {
   lru,
   lfu,

@@ -1,43 +1,62 @@
-/** The contract between a store and its eviction policy. A policy knows slots and weights, but no keys, values or times. */
+/**
+ * The interface between a store and its eviction policy. A policy sees slots and weights, but not keys, values, or
+ * timestamps.
+ */
 
 /**
- * Orders the entries of a store by how soon they should leave.
+ * An eviction policy, which decides the order in which a store's entries are evicted.
  *
- * The store gives each entry a slot, a small integer from 0 on, and uses the slots of removed entries again. It calls
- * `onInsert` once for an entry, then `onHit` and `onUpdate` any number of times, then `onRemove` once. All calls are O(1)
- * amortized. Policies grow with the largest slot.
+ * The store identifies each entry by a _slot_, a small non-negative integer that it reuses after the entry is removed.
+ * For each entry, it calls `onInsert` once, then `onHit` and `onUpdate` any number of times, and finally `onRemove`
+ * once. These calls should take amortized O(1) time. A policy's memory use grows with the largest slot number.
  *
- * An entry of weight 0 is never evicted to save weight. So a store that bounds only the weight does not pass such entries
- * to its policy: it calls `onInsert` when the weight rises above 0, and `onRemove` when it falls to 0. A store that bounds
- * the number of entries as well passes over them, as over any victim that has to stay: it evicts the first entry of
- * `order()` that may leave.
+ * Entries with a weight of 0 are never evicted to reduce weight. A store that only limits weight hides them from the
+ * policy: it calls `onInsert` when an entry's weight rises above 0, and `onRemove` when it drops to 0. A store that
+ * also limits the entry count skips them, like any other entry that it can't evict, and takes the first eligible entry
+ * from `order()`.
  */
 export interface Policy {
   /**
-   * `true` for a policy that may refuse a new entry. The store then inserts first and evicts after that, and the victim may be
-   * the new entry. For all others it makes room before it inserts.
+   * Whether the policy can reject new entries. If `true`, the store inserts before it evicts, so the new entry itself
+   * may be evicted. Otherwise, the store makes room first.
    */
   readonly admits?: boolean
-  /** `true` if the policy uses `hash`. The store may pass 0 to all others. */
+  /** Whether the policy uses the `hash` argument. If not, the store may pass 0. */
   readonly needsHash?: boolean
-  /** An entry was added. `hash`: 32 bits that depend on the whole key. `weight`: 1 unless the store weighs its entries. */
+  /**
+   * Called when an entry is added.
+   *
+   * @param hash - A 32-bit hash of the whole key.
+   * @param weight - The entry's weight, or 1 if the store doesn't weigh entries.
+   */
   onInsert(slot: number, hash: number, weight: number): void
-  /** An entry was read. */
+  /** Called when an entry is read. */
   onHit(slot: number): void
-  /** A key without an entry was read. It may be inserted next, or never. A store need not report a miss that `onInsert` follows. */
+  /**
+   * Called on a cache miss. The key may or may not be inserted afterward. The store can skip this call if `onInsert`
+   * follows.
+   */
   onMiss?(hash: number): void
-  /** An entry got another value. */
+  /** Called when an entry's value is replaced. `weight` is its new weight. */
   onUpdate(slot: number, weight: number): void
-  /** An entry was removed. `evicted`: because it was the victim, and not because it expired or was deleted. */
+  /**
+   * Called when an entry is removed. `evicted` is `true` if it was evicted, and `false` if it expired or was deleted.
+   */
   onRemove(slot: number, evicted: boolean): void
   /**
-   * The entry to evict next, or a negative number if there is none. Call it once for each eviction: a policy that gives used
-   * entries another turn does so here.
+   * Returns the slot to evict next, or a negative number if there are no entries. Call it once per eviction, because
+   * second-chance policies update their state here.
    */
   victim(): number
-  /** The entries from the first to leave to the last, beginning with the victim. Changes nothing. Exact for the first only. */
+  /**
+   * Lists the slots in eviction order without changing any state. The first slot matches `victim()`, but the order of
+   * the rest may be approximate.
+   */
   order(): Iterable<number>
 }
 
-/** Makes the policy of one store, for `capacity` entries or units of weight; `Infinity` if the store has no bound. */
+/**
+ * Creates the eviction policy for one store. `capacity` is the store's limit in entries or units of weight, or
+ * `Infinity` if it's unbounded.
+ */
 export type PolicyFactory = (capacity: number) => Policy

@@ -1,18 +1,20 @@
 /**
- * S3-FIFO: queues in order of arrival, of which a small one lets most newcomers pass by. O(1) amortized, 14 bytes an entry and
- * 20 to 28 for each one remembered.
+ * S3-FIFO eviction, in which a small FIFO queue filters new entries before they reach the main one. Operations are
+ * amortized O(1). It uses 14 bytes per entry, and 20 to 28 per remembered evicted key.
  *
- * Intuition. Most entries are read once. So newcomers wait in a small queue, a tenth of the capacity, and leave at its end
- * unless they were used twice meanwhile. Those that were used move to the main queue. So do keys that come back soon after
- * they were evicted: their hashes are kept for a while, as ghosts. An entry at the end of the main queue begins again there for
- * each of its last three uses.
+ * Most entries are only read once. New entries therefore start in a small queue (10% of the capacity), and are evicted
+ * from it unless they're used twice, in which case they move to the main queue. The hashes of evicted keys are kept for
+ * a while as "ghosts," so that a key that returns soon goes straight to the main queue. An entry that reaches the end
+ * of the main queue is reinserted once per use, with the count capped at three.
  *
- * Weights. Shares are shares of the weight. There are as many ghosts as entries of mean weight fit into the main queue.
+ * With weighted entries, queue sizes are fractions of the total weight. The ghost limit is the number of average-weight
+ * entries that fit in the main queue.
  *
- * Departures from the paper. A call evicts one entry, so a main queue that a promotion made too large shrinks at the next.
+ * Unlike in the paper, each call evicts only one entry, so if a promotion overfills the main queue, it shrinks on the
+ * next call.
  *
- * Reference: J. Yang, Y. Zhang, Z. Qiu, Y. Yue, K. V. Rashmi, "FIFO queues are all you need for cache eviction", SOSP 2023,
- * algorithm 1.
+ * Reference: J. Yang, Y. Zhang, Z. Qiu, Y. Yue, K. V. Rashmi, "FIFO queues are all you need for cache eviction", SOSP
+ * 2023, algorithm 1.
  */
 import type { Policy, PolicyFactory } from './policy.js'
 import { grown } from './structures/columns.js'
@@ -23,11 +25,16 @@ const MAIN = 0
 const SMALL = 1
 const SMALL_SHARE = 0.1
 const MAX_USES = 3
-/** With as many uses, a newcomer moves to the main queue. */
+/** The number of uses that an entry needs to move from the small queue to the main queue. */
 const PROMOTED_FROM = 2
 
+/**
+ * The S3-FIFO eviction policy, which quickly evicts new entries unless they're used repeatedly. Pass it as
+ * `evictionPolicy`.
+ */
 export const s3Fifo: PolicyFactory = (capacity) => new S3FIFO(capacity)
 
+/** The implementation of the {@link s3Fifo} policy. Pass `s3Fifo`, not this class, as `evictionPolicy`. */
 export class S3FIFO implements Policy {
   readonly needsHash = true
   private readonly queues = new WeightedLists()
@@ -35,6 +42,7 @@ export class S3FIFO implements Policy {
   private uses = new Uint8Array(64)
   private hashes = new Int32Array(64)
 
+  /** Creates the policy for a cache that holds `capacity` entries or units of weight. */
   constructor(private readonly capacity: number) {}
 
   onInsert(slot: number, hash: number, weight: number): void {
@@ -45,7 +53,8 @@ export class S3FIFO implements Policy {
     this.hashes[slot] = hash
     this.uses[slot] = 0
     this.queues.enter(this.ghosts.take(hash) ? MAIN : SMALL, slot, weight)
-    // Only now: the eviction that made room for this key may have left its ghost as one too many.
+    // Trim the ghost queue only after the lookup. Otherwise, the eviction that made room for this key could push out
+    // the key's own ghost.
     this.ghosts.trimTo(this.maxGhosts())
   }
 
@@ -80,7 +89,9 @@ export class S3FIFO implements Policy {
     return slot
   }
 
-  /** Exact for the first entry; those after it may be promoted before their turn. */
+  /**
+   * Lists the slots in eviction order. Only the first position is exact, because later entries may still be promoted.
+   */
   *order(): IterableIterator<number> {
     const { queues, uses } = this
     const isSmallFull = this.isSmallFull()
@@ -95,7 +106,9 @@ export class S3FIFO implements Policy {
     if (!isSmallFull) yield* queues.slotsOf(SMALL)
   }
 
-  /** Whether the small queue has its share, so that the next entry to leave is looked for there. */
+  /**
+   * Returns whether to evict from the small queue, because it has reached its size limit or the main queue is empty.
+   */
   private isSmallFull(): boolean {
     const { queues } = this
     if (queues.oldest(SMALL) < 0) return false
@@ -105,7 +118,8 @@ export class S3FIFO implements Policy {
   private smallShare(): number {
     const { capacity } = this
     const { total } = this.queues
-    // A capacity that counts entries says nothing where they are weighed: then it is a share of what is there.
+    // If the capacity is infinite, or is an entry count while entries are weighted, size the queue from the stored
+    // weight instead.
     if (total > capacity || capacity === Number.POSITIVE_INFINITY) return total * SMALL_SHARE
     return Math.max(1, Math.floor(capacity * SMALL_SHARE))
   }

@@ -1,12 +1,11 @@
 /**
- * SIEVE: evicts in order of arrival, but passes over the entries that were used since they were last looked at. Exact, O(1)
- * amortized, 9 bytes an entry.
+ * Exact SIEVE eviction. Operations are amortized O(1), and it uses 9 bytes per entry.
  *
- * Intuition. Most entries are never read again and should leave soon. Those that are read stay where they are, so newcomers
- * and survivors do not mix, and a hit writes one byte.
+ * Most entries are never read again and should be evicted quickly. Entries that are read keep their position, so they
+ * don't mix with new ones, and a hit only writes one byte.
  *
- * Structure. Entries in order of arrival, and a mark on each that was used. A hand goes from the oldest to the newest and
- * begins again. It removes marks until it finds an entry without one: the victim.
+ * Entries are kept in insertion order and marked when they're used. A pointer (the "hand") sweeps from oldest to newest
+ * and wraps around. It clears marks until it finds an unmarked entry, which is evicted.
  *
  * Reference: Y. Zhang, J. Yang, Y. Yue, Y. Vigfusson, K. V. Rashmi, "SIEVE is simpler than LRU", NSDI 2024.
  */
@@ -14,12 +13,17 @@ import type { Policy, PolicyFactory } from './policy.js'
 import { grown } from './structures/columns.js'
 import { SlotLists } from './structures/slot-lists.js'
 
+/**
+ * The SIEVE eviction policy, which evicts in insertion order but skips entries that were used since it last checked
+ * them. Pass it as `evictionPolicy`.
+ */
 export const sieve: PolicyFactory = () => new SIEVE()
 
+/** The implementation of the {@link sieve} policy. Pass `sieve`, not this class, as `evictionPolicy`. */
 export class SIEVE implements Policy {
   private readonly lists = new SlotLists()
   private marks = new Uint8Array(64)
-  /** The next slot to look at; a negative number stands for the oldest. */
+  /** The next slot to consider for eviction. If it's negative, the sweep starts at the oldest entry. */
   private hand = -1
 
   onInsert(slot: number): void {

@@ -1,26 +1,28 @@
 /**
- * W-TinyLFU: a newcomer replaces another entry only if it was requested more often lately. O(1) amortized, 13 bytes an entry and
- * 8 to 16 of a sketch.
+ * W-TinyLFU eviction, in which a new entry only displaces an entry that has recently been requested less often.
+ * Operations are amortized O(1). It uses 13 bytes per entry, plus 8 to 16 for the frequency sketch.
  *
- * Intuition. To keep what is requested often, a cache has to know how often keys were requested that it does not hold. A
- * sketch counts them in a few bits a key, and halves all counts from time to time. New keys have no history yet, so they begin in
- * a window where only recency counts. Its best size depends on the requests and is found while the cache runs.
+ * To keep hot keys, a cache needs request counts even for keys that it doesn't hold. The sketch tracks them in a few
+ * bits per key, and periodically halves all counts. New keys have no history, so they start in an LRU window. The best
+ * window size depends on the workload and is tuned at runtime by `structures/window-climber.ts`.
  *
- * Structure. Three lists by recency: the window, and a main area of entries on probation and of protected ones, which were used
- * there. An entry that no longer fits into the window is a candidate, the newest on probation. For an eviction the oldest candidate
- * is compared with the oldest entry on probation; the one with the lower count leaves, and the candidate if they are equal. A
- * candidate that was counted often and still loses is admitted once in 128 times, so that colliding keys cannot shut it out.
- * That chance is a hash: the same calls lead to the same evictions.
+ * There are three LRU lists: the window, probation, and protected. The last two form the main area, where a hit moves
+ * an entry from probation to protected. An entry that overflows the window joins probation as a "candidate" for
+ * admission. An eviction compares the oldest candidate with the oldest entry on probation, and removes the one with the
+ * lower count (the candidate, in a tie). A frequently requested candidate that loses is still admitted one time in 128,
+ * so that hash collisions can't lock it out. That decision uses a hash, so evictions are deterministic.
  *
- * Weights. The regions are shares of the weight. A candidate is compared with all entries that must leave for it, and with
- * the sum of their counts. Each but the first counts for one at least, which bounds how many are compared. A newcomer that
- * is heavier than the window is a candidate at once.
+ * With weighted entries, region sizes are fractions of the total weight, and a candidate must beat the combined count
+ * of all the entries that it would displace. Each one after the first counts as at least 1, which limits the number of
+ * comparisons. A new entry that's heavier than the window becomes a candidate immediately.
  *
- * Invariant. The candidates are neighbours on probation, from `candidate` to `lastCandidate`.
+ * Invariant: the candidates are contiguous in the probation list, from `candidate` to `lastCandidate`.
  *
- * References: G. Einziger, R. Friedman, B. Manes, "TinyLFU: a highly efficient cache admission policy", ACM ToS 2017. G. Einziger,
- * O. Eytan, R. Friedman, B. Manes, "Lightweight robust size aware cache management", ACM ToS 2022, for the sum of the counts. The
- * Caffeine library. For the size of the window see `structures/window-climber.ts`.
+ * References:
+ * - G. Einziger, R. Friedman, B. Manes, "TinyLFU: a highly efficient cache admission policy", ACM ToS 2017.
+ * - G. Einziger, O. Eytan, R. Friedman, B. Manes, "Lightweight robust size aware cache management", ACM ToS 2022, for
+ *   the combined count.
+ * - The Caffeine library.
  */
 import type { Policy, PolicyFactory } from './policy.js'
 import { grown } from './structures/columns.js'
@@ -33,21 +35,31 @@ const PROBATION = 1
 const PROTECTED = 2
 const NONE = -1
 
-/** The main area's share of the whole at first, and the protected region's share of the main area. */
+/** The main area's initial fraction of the capacity, and the protected region's fraction of the main area. */
 const MAIN_SHARE = 0.99
 const PROTECTED_SHARE = 0.8
-/** At most so many entries change their region at one arrival while the window is resized. */
+/** The maximum number of entries to move between regions per insertion while the window is being resized. */
 const MAX_MOVES = 1_000
-/** The sketch halves its counts after so many for each entry that fits. */
+/** The frequency sketch halves its counters after this many increments per entry of capacity. */
 const COUNTS_PER_ENTRY = 10
-/** Smaller caches have a sketch for so many entries: it would forget too soon to tell keys apart. */
+/**
+ * The sketch is sized for at least this many entries. A smaller one would decay too quickly to tell hot keys from cold
+ * ones.
+ */
 const MIN_SKETCH = 256
-/** From this count on, a candidate may be admitted by chance. */
+/**
+ * The minimum request count at which a candidate that loses the frequency comparison may still be admitted at random.
+ */
 const WARM = 6
 const CHANCE_MASK = 127
 
+/**
+ * The W-TinyLFU eviction policy, which favors keys that have recently been requested most often. Pass it as
+ * `evictionPolicy`. A full cache may evict a new entry immediately.
+ */
 export const wTinyLfu: PolicyFactory = (capacity) => new WTinyLFU(capacity)
 
+/** The implementation of the {@link wTinyLfu} policy. Pass `wTinyLfu`, not this class, as `evictionPolicy`. */
 export class WTinyLFU implements Policy {
   readonly admits = true
   readonly needsHash = true
@@ -57,22 +69,26 @@ export class WTinyLFU implements Policy {
   private readonly climber = new WindowClimber()
   private hashes = new Int32Array(64)
   private readonly capacity: number
-  /** What the regions divide: the capacity, or the weight that is there where the capacity counts entries that are weighed. */
+  /**
+   * The total size to divide between the regions. It's normally the capacity, but follows the stored weight if entries
+   * are weighted and the capacity is an entry count.
+   */
   private whole = 0
   private maxWindow = 0
   private maxProtected = 0
-  /** By how much the window has still to grow; negative if it has to shrink. */
+  /** How much the window still needs to grow, or shrink if it's negative. */
   private growth = 0
-  /** Whether the cache was full once. Misses while it fills say nothing about the window. */
+  /** Whether the cache has filled up. Misses before then aren't useful for tuning the window size. */
   private wasFull = false
   private arrivals = 0
   private candidate = NONE
   private lastCandidate = NONE
-  /** The weight that has left for `candidate`. */
+  /** The weight evicted so far to make room for `candidate`. */
   private paid = 0
 
+  /** Creates the policy for a cache that holds `capacity` entries or units of weight. */
   constructor(capacity: number) {
-    // Shares of infinity would not be numbers.
+    // Keep the capacity finite, because computing region sizes from `Infinity` would produce `NaN`.
     this.capacity = Math.min(Math.max(capacity, 0), Number.MAX_SAFE_INTEGER)
     this.divide(this.capacity)
   }
@@ -144,7 +160,10 @@ export class WTinyLFU implements Policy {
     return this.isAdmitted(candidate, first) ? first : candidate
   }
 
-  /** Exact for the first entry, and for the others unless several candidates are waiting. */
+  /**
+   * Lists the slots in eviction order. The first position is always exact, and so are the rest unless several entries
+   * are awaiting admission.
+   */
   *order(): IterableIterator<number> {
     const victim = this.victim()
     if (victim >= 0) yield victim
@@ -153,7 +172,7 @@ export class WTinyLFU implements Policy {
     }
   }
 
-  /** Sets the borders of the regions. The window keeps its share. */
+  /** Resizes the regions for a new total size. The window keeps the same fraction of it. */
   private divide(whole: number): void {
     this.maxWindow =
       this.maxWindow === 0 ? whole - Math.floor(whole * MAIN_SHARE) : (this.maxWindow / this.whole) * whole
@@ -167,18 +186,25 @@ export class WTinyLFU implements Policy {
     this.candidate = this.lastCandidate = NONE
   }
 
-  /** How many entries fit, by the mean weight of those that are there and the one that arrives. */
+  /**
+   * Estimates how many entries fit in the cache from their average weight, including the new entry's. Resizes the
+   * regions if necessary.
+   */
   private fit(arriving: number): number {
     const { regions, capacity } = this
     const total = regions.total + arriving
-    // The capacity counts entries that are weighed, or did so before they became lighter.
+    // If the capacity is an entry count but entries are weighted, the regions have to grow and shrink with the stored
+    // weight.
     if (total > 2 * this.whole || (this.whole > capacity && total < this.whole / 2))
       this.divide(Math.max(capacity, total))
     if (total >= this.whole) this.wasFull = true
     return total === 0 ? regions.count + 1 : (this.whole * (regions.count + 1)) / total
   }
 
-  /** Whether the candidate was counted more often than all entries together that must leave for it, from `first` on. */
+  /**
+   * Returns whether to admit the candidate. Its request count normally has to exceed the combined count of the entries
+   * that it would displace, starting at `first`.
+   */
   private isAdmitted(candidate: number, first: number): boolean {
     const { regions, sketch, hashes } = this
     const count = sketch.estimate(hashes[candidate]!)
@@ -193,20 +219,22 @@ export class WTinyLFU implements Policy {
     return false
   }
 
-  /** The same for all questions about one candidate. */
+  /** Returns `true` for one in 128 candidates. It uses a hash so that repeated calls agree until the next insertion. */
   private isLucky(candidate: number): boolean {
     let mixed = Math.imul(this.hashes[candidate]! ^ Math.imul(this.arrivals, 0x9e3779b1), 0x85ebca6b)
     mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
     return ((mixed ^ (mixed >>> 16)) & CHANCE_MASK) === 0
   }
 
-  /** Puts the oldest protected entries on probation until the others fit. */
+  /** Moves the oldest protected entries to probation until the protected region is within its limit. */
   private demote(): void {
     const { regions } = this
     while (regions.weightIn[PROTECTED]! > this.maxProtected) regions.moveTo(PROBATION, regions.oldest(PROTECTED))
   }
 
-  /** Makes candidates of the oldest entries in the window until the others fit. */
+  /**
+   * Moves the window's oldest entries to probation, as candidates for admission, until the window is within its limit.
+   */
   private drainWindow(): void {
     const { regions } = this
     while (regions.weightIn[WINDOW]! > this.maxWindow) {
@@ -217,8 +245,8 @@ export class WTinyLFU implements Policy {
   }
 
   /**
-   * Begins to change the size of the window, or goes on with it if `change` is 0. The oldest entries on the side that shrinks
-   * move to the other one, along with their room.
+   * Starts resizing the window, or continues an unfinished resize if `change` is 0. The oldest entries of the shrinking
+   * region move to the growing one, along with the capacity that they occupy.
    */
   private resizeWindow(change: number): void {
     const { regions } = this
@@ -252,7 +280,7 @@ export class WTinyLFU implements Policy {
     this.lastCandidate = slot
   }
 
-  /** Ends the candidacy of a slot, if it is a candidate at either end. */
+  /** Removes a slot from the range of admission candidates, if it's the first or last in that range. */
   private withdraw(slot: number): void {
     if (slot === this.candidate) {
       this.candidate = slot === this.lastCandidate ? NONE : this.regions.newer(slot)

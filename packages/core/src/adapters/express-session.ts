@@ -10,46 +10,77 @@ import { TTLCache } from '../local/ttl-cache.js'
 import { lifetime, listOf, originalsFor } from './namespace.js'
 import { PendingWrites } from './pending-writes.js'
 
+/** Options for {@link SessionStore}. */
 export interface SessionStoreOptions {
-  /** How long a session lasts whose cookie has no expiry: without `maxAge` the browser keeps it until it is closed. @defaultValue '1d' */
+  /**
+   * The TTL for sessions whose cookie has no `maxAge` or `expires`, in seconds or as a string such as `'1h'`.
+   * @defaultValue '1d'
+   */
   ttl?: Duration | undefined
-  /** Requests that do not change their session do not renew it, and write nothing. @defaultValue false */
+  /**
+   * Turns off session renewal for requests that don't modify the session, which saves a cache write on each of them.
+   * @defaultValue false
+   */
   disableTouch?: boolean | undefined
 }
 
-/** What the sessions of `@fastify/session` have beside their data. */
+/** The properties that `@fastify/session` adds to its session objects. */
 interface FastifySession {
   sessionId?: string
   isModified?: () => boolean
 }
 
-/** How often the transaction of a save is repeated when others write the same session. */
+/** How many times to retry a save that conflicts with another write to the same session. */
 const MAX_RETRIES = 8
 
 /**
- * Keeps sessions in a cache, within its namespace `session`, for as long as their cookies are valid. Each request renews
- * them. A request that is under way during a logout does not bring its session back. Errors of the cache reach the
- * callbacks, and with them Express's error handler.
+ * A session store for `express-session` and `@fastify/session`. It keeps each session in the cache's `session`
+ * namespace until the cookie expires, and renews it on every request unless you set `disableTouch`.
+ *
+ * A request that's in flight during a logout doesn't restore the destroyed session. Cache errors are passed to the
+ * callbacks, so they reach Express's error handler.
  *
  * @example
- * app.use(session({ store: new SessionStore(cache), secret, resave: false, saveUninitialized: false }))
+ * import session from 'express-session'
+ * declare const secret: string
+ * const store = new SessionStore(cache)
+ * const middleware = session({ store, secret, resave: false, saveUninitialized: false })
  */
 export class SessionStore extends Store {
-  /** As JSON, because `express-session` changes the object that it gets. */
+  /** Sessions are stored as JSON strings because `express-session` mutates the objects that it receives. */
   readonly #sessions: ReplacingCache<string>
   readonly #ttlMs: number
   readonly #disableTouch: boolean
-  /** The IDs of session objects that came from the cache. Saving one of those must not create the session. */
+  /**
+   * Maps session objects that were read from the cache to their IDs. Saving one must not recreate a destroyed session.
+   */
   readonly #loaded = new WeakMap<object, string>()
-  /** The same for `@fastify/session`, which copies what `get` returns into an object that this store does not see. */
+  /**
+   * The IDs of recently loaded sessions. `@fastify/session` copies the object that `get` returns, so `#loaded` can't
+   * recognize its sessions.
+   */
   readonly #loadedIds = new TTLCache<true>({ maxSize: 100_000, defaultTtl: '10m' }).sync
-  /** What requests under way have read or saved in a shared cache, so that their renewal need not read it again. */
+  /**
+   * Sessions that in-flight requests have read from or saved to a shared cache, kept so that renewing them doesn't need
+   * a second read.
+   */
   readonly #sightings = new TTLCache<Sighting<string>>({ maxSize: 1000, defaultTtl: '10s' }).sync
-  /** A near cache saves more: its hits need no round trip at all. */
+  /**
+   * Whether to use `#sightings`. It's off with a near cache, which saves more because its hits need no round trip at
+   * all.
+   */
   readonly #usesSightings: boolean
-  /** The saves that are transactions. A shared cache needs none, and keeps its calls in order by itself. */
+  /**
+   * In-flight saves that use a transaction, which later calls must wait for. Shared caches don't need this, because
+   * they replace a session atomically and preserve call order.
+   */
   readonly #transactions = new PendingWrites()
 
+  /**
+   * Creates a store that keeps sessions in the `session` namespace of `cache`.
+   *
+   * @throws `CacheConfigError` if an option is unknown or invalid.
+   */
   constructor(cache: Cache, options: SessionStoreOptions = {}) {
     super()
     this.#sessions = originalsFor(cache, 'session', options, ['ttl', 'disableTouch'])
@@ -59,7 +90,10 @@ export class SessionStore extends Store {
     this.#usesSightings = SIGHT in this.#sessions && !disableTouch && !describeCache(this.#sessions)?.hasNearCache
   }
 
-  /** Returns `any`, because `@fastify/session` declares a session type of its own. */
+  /**
+   * Passes the session to `callback`, or `null` if it doesn't exist. The session is typed as `any` because
+   * `@fastify/session` declares its own session type.
+   */
   get(id: string, callback: (error: unknown, session?: any) => void): void {
     answer(async () => {
       await this.#transactions.of(id)
@@ -72,7 +106,7 @@ export class SessionStore extends Store {
     }, callback)
   }
 
-  /** Called by `express-session` with what `get` returned. */
+  /** Builds the request's session object from the data that `get` returned. `express-session` calls this for you. */
   override createSession(...[request, stored]: Parameters<Store['createSession']>): ReturnType<Store['createSession']> {
     const session = super.createSession(request, stored)
     const id = this.#loaded.get(stored)
@@ -83,20 +117,28 @@ export class SessionStore extends Store {
     return session
   }
 
-  /** Stores a new session. One that `get` has returned is stored only if it still exists. */
+  /**
+   * Saves a session. A session that was loaded with `get` is only saved if it still exists, so a slow request can't
+   * undo a logout.
+   */
   set(id: string, session: SessionData, callback?: (error?: unknown) => void): void {
     answer(() => this.#save(id, session), callback)
   }
 
-  /** Renews the session. Of what it holds only the cookie is written, and only if it has changed: other requests may change the rest. */
+  /**
+   * Renews the session's TTL, unless `disableTouch` is set. The cookie is saved if it has changed, but the other
+   * session data isn't, because concurrent requests may have modified it.
+   */
   override touch(id: string, session: SessionData, callback?: (error?: unknown) => void): void {
     answer(async () => (this.#disableTouch ? undefined : this.#renew(id, session)), callback)
   }
 
+  /** Deletes a session. It isn't an error if the session doesn't exist. */
   destroy(id: string, callback?: (error?: unknown) => void): void {
     answer(() => this.#sessions.delete(id), callback && ((error) => callback(error)))
   }
 
+  /** Reads every session and passes them to `callback` in an object keyed by session ID. */
   override all(callback: (error: unknown, sessions?: { [id: string]: SessionData }) => void): void {
     answer(async () => {
       const sessions = await listOf(this.#sessions)
@@ -104,14 +146,17 @@ export class SessionStore extends Store {
     }, callback)
   }
 
+  /** Counts the sessions by listing their IDs, and passes the count to `callback`. */
   override length(callback: (error: unknown, length?: number) => void): void {
     this.ids((error, ids) => callback(error, ids?.length))
   }
 
+  /** Passes the IDs of all sessions to `callback`. */
   ids(callback: (error: unknown, ids?: string[]) => void): void {
     answer(() => listOf(this.#sessions.keys()), callback)
   }
 
+  /** Deletes all sessions. */
   override clear(callback?: (error?: unknown) => void): void {
     answer(() => this.#sessions.clear(), callback)
   }
@@ -149,7 +194,7 @@ export class SessionStore extends Store {
     await this.#update(id, (stored) => JSON.stringify({ ...JSON.parse(stored), cookie: session.cookie }), ms)
   }
 
-  /** Changes a session unless it was destroyed. The updates of this process run in the order of their calls. */
+  /** Updates a session unless it has been destroyed. Within this process, updates are applied in call order. */
   async #update(id: string, change: (stored: string) => string, ms: number): Promise<void> {
     const sessions = this.#sessions
     const { ttl } = lifetime(ms)
@@ -163,7 +208,10 @@ export class SessionStore extends Store {
     return this.#transactions.add(id, this.#transactions.of(id)?.then(commit) ?? commit())
   }
 
-  /** In milliseconds. For a heartbeat, the session may be what `get` returned: `null` for one that is gone. */
+  /**
+   * Returns the session's remaining lifetime in milliseconds. `session` can be `null` if a heartbeat passes the result
+   * of `get` straight to `touch`.
+   */
   #timeLeft(session: SessionData | null): number {
     const cookie = session?.cookie
     if (!cookie?.expires) return typeof cookie?.maxAge === 'number' ? cookie.maxAge : this.#ttlMs
@@ -175,23 +223,30 @@ export class SessionStore extends Store {
   #parse(json: string): SessionData {
     const session: SessionData = JSON.parse(json)
     const maxAge = session.cookie?.originalMaxAge
-    // `touch` has left the old instant in there. This request renews the session, as each does.
+    // The stored `expires` is out of date because `touch` only extends the TTL. This request will renew the session, so
+    // count from now.
     if (maxAge && !this.#disableTouch) session.cookie.expires = new Date(Date.now() + maxAge)
     return session
   }
 }
 
-/** Returns what a cookie says beside the instant that its age sets. `express-session` loses a millisecond of that now and then. */
+/**
+ * Serializes a cookie for comparison, omitting an expiration date that's derived from `maxAge`. The age is rounded to
+ * seconds because `express-session` sometimes loses a millisecond.
+ */
 function attributesOf({ cookie }: SessionData): string {
   const given: { toJSON?(): unknown } = Object(cookie)
   const { expires, originalExpires: _, originalMaxAge, ...rest } = Object(given.toJSON?.() ?? given)
   return JSON.stringify([rest, originalMaxAge ? Math.round(originalMaxAge / 1000) : expires])
 }
 
-/** Calls back once. What the callback throws is an uncaught exception, as with any callback of Node, and no second call. */
+/**
+ * Runs `work` and calls `callback` exactly once. If the callback throws, the error becomes an uncaught exception, as
+ * with any Node.js callback.
+ */
 function answer<R>(work: () => Promise<R>, callback: (error: unknown, result: R) => void = () => {}): void {
   const run = async (): Promise<R> => work()
-  // `util.callbackify` does the same, and builds a function with copied properties for each call.
+  // `util.callbackify` would work too, but it would create a function and copy its properties on every call.
   run()
     .then(
       (result) => callback(null, result),
@@ -200,7 +255,10 @@ function answer<R>(work: () => Promise<R>, callback: (error: unknown, result: R)
     .catch(throwUncaught)
 }
 
-/** Only an exception waits for `queueMicrotask`, because the fake timers of Jest hold that function's tasks back. */
+/**
+ * Rethrows an error as an uncaught exception. Normal callbacks avoid `queueMicrotask` because Jest's fake timers would
+ * block them.
+ */
 function throwUncaught(error: unknown): void {
   queueMicrotask(() => {
     throw error

@@ -1,6 +1,6 @@
 /**
- * `@mtaio/core/http`: stores for HTTP responses, `HttpCacheStore` for the cache interceptor of undici and
- * `WebCacheStorage` for what uses the web's `caches`, such as Hono's cache middleware.
+ * `@mtaio/core/http`: stores for HTTP responses. Use `HttpCacheStore` with undici's cache interceptor, and
+ * `WebCacheStorage` with code that expects the Web Cache API (`caches`), such as Hono's cache middleware.
  */
 export type { HttpStoreOptions } from './http/options.js'
 export { HttpCacheStore } from './http/undici.js'

@@ -1,8 +1,10 @@
 /**
- * `@mtaio/core/next`: the cache of a Next.js 16 application. Servers with a shared cache share pages, data and revalidations.
+ * `@mtaio/core/next`: cache handlers for Next.js 16. Servers that use the same shared cache also share pages, data, and
+ * revalidations.
  *
- * Next.js also bundles the handlers into middleware and edge routes, so nothing here imports a module of Node. Calls run
- * detached from the request: during a prerender, Next.js takes any `Date.now()` or random number for a use by the page.
+ * Next.js bundles the handlers into middleware and edge routes too, so this code must not import Node.js modules. Cache
+ * operations run outside the request's async context, because during prerendering Next.js attributes any `Date.now()`
+ * call or random number to the page.
  */
 import { runDetached } from '#runtime'
 import type { Cache } from '../cache.js'
@@ -25,7 +27,10 @@ import { PendingWrites } from './pending-writes.js'
 
 export type { CacheControl, NextHandlerOptions }
 
-/** An entry of `'use cache'`, as Next.js defines it: durations in seconds, `timestamp` in milliseconds since the epoch. */
+/**
+ * A `'use cache'` entry, as defined by Next.js. Durations are in seconds, and `timestamp` is in milliseconds since the
+ * epoch.
+ */
 export interface UseCacheEntry {
   value: ReadableStream<Uint8Array>
   tags: string[]
@@ -35,7 +40,7 @@ export interface UseCacheEntry {
   revalidate: number
 }
 
-/** What Next.js passes to the constructor of a handler, for each request. */
+/** The context that Next.js passes to the cache handler's constructor on each request. */
 export interface RequestContext {
   fs?: NextFileSystem | undefined
   serverDistDir?: string | undefined
@@ -53,34 +58,48 @@ interface WriteContext extends RouteContext {
   cacheControl?: CacheControl | undefined
 }
 
-/** A page, the response of a route handler or of `fetch`, or an image. */
+/** A cached page, route handler response, `fetch` response, or image. */
 interface CachedResponse {
   value: any
   lastModified: number
   cacheControl?: CacheControl | undefined
 }
 
-/** An instance of the class for the option `cacheHandler`. */
+/** An instance of the class that {@link createCacheHandler} returns. Next.js calls its methods for you. */
 export interface ResponseHandler {
-  /** When this request read each key: what it renders then is as old as that, and may be revalidated meanwhile. */
+  /**
+   * When this request read each key. The newly rendered entry gets this timestamp, so that a revalidation during the
+   * render still applies to it.
+   */
   readonly readAt: Map<string, number>
+  /** Returns a cached or prerendered response, or `null` if it's missing, it has expired, or the cache fails. */
   get(key: string, context?: ReadContext): Promise<CachedResponse | null>
+  /** Stores a response. Cache errors go to `onError` instead of causing a rejection. */
   set(key: string, value: any, context?: WriteContext): Promise<void>
+  /** Marks entries with these tags as stale for `durations.expire` seconds, or expires them if `durations` is omitted. */
   revalidateTag(names: string | string[], durations?: Durations): Promise<void>
+  /** Does nothing. Next.js requires this method. */
   resetRequestCache(): void
 }
 
-/** `lastModified` is stored only where it is not the `timestamp`. */
+/** A response as it's stored in the cache. `lastModified` is only present if it differs from `timestamp`. */
 type StoredResponse = Provenance & Omit<CachedResponse, 'lastModified'> & { lastModified?: number }
 
-/** An age above every `revalidate`, that of `false` included: Next.js returns the value and makes a new one in the background. */
+/**
+ * A `lastModified` time that's older than any `revalidate` period, even `false`. It makes Next.js serve the value and
+ * regenerate it in the background.
+ */
 const LONG_AGO = -1e15
 
 /**
- * Returns the class for the option `cacheHandler`: pages, route handlers, `fetch` and `unstable_cache`. Pages that
- * `next build` has prerendered are served until they are revalidated. Each build has pages of its own. While the cache
- * cannot be reached, pages are rendered as on a miss, and revalidations wait for it.
+ * Creates the class for the Next.js `cacheHandler` option, which caches pages, route handlers, `fetch`, and
+ * `unstable_cache`.
  *
+ * Pages prerendered by `next build` are served until they're revalidated, and each build's pages are cached separately.
+ * While the cache is unreachable, pages are rendered as on a cache miss, and revalidations are queued in memory and
+ * retried.
+ *
+ * @throws `CacheConfigError` if an option is unknown or invalid.
  * @example
  * export default createCacheHandler(cache) // cache-handler.mjs
  */
@@ -94,13 +113,16 @@ export function createCacheHandler(
   const responses = new TaggedEntries(cache, NAMESPACES.responses, options, expireOf)
   const { revalidations } = responses
   const ownMarks = new Set<string>()
-  /** By directory. Each is read once, because `next build` may replace the files while this server still runs. */
+  /**
+   * Build identities by directory. Each is read only once, because `next build` may replace the files while this server
+   * is running.
+   */
   const identities = new Map<string, Promise<BuildIdentity | undefined>>()
   const identityOf = async ({ fs, serverDistDir }: RequestContext): Promise<BuildIdentity | undefined> => {
     if (!fs || !serverDistDir) return undefined
     const identity = identities.get(serverDistDir) ?? identifyBuild(fs, serverDistDir)
     identities.set(serverDistDir, identity)
-    // A read that fails is repeated by the next request.
+    // Forget a failed read so that the next request retries it.
     identity.catch(() => identities.delete(serverDistDir))
     return identity
   }
@@ -109,9 +131,15 @@ export function createCacheHandler(
     readonly readAt = new Map<string, number>()
     readonly #context: RequestContext
     readonly #build: BuildOutput | undefined
-    /** A local cache forgets its revalidations at a restart, while the pages of the build stay. */
+    /**
+     * Whether to record revalidations on disk. A local cache loses them on restart, which would make outdated
+     * prerendered pages valid again.
+     */
     readonly #marksBuild: boolean
-    /** When the request began, if it is one of `res.revalidate()`. Those render without reading their data first. */
+    /**
+     * The request's start time, if `res.revalidate()` triggered it. Those requests render without calling `get` first,
+     * so `readAt` has no time for them.
+     */
     readonly #onDemandSince: number | undefined
 
     constructor(context: RequestContext = {}) {
@@ -130,7 +158,8 @@ export function createCacheHandler(
       const find = (entries: Cache<StoredResponse>): Promise<StoredResponse | undefined> =>
         isRouteKind(kind) ? this.#findRoute(entries, key, context) : entries.get(key)
       const found = await runDetached(() => responses.get(find, [...tags, ...softTags]))
-      // One instance serves all images, for the life of the process.
+      // Skip images: one handler instance serves all of them for the life of the process, so `readAt` would grow
+      // without limit.
       if (kind !== 'IMAGE') this.readAt.set(key, now())
       if (found === undefined) return null
       const { value, timestamp, lastModified = timestamp, cacheControl } = found.entry
@@ -156,6 +185,7 @@ export function createCacheHandler(
       return runDetached(() => write().catch(responses.report))
     }
 
+    /** Revalidates the tags for both handlers, and records them on disk if `#marksBuild` is set. */
     async revalidateTag(names: string | string[], durations?: Durations): Promise<void> {
       const tags = [names].flat()
       await Promise.all([runDetached(() => revalidations.revalidate(tags, durations)), this.#mark(tags)])
@@ -163,7 +193,10 @@ export function createCacheHandler(
 
     resetRequestCache(): void {}
 
-    /** Looks for a page that this build has rendered, then for one that an earlier release has stored, then in the build's files. */
+    /**
+     * Looks for a page under this build's key, then under the legacy key without a build ID, and finally in the
+     * prerendered files.
+     */
     async #findRoute(
       entries: Cache<StoredResponse>,
       key: string,
@@ -175,7 +208,7 @@ export function createCacheHandler(
       const earlier = hasEarlier && (await entries.get(key))
       if (earlier) {
         if (isFromBuild(build!, earlier.value?.html, earlier.timestamp)) return earlier
-        // Otherwise each hit of a prerendered page would read it again.
+        // Delete another build's legacy entry, or every request for the prerendered page would fetch it again.
         await entries.delete(key)
       }
       return this.#prerendered(key, build, context)
@@ -194,8 +227,9 @@ export function createCacheHandler(
     }
 
     /**
-     * Expires what a render replaces without any tag being revalidated: the page of this build, which would return when
-     * this one is evicted, and after `res.revalidate()` the pages of all builds and the slower renders of other servers.
+     * Expires the versions of a page that a new render replaces even though no tag was revalidated. This covers the
+     * prerendered page, which would otherwise reappear if the new entry were evicted. After `res.revalidate()`, it also
+     * covers other builds' pages and slower renders on other servers.
      */
     async #supersede(
       key: string,
@@ -220,7 +254,7 @@ function isRouteKind(kind: string | undefined): boolean {
   return kind !== 'FETCH' && kind !== 'IMAGE'
 }
 
-/** A tag that only one page has. The tags of Next.js itself begin with `_N_`. */
+/** Returns a tag that's unique to one page. It can't collide with the built-in Next.js tags, which start with `_N_`. */
 function tagOfKey(key: string): string {
   return `_mtaio_${key}`
 }
@@ -230,22 +264,33 @@ function tagsOfRoute(key: string, value: CachedResponse['value'], given: readonl
   return [...(typeof header === 'string' ? header.split(',') : given), tagOfKey(key)]
 }
 
-/** The handler for the option `cacheHandlers`. */
+/** A handler for the Next.js `cacheHandlers` option. Create one with {@link createUseCacheHandler}. */
 export interface UseCacheHandler {
+  /** Returns a cached entry, or `undefined` if it's missing, it has expired, or the cache fails. */
   get(key: string, softTags?: string[]): Promise<UseCacheEntry | undefined>
+  /** Stores an entry once it's complete. Until then, this handler's reads of the key wait for it. */
   set(key: string, pendingEntry: Promise<UseCacheEntry>): Promise<void>
-  /** Does nothing: revalidations are read from the cache. */
+  /** Does nothing, because revalidations are read directly from the cache. */
   refreshTags(): Promise<void>
-  /** Returns when one of the tags was last revalidated, else 0. Without an answer from the cache: now, which makes a miss. */
+  /**
+   * Returns the last time that any of the tags expired, in milliseconds since the epoch, or 0 if none has. If the cache
+   * fails, returns the current time, which causes a miss.
+   */
   getExpiration(tags: string[]): Promise<number>
+  /**
+   * Marks entries with these tags as stale until `durations.expire` seconds have passed. Without `durations`, they
+   * expire immediately.
+   */
   updateTags(tags: string[], durations?: Durations): Promise<void>
 }
 
 type StoredResult = Provenance & Omit<UseCacheEntry, 'value'> & { value: Uint8Array }
 
 /**
- * Returns a handler for the option `cacheHandlers`: what `'use cache'` and `'use cache: remote'` keep.
+ * Creates a handler for the Next.js `cacheHandlers` option, which stores the results of `'use cache'` and
+ * `'use cache: remote'`. Failed reads count as cache misses.
  *
+ * @throws `CacheConfigError` if an option is unknown or invalid.
  * @example
  * export default createUseCacheHandler(cache) // use-cache-handler.mjs
  */
@@ -254,8 +299,8 @@ export function createUseCacheHandler(cache: Cache, options: NextHandlerOptions 
   const { revalidations } = results
   const writes = new PendingWrites()
 
-  // Keys are hashed because they hold the arguments of the function: whole texts, secrets, and objects, whose `{…}`
-  // would be a hash tag on Redis.
+  // Keys are hashed because they contain the function's arguments. Those can be long strings, secrets, or objects,
+  // whose `{…}` Redis would treat as a hash tag.
   const storedKeyOf = async (key: string): Promise<string> =>
     keyInBuild(await buildMissingFrom(key), await digestOf(key))
 
@@ -269,7 +314,8 @@ export function createUseCacheHandler(cache: Cache, options: NextHandlerOptions 
   }
 
   const write = async (key: string, pendingEntry: Promise<UseCacheEntry>): Promise<void> => {
-    // Next.js reports a function that fails. Without an entry, the next request calls it again.
+    // If the cached function fails, Next.js reports the error itself. Store nothing, so that the next request calls it
+    // again.
     const entry = await pendingEntry.then(buffered).catch(() => undefined)
     if (entry)
       await storedKeyOf(key)

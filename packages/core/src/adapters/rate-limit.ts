@@ -7,28 +7,42 @@ import { isOutage, type Report, reportTo } from './failures.js'
 import { lifetime, originalsFor } from './namespace.js'
 import { PendingWrites } from './pending-writes.js'
 
+/** Options for {@link RateLimitStore}. */
 export interface RateLimitStoreOptions {
-  /** Keeps this limiter's counts apart from those of other limiters over the same cache. @defaultValue 'rl:' */
+  /**
+   * A key prefix that separates this limiter's counters from those of other limiters that use the same cache.
+   * @defaultValue 'rl:'
+   */
   prefix?: string | undefined
 }
 
 /**
- * Counts the requests of `express-rate-limit` in a cache, within its namespace `rate-limit`. A window begins with a
- * client's first request. Errors of the cache are passed on: `passOnStoreError` decides whether the request goes on.
+ * A store for `express-rate-limit` that counts requests in the cache's `rate-limit` namespace. Each client gets a fixed
+ * window that starts with its first request.
+ *
+ * Cache errors are passed to the limiter, whose `passOnStoreError` option decides whether to allow the request.
  *
  * @example
- * app.use(rateLimit({ windowMs: 60_000, limit: 100, store: new RateLimitStore(cache) }))
+ * import { rateLimit } from 'express-rate-limit'
+ * const store = new RateLimitStore(cache)
+ * const limiter = rateLimit({ windowMs: 60_000, limit: 100, store })
  */
 export class RateLimitStore {
-  /** Other instances see the same counts. */
+  /** Tells `express-rate-limit` that the counters are shared with other instances of the store. */
   readonly localKeys = false
+  /** The prefix of this limiter's counter keys. */
   readonly prefix: string
   readonly #counts: Cache<number>
-  /** `express-rate-limit` does not await `decrement`, and the client's next request may be there at once. */
+  /** In-flight decrements. `express-rate-limit` doesn't await them, so the client's next request has to. */
   readonly #decrements = new PendingWrites()
   readonly #report: Report
   #windowMs = 60_000
 
+  /**
+   * Creates a store that keeps counters in the `rate-limit` namespace of `cache`.
+   *
+   * @throws `CacheConfigError` if an option is unknown or invalid.
+   */
   constructor(cache: Cache, options: RateLimitStoreOptions = {}) {
     this.#counts = originalsFor(cache, 'rate-limit', options, ['prefix'])
     const namespace = findNamespace(this.#counts)
@@ -37,40 +51,48 @@ export class RateLimitStore {
     valid(typeof this.prefix === 'string', 'prefix', 'a string', this.prefix)
   }
 
-  /** Called by `express-rate-limit`. */
+  /** Sets the window length in milliseconds. `express-rate-limit` calls this for you. */
   init({ windowMs }: { windowMs: number }): void {
     this.#windowMs = valid(!Number.isNaN(Number(windowMs)), 'windowMs', 'a number of milliseconds', windowMs)
   }
 
+  /** Returns a client's request count and reset time, or `undefined` if it has no active window. */
   async get(key: string) {
     const entry = await this.#counts.getEntry(await counterKey(this.prefix, key))
     return entry && infoOf(entry)
   }
 
+  /** Counts a request, and returns the client's new request count and reset time. */
   async increment(key: string) {
     await this.#decrements.of(key)
     const { value, ttl } = await this.#add(key, 1)
-    // The count is too low for a moment while `decrement` corrects itself.
+    // Report at least 1, because the count is briefly too low while `decrement` undoes a step below zero.
     return infoOf({ value: Math.max(value, 1), ttl })
   }
 
-  /** A failure is an `'error'` event of the cache: up to 8.7.0, `express-rate-limit` would leave a rejection unhandled. */
+  /**
+   * Subtracts one request from a client's count. A failure emits the cache's `'error'` event instead of rejecting,
+   * because `express-rate-limit` 8.7.0 and earlier would leave the rejection unhandled.
+   */
   decrement(key: string): Promise<void> {
     return this.#decrements.add(key, this.#giveBack(key).catch(this.#report))
   }
 
+  /** Resets a client's request count. */
   async resetKey(key: string): Promise<void> {
     await this.#counts.delete(await counterKey(this.prefix, key))
   }
 
+  /** Resets every counter whose key starts with this store's `prefix`. */
   async resetAll(): Promise<void> {
     await (this.prefix ? this.#counts.deleteByPrefix(this.prefix) : this.#counts.clear())
   }
 
   async #giveBack(key: string): Promise<void> {
-    // The window of the request may be over. A count below 0 would let more requests into the next one.
+    // The request's window may have ended. A negative count would allow extra requests in the next window.
     if (((await this.get(key))?.totalHits ?? 0) <= 0) return
-    // It may also end, or other requests may be given back, between the two calls.
+    // Undo the decrement if the count still went negative. The window can end, or another decrement can run, after the
+    // check above.
     if ((await this.#add(key, -1)).value < 0) await this.#add(key, 1)
   }
 
@@ -79,18 +101,19 @@ export class RateLimitStore {
   }
 }
 
-/** What `express-rate-limit` wants to know. */
+/** Converts a counter to the format that `express-rate-limit` expects. */
 const infoOf = ({ value, ttl }: Count) => ({
   totalHits: value,
   resetTime: new Date(Date.now() + ttl * 1000),
 })
 
+/** Options for {@link NestThrottlerStorage}. */
 export interface NestThrottlerOptions {
-  /** Receives errors of the cache. During an outage requests go on, unless it throws. */
+  /** Called when a cache operation fails. During an outage, requests are allowed unless this callback throws. */
   onError?: ((error: unknown) => void) | undefined
 }
 
-/** What `@nestjs/throttler` wants to know. Times in seconds. */
+/** The result that `@nestjs/throttler` expects. Times are in seconds. */
 interface ThrottlerRecord {
   totalHits: number
   timeToExpire: number
@@ -98,26 +121,39 @@ interface ThrottlerRecord {
   timeToBlockExpire: number
 }
 
-/** The count of a blocked client. It is above any limit, and can still be incremented exactly. */
+/**
+ * The counter value that marks a client as blocked. It exceeds any limit, but can still be incremented without losing
+ * precision.
+ */
 const BLOCKED = 2 ** 48
 
 /**
- * Counts the requests of `@nestjs/throttler` in a cache, within its namespace `throttler`. While the cache is unavailable,
- * requests are not limited. Any other error, such as a wrong password, fails the request.
+ * A storage provider for `@nestjs/throttler` that counts requests in the cache's `throttler` namespace. Requests aren't
+ * rate limited while the cache is unavailable. Any other error, such as a wrong password, fails the request.
  *
  * @example
- * ThrottlerModule.forRoot({ throttlers: [{ ttl: 60_000, limit: 100 }], storage: new NestThrottlerStorage(cache) })
+ * const storage = new NestThrottlerStorage(cache)
+ * // Pass these options to ThrottlerModule.forRoot().
+ * const options = { throttlers: [{ ttl: 60_000, limit: 100 }], storage }
  */
 export class NestThrottlerStorage {
   readonly #counts: Cache<number>
   readonly #onError: ((error: unknown) => void) | undefined
 
+  /**
+   * Creates a storage provider that keeps counters in the `throttler` namespace of `cache`.
+   *
+   * @throws `CacheConfigError` if an option is unknown or invalid.
+   */
   constructor(cache: Cache, options: NestThrottlerOptions = {}) {
     this.#counts = originalsFor(cache, 'throttler', options, ['onError'])
     this.#onError = checkFunction(options.onError, 'onError')
   }
 
-  /** Takes milliseconds and returns seconds, as the throttler does. */
+  /**
+   * Counts a request and reports whether the client is blocked. As the throttler requires, `ttl` and `blockDuration`
+   * are in milliseconds, but the returned times are in seconds.
+   */
   async increment(
     key: string,
     ttl: number,
@@ -126,7 +162,8 @@ export class NestThrottlerStorage {
     throttlerName: string,
   ): Promise<ThrottlerRecord> {
     const name = await counterKey(`${throttlerName}:`, key)
-    // In a window of no length, and during an outage, each request is the first one. A limit of 0 refuses that, too.
+    // With a zero-length window or during an outage, treat every request as the client's first. A limit of 0 still
+    // rejects it.
     const first = { value: 1, ttl: Math.max(ttl, 0) / 1000 }
     const isCounted = ttl > 0 || (limit < 1 && blockDuration > 0)
     const count = (isCounted && (await this.#unlessDown(addTo(this.#counts, name, 1, ttl)))) || first
@@ -136,10 +173,11 @@ export class NestThrottlerStorage {
     if (count.value <= allowed) return { totalHits: count.value, timeToExpire, isBlocked: false, timeToBlockExpire: 0 }
 
     const beginsBlock = count.value < BLOCKED && blockDuration > 0
-    // Not `touch`: the window may end before that arrives. When the block ends, the next count begins at 1.
+    // Use `set` rather than `touch`, because the counter may expire before the command arrives. After the block,
+    // counting restarts at 1.
     if (beginsBlock) await this.#unlessDown(this.#counts.set(name, BLOCKED, lifetime(blockDuration)))
     return {
-      // Nest does not count the requests that it refuses.
+      // Match Nest's own storage, which doesn't count rejected requests.
       totalHits: Math.max(allowed, 0) + 1,
       timeToExpire,
       isBlocked: true,
@@ -159,7 +197,7 @@ export class NestThrottlerStorage {
   }
 }
 
-/** The requests of a window, and its seconds left. */
+/** The number of requests in a window, and the seconds until the window ends. */
 interface Count {
   value: number
   ttl: number
@@ -169,12 +207,12 @@ function addTo(counts: Cache<number>, key: string, by: number, windowMs: number)
   return counts.increment(key, by, { ttl: lifetime(Math.max(windowMs, 1)).ttl, entry: true })
 }
 
-/** A key of so many UTF-16 units fits into the 64 KiB that a cache allows. */
+/** The longest key, in UTF-16 code units, that always fits within the cache's 64 KiB key limit. */
 const MAX_KEY_LENGTH = 21_845
 
 /**
- * Clients often choose their own key, such as a user name. One that the cache would refuse is hashed: a limiter that lets
- * requests pass on errors would never count it.
+ * Returns a client's counter key, hashed if the cache would reject it. Clients often control their key (a user name,
+ * for example), so an invalid one could otherwise bypass a limiter that allows requests on errors.
  */
 async function counterKey(prefix: string, client: string): Promise<string> {
   const key = prefix + client

@@ -1,25 +1,34 @@
-/** `@mtaio/core/unstorage`: a driver for unstorage, which Nitro and Nuxt store through. */
+/** `@mtaio/core/unstorage`: a driver for unstorage, the storage layer of Nitro and Nuxt. */
 import type { Cache, Duration, SetOptions } from '../cache.js'
 import { valid } from '../input/checks.js'
 import { parseDuration } from '../input/duration.js'
 import { lifetime, listOf, namespaceFor } from './namespace.js'
 
+/** Options for {@link cacheDriver}. */
 export interface CacheDriverOptions {
-  /** Keeps this driver's items apart from those of drivers with another base, or none, over the same cache. */
+  /**
+   * A name that separates this driver's items from those of other drivers that use the same cache with a different
+   * `base`, or without one.
+   */
   base?: string | undefined
-  /** Time to live of items that are stored without one: seconds, or a string with a unit. 0 is forever. @defaultValue forever */
+  /**
+   * The TTL for items that are stored without one, in seconds or as a string such as `'5m'`. Use 0 to disable
+   * expiration. @defaultValue forever
+   */
   ttl?: Duration | undefined
 }
 
 type ItemOptions = Pick<CacheDriverOptions, 'ttl'>
 
 /**
- * Returns a driver that keeps items in the namespace `unstorage` of a cache, or in `unstorage-BASE`. Disposing the storage
- * leaves the cache open.
+ * Creates an unstorage driver that keeps items in the cache's `unstorage` namespace, or in `unstorage-<base>` if you
+ * set `base`. Disposing of the storage leaves the cache open.
  *
- * @throws CacheConfigError for an unknown or invalid option
+ * @throws `CacheConfigError` if an option is unknown or invalid.
  * @example
- * const storage = createStorage({ driver: cacheDriver(cache, { base: 'users', ttl: '1h' }) })
+ * import { createStorage } from 'unstorage'
+ * const driver = cacheDriver(cache, { base: 'users', ttl: '1h' })
+ * const storage = createStorage({ driver })
  * await storage.setItem('7', { name: 'Ada' }, { ttl: 60 })
  */
 export function cacheDriver(cache: Cache, options: CacheDriverOptions = {}) {
@@ -38,7 +47,7 @@ export function cacheDriver(cache: Cache, options: CacheDriverOptions = {}) {
     getItemRaw: get,
     setItem: set,
     setItemRaw: set,
-    /** Without this method, unstorage drops the options that a batch has in common. */
+    /** Stores several items. Without this method, unstorage would ignore options that apply to the whole batch. */
     async setItems(batch: { key: string; value: unknown; options?: ItemOptions }[], common?: ItemOptions) {
       await items.setMany(
         batch.map(({ key, value, options: own }) => [key, value, expiryOf(own?.ttl ?? common?.ttl)] as const),
@@ -52,7 +61,10 @@ export function cacheDriver(cache: Cache, options: CacheDriverOptions = {}) {
   }
 }
 
-/** Not a namespace within `unstorage`: clearing a driver without a base would clear those, too. */
+/**
+ * Returns the namespace for a `base`. It isn't nested in `unstorage`, because clearing a driver without a base would
+ * then clear it too.
+ */
 function namespaceOf(base: string | undefined = ''): string {
   // As in unstorage's own drivers, 'app:' is the same base as 'app'.
   const name = valid(typeof base === 'string', 'base', 'a string', base).replace(/:$/, '')
@@ -64,7 +76,10 @@ function checkTtl(ttl: Duration): Duration {
   return valid(isValid, 'ttl', "seconds, a string such as '5m', or 0 for forever", ttl)
 }
 
-/** unstorage passes seconds of any size, also as text, and means forever by 0. */
+/**
+ * Converts an unstorage TTL to milliseconds. It can be any number of seconds, even as a string, and 0 means no
+ * expiration.
+ */
 function millisecondsOf(ttl: Duration): number {
   if (typeof ttl === 'string' && Number.isNaN(Number(ttl))) return parseDuration(ttl, 'ttl')
   return Number(ttl) * 1000 || Number.POSITIVE_INFINITY

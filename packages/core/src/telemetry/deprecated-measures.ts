@@ -1,18 +1,23 @@
-/** Metrics of one's own, in the form that `observe` and `collect` take. */
+/** Custom metric definitions for the deprecated `observe` and `collect` functions. */
 import type { CacheStats } from '../cache.js'
 
 export type Attributes = Readonly<Record<string, string | number>>
 
-/** One number, and what tells it from the others of its instrument. */
+/** A metric value, with the attributes that identify its time series. */
 export type Reading = readonly [value: number, attributes?: Attributes]
 
-/** @deprecated Make instruments with OpenTelemetry or `prom-client` themselves, and read `getStats()` there. */
+/**
+ * The definition of a custom metric.
+ *
+ * @deprecated Create instruments directly with OpenTelemetry or `prom-client`, and call `getStats()` in their
+ *   callbacks.
+ */
 export interface Measure<Stats> {
   readonly name: string
   readonly kind: 'counter' | 'gauge'
   readonly unit: string
   readonly description: string
-  /** The attributes that its readings have, beside `cache.name`. */
+  /** The names of the metric's attributes, in addition to `cache.name`. */
   readonly attributes: readonly string[]
   read(stats: Stats): readonly Reading[]
 }
@@ -21,10 +26,10 @@ export interface Measured<Stats = CacheStats> {
   getStats(): Stats
 }
 
-/** Caches by the names that their metrics carry as `cache.name`. */
+/** Caches, keyed by the name to report in the `cache.name` attribute. */
 export type Named<Stats> = Readonly<Record<string, Measured<Stats>>>
 
-/** Returns the finite readings of these caches, each with `cache.name`. A closed cache has none. */
+/** Reads a metric from each cache and adds the `cache.name` attribute. Skips closed caches and non-finite values. */
 export function readingsOf<Stats>(
   caches: Iterable<[name: string, cache: Measured<Stats>]>,
   measure: Measure<Stats>,

@@ -1,4 +1,4 @@
-/** What earlier programs import from `@mtaio/core/otel`. */
+/** Deprecated exports of `@mtaio/core/otel`. */
 
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type Attributes, type Meter, type ObservableResult, type TracerProvider, trace } from '@opentelemetry/api'
@@ -10,7 +10,7 @@ import { type Measure, type Named, readingsOf } from './deprecated-measures.js'
 import { risingTotals } from './rising.js'
 import { inSpan, noteHit, SCOPE, wrapMethod } from './spans.js'
 
-/** The methods of each kind of call. */
+/** The cache methods that each value of the `calls` option traces. */
 const METHODS = {
   get: ['get', 'getMany', 'getOrSet', 'getOrSetMany'],
   set: ['set', 'setMany', 'touch'],
@@ -22,11 +22,14 @@ const METHODS = {
 export type TracedCalls = keyof typeof METHODS
 
 export interface TraceAllCachesOptions {
-  /** @defaultValue the global one */
+  /** The OpenTelemetry provider that creates the spans. @defaultValue the global provider */
   tracerProvider?: TracerProvider | undefined
-  /** `'load'` is each run of a function that was given to `getOrSet` or `getOrSetMany`. @defaultValue all */
+  /**
+   * The kinds of operation to trace. `'load'` traces each run of a loader passed to `getOrSet` or `getOrSetMany`.
+   * @defaultValue all
+   */
   calls?: readonly TracedCalls[] | undefined
-  /** Leaves out calls that are made outside of any span. @defaultValue true */
+  /** Only traces calls that are made inside an active span. @defaultValue true */
   requireParent?: boolean | undefined
 }
 
@@ -35,7 +38,10 @@ interface TracedCache {
   toJSON(): { readonly name?: string }
 }
 
-/** Whether the first argument of `traceCaches` is options. Caches may have these names, too. */
+/**
+ * Returns whether the first argument of `traceCaches` is an options object. It checks values too, because a cache could
+ * have the same name as an option.
+ */
 export function isTraceAllOptions(given: unknown): given is TraceAllCachesOptions | undefined {
   if (!isRecord(given)) return given === undefined
   const isOption = ([name, value]: [string, unknown]): boolean =>
@@ -44,9 +50,9 @@ export function isTraceAllOptions(given: unknown): given is TraceAllCachesOption
 }
 
 /**
- * Makes spans of the calls of all caches of some classes, and of their namespaces. Returns a function that ends it.
+ * Traces every instance of the given cache classes, including their namespaces. Returns a function that stops tracing.
  *
- * @param prototypes - those that have the calls. @defaultValue that of local caches
+ * @param prototypes - The prototypes whose methods to wrap. @defaultValue the prototype of local caches
  * @deprecated Use `traceCaches({ users })`.
  */
 export function traceAllCaches(
@@ -90,15 +96,18 @@ function attributesOf(cache: TracedCache, key: unknown): Attributes {
   return { 'cache.name': name, ...(typeof key === 'string' && { 'cache.key_template': template(key) }) }
 }
 
-/** @deprecated Caches publish nothing on tracing channels. @throws CacheConfigError always */
+/**
+ * @deprecated Caches don't publish to tracing channels. Use `traceCaches({ users })`.
+ * @throws `CacheConfigError` on every call.
+ */
 export function traceChannel(..._ignored: unknown[]): never {
   throw new CacheConfigError('caches publish nothing on tracing channels: use traceCaches({ users })')
 }
 
 /**
- * Has `meter` observe each measure of each cache. Returns a function that ends it.
+ * Reports custom metrics for each cache through `meter`. Returns a function that stops reporting.
  *
- * @deprecated Use `meterCaches`, or instruments of your own.
+ * @deprecated Use `meterCaches`, or create your own instruments.
  */
 export function observe<Stats>(meter: Meter, measures: readonly Measure<Stats>[], caches: Named<Stats>): () => void {
   const risen = risingTotals()

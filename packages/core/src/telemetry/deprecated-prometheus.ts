@@ -1,4 +1,4 @@
-/** What earlier programs import from `@mtaio/core/prometheus`. */
+/** Deprecated exports of `@mtaio/core/prometheus`. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Counter, Gauge, type Registry } from 'prom-client'
 import { quoted } from '../input/checks.js'
@@ -8,10 +8,11 @@ import { type Measure, type Measured, type Named, readingsOf } from './deprecate
 const cachesByMetric = new WeakMap<object, Map<string, Measured<unknown>>>()
 
 /**
- * Has `registry` read each measure of each cache when it is scraped. Returns a function that leaves these caches out again.
+ * Registers custom metrics that are read from each cache when `registry` is scraped. Returns a function that
+ * unregisters the caches.
  *
- * @throws CacheConfigError when a metric has a cache of that name
- * @deprecated Use `collectCaches`, or metrics of your own.
+ * @throws `CacheConfigError` if one of the metrics already has a cache with the same name.
+ * @deprecated Use `collectCaches`, or create your own metrics.
  */
 export function collect<Stats>(
   registry: Registry,
@@ -29,7 +30,7 @@ export function collect<Stats>(
   }
 }
 
-/** Returns the caches of a measure's metric, which is registered if it is new. */
+/** Returns the caches that a metric reports on, registering the metric first if necessary. */
 function cachesOf(registry: Registry, measure: Measure<unknown>): Map<string, Measured<unknown>> {
   const labelOf = (attribute: string): string => attribute.replaceAll('.', '_')
   const isCounter = measure.kind === 'counter'

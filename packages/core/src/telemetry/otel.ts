@@ -1,4 +1,4 @@
-/** `@mtaio/core/otel`: metrics and traces of caches through OpenTelemetry. Costs nothing until one of these is called. */
+/** `@mtaio/core/otel`: OpenTelemetry metrics and traces. There's no overhead until you call one of these functions. */
 import { type MeterProvider, metrics, type TracerProvider, trace } from '@opentelemetry/api'
 import type { Cache } from '../cache.js'
 import { valid, warn } from '../input/checks.js'
@@ -17,17 +17,21 @@ export {
 } from './deprecated-otel.js'
 export type { MeasuredCache } from './measures.js'
 
+/** Options for {@link meterCaches}. */
 export interface MeterCachesOptions {
-  /** @defaultValue the global one */
+  /** The OpenTelemetry provider that receives the metrics. @defaultValue the global provider */
   meterProvider?: MeterProvider | undefined
 }
 
 /**
- * Reports the statistics of these caches whenever OpenTelemetry collects metrics. The keys become the attribute `cache.name`.
- * Returns a function that ends it.
+ * Reports cache statistics and load durations as OpenTelemetry metrics. Statistics are read whenever metrics are
+ * collected.
  *
+ * @param caches - The caches to monitor. Each property name becomes the `cache.name` attribute.
+ * @returns A function that stops reporting.
+ * @throws `CacheConfigError` if `caches` isn't an object of caches, or if an option is unknown.
  * @example
- * const stop = meterCaches({ users, sessions })
+ * const stop = meterCaches({ users: cache })
  */
 export function meterCaches(
   caches: Readonly<Record<string, MeasuredCache>>,
@@ -39,7 +43,8 @@ export function meterCaches(
   const risen = risingTotals()
   const undos = MEASURES.map((measure) => {
     const { name, kind, description } = measure
-    // What is counted, as an annotation of UCUM. For gauges of unit `1`, exporters for Prometheus would append `_ratio`.
+    // Use a UCUM annotation such as `{entries}` as the unit. Prometheus exporters would append `_ratio` to a gauge
+    // whose unit is `1`.
     const unit = `{${name.split('.').at(-1)}}`
     const create = kind === 'counter' ? 'createObservableCounter' : 'createObservableGauge'
     const instrument = meter[create](name, { unit, description })
@@ -61,24 +66,37 @@ export function meterCaches(
 
 const TRACED = ['get', 'getMany', 'getOrSet', 'getOrSetMany', 'set', 'setMany', 'add', 'increment', 'delete'] as const
 
+/** Options for {@link traceCaches}. */
 export interface TraceCachesOptions {
-  /** @defaultValue the global one */
+  /** The OpenTelemetry provider that creates the spans. @defaultValue the global provider */
   tracerProvider?: TracerProvider | undefined
-  /** A span costs many times what a local hit does: `['getOrSet']` is cheap for caches that are read through it. @defaultValue all */
+  /**
+   * The methods to trace. A span costs many times more than a local cache hit, so you can reduce overhead with a
+   * shorter list, such as `['getOrSet']`. @defaultValue all
+   */
   calls?: readonly (typeof TRACED)[number][] | undefined
-  /** Returns what a span shows of a key, which may hold personal data. @defaultValue nothing */
+  /**
+   * Returns the text to record in a span's `cache.key` attribute. Keys are omitted by default because they can contain
+   * personal data. @defaultValue nothing
+   */
   showKey?: ((key: string) => string | undefined) | undefined
 }
 
 /**
- * Makes a span of each call of these caches: `cache.get`, `cache.getOrSet`, … What a loader traces becomes its child.
- * Namespaces and `cache.sync` are not traced. Returns a function that ends it.
+ * Creates an OpenTelemetry span for each call to `get`, `getMany`, `getOrSet`, `getOrSetMany`, `set`, `setMany`, `add`,
+ * `increment`, or `delete`. Spans that a loader creates become its children. Calls on a cache's namespaces and on
+ * `cache.sync` aren't traced.
  *
+ * @param caches - The caches to trace. Each property name becomes the `cache.name` attribute.
+ * @returns A function that stops tracing.
+ * @throws `CacheConfigError` if `caches` isn't an object of caches, or if an option or method name is unknown.
  * @example
- * const stop = traceCaches({ users }, { showKey: (key) => key.replace(/\d+/g, '*') })
+ * const stop = traceCaches({ users: cache }, { showKey: (key) => key.replace(/\d+/g, '*') })
  */
 export function traceCaches(caches: Readonly<Record<string, Cache>>, options?: TraceCachesOptions): () => void
-/** @deprecated Traces every `TTLCache` of the process. Name the caches instead: `traceCaches({ users })`. */
+/**
+ * @deprecated This overload traces every `TTLCache` in the process. Pass the caches instead: `traceCaches({ users })`.
+ */
 export function traceCaches(options?: TraceAllCachesOptions): () => void
 export function traceCaches(
   caches?: Readonly<Record<string, Cache>> | TraceAllCachesOptions,
@@ -99,7 +117,7 @@ export function traceCaches(
     }
   }
   const undos = Object.entries(caches).flatMap(([cacheName, cache]) =>
-    // The methods are replaced on this object only: other caches do not pay for it.
+    // Wrap the methods on this instance only, so that untraced caches have no overhead.
     calls.map((call) =>
       wrapMethod(cache, call, (original, _self, args) => {
         const shown = typeof args[0] === 'string' ? shownOf(args[0]) : undefined

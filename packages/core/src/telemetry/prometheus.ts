@@ -1,4 +1,4 @@
-/** `@mtaio/core/prometheus`: metrics of caches through `prom-client`. Costs nothing until it is called. */
+/** `@mtaio/core/prometheus`: cache metrics for `prom-client`. There's no overhead until you register a cache. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { Counter, Gauge, Histogram, type Registry, register } from 'prom-client'
 import { quoted } from '../input/checks.js'
@@ -8,22 +8,28 @@ export type { Attributes, Measure, Measured, Reading } from './deprecated-measur
 export { collect } from './deprecated-prometheus.js'
 export type { MeasuredCache } from './measures.js'
 
+/** Options for {@link collectCaches}. */
 export interface CollectCachesOptions {
-  /** @defaultValue the default registry of `prom-client` */
+  /** The registry to add the metrics to. @defaultValue the default registry of `prom-client` */
   registry?: Registry | undefined
 }
 
-/** The histogram of a registry also holds its caches: other copies of this package find them there, as CommonJS beside ESM. */
+/**
+ * The load duration histogram also stores the registry's caches, so that the CommonJS and ESM copies of this package
+ * share one list.
+ */
 type Durations = Histogram & { readonly caches: Map<string, MeasuredCache> }
 const DURATIONS = `${labelOf(LOAD_DURATION.name)}_seconds`
 
 /**
- * Registers the statistics of these caches, which are read when the registry is scraped. The keys become the label
- * `cache_name`. Returns a function that leaves them out again. May be called again for others.
+ * Exposes cache statistics and load durations as Prometheus metrics. Statistics are read whenever the registry is
+ * scraped. You can call this again to add more caches.
  *
- * @throws CacheConfigError when the registry has an open cache of that name
+ * @param caches - The caches to monitor. Each property name becomes the `cache_name` label.
+ * @returns A function that unregisters these caches.
+ * @throws `CacheConfigError` if the registry already has an open cache with the same name.
  * @example
- * collectCaches({ users, sessions })
+ * collectCaches({ users: cache })
  */
 export function collectCaches(
   caches: Readonly<Record<string, MeasuredCache>>,

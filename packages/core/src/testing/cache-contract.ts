@@ -1,4 +1,4 @@
-/** What every `Cache<T>` guarantees, as cases for any test runner. */
+/** A conformance suite for `Cache<T>` implementations that works with any test runner. */
 import type { Cache } from '../cache.js'
 import type { Check, Checks, ContractOptions } from './contract/checks.js'
 import { disabled } from './contract/disabled.js'
@@ -19,34 +19,46 @@ import { conflicts, transactions } from './contract/transactions.js'
 import { twoClients } from './contract/two-clients.js'
 import { addAndIncrement, keysAndValues, reading, richValues, writing } from './contract/values.js'
 
-/** A cache under test, and the way to move its time. */
+/** A cache under test, with a function that advances its clock. */
 export interface ContractFixture {
-  /** New and empty. The suite closes it. */
+  /** A new, empty cache. The suite closes it. */
   readonly cache: Cache
-  /** Another client on the same data, with the same options. The suite closes it. @defaultValue `cache` itself */
+  /** A second client with the same data and options. The suite closes it. @defaultValue `cache` itself */
   readonly second?: Cache | undefined
-  /** Moves the time by which entries expire forward for both clients, in milliseconds. */
+  /** Advances the expiration clock of both clients by `ms` milliseconds. */
   advance(ms: number): void | Promise<void>
-  /** Resolves when near caches have heard of all completed changes. @defaultValue they have at once */
+  /** Resolves once all completed changes have reached the clients' near caches. @defaultValue no waiting */
   settle?(): Promise<void>
 }
 
+/** The implementation that {@link cacheContract} tests. */
 export interface CacheContractSubject {
+  /** Creates a fixture whose cache uses `options`. It's called at least once per test case. */
   create(options: ContractOptions): ContractFixture | Promise<ContractFixture>
-  /** What this cache cannot do. @defaultValue all are `true` */
+  /**
+   * The optional features to test. Set a feature to `false` if your cache doesn't support it. @defaultValue all are
+   * `true`
+   */
   readonly supports?: ContractSupport
 }
 
+/** Optional features of the cache under test. Each defaults to `true`. */
 export interface ContractSupport {
-  /** `getStats()` counts items, weight and expirations. `false` for a shared cache: items and weight are `NaN`. */
+  /**
+   * Whether `getStats()` counts items, weight, and expirations. Use `false` for a shared cache, which reports `NaN` for
+   * items and weight.
+   */
   readonly exactItems?: boolean
-  /** Time moves by `advance` only, so that deadlines can be tested to the millisecond. */
+  /** Whether time only moves when `advance` is called, so that expiration can be tested to the millisecond. */
   readonly exactTime?: boolean
-  /** Dates, maps, sets, bigints and bytes come back as such. */
+  /** Whether dates, maps, sets, bigints, and binary data keep their types when they're read back. */
   readonly richValues?: boolean
-  /** The constructor takes `load`, `loadMany` and `loading`. */
+  /** Whether the constructor accepts the `load`, `loadMany`, and `loading` options. */
   readonly defaultLoaders?: boolean
-  /** Calls that are not awaited take effect in their order. `false` for a `TTLCache` with asynchronous hooks. */
+  /**
+   * Whether operations take effect in call order even if they aren't awaited. Use `false` for a `TTLCache` with
+   * asynchronous hooks.
+   */
   readonly callOrder?: boolean
   /** @deprecated Has no effect: every cache keeps stale values. */
   readonly staleValues?: boolean
@@ -54,23 +66,24 @@ export interface ContractSupport {
   readonly removals?: boolean
 }
 
+/** A named test case to register with your test runner. */
 export interface ContractCase {
   readonly name: string
-  /** Rejects with what was expected and what came. */
+  /** Runs the test. If an assertion fails, rejects with an error that shows the expected and actual results. */
   run(): Promise<void>
 }
 
 /**
- * Returns one case for each guarantee. Cases are independent and never sleep.
+ * Returns test cases that check a `Cache` implementation against the interface's guarantees. They work with any test
+ * runner, are independent of each other, and never sleep.
  *
  * @example
- * const cases = cacheContract({
- *   create: (options) => {
- *     const clock = new ManualClock()
- *     return { cache: new MyCache({ ...options, clock }), advance: (ms) => clock.advance(ms) }
- *   },
- * })
- * for (const { name, run } of cases) test(name, run)
+ * import { test } from 'node:test'
+ * function create(options: ContractOptions): ContractFixture {
+ *   const clock = new ManualClock()
+ *   return { cache: new TTLCache({ ...options, clock }), advance: (ms) => clock.advance(ms) }
+ * }
+ * for (const { name, run } of cacheContract({ create })) test(name, run)
  */
 export function cacheContract(subject: CacheContractSubject): ContractCase[] {
   const all = { exactItems: true, exactTime: true, richValues: true, defaultLoaders: true, callOrder: true }

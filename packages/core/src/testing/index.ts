@@ -1,4 +1,4 @@
-/** `@mtaio/core/testing`: a clock for tests, and the guarantees of every cache as test cases. */
+/** `@mtaio/core/testing`: a manual clock for tests, and conformance suites for cache implementations. */
 export {
   type CacheContractSubject,
   type ContractCase,

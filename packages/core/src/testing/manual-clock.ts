@@ -1,4 +1,4 @@
-/** Time for tests: it stands still until it is moved. */
+/** A fake clock for testing expiration without waiting. */
 import type { CancelTimer, Clock } from '../async/clock.js'
 
 interface Timer {
@@ -7,7 +7,8 @@ interface Timer {
 }
 
 /**
- * A clock that stands still until `advance` moves it, and whose timers fire then, in the order in which they are due.
+ * A fake clock for tests. Time only moves when you call `advance`, which also fires any timers that become due, in
+ * order.
  *
  * @example
  * const clock = new ManualClock()
@@ -20,15 +21,24 @@ export class ManualClock implements Required<Clock> {
   private readonly timers = new Set<Timer>()
   private time: number
 
-  /** @param start - what `now()` answers at first, in milliseconds. @defaultValue 0 */
+  /**
+   * Creates a clock that only moves when you call `advance`.
+   *
+   * @param start - The initial value of `now()`, in milliseconds. @defaultValue 0
+   */
   constructor(start = 0) {
     this.time = start
   }
 
+  /** Returns the clock's current time in milliseconds. */
   now(): number {
     return this.time
   }
 
+  /**
+   * Schedules `fire` to run once the clock has advanced by `delay` milliseconds. Returns a function that cancels the
+   * timer.
+   */
   setTimer(fire: () => void, delay: number): CancelTimer {
     const timer: Timer = { due: this.time + Math.max(0, delay), fire }
     this.timers.add(timer)
@@ -36,10 +46,13 @@ export class ManualClock implements Required<Clock> {
   }
 
   /**
-   * Moves time forward by `ms` milliseconds. Timers that come due fire on the way, earliest first, equal ones as they
-   * were set, each seeing the time at which it was due; timers that they set fire, too, if they come due.
+   * Advances the clock by `ms` milliseconds and fires the timers that become due, including any that those timers
+   * create.
    *
-   * @throws RangeError for a negative or non-finite `ms`: time does not go back
+   * Timers fire earliest first, with ties in creation order. Inside a timer's callback, `now()` returns the time when
+   * it was due.
+   *
+   * @throws `RangeError` if `ms` is negative or not finite.
    */
   advance(ms: number): void {
     if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY)) throw new RangeError(`time moves forward only, not by ${ms} ms`)
@@ -52,7 +65,7 @@ export class ManualClock implements Required<Clock> {
     this.time = end
   }
 
-  /** How many timers are set. */
+  /** The number of timers that haven't fired or been canceled. */
   get pendingTimers(): number {
     return this.timers.size
   }

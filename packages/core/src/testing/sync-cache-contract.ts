@@ -1,25 +1,32 @@
-/** The cases of `cacheContract` that need no waiting, for a `SyncCache<T>`. */
+/** The subset of `cacheContract` that applies to a `SyncCache<T>`. */
 import type { Cache, SyncCache, Transaction, TransactionOptions } from '../cache.js'
 import { runTransaction } from '../isolation/transaction.js'
 import { type ContractCase, type ContractSupport, cacheContract } from './cache-contract.js'
 import type { ContractOptions } from './contract/checks.js'
 
+/** A synchronous cache under test, with a function that advances its clock. */
 export interface SyncContractFixture {
-  /** New and empty. The suite disposes of it. */
+  /** A new, empty cache. The suite disposes of it. */
   readonly cache: SyncCache
-  /** Moves the time by which entries expire forward, in milliseconds. */
+  /** Advances the cache's expiration clock by `ms` milliseconds. */
   advance(ms: number): void
 }
 
+/** The implementation that {@link syncCacheContract} tests. */
 export interface SyncCacheContractSubject {
+  /** Creates a fixture whose cache uses `options`. It's called at least once per test case. */
   create(options: Pick<ContractOptions, 'defaultTtl'>): SyncContractFixture
+  /** The optional features to test. Set a feature to `false` if your cache doesn't support it. */
   readonly supports?: ContractSupport
 }
 
 const THEMES =
   /^(reading|writing|add and increment|keys and values|expiry|batches|iteration|invalidation|transactions|conflicts): /
 
-/** Returns one case for each guarantee of a synchronous cache, as `cacheContract` does for every `Cache`. */
+/**
+ * Returns test cases that check a `SyncCache` implementation. They're a subset of the `cacheContract` cases, and work
+ * with any test runner.
+ */
 export function syncCacheContract({ create, supports = {} }: SyncCacheContractSubject): ContractCase[] {
   const cases = cacheContract({
     supports,
@@ -50,7 +57,10 @@ function asCache(sync: SyncCache): Cache {
   })
 }
 
-/** Returns an object whose calls return promises, and reject where those of `target` throw. */
+/**
+ * Wraps `target` so that its methods return promises and reject instead of throwing. Properties of `own` take
+ * precedence.
+ */
 function withPromises<R>(target: Disposable, own: Readonly<Record<PropertyKey, unknown>>): R {
   const get = (_own: object, name: PropertyKey): unknown => {
     if (Object.hasOwn(own, name)) return own[name]

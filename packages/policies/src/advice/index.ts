@@ -1,59 +1,77 @@
 /**
- * `@mtaio/policies/advice`: what a running cache would hit at other sizes and with other policies.
+ * `@mtaio/policies/advice`: estimates the hit ratio that a running cache would have at other sizes and with other
+ * policies.
  *
- * Intuition. A cache of a hundredth of the entries hits about as often, for a hundredth of the keys, as the whole cache. So
- * each answer comes from a small cache without values, which receives the requests for a sample of the keys.
+ * A cache with 1% of the capacity that sees 1% of the keys has about the same hit ratio as the full cache. Each
+ * estimate therefore comes from a small simulated cache that holds no values and receives the requests for a sample of
+ * the keys.
  *
- * Cost. Small caches have up to 4,096 entries. A sample ends after a number of requests, and the next one begins when the advice is
- * read, so a cache whose advice is not read any more pays nothing.
+ * Each simulated cache holds up to 4,096 entries. Sampling stops after a fixed number of requests and only restarts
+ * when the advice is read, so the simulations stop running if nobody reads it.
  *
- * Reference: C. Waldspurger, T. Saemundsson, I. Ahmad, N. Park, "Cache modeling and optimization using miniature simulations", ATC
- * 2017. Misses are related to the requests that such a sample should have, and not to those that it has, so that it does not matter
- * whether a popular key is among them: C. Waldspurger, N. Park, A. Garthwaite, I. Ahmad, "Efficient MRC construction with SHARDS",
- * FAST 2015.
+ * Reference: C. Waldspurger, T. Saemundsson, I. Ahmad, N. Park, "Cache modeling and optimization using miniature
+ * simulations", ATC 2017.
+ *
+ * Misses are divided by the expected number of sampled requests rather than the actual number, so the result doesn't
+ * depend on whether the sample includes a hot key. See C. Waldspurger, N. Park, A. Garthwaite, I. Ahmad, "Efficient MRC
+ * construction with SHARDS", FAST 2015.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { PolicyFactory } from '../policy.js'
 import { mixed, SimulatedCache } from '../simulator/simulate.js'
 
-/** The expected hits of one policy at one capacity. */
+/** The estimated hit ratio for one policy at one capacity. */
 export interface AdviceRow {
   readonly policy: string
   readonly capacity: number
   /** Hits per request, from 0 to 1. */
   readonly hitRatio: number
-  /** The true ratio of the same requests is within `hitRatio ± error` in 95 of 100 cases. */
+  /**
+   * The margin of error. With 95% confidence, the true hit ratio for the same requests is within `hitRatio ± error`.
+   */
   readonly error: number
 }
 
+/** Estimated hit ratios for other cache sizes and eviction policies. */
 export interface Advice {
-  /** How many requests it is based on. */
+  /** The number of requests that the estimates are based on. */
   readonly requests: number
-  /** The present policy at half, the present and double the capacity, then the other policies at the present one. */
+  /**
+   * Estimates for the current policy at 0.5, 1, and 2 times the current capacity, followed by the other policies at the
+   * current capacity.
+   */
   readonly rows: readonly AdviceRow[]
-  /** The best row at the present capacity. The present policy, unless another is ahead by more than its error. */
+  /**
+   * The best estimate at the current capacity. This is the current policy unless another leads by more than its margin
+   * of error.
+   */
   readonly best: AdviceRow
-  /** The same in words. */
+  /** A human-readable summary of the estimates. */
   readonly summary: string
 }
 
+/** Options for {@link Advisor}. */
 export interface AdvisorOptions {
-  /** How many entries the cache holds. */
+  /** The maximum number of entries in the cache. */
   readonly capacity: number
+  /** The eviction policy that the cache currently uses. */
   readonly policy: PolicyFactory
-  /** Policies to compare with, by the names that their rows get: `{ sieve, wTinyLfu }`. */
+  /** Other policies to compare, keyed by the name to show in the results, such as `{ sieve, wTinyLfu }`. */
   readonly policies?: Readonly<Record<string, PolicyFactory>>
 }
 
-/** Entries of the small cache that stands for the present one, if it has as many. */
+/** The maximum size of the simulated cache that represents the current capacity. */
 const SAMPLED_ENTRIES = 2048
-/** So many requests for each entry of the real cache only fill the small ones; the next so many count. */
+/** The lengths of the warm-up phase and the measured phase, in requests per entry of the real cache. */
 const WARM_UP = 10
 const COUNTED = 50
-/** Keys fall into groups by their hash. How much the misses of the groups differ says how much chance there is in all. */
+/** Keys are split into this many groups by hash. The variance of the groups' miss counts gives the sampling error. */
 const GROUPS = 32
 
-/** Standard deviations of an error. Two would do if it were only for the misses, but the size of the sample is chance, too. */
+/**
+ * The margin of error, in standard deviations. Two would cover the variation in misses, but the sample size is random
+ * too.
+ */
 const WIDTH = 3
 
 interface Row {
@@ -63,8 +81,12 @@ interface Row {
   readonly misses: Float64Array
 }
 
+/**
+ * Estimates the hit ratio that a cache would have at other sizes and with other policies. Report its traffic with
+ * `read` and `write`, and then call `advice`.
+ */
 export class Advisor {
-  /** The share of the keys that is sampled. */
+  /** The fraction of keys to sample. */
   private readonly rate: number
   private rows: readonly Row[] = []
   private sample = 0
@@ -72,7 +94,11 @@ export class Advisor {
   private phase: 'warming' | 'counting' | 'complete' = 'complete'
   private latest: Advice | undefined
 
-  /** @throws CacheConfigError if the capacity is not a finite number from 1 on, or a policy is not one */
+  /**
+   * Creates an advisor and starts its first sample.
+   *
+   * @throws `CacheConfigError` if `capacity` is less than 1 or not finite, or if a policy is invalid.
+   */
   constructor(private readonly options: AdvisorOptions) {
     const { capacity } = options
     if (!(capacity >= 1 && capacity < Number.POSITIVE_INFINITY)) {
@@ -82,7 +108,7 @@ export class Advisor {
     this.begin()
   }
 
-  /** Call this for each request. */
+  /** Records a cache read, whether it hit or missed. `hash` is a 32-bit hash of the key. */
   read(hash: number): void {
     if (this.phase === 'complete') return
     this.requests++
@@ -100,12 +126,18 @@ export class Advisor {
     }
   }
 
-  /** Call this for each key that is stored. After a miss it changes nothing, because misses are stored already. */
+  /**
+   * Records a cache write, given a 32-bit hash of the key. It's redundant after a miss, because `read` already
+   * simulates storing the key.
+   */
   write(hash: number): void {
     if (this.phase !== 'complete' && this.isSampled(hash)) for (const { cache } of this.rows) cache.write(hash)
   }
 
-  /** The advice of the latest complete sample, or of the requests so far. Begins the next sample if none is under way. */
+  /**
+   * Returns estimates from the latest complete sample, or from the requests so far if there isn't one. Starts a new
+   * sample unless one is in progress.
+   */
   advice(): Advice {
     const advice = this.latest ?? this.evaluate()
     if (this.phase === 'complete') this.begin()

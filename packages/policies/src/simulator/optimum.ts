@@ -1,10 +1,11 @@
 /**
- * Belady's optimum: what a cache would hit that knows all future requests and may refuse a new entry. It keeps the entries that are
- * requested soonest. Where all weigh 1 no policy can hit more. With weights it is an approximation, for the true optimum is a
- * knapsack problem at every step: a cache can reach it, but another might hit more.
+ * Belady's optimal algorithm models a cache that knows all future requests and can reject new entries. It keeps the
+ * entries that will be requested soonest. If all weights are 1, no policy can do better. With other weights, the true
+ * optimum is a knapsack problem at every step, so the result is achievable but isn't an upper bound.
  *
- * Structure. No two requests have the same position in the trace, so an entry is known by the position of its next request. A heap
- * has the last of these on top. Entries that are never requested again are not stored. O(n log n), 16 bytes a request.
+ * Each entry is identified by the trace position of its next request, which is unique, and a max-heap finds the most
+ * distant one. Entries that are never requested again aren't stored. This takes O(n log n) time and 16 bytes per
+ * request.
  *
  * Reference: L. A. Belady, "A study of replacement algorithms for a virtual-storage computer", 1966.
  */
@@ -12,11 +13,15 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import type { Requests } from './requests.js'
 import { count, type Simulation } from './simulate.js'
 
-/** The optimum of a trace, for any number of capacities. */
+/**
+ * Computes the best possible hit ratio for a trace, using Belady's algorithm. The result is approximate if the trace
+ * has weights.
+ */
 export class Optimum {
-  /** Where each request's key is requested next; the length of the trace if it is not. */
+  /** For each request, the position of the next request for the same key, or the trace length if there's none. */
   private readonly next: Int32Array
 
+  /** Indexes a trace so that you can call `at` for any number of capacities. */
   constructor(private readonly requests: Requests) {
     const { ids, keys } = requests
     const last = new Int32Array(keys).fill(ids.length)
@@ -27,22 +32,24 @@ export class Optimum {
     }
   }
 
-  /** `true` if all entries weigh 1. */
+  /** Whether the results are the true optimum, which is the case if every entry has a weight of 1. */
   get isExact(): boolean {
     return this.requests.weights === undefined
   }
 
   /**
-   * @param capacity - entries, or units of weight if the trace has weights
-   * @throws CacheConfigError if it is not above 0
+   * Simulates the optimal cache at the given capacity.
+   *
+   * @param capacity - The cache size in entries, or in units of weight if the trace has weights.
+   * @throws `CacheConfigError` if `capacity` isn't positive.
    */
   at(capacity: number): Simulation {
     if (!(capacity > 0)) throw new CacheConfigError(`a capacity must be above 0, not ${capacity}`)
     const { requests, next } = this
     const { length } = next
-    /** By the position of the next request: the weight of the entry, or -1. */
+    /** The weight of each cached entry, indexed by the position of its next request. -1 means that it isn't cached. */
     const stored = new Float64Array(length).fill(-1)
-    // Positions that have passed stay at the bottom.
+    // Past positions don't need to be removed from the max-heap, because they sort below every future one.
     const heap = new Heap(length)
     let total = 0
     const store = (position: number, weight: number) => {
@@ -63,7 +70,7 @@ export class Optimum {
         total -= stored[farthest]!
         if (farthest !== next[at]) evicted.push([farthest, stored[farthest]!])
         stored[farthest] = -1
-        // The new entry itself: those that were evicted for it can stay.
+        // If the new entry itself is evicted, restore the entries that were evicted to make room for it.
         if (farthest === next[at]) for (const entry of evicted) store(...entry)
       }
       return isHit
@@ -71,7 +78,7 @@ export class Optimum {
   }
 }
 
-/** The greatest of many integers, on a binary heap. */
+/** A binary max-heap of integers. */
 class Heap {
   private readonly values: Int32Array
   private size = 0

@@ -3,25 +3,37 @@ import { CacheConfigError } from '@mtaio/exceptions'
 import { grown } from '../structures/columns.js'
 import { HashSlots } from '../structures/hash-slots.js'
 
+/** A request trace for the simulator. Create one with {@link requestsOf} or {@link RequestsBuilder}. */
 export interface Requests {
-  /** The key of each request, as an integer from 0 on. New keys get the next one. */
+  /** The key ID of each request. Keys are numbered from 0 in order of first appearance. */
   readonly ids: Int32Array
-  /** How many different keys there are. */
+  /** The number of distinct keys. */
   readonly keys: number
   /** The weight of each request's entry; `undefined` if all weigh 1. */
   readonly weights?: Float64Array
 }
 
-/** Collects requests one by one. 4 bytes a request, 8 more with weights, and 20 to 28 a key, however long it is. */
+/**
+ * Builds a trace one request at a time. It uses 4 bytes per request (12 with weights), plus 20 to 28 bytes per distinct
+ * key, regardless of key length.
+ */
 export class RequestsBuilder {
+  /** The number of requests added so far. */
   size = 0
   private ids = new Int32Array(4096)
   private weights: Float64Array | undefined
-  /** Keys are compared by 64 bits: a hash that has a slot, and a second one by slot. */
+  /**
+   * Keys are identified by two 32-bit hashes. `slots` maps the first hash to a key ID, and `seconds` stores the second
+   * hash for each ID.
+   */
   private readonly slots = new HashSlots()
   private seconds = new Int32Array(4096)
 
-  /** @throws CacheConfigError if the weight is not a finite number from 0 on */
+  /**
+   * Appends a request to the trace. `weight` defaults to 1.
+   *
+   * @throws `CacheConfigError` if `weight` is negative or not finite.
+   */
   add(key: string, weight = 1): void {
     if (!(weight >= 0 && weight < Number.POSITIVE_INFINITY)) {
       throw new CacheConfigError(`a weight must be a finite number from 0 on, not ${weight}`)
@@ -35,6 +47,7 @@ export class RequestsBuilder {
     this.weights[at] = weight
   }
 
+  /** Returns a trace of the requests added so far. */
   build(): Requests {
     const requests = { ids: this.ids.subarray(0, this.size), keys: this.slots.size }
     return this.weights === undefined ? requests : { ...requests, weights: this.weights.subarray(0, this.size) }
@@ -49,7 +62,7 @@ export class RequestsBuilder {
       first ^= first >>> 13
       second ^= second >>> 16
     }
-    // Keys that share the first hash but not the second one try the next hash.
+    // If a different key has the same first hash, probe the next hash value.
     for (;;) {
       const slot = this.slots.find(first)
       if (slot < 0) break
@@ -63,14 +76,14 @@ export class RequestsBuilder {
   }
 }
 
-/** A trace of keys whose entries all weigh 1. */
+/** Creates a trace from a sequence of keys, giving every entry a weight of 1. */
 export function requestsOf(keys: Iterable<string>): Requests {
   const builder = new RequestsBuilder()
   for (const key of keys) builder.add(key)
   return builder.build()
 }
 
-/** The weight of one entry for each key, as in its first request: the size of a cache that holds everything. */
+/** Returns the capacity needed to cache every key in a trace, using the weight from each key's first request. */
 export function totalWeight({ ids, keys, weights }: Requests): number {
   if (weights === undefined) return keys
   let total = 0

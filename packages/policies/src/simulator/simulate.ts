@@ -1,4 +1,4 @@
-/** What a cache with some policy would hit on a trace. */
+/** Measures an eviction policy's hit ratio by replaying a request trace. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { createPolicy } from '../eviction-policy.js'
 import type { PolicyName } from '../policies.js'
@@ -7,26 +7,31 @@ import { grown } from '../structures/columns.js'
 import { HashSlots } from '../structures/hash-slots.js'
 import type { Requests } from './requests.js'
 
+/** Options for {@link simulate}. */
 export interface SimulationOptions {
+  /** The eviction policy to simulate, as a factory or a name. */
   readonly policy: PolicyFactory | PolicyName
-  /** Entries, or units of weight if the trace has weights. */
+  /** The cache size in entries, or in units of weight if the trace has weights. */
   readonly capacity: number
 }
 
-/** The whole trace counts, including the requests to the empty cache. */
+/** The result of a simulation. It covers the whole trace, including the initial misses while the cache warms up. */
 export interface Simulation {
   readonly requests: number
   readonly hits: number
   /** Hits per request, from 0 to 1. */
   readonly hitRatio: number
-  /** The weight of the hits per weight of all requests, from 0 to 1. Equal to `hitRatio` without weights. */
+  /**
+   * The total weight of the hits divided by that of all requests, from 0 to 1. Without weights, it equals `hitRatio`.
+   */
   readonly weightHitRatio: number
 }
 
 /**
- * Requests each key in turn, and stores it after a miss. Entries do not expire, and keep the weight that they were stored with.
+ * Replays a trace against a simulated cache and returns the hit statistics. Each miss stores the key. Entries never
+ * expire, and keep the weight that they were stored with.
  *
- * @throws CacheConfigError if the policy is not one, or the capacity is not above 0
+ * @throws `CacheConfigError` if `policy` is invalid or `capacity` isn't positive.
  */
 export function simulate(requests: Requests, { policy, capacity }: SimulationOptions): Simulation {
   const { ids, weights } = requests
@@ -55,14 +60,14 @@ export function count({ ids, weights }: Requests, isHit: (at: number) => boolean
   }
 }
 
-/** Spreads integers over 32 bits, never two to the same: the finalizer of MurmurHash3. */
+/** Hashes a 32-bit integer without collisions, using the MurmurHash3 finalizer. */
 export function mixed(value: number): number {
   let hash = Math.imul(value ^ (value >>> 16), 0x85ebca6b)
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
   return hash ^ (hash >>> 16)
 }
 
-/** A cache without keys and values, which knows its entries by 32 bits of hash. It calls its policy as a real store does. */
+/** A cache that only stores 32-bit key hashes and weights, but calls its policy the same way as a real store. */
 export class SimulatedCache {
   private readonly policy: Policy
   private readonly slots = new HashSlots()
@@ -85,7 +90,7 @@ export class SimulatedCache {
     return slot >= 0
   }
 
-  /** Stores a key that is not there yet. */
+  /** Stores a key unless it's already cached. */
   write(hash: number): void {
     if (this.slots.find(hash) < 0) this.add(hash, 1)
   }

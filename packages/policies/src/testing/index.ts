@@ -1,2 +1,2 @@
-/** `@mtaio/policies/testing`: the contract that every policy keeps, for policies of one's own. */
+/** `@mtaio/policies/testing`: a conformance suite for custom eviction policies. */
 export { type PolicyCase, policyContract } from './policy-contract.js'

@@ -1,11 +1,11 @@
 /**
- * What every policy has to do, as cases for any test runner: `for (const { name, run } of policyContract(make)) it(name, run)`. Which
- * entry a policy evicts is for its own tests.
+ * Checks the rules that every eviction policy must follow. Testing which entry a policy chooses to evict is left to its
+ * own tests.
  */
 import type { Policy, PolicyFactory } from '../policy.js'
 import { seededRandom } from './seeded-random.js'
 
-/** One rule. `run` throws an error if the policy breaks it. */
+/** A test case for one rule of the `Policy` interface. `run` throws if the policy violates it. */
 export interface PolicyCase {
   readonly name: string
   run(): void
@@ -16,9 +16,10 @@ const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8]
 const STEPS = 600
 
 /**
- * Returns the rules of {@link Policy} as cases. They make the same calls on every run.
+ * Returns deterministic test cases that check an implementation of {@link Policy}. They work with any test runner: `for
+ * (const { name, run } of policyContract(factory)) it(name, run)`.
  *
- * @param factory - called for each case, with a capacity of 64, 128 or 10,000
+ * @param factory - Creates the policy. Each case calls it with a capacity of 64, 128, or 10,000.
  */
 export function policyContract(factory: PolicyFactory): readonly PolicyCase[] {
   const fresh = (capacity = CAPACITY) => new CheckedPolicy(factory(capacity), capacity)
@@ -137,7 +138,7 @@ export function policyContract(factory: PolicyFactory): readonly PolicyCase[] {
 
 type Operation = { kind: 'insert' | 'hit' | 'update' | 'remove' | 'evict'; slot: number }
 
-/** A policy beside a set of the slots that have an entry. */
+/** Wraps a policy and independently tracks which slots are occupied, so that its results can be checked. */
 class CheckedPolicy {
   readonly slots = new Set<number>()
 
@@ -171,7 +172,7 @@ class CheckedPolicy {
     return victim
   }
 
-  /** An operation that a store could make now. New entries take the lowest free slot. */
+  /** Picks a random operation that's valid in the current state. New entries take the lowest free slot. */
   draw(random: (bound: number) => number): Operation {
     const { slots } = this
     const dice = random(10)
@@ -190,7 +191,7 @@ class CheckedPolicy {
     return slot
   }
 
-  /** Returns the slot, which for an eviction is the victim. */
+  /** Applies an operation and returns the slot that it affected. */
   apply({ kind, slot }: Operation): number {
     if (kind === 'evict') return this.evict()
     if (kind === 'insert') this.insert(slot)
@@ -200,7 +201,9 @@ class CheckedPolicy {
     return slot
   }
 
-  /** Stops after one slot too many: a broken list can be a circle. */
+  /**
+   * Collects the eviction order. It stops once there are too many slots, because a corrupted list could loop forever.
+   */
   order(): number[] {
     const order: number[] = []
     for (const slot of this.policy.order()) if (order.push(slot) > this.slots.size) break
@@ -225,8 +228,8 @@ class CheckedPolicy {
 }
 
 /**
- * Random operations from each seed, checked after every step, then `end`. Every other run has twice the capacity and begins
- * nearly half full, so that typed arrays grow on the way.
+ * For each seed, applies random operations, checks the policy after every step, and then calls `end`. Alternate runs
+ * have twice the capacity and start nearly half full, to make the policy's typed arrays grow.
  */
 function everyRun(fresh: (capacity?: number) => CheckedPolicy, end: (policy: CheckedPolicy) => void): void {
   for (const seed of SEEDS) {

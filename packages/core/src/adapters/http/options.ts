@@ -1,12 +1,13 @@
-/** The options of both HTTP stores, and what follows from them: the limit of a body, and where errors go. */
+/** The options, body size limit, and error handling that both HTTP stores share. */
 import type { Cache } from '../../cache.js'
 import { valid } from '../../input/checks.js'
 import { type Report, reportTo } from '../failures.js'
 
+/** Options for `HttpCacheStore` and `WebCacheStorage`. */
 export interface HttpStoreOptions {
-  /** Responses with a larger body are not stored. Bytes. @defaultValue 5 MiB */
+  /** The maximum size of a response body, in bytes. Larger responses aren't cached. @defaultValue 5 MiB */
   maxEntrySize?: number | undefined
-  /** Receives errors of the cache. Requests go on as on a miss. */
+  /** Called when a cache operation fails. The request continues as if it were a cache miss. */
   onError?: ((error: unknown) => void) | undefined
 }
 
@@ -25,7 +26,7 @@ export class GuardedCache {
     this.#report = reportTo(onError, '@mtaio/core/http')
   }
 
-  /** Returns `undefined` where the cache fails. */
+  /** Runs a cache operation. If it fails, reports the error and returns `undefined`. */
   async attempt<R>(run: (cache: Cache) => Promise<R>): Promise<R | undefined> {
     try {
       return await run(this.cacheOf())

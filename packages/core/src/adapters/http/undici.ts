@@ -1,9 +1,12 @@
 /**
- * A store for the cache interceptor of undici.
+ * A store for undici's cache interceptor. It has to prevent this race condition:
  *
- * 1. A GET reads version 1 at the server. 2. A PUT writes version 2, and undici deletes the URL here. 3. The response of
- * the GET ends and is stored. To keep version 1 out, each deletion leaves a random ID under the URL for a while. A response
- * counts only if that ID is the one that was there when its request began.
+ * 1. A GET request reads version 1 from the origin server.
+ * 2. A PUT request writes version 2, and undici deletes the URL from this store.
+ * 3. The GET response finishes, and version 1 is cached.
+ *
+ * Each deletion therefore records a random ID for the URL, which is kept for `DELETION_TTL`. A response is only valid
+ * if that ID hasn't changed since its request started.
  */
 import type { Buffer } from 'node:buffer'
 import { randomUUID } from 'node:crypto'
@@ -23,52 +26,73 @@ interface UndiciKey {
 }
 
 interface UndiciResponse {
-  /** The request headers that chose this variant. */
+  /** The request's values for the headers that the response lists in `Vary`. */
   vary?: Record<string, string | string[] | null>
   deleteAt: number
 }
 
 interface StoredResponse extends UndiciResponse {
   body: Buffer
-  /** See {@link RequestStart}. Absent in the entries of earlier releases. */
+  /**
+   * The URL's deletion ID when the request started (see {@link RequestStart}). Entries in the legacy format don't have
+   * one.
+   */
   lastDeletion?: string | null
 }
 
-/** What held when a request began. */
+/** A snapshot taken when a request starts, used to detect whether its URL was invalidated while it was in flight. */
 interface RequestStart {
-  /** Milliseconds since the epoch. */
+  /** When the request started, in milliseconds since the epoch. */
   at: number
-  /** The ID of the latest deletion of its URL; `null` if there was none lately. */
+  /** The ID of the URL's latest deletion, or `null` if it hasn't been deleted recently. */
   lastDeletion: string | null
 }
 
-/** How long the ID of a deletion is kept, ms. Responses that take longer are not stored. Twice undici's `headersTimeout`. */
+/**
+ * How long to keep a deletion ID, in milliseconds (twice undici's default `headersTimeout`). Responses that take longer
+ * aren't cached.
+ */
 const DELETION_TTL = 600_000
 /** The methods that undici can cache. */
 const SAFE_METHODS = ['GET', 'HEAD', 'OPTIONS', 'TRACE']
 
 /**
- * Keeps the responses of undici's cache interceptor in the namespace `undici` of a cache.
+ * A store for undici's cache interceptor. It keeps responses in the cache's `undici` namespace. If the cache fails, the
+ * error goes to `onError` and the request continues as a cache miss.
  *
  * @example
- * const client = new Agent().compose(interceptors.cache({ store: new HttpCacheStore(cache) }))
+ * import { Agent, interceptors } from 'undici'
+ * const store = new HttpCacheStore(cache)
+ * const client = new Agent().compose(interceptors.cache({ store }))
  */
 export class HttpCacheStore {
   readonly #responses: GuardedCache
   readonly #deletionIds: Cache<string>
-  /** undici passes one key object to `get` and `createWriteStream`. `undefined`: the cache has failed. */
+  /**
+   * The snapshot taken at the start of each request, or `undefined` if the cache failed. This relies on undici passing
+   * the same key object to `get` and `createWriteStream`.
+   */
   readonly #starts = new WeakMap<UndiciKey, RequestStart | undefined>()
-  /** undici awaits neither a deletion nor the end of a stream. By URL. */
+  /** In-flight writes and deletions, by URL. undici doesn't await them, so the next read has to. */
   readonly #writes = new PendingWrites()
-  /** Deletions that begin after this turn, by URL: for one PUT, undici deletes each method by a call of its own. */
+  /**
+   * Deletions scheduled for the next microtask, by URL. After a PUT, undici calls `delete` once per HTTP method, and
+   * this merges those calls.
+   */
   readonly #dueDeletions = new Map<string, Promise<void>>()
 
+  /**
+   * Creates a store that keeps responses in the `undici` namespace of `cache`.
+   *
+   * @throws `CacheConfigError` if an option is unknown or invalid.
+   */
   constructor(cache: Cache, options: HttpStoreOptions = {}) {
     const responses = namespaceFor(cache, 'undici', options, OPTIONS)
     this.#responses = new GuardedCache(() => responses, options)
     this.#deletionIds = bookkeepingFor(cache, 'undici-deletions')
   }
 
+  /** Returns the cached response for a request, or `undefined` on a miss or a cache error. */
   async get(key: UndiciKey): Promise<any> {
     const url = urlOf(key)
     await this.#writes.of(url.key)
@@ -81,10 +105,15 @@ export class HttpCacheStore {
     const found = matches.find(([, { lastDeletion }]) => current === null || current === lastDeletion)
     if (found === undefined) return undefined
     const [, { body, lastDeletion: _, ...response }] = found
-    // As chunks: where a 304 renews a response in the background, undici would take a `Buffer` for a list of numbers.
+    // Return the body as an array of chunks. When a 304 refreshes a response in the background, undici would iterate
+    // over a bare `Buffer` byte by byte.
     return { ...response, body: body.length > 0 ? [body] : [] }
   }
 
+  /**
+   * Returns a stream for the response body. The response is cached when the stream ends, unless the body exceeds
+   * `maxEntrySize`, the URL was invalidated during the request, or the request took ten minutes or more.
+   */
   createWriteStream(key: UndiciKey, response: UndiciResponse): Writable {
     const { maxSize } = this.#responses
     const url = urlOf(key)
@@ -107,7 +136,7 @@ export class HttpCacheStore {
     })
   }
 
-  /** Removes the responses to all methods, in all variants. */
+  /** Deletes every cached response for the URL, across all methods and `Vary` variants. */
   delete(key: UndiciKey): Promise<void> {
     const url = urlOf(key)
     const due = this.#dueDeletions.get(url.key)
@@ -124,7 +153,7 @@ export class HttpCacheStore {
     return { at: Date.now(), lastDeletion: (await this.#deletionIds.peek(url.key)) ?? null }
   }
 
-  /** For a caller that stores a response without a `get` before it. */
+  /** Takes the start-of-request snapshot for callers that store a response without calling `get` first. */
   async #startAfterWrites(url: Resource): Promise<RequestStart | undefined> {
     const earlier = this.#writes.of(url.key)
     if (earlier) await earlier
@@ -144,20 +173,23 @@ export class HttpCacheStore {
     const variesBy = Object.keys(vary ?? {})
     const ms = deleteAt - Date.now()
     const storedKey = await save(cache, targetOf(key), (name) => headers[name], variesBy, stored, ms, [url.key])
-    // A deletion since the first check may have come too early to remove it, and its ID will expire.
+    // A deletion between the first check and the write would have missed this response. Delete it now, or it would
+    // become valid when the deletion ID expires.
     if (storedKey !== undefined && (await isOutdated())) await cache.delete(storedKey)
   }
 
   async #delete(cache: Cache, key: UndiciKey): Promise<void> {
     const url = urlOf(key)
     try {
-      // The ID comes first: a response that is stored too late for `deleteByTag` then sees it.
+      // Write the deletion ID first, so that a request that stores its response too late for `deleteByTag` still
+      // detects the deletion.
       await this.#deletionIds.set(url.key, randomUUID(), lifetime(DELETION_TTL))
     } finally {
       await cache.deleteByTag(url.key)
     }
     if (url.unhashedKey === url.key) return
-    // A tag may be readable on the server, so the query is used as one only where an earlier release has done so.
+    // Tags may be readable on the server, so only send the unhashed query string as a tag if a legacy entry already
+    // exposes it.
     const unhashed = await Promise.all(
       SAFE_METHODS.map((method) => cache.has(targetOf({ ...key, method }).unhashedKey)),
     )
@@ -165,12 +197,12 @@ export class HttpCacheStore {
   }
 }
 
-/** Names the URL, for all methods. It is the tag of their responses. */
+/** Returns the method-independent key for a URL, which is used to tag all of its responses. */
 function urlOf({ origin, path }: UndiciKey): Resource {
   return resourceOf(origin + path)
 }
 
-/** Names the responses to one method. A `{…}` in a path would be a hash tag on Redis. */
+/** Returns the key for a method and URL. `{` is escaped because Redis would treat `{…}` as a hash tag. */
 function targetOf({ method, origin, path }: UndiciKey): Resource {
   return resourceOf(`${method} ${origin}${path.replaceAll('{', '%7B')}`)
 }

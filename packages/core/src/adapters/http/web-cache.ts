@@ -1,4 +1,4 @@
-/** The web's `CacheStorage` and `Cache` over a cache. */
+/** Implements the Web Cache API (`CacheStorage` and `Cache`) on top of an mtaio cache. */
 import type { Buffer } from 'node:buffer'
 import type { Cache } from '../../cache.js'
 import { lifetime, listOf, namespaceFor } from '../namespace.js'
@@ -16,47 +16,66 @@ interface WebResponse {
 
 type Input = Request | URL | string
 
+/** Controls how a request is matched against cached responses. */
 export interface MatchOptions {
+  /** Ignores the query string. This scans the cache instead of looking up one key. @defaultValue false */
   ignoreSearch?: boolean
+  /** Matches requests with any method, not just GET. @defaultValue false */
   ignoreMethod?: boolean
+  /** Ignores the response's `Vary` header. This scans the cache instead of looking up one key. @defaultValue false */
   ignoreVary?: boolean
 }
 
-/** One of the caches of {@link WebCacheStorage}, as the web's `Cache`. */
+/**
+ * A named response cache that implements the Web Cache API's `Cache` interface. Get one from
+ * {@link WebCacheStorage.open}. Cache errors go to `onError` instead of causing a rejection.
+ */
 export class WebCache {
   readonly #responses: GuardedCache
   readonly #list: () => Promise<unknown>
 
-  /** @param list - adds the name to those of the storage */
+  /**
+   * Use {@link WebCacheStorage.open} instead of calling this constructor.
+   *
+   * @param list - Registers this cache's name with its `WebCacheStorage`.
+   */
   constructor(cacheOf: () => Cache, options: HttpStoreOptions, list: () => Promise<unknown>) {
     this.#responses = new GuardedCache(cacheOf, options)
     this.#list = list
   }
 
+  /** Returns the first cached response that matches the request, or `undefined` on a miss. */
   async match(request: Input, options?: MatchOptions): Promise<Response | undefined> {
     return (await this.matchAll(request, options))[0]
   }
 
+  /** Returns all cached responses that match the request, or every response if you omit it. */
   async matchAll(request?: Input, options?: MatchOptions): Promise<Response[]> {
     const found = await this.#matches(request, options)
     return found.map(([, response]) => new Response(response.body, response))
   }
 
+  /** Returns the requests for the matching cached responses, or for every response if you omit `request`. */
   async keys(request?: Input, options?: MatchOptions): Promise<Request[]> {
     const found = await this.#matches(request, options)
     const isSent = (header: [string, string | null]): header is [string, string] => header[1] !== null
     return found.map(([, { url, varies }]) => new Request(url, { headers: varies.filter(isSent) }))
   }
 
+  /** Deletes the responses that match the request, and returns whether any were deleted. */
   async delete(request: Input, options?: MatchOptions): Promise<boolean> {
     const keys = (await this.#matches(request, options)).map(([key]) => key)
     return !!(await this.#responses.attempt((cache) => cache.deleteMany(keys)))
   }
 
   /**
-   * Stores a response for its `s-maxage` or `max-age` less its `Age`, else until its `Expires`, else forever.
+   * Caches a response. The TTL is its `s-maxage` or `max-age` minus its `Age`. Without those directives, the response
+   * is kept until its `Expires` date, or indefinitely if it has none.
    *
-   * @throws TypeError for a request other than GET, a body that was read, status 206, `vary: *` and `Response.error()`
+   * If the body exceeds `maxEntrySize`, the response isn't cached, and any previous one is deleted.
+   *
+   * @throws `TypeError` if the request isn't an HTTP GET, or if the response has already been read, has status 206 or
+   *   `Vary: *`, or comes from `Response.error()`.
    */
   async put(request: Input, response: Response): Promise<void> {
     const { url, method, headers } = requestOf(request)
@@ -74,14 +93,24 @@ export class WebCache {
     const entry = { url: urlOf(url), varies, status, statusText, headers: [...response.headers], body }
     const headerOf = (name: string): string | null => headers.get(name)
     await this.#responses.attempt((cache) => save(cache, resourceOf(entry.url), headerOf, variesBy, entry, ms))
-    // The name may have been evicted, or deleted by another process.
+    // Register the cache's name again, in case it was evicted or another process deleted it.
     await this.#list()
   }
 
+  /**
+   * Fetches a request and caches the response.
+   *
+   * @throws `TypeError` if the response's status isn't 2xx.
+   */
   add(request: Input): Promise<void> {
     return this.addAll([request])
   }
 
+  /**
+   * Fetches the requests concurrently and caches the responses.
+   *
+   * @throws `TypeError` if any response's status isn't 2xx. In that case, nothing is cached.
+   */
   async addAll(requests: Iterable<Input>): Promise<void> {
     const all = [...requests]
     const responses = await Promise.all(all.map((request) => fetch(requestOf(request))))
@@ -90,7 +119,10 @@ export class WebCache {
     await Promise.all(all.map((request, index) => this.put(request, responses[index]!)))
   }
 
-  /** Reads one entry where the request says which; `ignoreSearch` and `ignoreVary` walk over all entries. */
+  /**
+   * Finds the matching responses by key if possible. Without a request, or with `ignoreSearch` or `ignoreVary`, it has
+   * to scan the entries.
+   */
   async #matches(input?: Input, options: MatchOptions = {}): Promise<[key: string, response: WebResponse][]> {
     const { ignoreSearch, ignoreMethod, ignoreVary } = options
     const request = input === undefined ? undefined : requestOf(input)
@@ -114,38 +146,48 @@ export class WebCache {
 }
 
 /**
- * The web's `CacheStorage` over a cache, in its namespace `caches`.
+ * Implements the Web Cache API's `CacheStorage` interface (the `caches` global), and keeps responses in the cache's
+ * `caches` namespace. Cache errors go to `onError`, and failed reads count as misses.
  *
  * @example
  * Object.assign(globalThis, { caches: new WebCacheStorage(cache) })
  */
 export class WebCacheStorage {
-  /** Holds the names; the responses are in namespaces of their own. */
+  /** Stores the names of the web caches. Each one keeps its responses in a separate nested namespace. */
   readonly #names: GuardedCache
   readonly #options: HttpStoreOptions
   readonly #opened = new Set<string>()
 
+  /**
+   * Creates a storage that keeps responses in the `caches` namespace of `cache`.
+   *
+   * @throws `CacheConfigError` if an option is unknown or invalid.
+   */
   constructor(cache: Cache, options: HttpStoreOptions = {}) {
     const names = namespaceFor(cache, 'caches', options, OPTIONS)
     this.#names = new GuardedCache(() => names, options)
     this.#options = options
   }
 
+  /** Returns the web cache with this name, creating it if necessary. */
   async open(name: string): Promise<WebCache> {
-    // Where the cache failed, the next call adds the name.
+    // If registering the name fails, leave it out of `#opened` so that the next call retries.
     if (!this.#opened.has(name) && (await this.#list(name)) !== undefined) this.#opened.add(name)
     return this.#cacheOf(name)
   }
 
+  /** Returns whether a web cache with this name exists. */
   async has(name: string): Promise<boolean> {
     return (await this.#names.attempt((names) => names.has(`=${name}`))) ?? false
   }
 
+  /** Returns the names of all web caches. */
   async keys(): Promise<string[]> {
     const keys = await this.#names.attempt((names) => listOf(names.keys()))
     return (keys ?? []).map((key) => key.slice(1))
   }
 
+  /** Deletes a web cache and its responses, and returns whether it existed. */
   async delete(name: string): Promise<boolean> {
     this.#opened.delete(name)
     const deleted = await this.#names.attempt(async (names) => {
@@ -155,7 +197,10 @@ export class WebCacheStorage {
     return deleted ?? false
   }
 
-  /** Returns the first match of all caches, or of `cacheName`. */
+  /**
+   * Returns the first response that matches the request, or `undefined`. Searches every web cache unless you pass
+   * `cacheName`.
+   */
   async match(request: Input, options: MatchOptions & { cacheName?: string } = {}): Promise<Response | undefined> {
     for (const name of options.cacheName === undefined ? await this.keys() : [options.cacheName]) {
       const found = await this.#cacheOf(name).match(request, options)
@@ -174,22 +219,26 @@ export class WebCacheStorage {
   }
 }
 
-/** For how long a response may be served, ms. The order of the headers is that of RFC 9111, section 4.2.1. */
+/** Returns how long a response stays fresh, in milliseconds. Header precedence follows RFC 9111, section 4.2.1. */
 function freshnessOf(headers: Headers): number {
   const control = headers.get('cache-control') ?? ''
   const seconds = /\bs-maxage="?(-?\d+)/i.exec(control) ?? /\bmax-age="?(-?\d+)/i.exec(control)
   // `Age` is the time that the response has already spent in other caches, such as a CDN.
   const age = Number(/^\d+/.exec(headers.get('age') ?? '')?.[0] ?? 0)
   if (seconds) return (Number(seconds[1]) - age) * 1000 || 0
-  // A lifetime that cannot be read makes a response stale.
+  // Treat a response with a malformed `max-age` or `s-maxage` as already stale.
   if (/\b(s-maxage|max-age)\b/i.test(control)) return 0
   const expires = headers.get('expires')
   if (expires === null) return Number.POSITIVE_INFINITY
-  // What is no date, such as `0` or `3600`, stands for the past (section 5.3). `Date.parse` would take it for a year.
+  // An invalid date such as `0` or `3600` means "already expired" (RFC 9111, section 5.3), but `Date.parse` would read
+  // it as a year.
   return /\d:\d/.test(expires) ? Date.parse(expires) - Date.now() || 0 : 0
 }
 
-/** A variant that has lost its index may have been replaced or deleted since: those calls could not find it. */
+/**
+ * Returns whether a normal lookup would still find this response. A variant whose `Vary` index is gone may be outdated,
+ * because `put` and `delete` can no longer find it.
+ */
 async function isReachable(cache: Cache, key: string, { url, varies }: WebResponse): Promise<boolean> {
   if (varies.length === 0) return true
   const headers = new Map(varies)
@@ -197,10 +246,13 @@ async function isReachable(cache: Cache, key: string, { url, varies }: WebRespon
   return found.some(([foundKey]) => foundKey === key)
 }
 
-/** The name of a cache may be empty and hold any character, that of a namespace may not. */
+/** Encodes a web cache's name, which can be empty or contain any character, as a valid namespace name. */
 const namespaceOf = (name: string) => `=${encodeURIComponent(name)}`
 
-/** Copies what counts: a request may come from another implementation of `fetch`, which the constructor takes for a URL. */
+/**
+ * Converts the input to a native `Request`. The fields are copied because the constructor would treat a request from
+ * another `fetch` implementation as a URL.
+ */
 function requestOf(input: Input): Request {
   if (typeof input === 'string' || input instanceof URL) return new Request(input)
   return new Request(input.url, { method: input.method, headers: [...input.headers] })
@@ -223,7 +275,7 @@ async function bytesOf(body: ReadableStream<Uint8Array>, maxSize: number) {
     chunks.push(chunk)
   }
   if (size <= maxSize) return joined(chunks)
-  // Not awaited: for a cloned response, this ends when the other one has been read.
+  // Don't await the cancellation. For a cloned response, it only resolves once the other copy has been read.
   body.cancel().catch(() => {})
   return undefined
 }

@@ -6,11 +6,15 @@ import { lifetime, namespaceFor } from '../namespace.js'
 import { MAX_TAGS, type Provenance, Revalidations } from './revalidations.js'
 
 const ADAPTER = '@mtaio/core/next'
-/** What Next.js means by forever, ms. No entry is kept longer. */
+/** One year in milliseconds, which Next.js uses to mean "forever." No entry is kept longer. */
 const YEAR = 31_536_000_000
 
+/** Options for `createCacheHandler` and `createUseCacheHandler`. */
 export interface NextHandlerOptions {
-  /** Receives the errors of the cache that Next.js does not get. It goes on as on a miss, and a revalidation is repeated. */
+  /**
+   * Called with cache errors that aren't passed on to Next.js. A failed read counts as a miss, and a revalidation that
+   * can't reach the cache is retried.
+   */
   onError?: ((error: unknown) => void) | undefined
 }
 
@@ -20,7 +24,7 @@ export class TaggedEntries<E extends Provenance> {
   readonly #entries: Cache<E>
   readonly #expireOf: (entry: E) => number | undefined
 
-  /** @param expireOf - returns the seconds that an entry lives, if it ends */
+  /** @param expireOf - Returns an entry's TTL in seconds, or `undefined` if it has none. */
   constructor(cache: Cache, name: string, options: NextHandlerOptions, expireOf: (entry: E) => number | undefined) {
     this.#entries = namespaceFor(cache, name, options, ['onError'])
     this.#expireOf = expireOf
@@ -29,9 +33,9 @@ export class TaggedEntries<E extends Provenance> {
   }
 
   /**
-   * Returns `undefined` for an entry that is absent or has expired, and where the cache fails.
+   * Returns an entry and whether it's stale, or `undefined` if it's missing, it has expired, or the cache fails.
    *
-   * @param find - returns the entry, or what stands in for it
+   * @param find - Looks up the entry, or a fallback such as a prerendered page.
    */
   async get(
     find: (entries: Cache<E>) => Promise<E | undefined>,
@@ -40,7 +44,8 @@ export class TaggedEntries<E extends Provenance> {
     try {
       const entry = await find(this.#entries)
       const verdict = entry && (await this.revalidations.judge(entry, this.#lifeOf(entry), readerTags))
-      // Next.js now makes a new entry, which is valid only if the log covers that time.
+      // Next.js is about to regenerate the entry. The result is only valid if the revalidation log exists before
+      // rendering starts.
       if (verdict !== 'fresh') await this.revalidations.watch()
       return entry && verdict !== 'expired' ? { entry, isStale: verdict === 'stale' } : undefined
     } catch (error) {
@@ -48,14 +53,14 @@ export class TaggedEntries<E extends Provenance> {
     }
   }
 
-  /** Stores an entry, unless it has expired while it was made. */
+  /** Stores an entry, unless one of its tags expired while it was being rendered. */
   async set(key: string, given: E): Promise<void> {
     const ms = this.#lifeOf(given)
     if (ms <= 0) return void (await this.#entries.delete(key))
     const entry = { ...given, logCreatedAt: await this.revalidations.watch() }
-    // This also makes the summary of its tags, while the log still reaches back to the entry.
+    // This check also caches the tags' revalidation history (their summary) before the log drops the relevant rows.
     if ((await this.revalidations.judge(entry, ms)) === 'expired') return
-    // Further tags are checked by their summaries alone.
+    // Tags beyond the cache's limit still take effect, because each read checks the revalidation history of all tags.
     const tags = entry.tags.filter(Boolean).slice(0, MAX_TAGS)
     await this.#entries.set(key, entry, { ...lifetime(ms), tags })
   }
@@ -65,7 +70,10 @@ export class TaggedEntries<E extends Provenance> {
   }
 }
 
-/** An outage has a warning of its own, so that it does not hide a later mistake in the settings. */
+/**
+ * Warns once per kind of error. Outages are tracked separately so that they don't suppress a later warning about
+ * misconfiguration.
+ */
 function warnOnce(error: unknown): void {
   const kind = isOutage(error) ? `${ADAPTER} outage` : ADAPTER
   warn(kind, `${ADAPTER}: ${error}. Next.js goes on as on a miss. The option onError receives all such errors.`)
