@@ -1,16 +1,19 @@
-/** Where adapters keep what they know about invalidations. */
+/** Storage for the metadata that adapters use to track invalidations. */
 import type { Cache } from '../cache.js'
 import { isLocal } from '../interop/description.js'
 import { TTLCache } from '../local/ttl-cache.js'
 
 const MAX_LOCAL_RECORDS = 10_000
 
-/** By the `sync` of a local cache, so that all adapters over that cache share their records. */
+/**
+ * The metadata cache for each local cache. It's keyed by `cache.sync`, so that all adapters that use a cache share the
+ * same records.
+ */
 const companions = new WeakMap<object, Cache>()
 
 /**
- * Returns a namespace for records that must be shared by all who share `cache`. For a local cache it lies beside that
- * cache: there, records would displace entries, and most eviction policies would drop a new record at once.
+ * Returns a namespace for metadata that every user of `cache` must see. A local cache's metadata goes in a separate
+ * cache. Otherwise, it would displace entries, and most eviction policies would drop a new record immediately.
  */
 export function bookkeepingFor<T>(cache: Cache, name: string): Cache<T> {
   if (!isLocal(cache)) return cache.namespace<T>(name)

@@ -1,7 +1,7 @@
-/** Returns the SHA-256 of a text in base64. Uses Web Crypto, because edge runtimes have no `node:crypto`. */
+/** Returns a string's SHA-256 hash in base64. It uses Web Crypto because edge runtimes don't have `node:crypto`. */
 export async function digestOf(text: string): Promise<string> {
   if (globalThis.crypto?.subtle === undefined) {
-    // jsdom hides Web Crypto, but runs on Node.
+    // jsdom hides Web Crypto, but it runs on Node.js, so `node:crypto` is available.
     const hash = globalThis.process?.getBuiltinModule?.('node:crypto').createHash('sha256')
     if (hash) return hash.update(text).digest('base64')
   }

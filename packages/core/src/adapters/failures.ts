@@ -1,29 +1,34 @@
-/** What adapters do with errors of the cache. */
+/** Classifies and reports the cache errors that adapters catch. */
 import { CacheBatchError, CacheClosedError, CacheConnectionError, CacheTransactionError } from '@mtaio/exceptions'
 import { checkFunction, warn } from '../input/checks.js'
 
-/** Codes of a server that answers and refuses this client. That lasts until a setting is corrected. */
+/**
+ * Error codes that mean the server is reachable but the configuration is wrong. Unlike an outage, these won't resolve
+ * on their own.
+ */
 const MISCONFIGURED = new Set([
   ...['NOAUTH', 'WRONGPASS', 'NOPERM', 'DENIED', 'CERTIFICATE', 'TLS'],
   ...['ERR', 'UNKNOWN_COMMAND', 'MOVED', 'ASK', 'CROSSSLOT'],
 ])
 
-/** Returns whether the cache is unavailable, as opposed to refusing a key, a value or the client's settings. */
+/**
+ * Returns whether an error means that the cache is unavailable, rather than that a key, value, or setting was rejected.
+ */
 export function isOutage(error: unknown): boolean {
   if (error instanceof CacheBatchError) return [...error.failed.values()].every(isOutage)
-  // A conditional write, such as the increment of an encrypted number, reports a lost answer as a transaction does.
+  // Conditional writes, such as incrementing an encrypted number, report a lost response as a transaction error.
   const isLost = error instanceof CacheTransactionError && error.code === 'UNKNOWN_OUTCOME'
   if (!isLost && !(error instanceof CacheConnectionError)) return error instanceof CacheClosedError
-  // A missed quorum and an unknown outcome have the answer of the server as their cause.
+  // Quorum and `UNKNOWN_OUTCOME` errors wrap the server's actual error, so check `cause` too.
   return !MISCONFIGURED.has(error.code) && (!(error.cause instanceof CacheConnectionError) || isOutage(error.cause))
 }
 
-/** Receives an error that the caller of an adapter does not get. Never rejects. */
+/** Reports an error that the adapter doesn't pass on to its caller. It never rejects. */
 export type Report = (error: unknown) => Promise<undefined>
 
 /**
- * Returns a function that passes errors to `onError`. Without `onError`, the first error that is not an outage becomes a
- * process warning: it would otherwise show only as a cache that never hits.
+ * Returns a function that passes errors to `onError`. Without `onError`, the first error other than an outage emits a
+ * process warning, because the only other symptom would be a cache that never hits.
  */
 export function reportTo(onError: ((error: unknown) => void) | undefined, adapter: string): Report {
   checkFunction(onError, 'onError')

@@ -1,10 +1,14 @@
-/** Where adapters keep their entries, and for how long. */
+/** Namespace and TTL helpers that the adapters share. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache, SetOptions } from '../cache.js'
 import { checkKnownOptions, invalid, type Listed, quoted } from '../input/checks.js'
 import { openOriginals } from '../interop/originals.js'
 
-/** Returns the namespace of an adapter. @throws CacheConfigError where `cache` is none, and for options that are not `known` */
+/**
+ * Validates an adapter's arguments and opens its namespace.
+ *
+ * @throws `CacheConfigError` if `cache` isn't a cache or an option isn't listed in `known`.
+ */
 export function namespaceFor<T, Given extends object, Known extends string>(
   cache: Cache,
   name: string,
@@ -15,7 +19,7 @@ export function namespaceFor<T, Given extends object, Known extends string>(
   return cache.namespace<T>(name)
 }
 
-/** The same for an adapter whose values cannot be loaded again. */
+/** Like `namespaceFor`, but opens the namespace with `originals: true`, for data that can't be reloaded. */
 export function originalsFor<T, Given extends object, Known extends string>(
   cache: Cache,
   name: string,
@@ -37,12 +41,13 @@ function checkArguments(cache: Cache, name: string, options: object, known: read
 }
 
 /**
- * Returns the options for a lifetime in milliseconds. Without one the entry stays for ever, as frameworks expect, not for
- * the cache's `defaultTtl`. 0 or less removes the entry.
+ * Converts a TTL in milliseconds to options for `set`. As frameworks expect, `undefined` means no expiration rather
+ * than the cache's `defaultTtl`. Zero or a negative TTL removes the entry.
  */
 export function lifetime(ms: number | undefined): Pick<SetOptions, 'ttl' | 'expiresAt'> {
   if (ms === undefined || !(ms < 8.64e15)) return { ttl: Number.POSITIVE_INFINITY }
-  // A string, because numbers above a year are refused as a likely mistake; frameworks hand them on as data.
+  // Pass the TTL as a string. The cache rejects numeric TTLs over a year as likely mistakes, but frameworks can
+  // legitimately pass them.
   return ms > 0 ? { ttl: `${Math.ceil(ms)}ms` } : { expiresAt: new Date(0) }
 }
 

@@ -1,25 +1,28 @@
-/** What a cache is, for the functions that work on all caches. */
+/** Lets helpers inspect a cache without depending on its class. */
 import type { Cache } from '../cache.js'
 
-/** Each handle of a cache of mtaio has this under the registered symbol `@mtaio/description`. */
+/** The state that every mtaio cache and namespace exposes under `Symbol.for('@mtaio/description')`. */
 export interface CacheDescription {
-  /** Whether the entries live in this process alone, and are lost with it. */
+  /** Whether the entries exist only in this process's memory. */
   readonly isLocal: boolean
   /** Whether this handle or its cache is closed. */
   readonly isClosed: boolean
   readonly hasNearCache: boolean
-  /** The `signal` that this handle has from `cache.with`. */
+  /** The `signal` that was passed to `cache.with`, if any. */
   readonly signal?: AbortSignal | undefined
-  /** The `timeout` that this handle has from `cache.with`, ms. */
+  /** The `timeout` that was passed to `cache.with`, if any, converted to milliseconds. */
   readonly timeout?: number | undefined
 }
 
-/** Returns the present state of a cache that `namespaceOf` has accepted. Returns `undefined` for the `sync` of a local cache. */
+/** Returns the current state of an mtaio cache, or `undefined` for a local cache's `sync` API. */
 export function describeCache(cache: Cache): CacheDescription | undefined {
   return (cache as unknown as Record<symbol, CacheDescription | undefined>)[Symbol.for('@mtaio/description')]
 }
 
-/** Returns `CacheDescription.isLocal` of any cache. A cache or wrapper of the user's own has no description, but a local one has `sync`. */
+/**
+ * Returns whether a cache is in-process. It checks for `sync` because custom caches and wrappers don't expose a
+ * `CacheDescription`.
+ */
 export function isLocal(cache: Cache): cache is Cache & { sync: object } {
   return 'sync' in cache
 }

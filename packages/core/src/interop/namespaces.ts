@@ -1,4 +1,4 @@
-/** Finds the inside of any cache, for the functions that work on all of them. */
+/** Gives helpers access to the internal namespace state of any mtaio cache. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { NamespaceName } from '../async/scope.js'
 import type { CacheNamespace } from '../loading/target.js'
@@ -8,8 +8,8 @@ interface Inside extends Partial<CacheNamespace<unknown>> {
 }
 
 /**
- * Returns what all handles of the cache's namespace share. It is found by a registered symbol and by its shape, so the cache may
- * be from the CommonJS build and the caller from the other. Returns `undefined` for a cache of the user's own.
+ * Returns the internal state of the cache's namespace, or `undefined` for a custom cache implementation. It uses
+ * `Symbol.for` and duck typing, so it works across the CommonJS and ESM builds.
  */
 export function findNamespace(cache: unknown): CacheNamespace<unknown> | undefined {
   const { [Symbol.for('@mtaio/namespace')]: state, view } = Object(cache) as Record<string | symbol, Inside | undefined>
@@ -18,19 +18,19 @@ export function findNamespace(cache: unknown): CacheNamespace<unknown> | undefin
 }
 
 /**
- * The same for a function that needs a cache of mtaio.
+ * Like `findNamespace`, but throws instead of returning `undefined`.
  *
- * @param caller - the name of the function, for the error
- * @throws CacheConfigError unless a cache of mtaio, a namespace of one, or its `sync`
+ * @param caller - The function name to show in the error message.
+ * @throws `CacheConfigError` if `cache` isn't an mtaio cache, one of its namespaces, or its `sync` API.
  */
 export function namespaceOf(cache: unknown, caller: string): CacheNamespace<unknown> {
   const namespace = findNamespace(cache)
   if (namespace) return namespace
-  // The argument is not quoted: it may be an address with a password.
+  // Leave the argument out of the message, because it could be a URL that contains a password.
   throw new CacheConfigError(`the first argument of ${caller} must be a cache of mtaio, or a namespace of one`)
 }
 
-/** Whether `inner` is the namespace `outer`, or one within it. */
+/** Returns whether `inner` is the same namespace as `outer` or is nested inside it. */
 export function isWithin(inner: NamespaceName, outer: NamespaceName): boolean {
   return inner.shared === outer.shared && (outer.path === '' || `${inner.path}/`.startsWith(`${outer.path}/`))
 }

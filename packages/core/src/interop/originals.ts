@@ -1,20 +1,26 @@
-/** How adapters and locks open a namespace of originals, and change an original without bringing back one that was deleted. */
+/**
+ * Helpers that let adapters and locks open an `originals` namespace (for data that can't be reloaded), and update an
+ * entry without recreating it if it was deleted.
+ */
 
 import { scopes } from '../async/scope.js'
 import type { Cache, Duration } from '../cache.js'
 import { findNamespace } from './namespaces.js'
 import type { Sighting, SightingCache } from './sighting.js'
 
-/** The method by which a shared cache returns a view for originals, or nothing if it is one. */
+/**
+ * The key of a shared cache's method that returns a view with `originals: true`, or `undefined` if that's already set.
+ */
 const FOR_ORIGINALS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/originals')
 
-/** Opens a namespace of originals, also through a subclass or wrapper whose `namespace` drops or refuses the option. */
+/** Opens a namespace with `originals: true`, even if a subclass or wrapper ignores or rejects that option. */
 export function openOriginals<T>(cache: Cache, name: string): Cache<T> {
   let handle: Cache<T> & { [FOR_ORIGINALS]?(): Cache<T> | undefined }
   try {
     handle = cache.namespace<T>(name, { originals: true })
   } catch {
-    // A user's own cache may know only the option `schema`. An error with another cause is thrown again here.
+    // A custom cache may only accept the `schema` option, so retry without options. Any unrelated error will be thrown
+    // again.
     handle = cache.namespace<T>(name)
   }
   const namespace = findNamespace(handle)
@@ -22,10 +28,16 @@ export function openOriginals<T>(cache: Cache, name: string): Cache<T> {
   return handle[FOR_ORIGINALS]?.() ?? handle
 }
 
-/** The method by which a shared cache replaces a live value in one step. It stores nothing if the key is absent. */
+/**
+ * The key of a shared cache's method that atomically replaces an existing value. It stores nothing if the entry is
+ * missing.
+ */
 export const REPLACE: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/replace')
 
 export interface ReplacingCache<T> extends SightingCache<T> {
-  /** Calls that wait for the same key share one read and one write. `change` runs again after a conflict. */
+  /**
+   * Replaces a value with the result of `change`, which runs again after a conflict. Queued calls for the same key are
+   * combined into one read and one write.
+   */
   [REPLACE]?(key: string, change: (stored: T) => T, ttl: Duration | undefined): Promise<Sighting<T> | undefined>
 }

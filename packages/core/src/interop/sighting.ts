@@ -1,19 +1,29 @@
-/** Reads of a shared cache after which a renewal needs no read of its own. Sessions and the cursor of a follower use them. */
+/**
+ * A "sighting" is the result of a shared cache read that can later renew the entry's TTL without reading it again. It's
+ * used for sessions and for change data capture cursors.
+ */
 import type { Cache, Duration } from '../cache.js'
 
-/** Registered, because the cache may be from the CommonJS build and the caller from the ES module. */
+/**
+ * The key of the method that returns a `Sighting`. It uses `Symbol.for` so that it works across the CommonJS and ESM
+ * builds.
+ */
 export const SIGHT: unique symbol = Symbol.for('@mtaio/sight')
 
-/** An entry as a call has just read or stored it. */
+/** A snapshot of an entry that was just read or written. */
 export interface Sighting<T> {
   readonly value: T
-  /** The seconds that the entry had left. */
+  /** The entry's remaining TTL when the snapshot was taken, in seconds. */
   readonly ttl: number
-  /** The same as `cache.touch` with a TTL above 0. It reads the key only if that has changed since. */
+  /** Like `cache.touch` with a positive TTL, but only rereads the entry if it has changed since the snapshot. */
   touch(ttl: Duration | undefined): Promise<boolean>
 }
 
 export interface SightingCache<T> extends Cache<T> {
-  /** Reads past the near cache. @param isUse - whether the read counts as a `get` does */
+  /**
+   * Reads an entry, bypassing the near cache.
+   *
+   * @param isUse - Whether the read counts as an access, as `get` does.
+   */
   [SIGHT]?(key: string, isUse: boolean): Promise<Sighting<T> | undefined>
 }

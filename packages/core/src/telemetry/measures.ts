@@ -1,8 +1,8 @@
-/** The metrics of caches for OpenTelemetry and Prometheus: names, units, how each is read. */
+/** The metric definitions that the OpenTelemetry and Prometheus integrations share. */
 import type { CacheEvents, CacheStats } from '../cache.js'
 import { checkKnownOptions, invalid, isRecord, type Listed } from '../input/checks.js'
 
-/** A cache to be measured: any `Cache`, local or distributed. */
+/** The methods needed to collect metrics from a cache. Every local or shared `Cache` has them. */
 export interface MeasuredCache {
   getStats(): CacheStats
   on<E extends 'load' | 'loadError'>(event: E, listener: (...args: CacheEvents<any>[E]) => unknown): () => void
@@ -12,13 +12,13 @@ export interface Measure {
   readonly name: string
   readonly kind: 'counter' | 'gauge'
   readonly description: string
-  /** What tells its readings apart, beside `cache.name`. */
+  /** The attribute that splits this metric into several series, in addition to `cache.name`. */
   readonly attribute?: string
   /** Returns one reading, or one for each value of the attribute. */
   read(stats: Stats): number | Readonly<Record<string, number>>
 }
 
-/** The statistics of a cache. Those of a `DistributedCache` have more. */
+/** Cache statistics, including the fields that only a `DistributedCache` reports. */
 interface Stats extends CacheStats {
   readonly degraded?: number
   readonly nodes?: readonly { node: string; up: boolean; errors: number; hints: number }[]
@@ -101,18 +101,21 @@ export const MEASURES: readonly Measure[] = [
   },
 ]
 
-/** How long loads take, recorded as they end. */
+/** The histogram of loader durations. A value is recorded when each load finishes. */
 export const LOAD_DURATION = {
   name: 'cache.load.duration',
   unit: 's',
   description: 'How long loads take, by how they ended.',
-  /** Upper ends of the buckets, as OpenTelemetry's conventions have them for database calls. */
+  /** The buckets' upper bounds, which follow OpenTelemetry's conventions for database calls. */
   buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10],
 }
 
 type Reading = [value: number, attributes: Readonly<Record<string, string>>]
 
-/** Returns what a measure says of these caches now: nothing of a closed one, nor where a number is not known, as the entries on Redis. */
+/**
+ * Reads a metric's current values from each cache. Skips closed caches and unknown values, such as the entry count on
+ * Redis.
+ */
 export function readingsOf(
   caches: Iterable<[name: string, cache: MeasuredCache]>,
   { read, attribute = '' }: Measure,
@@ -129,7 +132,12 @@ export function readingsOf(
   })
 }
 
-/** @throws CacheConfigError unless these are caches by name; one cache by itself would be measured as none. So for unknown options */
+/**
+ * Validates the arguments of a telemetry function. Passing a cache directly instead of `{ name: cache }` would
+ * otherwise silently measure nothing.
+ *
+ * @throws `CacheConfigError` if `caches` isn't an object of caches, or if an option is unknown.
+ */
 export function checkCaches<Given, Known extends string>(
   caches: Readonly<Record<string, MeasuredCache>>,
   options: Listed<Given, Known>,
@@ -141,7 +149,7 @@ export function checkCaches<Given, Known extends string>(
   throw invalid('caches', 'an object of caches, such as { users }', caches)
 }
 
-/** Calls `record` at the end of each load of these caches. Returns the undos. */
+/** Calls `record` whenever a load finishes in one of these caches. Returns functions that remove the listeners. */
 export function onLoads(
   caches: Readonly<Record<string, MeasuredCache>>,
   record: (seconds: number, attributes: { 'cache.name': string; 'cache.load.outcome': string }) => void,

@@ -1,6 +1,6 @@
-/** Counters of OpenTelemetry must not fall, and `resetStats()` sets those of a cache to 0. */
+/** Keeps counters monotonic, as OpenTelemetry requires, even after `resetStats()` sets a cache's statistics to 0. */
 
-/** Returns a function that turns the present value of each counter into its total over all resets. */
+/** Returns a function that converts a counter's current value to its running total across resets. */
 export function risingTotals(): (counter: string, value: number) => number {
   const totals = new Map<string, { last: number; total: number }>()
   return (counter, value) => {

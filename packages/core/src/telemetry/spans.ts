@@ -1,11 +1,11 @@
-/** One span around one call. */
+/** Helpers for wrapping cache methods in OpenTelemetry spans. */
 import { type Attributes, type Span, SpanKind, SpanStatusCode, type Tracer } from '@opentelemetry/api'
 import { isError } from '../input/realms.js'
 
-/** The name under which OpenTelemetry knows the spans and metrics of caches. */
+/** The OpenTelemetry instrumentation scope for cache spans and metrics. */
 export const SCOPE = '@mtaio/core'
 
-/** Runs a call in an active span named `cache.` and the call. */
+/** Calls `run` inside an active span named `cache.<call>`. */
 export function inSpan<R>(
   tracer: Tracer,
   call: string,
@@ -17,7 +17,7 @@ export function inSpan<R>(
     try {
       return await run(span)
     } catch (error) {
-      // Messages may hold keys and values.
+      // Don't record the error message, because it may contain keys or values.
       span.setStatus({ code: SpanStatusCode.ERROR })
       span.setAttribute('error.type', isError(error) ? error.name : typeof error)
       throw error
@@ -27,14 +27,14 @@ export function inSpan<R>(
   })
 }
 
-/** Says of the span of a `get` whether it found a value. */
+/** Sets the `cache.hit` attribute if the span is for a `get` call. */
 export function noteHit(span: Span, call: string, args: readonly unknown[], result: unknown): void {
   if (call === 'get') span.setAttribute('cache.hit', result !== undefined && result !== args[1])
 }
 
 type Method = (this: any, ...args: any[]) => unknown
 
-/** Replaces a method of an object by one that gets the original; returns the undo. */
+/** Replaces a method with a wrapper that receives the original. Returns a function that removes the wrapper. */
 export function wrapMethod(
   target: object,
   name: string,
@@ -44,14 +44,15 @@ export function wrapMethod(
   const own = Object.getOwnPropertyDescriptor(target, name)
   let isWrapping = true
   function wrapped(this: unknown, ...args: unknown[]): unknown {
-    // A method of one cache may have been passed on without it.
+    // Fall back to `target` in case the method was passed around unbound.
     const self = Object.prototype.isPrototypeOf.call(target, this as object) ? this : target
     return isWrapping ? wrapper(original, self, args) : original.apply(self, args)
   }
   Reflect.set(target, name, wrapped)
   return () => {
     isWrapping = false
-    // What was put above goes on and calls this one.
+    // If another wrapper was added on top, leave it in place. It still calls this one, which now just forwards the
+    // call.
     if (Reflect.get(target, name) !== wrapped) return
     Reflect.deleteProperty(target, name)
     if (own) Object.defineProperty(target, name, own)

@@ -1,32 +1,40 @@
 /**
- * A memory of evicted keys: how often each was used, and how long ago it left. It holds the latest three for each entry of the
- * cache, in 4 bytes each.
+ * A history of evicted keys, which records how often each was used and how long ago it was evicted. It holds three keys
+ * per cache entry, at 4 bytes each.
  *
- * Structure. Buckets of eight records. A record has 15 bits of the key's hash and one that is set, 4 bits for the uses, 3 for the
- * number of halvings, and 9 for the time of eviction, which counts 128ths of what is remembered. A new record takes the place of the
- * oldest in its bucket. Two keys in one bucket with the same 15 bits are taken for one: about one key in four thousand.
+ * Records are grouped in buckets of eight, and a new record replaces the oldest in its bucket. Each record contains:
+ *
+ * - 15 bits of the key's hash, plus one bit that's always set
+ * - 4 bits for the use count
+ * - 3 bits for the number of times that all use counts had been halved
+ * - 9 bits for the eviction time, in units of 1/128 of the history's length
+ *
+ * Keys with the same bucket and hash bits are indistinguishable, which affects about one key in 4,000.
  */
 const WAYS = 8
-/** How many keys are remembered for each entry. */
+/** The number of evicted keys to remember per cache entry. */
 export const PER_ENTRY = 3
-/** What is remembered spans so many units of time. */
+/** The length of the eviction history in clock ticks. The clock advances with evictions, not with real time. */
 export const UNITS = 128
 const TIMES = 512
 const MAX_USES = 15
 
 export class EvictedKeys {
-  /** Goes up whenever all uses are halved. */
+  /** The number of times that the policy has halved all use counts. */
   halvings = 0
-  /** The uses of the key that was recalled last, halved as often as those of all others since; 0 if it was not found. */
+  /**
+   * The use count of the key last passed to `recall`, adjusted for halvings since its eviction, or 0 if it wasn't
+   * found.
+   */
   uses = 0
 
   private records = new Int32Array(0)
   private entries = 0
-  /** Evictions until the time goes up. */
+  /** The number of evictions left until `time` advances. */
   private left = 0
   private time = 0
 
-  /** Makes room for a cache of so many entries. Forgets all keys if there was room for less than half as many. */
+  /** Resizes the history if the cache has more than doubled in size. Resizing discards all recorded keys. */
   fit(entries: number): void {
     if (entries <= 2 * this.entries) return
     this.entries = entries
@@ -55,7 +63,10 @@ export class EvictedKeys {
     records[at] = (tagOf(mixed) << 16) | (uses << 12) | ((this.halvings & 7) << 9) | time
   }
 
-  /** Removes a key. Returns how long ago it was evicted, in {@link UNITS}, or -1 if it is not remembered. Sets `uses`. */
+  /**
+   * Removes a key from the history and sets `uses`. Returns how many ticks ago it was evicted (up to {@link UNITS}), or
+   * -1 if it isn't found.
+   */
   recall(hash: number): number {
     this.uses = 0
     const { records } = this
@@ -84,13 +95,15 @@ export class EvictedKeys {
   }
 }
 
-/** Tables of keys go by some bits of the hash; these must depend on all. */
+/**
+ * Remixes the hash, because bucket selection only uses some of its bits, and those should depend on all of the input.
+ */
 function mix(hash: number): number {
   const mixed = Math.imul(hash ^ (hash >>> 16), 0x21f0aaad)
   return mixed ^ (mixed >>> 15)
 }
 
-/** Never 0, which is an empty record. */
+/** Returns a key's 16-bit fingerprint. The low bit is always set because 0 marks an empty record. */
 function tagOf(mixed: number): number {
   return (Math.imul(mixed, 0x9e3779b1) >>> 16) | 1
 }

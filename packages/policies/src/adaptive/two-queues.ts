@@ -1,32 +1,41 @@
 /**
- * The structure of the adaptive policy: a small queue in order of arrival, a main queue in which used entries begin again, and a
- * memory of evicted keys. A {@link Setting} says how entries get from one queue to the other. It can change at any time, and
- * nothing is lost. 10 bytes a slot, and 12 an entry for the memory.
+ * The adaptive policy's data structure: a small FIFO queue, a main queue that reinserts recently used entries, and a
+ * history of evicted keys. A {@link Setting} controls how entries move between the queues, and can change at any time
+ * without losing state. It uses 10 bytes per slot, plus 12 per entry for the history.
  *
- * A use changes one byte, which has two counts. Up to 3 recent uses earn a slot further rounds in the main queue. Up to 15 uses
- * in all say how popular a key is; they are halved from time to time, go into the memory with an evicted key, and come back with it.
+ * Using an entry updates one byte, which holds two counters. The recent count (up to 3) gives the entry extra passes
+ * through the main queue. The total count (up to 15) measures the key's frequency. It's halved periodically, saved in
+ * the history on eviction, and restored if the key returns.
  *
- * Invariant. The oldest slot of the main queue has no recent use. The oldest slot of the small queue is the next to leave it, if
- * that queue is over its share. `settle` restores this after every change, at most `MAX_MOVES` slots at a time.
+ * Invariant: the main queue's oldest slot has a recent count of 0, and if the small queue is over its limit, its oldest
+ * slot is the next to leave it. `settle` restores this after every change, moving at most `MAX_MOVES` slots at a time.
  */
 import { grown } from '../structures/columns.js'
 import { WeightedLists } from '../structures/weighted-lists.js'
 import { EvictedKeys, PER_ENTRY, UNITS } from './evicted-keys.js'
 
 export interface Setting {
-  /** The small queue's share of the whole. */
+  /** The fraction of the capacity that the small queue gets. */
   readonly share: number
-  /** Used entries begin again in the small queue. */
+  /** Whether recently used entries are reinserted when they reach the end of the small queue. */
   readonly keeps: boolean
-  /** Used entries move from the small queue to the main one. */
+  /** Whether recently used entries move from the small queue to the main queue. */
   readonly promotes: boolean
-  /** An entry that leaves the small queue replaces the next one of the main queue if that was used less often. */
+  /**
+   * Whether an entry leaving the small queue can displace the main queue's oldest entry by having a higher use count.
+   */
   readonly contests: boolean
-  /** A key goes straight to the main queue if it comes back within so many evictions, in sizes of that queue. */
+  /**
+   * An evicted key goes straight to the main queue if it returns within this many evictions, expressed as a multiple of
+   * the main queue's size.
+   */
   readonly recall: number
 }
 
-/** The settings to choose from: two filters by frequency, two rules of queues, three of both, and nearly an LRU. */
+/**
+ * The eviction rules to choose from. Two admit entries to the main queue by frequency, two by recent use, and three by
+ * both. The last one approximates LRU.
+ */
 export const SETTINGS: readonly Setting[] = [
   { share: 0.01, keeps: false, promotes: false, contests: true, recall: 0 },
   { share: 0.05, keeps: false, promotes: false, contests: true, recall: 0 },
@@ -41,17 +50,22 @@ export const SETTINGS: readonly Setting[] = [
 export const MAIN = 0
 export const SMALL = 1
 
-/** A slot's byte: recent uses, uses in all, and a mark for the owner. */
+/**
+ * Bit masks for each slot's state byte: the recent use count, the total use count, and a flag that `Adaptive` sets on
+ * sampled keys.
+ */
 const RECENT = 0b11
 const USES = 0b11_1100
 const ONE_USE = 0b100
 export const MARK = 0b1000_0000
 
 const MAX_MOVES = 1_000
-/** Uses are halved after so many arrivals and uses for each entry, and for so many entries at least. */
+/**
+ * Use counts are halved after `USES_PER_ENTRY` insertions and hits per entry, assuming at least `MIN_ENTRIES` entries.
+ */
 const USES_PER_ENTRY = 10
 const MIN_ENTRIES = 256
-/** Of new keys that meet an entry whose uses have faded to none, one in so many replaces it. */
+/** When new keys compete with an entry whose use count has decayed to 0, one in this many is admitted. */
 const PATIENCE = 8
 
 export class TwoQueues {
@@ -61,16 +75,16 @@ export class TwoQueues {
   private whole = 0
   private maxSmall = 0
   private maxMain = 0
-  /** Keys that were away for longer are not recalled, in units of the memory. */
+  /** How soon an evicted key must return to go straight to the main queue, in `EvictedKeys` clock ticks. */
   private maxAway = 0
-  /** Arrivals and uses since all uses were halved. */
+  /** The number of insertions and hits since the use counts were last halved. */
   private counted = 0
-  /** New keys refused in favour of an entry without uses, since one was admitted. */
+  /** The number of new keys rejected in favor of an entry with a use count of 0 since the last admission. */
   private refused = 0
 
   constructor(private setting: Setting) {}
 
-  /** Changes what the shares are shares of, or the setting. */
+  /** Recomputes the queue limits for a new total size or eviction rule. */
   divide(whole: number, setting = this.setting): void {
     this.setting = setting
     this.whole = whole
@@ -87,13 +101,13 @@ export class TwoQueues {
     this.bytes[slot] = mark | Math.min(USES, (evictedKeys.uses + 1) * ONE_USE)
     const isRecalled = setting.recall > 0 && away >= 0 && away <= this.maxAway
     queues.enter(isRecalled ? MAIN : SMALL, slot, weight)
-    // A slot that is heavier than its queue leaves before all others there.
+    // An entry that's heavier than the small queue's limit goes to the front, so that it leaves before the others.
     if (!isRecalled && weight > this.maxSmall) queues.makeOldest(SMALL, slot)
     if (++this.counted >= USES_PER_ENTRY * Math.max(MIN_ENTRIES, queues.count)) this.halveUses()
     this.settle()
   }
 
-  /** Counts a use. Returns the slot's mark, or 0. */
+  /** Records a use of the entry. Returns `MARK` if the slot has that flag, and 0 otherwise. */
   use(slot: number): number {
     const { bytes, queues } = this
     this.counted++
@@ -110,7 +124,10 @@ export class TwoQueues {
     this.settle()
   }
 
-  /** Removes a slot. The key of a victim is remembered, and the slot that won against it moves to the main queue. */
+  /**
+   * Removes a slot. If it was evicted, its key is added to the history, and any entry that displaced it moves to the
+   * main queue.
+   */
   remove(slot: number, hash: number, evicted: boolean): void {
     const { queues, evictedKeys } = this
     if (evicted) {
@@ -122,7 +139,10 @@ export class TwoQueues {
     this.settle()
   }
 
-  /** The oldest slot of the queue that is over its share, or the oldest of the main queue if it loses the contest. */
+  /**
+   * Returns the slot to evict, which is normally the oldest in whichever queue is over its limit. With `contests`, the
+   * small queue's oldest entry can displace the main queue's instead.
+   */
   victim(): number {
     const { queues } = this
     const small = queues.oldest(SMALL)
@@ -155,9 +175,12 @@ export class TwoQueues {
   }
 
   /**
-   * Whether a slot was used more often than all slots together that must leave for it, from `first` on. Each of them counts for one
-   * use at least. So a new key, which has one use, does not win, and no more than 15 slots are compared. Only before an entry
-   * whose uses have faded does one new key in `PATIENCE` win: keys that were popular once would stay for ever.
+   * Returns whether the candidate's use count exceeds the combined count of the entries that it would displace,
+   * starting at `first`. Each of those counts as at least 1, so at most 15 are compared, and a new key (with a count of
+   * 1) normally loses.
+   *
+   * As an exception, one in `PATIENCE` new keys beats an entry whose count has decayed to 0. Otherwise, formerly hot
+   * keys would stay forever.
    */
   private wins(candidate: number, first: number): boolean {
     const { queues } = this
@@ -173,7 +196,10 @@ export class TwoQueues {
     return true
   }
 
-  /** Restores the invariant. */
+  /**
+   * Reinserts or promotes the oldest entries until `victim` can choose between the heads of the two queues. Stops after
+   * `MAX_MOVES` moves.
+   */
   private settle(): void {
     const { queues, bytes, setting } = this
     for (let moves = 0; moves < MAX_MOVES; moves++) {
@@ -195,7 +221,10 @@ export class TwoQueues {
     }
   }
 
-  /** Ends the contest, if the slot leaves because of one. */
+  /**
+   * Applies the outcome of an eviction that chose between the two queues. If the main queue's entry lost, the small
+   * queue's oldest entry takes its place.
+   */
   private decide(leaving: number): void {
     const { queues } = this
     const small = queues.oldest(SMALL)

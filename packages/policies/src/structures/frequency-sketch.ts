@@ -1,22 +1,24 @@
 /**
- * A count-min sketch: about how often each of many hashes was counted lately, in 8 to 16 bytes for each entry of the cache, however
- * many keys there are.
+ * A count-min sketch, which estimates how often each hash was seen recently. It uses 8 to 16 bytes per cache entry,
+ * regardless of the number of distinct keys.
  *
- * Structure. Counters of 4 bits in blocks of 64 bytes, a cache line. A hash has one block, and one counter in each of its four rows.
- * The estimate is the least of the four, because other hashes may have raised the others. All counters are halved after `period`
- * counts, so that old popularity fades.
+ * The 4-bit counters are grouped in 64-byte blocks, the size of a CPU cache line. Each hash maps to one block, and to
+ * one counter in each of that block's four rows. The estimate is the minimum of the four, because collisions may have
+ * inflated the others. All counters are halved after `period` increments, so that old activity decays.
  *
- * Invariant. Between two halvings, no estimate is below the true count, up to 15.
+ * Invariant: between two halvings, an estimate is never lower than the true count, up to the maximum of 15.
  *
- * References: G. Cormode, S. Muthukrishnan, "An improved data stream summary: the count-min sketch and its applications", 2005. G.
- * Einziger, R. Friedman, B. Manes, "TinyLFU", ACM ToS 2017, for the halving. The Caffeine library, for the blocks.
+ * References:
+ * - G. Cormode, S. Muthukrishnan, "An improved data stream summary: the count-min sketch and its applications", 2005.
+ * - G. Einziger, R. Friedman, B. Manes, "TinyLFU", ACM ToS 2017, for the halving.
+ * - The Caffeine library, for the block layout.
  */
 const BLOCK_BITS = 4
 const ENTRIES_PER_BLOCK = 8
 const MAX_COUNT = 15
 
 export class FrequencySketch {
-  /** After how many counts all are halved. */
+  /** The number of increments after which all counters are halved. */
   period = Number.POSITIVE_INFINITY
 
   /** Eight counters in each integer, four integers in each row, four rows in each block. */
@@ -24,10 +26,10 @@ export class FrequencySketch {
   private blockMask = 0
   private counted = 0
 
-  /** Makes room for a cache of so many entries, and loses no count. */
+  /** Grows the sketch to suit a cache of the given size, preserving all counts. */
   ensure(entries: number): void {
     while ((this.blockMask + 1) * ENTRIES_PER_BLOCK < entries) {
-      // The new block of a hash is its old one or the copy of it.
+      // Copy the table into both halves, so that each hash finds its counters whichever half it now maps to.
       const { table } = this
       this.table = new Int32Array(table.length * 2)
       this.table.set(table)
@@ -36,7 +38,7 @@ export class FrequencySketch {
     }
   }
 
-  /** About how often a hash was counted, from 0 to 15. */
+  /** Returns the estimated count for a hash, from 0 to 15. */
   estimate(hash: number): number {
     const mixed = mix(hash)
     const block = (mixed & this.blockMask) << BLOCK_BITS
@@ -50,7 +52,7 @@ export class FrequencySketch {
     return least
   }
 
-  /** Counts a hash once. */
+  /** Increments a hash's counters, and halves all counters if `period` has been reached. */
   count(hash: number): void {
     const { table } = this
     const mixed = mix(hash)
@@ -75,26 +77,31 @@ export class FrequencySketch {
       odd += countBits(table[at]! & 0x11111111)
       table[at] = (table[at]! >>> 1) & 0x77777777
     }
-    // Halving an odd counter loses one count, and a count is in up to four counters.
+    // Correct for rounding: halving an odd counter drops one increment, and each increment affects up to four counters.
     this.counted = Math.max(0, Math.floor((this.counted - odd / 4) / 2))
   }
 }
 
-/** Tables of keys go by some bits of the hash; these must depend on all. */
+/**
+ * Remixes the hash, because block selection only uses some of its bits, and those should depend on all of the input.
+ */
 function mix(hash: number): number {
   let mixed = Math.imul(hash ^ (hash >>> 16), 0x21f0aaad)
   mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97)
   return mixed ^ (mixed >>> 15)
 }
 
-/** One byte for each row: two bits for the integer, three for the counter in it. */
+/**
+ * Returns a hash's counter positions, packed as one byte per row. Two bits select the integer, and three select the
+ * counter within it.
+ */
 function placesOf(mixed: number): number {
   const places = Math.imul(mixed, 0x9e3779b1)
   return places ^ (places >>> 15)
 }
 
-/** How many of the eight lowest bits of counters are set. */
+/** Counts the set bits in an integer in which only the lowest bit of each nibble can be set. */
 function countBits(nibbles: number): number {
-  // Two to a byte; the top byte of the product is the sum of all bytes.
+  // Add the two nibbles in each byte, and then multiply to sum all four bytes into the top one.
   return Math.imul((nibbles + (nibbles >>> 4)) & 0x03030303, 0x01010101) >>> 24
 }

@@ -1,4 +1,4 @@
-/** Hashes of keys in order of arrival, each found and removed in O(1). 20 to 28 bytes a hash. */
+/** A FIFO queue of evicted keys' hashes, with O(1) lookup and removal. It uses 20 to 28 bytes per hash. */
 import { HashSlots } from './hash-slots.js'
 import { SlotLists } from './slot-lists.js'
 
@@ -6,7 +6,7 @@ export class GhostQueue {
   private readonly slots = new HashSlots()
   private readonly lists = new SlotLists()
 
-  /** Adds a hash as the newest. */
+  /** Adds a hash to the back of the queue, or moves it there if it's already queued. */
   push(hash: number): void {
     this.take(hash)
     this.lists.add(0, this.slots.add(hash))

@@ -1,6 +1,6 @@
 /**
- * A slot for each of many 32-bit hashes: open addressing with linear probing, at most half full. 12 to 20 bytes a hash. Slots
- * that were released are used again.
+ * Maps 32-bit hashes to slots, which are small integers that are reused after removal. The table uses open addressing
+ * with linear probing and is at most half full. It takes 12 to 20 bytes per hash.
  */
 import { grown } from './columns.js'
 
@@ -9,21 +9,24 @@ const FIRST_SLOTS = 32
 export class HashSlots {
   /** How many hashes have a slot. */
   size = 0
-  /** By slot: its hash, or the next free slot. */
+  /** The hash in each slot. A free slot holds the number of the next free slot instead. */
   private hashes = new Int32Array(FIRST_SLOTS)
-  /** Slot + 1, or 0. */
+  /** The hash table. Each cell holds a slot number plus 1, so that 0 can mean empty. */
   private table = new Int32Array(2 * FIRST_SLOTS)
   private free = -1
-  /** Random in tables of some size, so that chosen keys cannot make searches long. It does not change which slot a hash gets. */
+  /**
+   * The multiplier is randomized whenever the table grows, so that an attacker can't pick keys that cause long probe
+   * sequences. It doesn't affect slot numbers.
+   */
   private multiplier = 0x21f0aaad
   private end = 0
 
-  /** The slot of a hash, or -1. */
+  /** Returns a hash's slot, or -1 if it isn't in the table. */
   find(hash: number): number {
     return this.table[this.positionOf(hash | 0)]! - 1
   }
 
-  /** Gives a slot to a hash that has none. */
+  /** Allocates and returns a slot for a hash, which must not already be in the table. */
   add(hash: number): number {
     let slot = this.free
     if (slot >= 0) this.free = this.hashes[slot]!
@@ -41,12 +44,13 @@ export class HashSlots {
     return this.hashes[slot]!
   }
 
-  /** Releases a slot. */
+  /** Removes a slot's hash from the table and frees the slot for reuse. */
   remove(slot: number): void {
     const { table, hashes } = this
     const mask = table.length - 1
     let gap = this.positionOf(hashes[slot]!)
-    // Entries behind the gap move into it, unless they would then stand before the position where their search begins.
+    // Backward-shift deletion: move later entries into the gap, unless that would put them before the start of their
+    // probe sequence.
     for (let at = (gap + 1) & mask; table[at] !== 0; at = (at + 1) & mask) {
       if (((at - this.homeOf(hashes[table[at]! - 1]!)) & mask) < ((at - gap) & mask)) continue
       table[gap] = table[at]!
@@ -58,7 +62,7 @@ export class HashSlots {
     this.size--
   }
 
-  /** Where in the table a hash is, or would be. */
+  /** Returns the table index that holds a hash, or the empty index where it would be inserted. */
   private positionOf(hash: number): number {
     const { table, hashes } = this
     const mask = table.length - 1
@@ -67,12 +71,12 @@ export class HashSlots {
     return at
   }
 
-  /** Where the search for a hash begins. */
+  /** Returns the table index where probing for a hash starts. */
   private homeOf(hash: number): number {
     return Math.imul(hash ^ (hash >>> 15), this.multiplier) >>> (Math.clz32(this.table.length) + 1)
   }
 
-  /** Every slot is taken when this is called. */
+  /** Doubles the table and rehashes it. This assumes that every slot is in use. */
   private grow(slots: number): void {
     this.hashes = grown(this.hashes, slots)
     this.table = new Int32Array(2 * this.table.length)

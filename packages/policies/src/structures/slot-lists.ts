@@ -1,16 +1,18 @@
 /**
- * Up to three doubly linked lists of slots in one Int32Array: 8 bytes a slot, no objects, O(1) for every change. The lists are
- * numbered from 0.
+ * Up to three doubly linked lists of slots, numbered from 0 and stored in one `Int32Array`. Every change is O(1), and
+ * each slot takes 8 bytes with no object allocations.
  *
- * Structure. Each list is a circle that closes in an end of its own, so that no slot is a special case. Links are indexes into the
- * array, for the end of list `n` at `4 - 2n`, and for slot `s` at `2s + 6`. So ends read as slots below 0, and a walk stops there.
+ * Each list is circular with its own sentinel, so no slot needs special handling. Links are array indexes: list `n`'s
+ * sentinel is at `4 - 2n`, and slot `s` is at `2s + 6`. Sentinels therefore decode to negative slot numbers, which end
+ * a traversal.
  *
- * The arithmetic is written out because hits on an LRU do little else: functions or constants for it made them a fifth slower.
+ * The index arithmetic is inlined because it's most of the work in an LRU hit. Helper functions or named constants make
+ * hits about 20% slower.
  */
 import { grown } from './columns.js'
 
 export class SlotLists {
-  /** For each end and slot: the index of its older neighbour, then of its newer one. */
+  /** For each sentinel and slot, the index of its older neighbor followed by the index of its newer one. */
   private links = new Int32Array(128)
 
   constructor() {
@@ -27,22 +29,25 @@ export class SlotLists {
     return (this.links[4 - (list << 1)]! >> 1) - 3
   }
 
-  /** The next slot towards the newest, or a negative number after that. */
+  /** Returns the next newer slot, or a negative number if this one is the newest. */
   newer(slot: number): number {
     return (this.links[(slot << 1) + 7]! >> 1) - 3
   }
 
-  /** The next slot towards the oldest, or a negative number after that. */
+  /** Returns the next older slot, or a negative number if this one is the oldest. */
   older(slot: number): number {
     return (this.links[(slot << 1) + 6]! >> 1) - 3
   }
 
-  /** Adds a slot that is in no list as the newest of one. */
+  /** Appends a slot to a list as its newest element. The slot must not already be in a list. */
   add(list: number, slot: number): void {
     this.addAfter(this.newest(list), slot)
   }
 
-  /** Adds a slot that is in no list right after another, or after the negative number before the oldest. */
+  /**
+   * Inserts an unlinked slot after `other`. To insert it as the oldest, pass the list's sentinel, which is a negative
+   * number.
+   */
   addAfter(other: number, slot: number): void {
     const at = (slot << 1) + 6
     if (at >= this.links.length) this.links = grown(this.links, at + 1)

@@ -1,6 +1,6 @@
 /**
- * Slot lists that know the weight of their slots: 9 bytes a slot, and 8 more from the first weight that is not 1. Every slot
- * that was entered is in one list.
+ * Linked lists of slots that also track weights. Each slot belongs to exactly one list and takes 9 bytes, plus 8 more
+ * once any weight differs from 1.
  */
 import { grown } from './columns.js'
 import { SlotLists } from './slot-lists.js'
@@ -13,7 +13,7 @@ export class WeightedLists extends SlotLists {
   /** The weight of each list. */
   readonly weightIn = new Float64Array(3)
   private lists = new Uint8Array(FIRST_CAPACITY)
-  /** `undefined` while all slots weigh 1. */
+  /** The weight of each slot. It isn't allocated until a weight differs from 1. */
   private weights: Float64Array | undefined
 
   get total(): number {
@@ -42,7 +42,7 @@ export class WeightedLists extends SlotLists {
     this.unlink(slot)
   }
 
-  /** Makes a slot the newest of a list, which may be another than its own. */
+  /** Moves a slot to the newest position in `list`, which can be its current list or a different one. */
   moveTo(list: number, slot: number): void {
     if (this.lists[slot] === list) return this.renew(list, slot)
     this.unlink(slot)
@@ -63,7 +63,7 @@ export class WeightedLists extends SlotLists {
   private unlink(slot: number): void {
     const list = this.lists[slot]!
     this.remove(slot)
-    // Sums of fractions end near zero, not at it.
+    // Reset an empty list's weight to exactly 0, because fractional weights accumulate rounding errors.
     this.weightIn[list] = this.oldest(list) < 0 ? 0 : this.weightIn[list]! - this.weightOf(slot)
   }
 

@@ -1,34 +1,44 @@
 /**
- * Finds the best size for the window of W-TinyLFU while the cache runs, from its hits and misses.
+ * Tunes the size of W-TinyLFU's window at runtime, based on hits and misses.
  *
- * Large caches compare what a unit of room earned inside the window with what it earned outside, over a sample of requests, and move
- * room to the better side: the more, the greater the difference. Where one side earned too little to be measured, and always in
- * small caches, the climber tries a step, looks at the hit ratio, and takes the next step in the same direction or back. The first
- * step is a sixteenth of the cache, and later ones are shorter, so that the window comes to rest. When the hit ratio changes by a
- * twentieth at once, the requests have changed, and it begins again.
+ * Large caches compare the hits per unit of capacity in the window and the main area over a sample of requests. They
+ * then shift capacity to the better region, with larger steps for larger differences.
  *
- * References: G. Einziger, O. Eytan, R. Friedman, B. Manes, "Adaptive software cache management", Middleware 2018. The Caffeine library,
- * 2026, for the comparison; it has more safeguards.
+ * Small caches use hill climbing, as do large ones when a region has too few hits to measure: take a step, check the
+ * hit ratio, and then continue or reverse. The first step is 1/16 of the cache, and later steps shrink so that the size
+ * converges. If the hit ratio jumps by five percentage points, the workload is assumed to have changed, and the step
+ * size is reset.
+ *
+ * References:
+ * - G. Einziger, O. Eytan, R. Friedman, B. Manes, "Adaptive software cache management", Middleware 2018.
+ * - The Caffeine library, 2026, for the comparison between regions. Its version has more safeguards.
  */
 const FIRST_STEP = 0.0625
 const MIN_FIRST_STEP = 2
-/** A change of the hit ratio that means that the requests have changed. */
+/** A change in hit ratio of at least this much indicates a new workload, and resets the step size. */
 const RESTART_FROM = 0.05
 
-/** Up to this size a cache is small: the few entries of its window say little in one sample. */
+/**
+ * Caches up to this size only use hill climbing, because their window is too small to measure reliably in one sample.
+ */
 const SMALL_UP_TO = 512
-/** Requests for each entry in a sample of a small cache, and how many times longer it gets as steps get shorter. */
+/**
+ * A small cache's sample length in requests per entry, and the maximum factor by which it grows as the steps shrink.
+ */
 const SMALL_SAMPLE = 10
 const MAX_SLOWNESS = 4
 const SMALL_DECAY = 0.995
 
 const LARGE_SAMPLE = 3
 const LARGE_DECAY = 0.98
-/** Shares of the cache: the step if one side earned e times as much, the longest step, and the smallest window that can be measured. */
+/**
+ * These are fractions of the cache size. `GAIN` is the step when one region's hit density is e (about 2.7) times the
+ * other's, `MAX_STEP` is the largest step, and `MIN_WINDOW` is the smallest measurable window.
+ */
 const GAIN = 0.04
 const MAX_STEP = 0.3
 const MIN_WINDOW = 0.02
-/** A side is measurable if it had this share of the requests, and at least so many hits. */
+/** To be measured, a region needs hits for at least this fraction of the requests, and at least `MIN_HITS` hits. */
 const MEASURABLE = 0.001
 const MIN_HITS = 4
 
@@ -41,7 +51,7 @@ export class WindowClimber {
   private mainHits = 0
   private misses = 0
 
-  /** Begins again, for a cache of another size. */
+  /** Restarts tuning for a new cache size. */
   reset(size: number): void {
     this.size = size
     this.ratio = 0
@@ -58,7 +68,7 @@ export class WindowClimber {
     this.misses++
   }
 
-  /** By how much a window of this size should change in a cache of so many entries. 0 until a sample is complete. */
+  /** Returns how much to grow the window (or shrink it, if negative), or 0 until the current sample is complete. */
   change(window: number, entries: number): number {
     const { windowHits, mainHits, size } = this
     const requests = windowHits + mainHits + this.misses
@@ -72,12 +82,15 @@ export class WindowClimber {
     return Math.max(change, MIN_WINDOW * size - window)
   }
 
-  /** The step towards the side that earned more per unit of room. `undefined` if too few hits were on one side to say. */
+  /**
+   * Returns a step that grows the region with more hits per unit of capacity, or `undefined` if there are too few hits
+   * to tell.
+   */
   private compare(window: number, windowHits: number, mainHits: number, requests: number): number | undefined {
     const { size } = this
     const enough = Math.max(MIN_HITS, requests * MEASURABLE)
     if (Math.max(windowHits, mainHits) < enough) return undefined
-    // Few hits on a small side may be due to its size.
+    // A small region may have few hits just because it's small, so the comparison would be misleading.
     if (windowHits < enough && window <= size / 4) return undefined
     if (mainHits < enough && window >= (size / 4) * 3) return undefined
     const inWindow = Math.max(windowHits, enough / 8) / Math.max(1, window)
@@ -86,10 +99,10 @@ export class WindowClimber {
     return this.step
   }
 
-  /** The next step: in the same direction if the latest one did no harm, else back. */
+  /** Returns the next hill-climbing step, reversing direction if the previous step lowered the hit ratio. */
   private tryStep(gain: number): number {
     const first = this.firstStep()
-    // A comparison may have left a step that is too short to learn from.
+    // `compare` may have left a step that's too small to have a measurable effect, so reset its size.
     if (!this.isSmall() && Math.abs(this.step) < first / MAX_SLOWNESS) this.step = this.step < 0 ? -first : first
     const change = gain >= 0 ? this.step : -this.step
     const decay = this.isSmall() ? SMALL_DECAY : LARGE_DECAY
@@ -97,7 +110,7 @@ export class WindowClimber {
     return change
   }
 
-  /** Requests for each entry. */
+  /** Returns the sample length, in requests per cache entry. */
   private sampleLength(): number {
     if (!this.isSmall()) return LARGE_SAMPLE
     const slowness = (FIRST_STEP * this.size) / Math.abs(this.step)

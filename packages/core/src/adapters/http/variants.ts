@@ -1,19 +1,23 @@
 /**
- * How HTTP responses are laid out in a cache.
+ * The key layout for cached HTTP responses.
  *
- * A response without `vary` is stored under the key of its resource. With `vary`, that key holds an index: the names of
- * the request headers, and a random salt. Each variant is stored under a hash of the salt and the values of those headers.
- * A new index has a new salt, so the variants of an index that was evicted or replaced never come back.
+ * A response without a `Vary` header is stored under its URL's key. With `Vary`, that key holds an index instead, which
+ * contains the header names and a random salt. Each variant is stored under a hash of the salt and the request's values
+ * for those headers. Every new index has a new salt, so variants can't reappear after their index is evicted or
+ * replaced.
  *
- * Queries and header values often hold credentials, and `encryption` does not cover keys. So both are hashed. Earlier
- * releases wrote them as plain text; such keys are still read and deleted, and never written.
+ * Query strings and header values are hashed because they often contain credentials, and `encryption` doesn't cover
+ * keys. Legacy keys that contain them in plain text are still read and deleted, but never written.
  */
 import { Buffer } from 'node:buffer'
 import { createHash, randomUUID } from 'node:crypto'
 import type { Cache } from '../../cache.js'
 import { lifetime } from '../namespace.js'
 
-/** The names of a URL in the cache. They are equal if it has no query. */
+/**
+ * A URL's cache key, in which the query string is hashed, and its legacy unhashed key. Without a query string, they're
+ * the same.
+ */
 export interface Resource {
   readonly key: string
   readonly unhashedKey: string
@@ -23,15 +27,18 @@ export interface Resource {
 export type HeaderOf = (name: string) => string | string[] | null | undefined
 
 interface Index {
-  /** Sorted. */
+  /** The header names from the response's `Vary` header, sorted. */
   variesBy: string[]
-  /** Absent in the index of an earlier release. */
+  /** A random value that's hashed into each variant's key. Legacy indexes don't have one. */
   salt?: string
-  /** Whether it took the place of such an index, whose variants may still exist under unhashed keys. The name is stored. */
+  /**
+   * Whether this index replaced a legacy one, whose variants may still exist under unhashed keys. This field is stored
+   * in the cache, so don't rename it.
+   */
   hasPlainKeys?: boolean
 }
 
-/** @param unhashedKey - a URL, after the method where that counts */
+/** Returns the cache keys for a URL, which can be prefixed with an HTTP method. */
 export function resourceOf(unhashedKey: string): Resource {
   const query = unhashedKey.indexOf('?')
   const key = query < 0 ? unhashedKey : `${unhashedKey.slice(0, query)} ?${hashOf(unhashedKey.slice(query))}`
@@ -39,8 +46,8 @@ export function resourceOf(unhashedKey: string): Resource {
 }
 
 /**
- * Returns the responses that match a request, with their keys. There are two only if an earlier release has stored one
- * after this release; that one comes first.
+ * Returns the responses that match a request, with their keys. There can only be two if an older client wrote a legacy
+ * key after the hashed key was written, so the legacy response comes first.
  */
 export async function find<E extends object>(
   cache: Cache,
@@ -60,12 +67,15 @@ export async function find<E extends object>(
     ]
     return Promise.all(keys.map(async (variant) => [variant, await lookUp(variant)]))
   }
-  // The unhashed key is nearly always absent, which must not count as a miss.
+  // Use `peek` for the legacy key. It's almost always missing, and that shouldn't count as a miss in the statistics.
   const found = await Promise.all([key === unhashedKey ? [] : under(unhashedKey, 'peek'), under(key, read)])
   return found.flat().filter((pair): pair is [string, E] => pair[1] !== undefined)
 }
 
-/** Stores a response for `ms`, in place of those that match the request. Returns its key, if it was stored. */
+/**
+ * Stores a response for `ms` milliseconds, replacing any that match the request. Returns its key, or `undefined` if it
+ * wasn't stored.
+ */
 export async function save(
   cache: Cache,
   resource: Resource,
@@ -83,12 +93,15 @@ export async function save(
     key = salt === undefined ? resource.key : variantKey(resource.key, salt, valuesOf(names, headerOf))
     await cache.set(key, response, { ...lifetime(ms), tags })
   }
-  // The key of the resource holds the index now, if not this response.
+  // If a response was stored, don't delete `resource.key`, which now holds either that response or its `Vary` index.
   await cache.deleteMany(replaced.filter((old) => old !== key && (old !== resource.key || key === undefined)))
   return key
 }
 
-/** Makes sure that an index of these headers lasts at least `ms`, and returns its salt. */
+/**
+ * Creates or extends the `Vary` index for these headers so that it lasts at least `ms` milliseconds, and returns its
+ * salt.
+ */
 async function saltFor(
   cache: Cache,
   key: string,
@@ -109,7 +122,10 @@ async function saltFor(
   return salt
 }
 
-/** Returns a body in memory of its own: a small `Buffer` is part of a larger one, which it would keep alive. */
+/**
+ * Concatenates chunks into an unpooled `Buffer`. Caching a small pooled one would keep its whole backing slab in
+ * memory.
+ */
 export function joined(chunks: Uint8Array[]): Buffer<ArrayBuffer> {
   return Buffer.from(new Uint8Array(Buffer.concat(chunks)).buffer)
 }

@@ -1,10 +1,10 @@
 /**
- * Reads what `next build` has prerendered. Next.js writes these files past any cache handler, and only its own handler
- * (`file-system-cache.ts`) reads them. The layout follows that handler.
+ * Reads the pages that `next build` prerendered. Next.js writes these files without going through a cache handler, and
+ * only its default handler (`file-system-cache.ts`) reads them, so this module follows that handler's file layout.
  */
 import { hashOfTag } from './history.js'
 
-/** The part of the file system that Next.js passes to a handler, except in the edge runtime. */
+/** The file system methods that Next.js passes to a cache handler. They aren't available in the edge runtime. */
 export interface NextFileSystem {
   existsSync(path: string): boolean
   readFile(path: string): Promise<Uint8Array>
@@ -18,7 +18,7 @@ export interface CacheControl {
   expire?: number | undefined
 }
 
-/** What Next.js says about the route that it reads or writes. */
+/** The route information that Next.js passes to a cache handler's `get` and `set`. */
 export interface RouteContext {
   kind?: string | undefined
   isFallback?: boolean | undefined
@@ -43,9 +43,12 @@ interface Meta {
 }
 
 const FOLDERS: Readonly<Record<string, string>> = { APP_PAGE: 'app', APP_ROUTE: 'app', PAGES: 'pages' }
-/** Matches a key that names its route, and captures the path. */
+/** Matches a cache key that's prefixed with its route, and captures the request path. */
 const ROUTE_KEY = /^\/route-cache\/[^/]+\/[^/]+\/\$(\/.*)$/s
-/** Bounds the files that mark revalidated tags. Tags that share a file cost a render. */
+/**
+ * The maximum number of marker files for revalidated tags. If two tags hash to the same file, the only cost is an extra
+ * render.
+ */
 const MAX_MARKS = 4096
 
 export class BuildOutput {
@@ -53,7 +56,9 @@ export class BuildOutput {
   readonly #directory: string
   readonly #ownMarks: Set<string>
 
-  /** @param ownMarks - the marks that this process has written; all requests share the set */
+  /**
+   * @param ownMarks - The paths of the revalidation marker files that this process wrote. All requests share this set.
+   */
   constructor(fs: NextFileSystem, serverDistDir: string, ownMarks: Set<string>) {
     this.#fs = fs
     this.#directory = serverDistDir
@@ -61,14 +66,14 @@ export class BuildOutput {
   }
 
   async has(key: string, { kind }: RouteContext): Promise<boolean> {
-    // Not all versions of Next.js name the kind when they write.
+    // Some versions of Next.js don't pass `kind` to `set`, so try both routers.
     for (const each of kind === undefined ? ['APP_PAGE', 'PAGES'] : [kind]) {
       if (await this.#locate(key, each)) return true
     }
     return false
   }
 
-  /** Returns `undefined` if the build has no such page, or not all of its files. */
+  /** Reads a prerendered page. Returns `undefined` if the build doesn't include it or any of its files are missing. */
   async read(key: string, context: RouteContext): Promise<PrerenderedPage | undefined> {
     const { kind = '', isFallback = false, isRoutePPREnabled } = context
     const found = await this.#locate(key, kind)
@@ -90,7 +95,7 @@ export class BuildOutput {
     }
   }
 
-  /** Notes on disk that these tags were revalidated, for the processes that start later. Never rejects. */
+  /** Writes marker files so that processes that start later know these tags were revalidated. It never rejects. */
   async mark(tags: readonly string[]): Promise<void> {
     try {
       for (const path of tags.map((tag) => this.#markOf(tag))) {
@@ -100,16 +105,19 @@ export class BuildOutput {
         await this.#fs.writeFile(path, '')
       }
     } catch {
-      // The disk is read-only. A restart then brings back the pages of the build, as it does with the handler of Next.js.
+      // The disk is probably read-only. Prerendered pages will then reappear after a restart, as they do with the
+      // default Next.js handler.
     }
   }
 
-  /** Returns whether another process has marked one of these tags. */
+  /** Returns whether another process has written a revalidation marker file for any of these tags. */
   isMarked(tags: readonly string[]): boolean {
     return tags.map((tag) => this.#markOf(tag)).some((path) => !this.#ownMarks.has(path) && this.#fs.existsSync(path))
   }
 
-  /** `next build` empties the directory above this one. */
+  /**
+   * The directory for revalidation marker files. `next build` empties its parent, so each build starts without markers.
+   */
   get #marks(): string {
     return `${this.#directory}/mtaio-revalidated`
   }
@@ -121,11 +129,11 @@ export class BuildOutput {
   /** Returns the path of a page's files without their extension. */
   async #locate(key: string, kind: string): Promise<{ base: string; meta: Meta } | undefined> {
     const folder = FOLDERS[kind]
-    // A key holds the path of a request.
+    // The key contains a client-supplied request path, so guard against path traversal.
     if (folder === undefined || !key.startsWith('/') || key.split(/[/\\]/).includes('..')) return undefined
     const path = ROUTE_KEY.exec(key)?.[1]
     const byPath = `${this.#directory}/${folder}${path ?? key}`
-    // A build for a deployment adapter names its files by key.
+    // Builds that use a deployment adapter name their files after the full cache key instead of the request path.
     for (const base of path === undefined ? [byPath] : [this.#directory + key, byPath]) {
       if (!this.#fs.existsSync(`${base}.meta`)) continue
       const meta: Meta = JSON.parse(await this.#text(`${base}.meta`))
@@ -135,7 +143,10 @@ export class BuildOutput {
     return undefined
   }
 
-  /** @param isComplete - fallbacks and shells have no data for the navigation of clients */
+  /**
+   * @param isComplete - `false` for fallbacks and partial prerender shells, which have no data file for client-side
+   *   navigation.
+   */
   async #contentOf(base: string, kind: string, meta: Meta, isComplete: boolean): Promise<object> {
     if (kind === 'APP_ROUTE') return { body: await this.#fs.readFile(`${base}.body`) }
     const html = await this.#text(`${base}.html`)

@@ -1,22 +1,25 @@
 /**
- * Keeps the pages of builds apart, because a page refers to the scripts of its build. Data and images are shared, and so are
- * tags: a revalidation reaches the pages of all builds.
+ * Caches each build's pages separately, because a page references the scripts from its build. Data, images, and tags
+ * are shared, so a revalidation applies to the pages of every build.
  */
 import type { NextFileSystem } from './build-output.js'
 import { buildTimeOf } from './build-time.js'
 
 export interface BuildIdentity {
-  /** Its `BUILD_ID`, and after a colon its `deploymentId`. */
+  /** The build's `BUILD_ID` and any deployment IDs, separated by colons. */
   readonly id: string
-  /** When its files were written, ms since the epoch. */
+  /** When the build's files were written, in milliseconds since the epoch. */
   readonly writtenAt: number
-  /** Its pages have no data from before this, ms since the epoch; 0 if that is unknown. */
+  /**
+   * When the build started, in milliseconds since the epoch, or 0 if unknown. Prerendered pages loaded their data after
+   * this time.
+   */
   readonly beganAt: number
 }
 
 /**
- * Next.js tells only the `cacheHandler` where the build is, so that handler leaves the build here for the one of `'use cache'`.
- * It is global, because each handler's file may be bundled with a copy of this module.
+ * Next.js only gives the build's location to the `cacheHandler`, which uses this symbol to share it with the
+ * `'use cache'` handler. It's global because each handler may be bundled with its own copy of this module.
  */
 const SERVED_BUILD = Symbol.for('@mtaio/next-build')
 const host = globalThis as {
@@ -24,7 +27,7 @@ const host = globalThis as {
   process?: { env?: { NEXT_DEPLOYMENT_ID?: string } }
 }
 
-/** Returns `undefined` without a finished build, as in development. */
+/** Reads the build's identity from disk. Returns `undefined` if there's no finished build, as in development mode. */
 export async function identifyBuild(fs: NextFileSystem, serverDistDir: string): Promise<BuildIdentity | undefined> {
   const besideServer = (name: string): string => serverDistDir.replace(/[^/\\]+[/\\]?$/, name)
   const path = besideServer('BUILD_ID')
@@ -35,8 +38,8 @@ export async function identifyBuild(fs: NextFileSystem, serverDistDir: string): 
     deploymentIdIn(fs, besideServer('routes-manifest.json')),
     buildTimeOf(fs, serverDistDir),
   ])
-  // With a `deploymentId`, Next.js may give all builds the same `BUILD_ID`. The manifest has the ID that the build was made with,
-  // and the variable the one that the server was started with. Either can be missing.
+  // With a `deploymentId`, Next.js may give every build the same `BUILD_ID`. The manifest contains the build-time
+  // deployment ID, and the environment variable contains the runtime one. Either can be missing.
   const deploymentIds = new Set([deploymentId, host.process?.env?.NEXT_DEPLOYMENT_ID ?? ''])
   const ids = [new TextDecoder().decode(bytes).trim(), ...deploymentIds]
   return { id: ids.filter(Boolean).map(encodeURIComponent).join(':'), writtenAt: mtime.getTime(), beganAt }
@@ -53,8 +56,9 @@ export function announceBuild(identify: () => Promise<BuildIdentity | undefined>
 }
 
 /**
- * Returns the build that has to be added to a key of `'use cache'`, if any. Next.js keeps results apart by a hash of their code, or by
- * the server's `deploymentId`, or else by the `BUILD_ID`. That is not enough for a build with a `deploymentId`.
+ * Returns the build to add to a `'use cache'` key, or `undefined` if the key doesn't need it. Next.js distinguishes
+ * results by a hash of their code, the server's `deploymentId`, or the `BUILD_ID`. The `BUILD_ID` isn't enough for
+ * builds with a `deploymentId`, which may all share it.
  */
 export async function buildMissingFrom(key: string): Promise<BuildIdentity | undefined> {
   const build = await host[SERVED_BUILD]?.()
@@ -70,7 +74,7 @@ export function keyInBuild(build: BuildIdentity | undefined, key: string): strin
   return build === undefined ? key : `build:${build.id}:${key}`
 }
 
-/** Returns whether a build has rendered a page that releases 1.0 and 1.1 have stored, without the build in its key. */
+/** Returns whether `build` rendered a page that's stored under a legacy key, which doesn't include a build ID. */
 export function isFromBuild(build: BuildIdentity, html: unknown, timestamp: number): boolean {
   const hasScripts = typeof html === 'string' && html.includes('/_next/static/')
   return hasScripts ? idsOf(build).every((id) => html.includes(id)) : timestamp >= build.writtenAt

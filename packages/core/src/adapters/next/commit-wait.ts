@@ -1,38 +1,42 @@
 /**
- * Gives a revalidation a time at which all servers already see it. A time that is taken before it is recorded has this race:
+ * Gives a revalidation a timestamp by which every server can already see it. Simply recording the current time has a
+ * race condition:
  *
- * 1. A revalidation takes its time, and begins to record it.
- * 2. A render begins on another server, and reads data that the record has not reached yet.
- * 3. The page is stored. It is newer than the revalidation, and keeps the old data.
+ * 1. A revalidation reads the clock and starts writing its record.
+ * 2. Another server starts a render and reads cached data before the record arrives.
+ * 3. The page is cached with stale data, but looks newer than the revalidation.
  *
- * Recording it again with a later time catches that page. But the same race then begins for data that was made from other data,
- * such as a `'use cache'` that calls `fetch`. So the last time lies ahead, and counts only if recording has ended before it.
- * The caller then waits for that time, so that what it renders next is newer. This is the commit wait of Spanner (Corbett et al.,
- * OSDI 2012, section 4.1.2).
+ * Writing the record again with a later timestamp invalidates that page, but the race then repeats for derived data,
+ * such as a `'use cache'` function that calls `fetch`. The final write therefore uses a future timestamp, and only
+ * counts if it finishes before that time. The caller then waits until that time, so that its next render is newer. This
+ * is Spanner's commit wait (Corbett et al., OSDI 2012, section 4.1.2).
  */
 import { now } from './history.js'
 
-/** How far a time lies ahead, as a multiple of how long the last recording took. */
+/** How far in the future to set a revalidation's timestamp, as a multiple of the previous write's duration. */
 const LEAD_FACTOR = 1.5
-/** ms */
+/** The furthest in the future that a revalidation's timestamp can be, in milliseconds. */
 const MAX_LEAD = 1000
-/** If recording is late each time, each round after the first still covers one level of data. */
+/**
+ * The maximum number of writes per revalidation. Even if they all finish late, each repeat invalidates one more level
+ * of derived data.
+ */
 const MAX_ROUNDS = 4
 
-/** @param record - makes all servers see the revalidation with this time */
+/** @param record - Writes the revalidation with the given timestamp, and resolves once every server can see it. */
 export async function recordWithCommitWait(record: (time: number) => Promise<void>): Promise<void> {
   for (let round = 1, lead = 0; round <= MAX_ROUNDS; round++) {
     const began = now()
     await record(began + lead)
     const took = now() - began
     if (took <= lead) return pause(lead - took)
-    // No lead is long enough for this cache.
+    // Give up, because writes to this cache take longer than `MAX_LEAD`.
     if (lead === MAX_LEAD) return
     lead = Math.min(took * LEAD_FACTOR, MAX_LEAD)
   }
 }
 
-/** A timer may fire up to a millisecond early. */
+/** Waits at least `ms` milliseconds. It adds one because timers can fire up to a millisecond early. */
 async function pause(ms: number): Promise<void> {
   if (ms > 0) await new Promise((resolve) => setTimeout(resolve, Math.ceil(ms) + 1))
 }

@@ -1,14 +1,14 @@
 /**
- * Revalidations that could not reach the cache. Next.js takes them for done, so nobody else repeats them.
+ * Retries revalidations that couldn't reach the cache. Next.js considers them done and won't retry them itself.
  *
- * The cache's own queue is not enough. It deletes the entries that have the tags, but writes no row to the log, and without that
- * row a page of the build would stay valid. So the whole revalidation is repeated.
+ * The cache's own retry queue isn't enough. It deletes the tagged entries but doesn't update the revalidation log, so
+ * prerendered pages would stay valid. This class therefore retries the whole revalidation.
  */
 import { CacheBatchError, CacheConnectionError } from '@mtaio/exceptions'
 import { setBackgroundTimer } from '../../async/clock.js'
 import { type Durations, expireOf, type History, now, revalidationAt } from './history.js'
 
-/** ms */
+/** The delay between retries, in milliseconds. */
 const RETRY_DELAY = 250
 const MAX_TAGS = 10_000
 
@@ -17,15 +17,18 @@ export interface RevalidationTarget {
   probe(): Promise<unknown>
   revalidate(tags: readonly string[], durations: Durations): Promise<void>
   revalidateAll(): Promise<void>
-  /** The waiting revalidations are given up, because of an error that does not pass. */
+  /** Called when the queued revalidations are dropped because of a non-retryable error. */
   onLost(error: unknown): void
 }
 
 export class FailedRevalidations {
   readonly #target: RevalidationTarget
-  /** A tag that fails again gets a new object, which a retry under way leaves in place. */
+  /**
+   * Queued revalidations by tag. A tag that fails again gets a new object, so that an in-flight retry doesn't remove it
+   * from the queue.
+   */
   readonly #byTag = new Map<string, { readonly expire: number }>()
-  /** The number of tags that found no room. While there are any, every tag counts as expired. */
+  /** The number of tags that didn't fit in the queue. While it's above 0, every tag is treated as expired. */
   #overflow = 0
   #isRetrying = false
 
@@ -33,7 +36,7 @@ export class FailedRevalidations {
     this.#target = target
   }
 
-  /** Keeps a revalidation until the cache has it, if `error` is one that passes. Returns whether it is kept. */
+  /** Queues a revalidation if `error` is retryable, and returns whether it did. */
   add(tags: readonly string[], durations: Durations, error: unknown): boolean {
     if (!isPassing(error)) return false
     for (const tag of tags) {
@@ -45,7 +48,7 @@ export class FailedRevalidations {
     return true
   }
 
-  /** Returns the revalidations that these tags wait for, as if they were made just now. */
+  /** Returns the queued revalidations for these tags, timestamped as if they had just happened. */
   historiesOf(tags: readonly string[]): History[] {
     if (this.#overflow > 0) return [revalidationAt(now(), undefined)]
     return tags.flatMap((tag) => (this.#byTag.has(tag) ? revalidationAt(now(), this.#byTag.get(tag)) : []))
@@ -83,7 +86,10 @@ export class FailedRevalidations {
   }
 }
 
-/** A server that refuses the client counts, too: its pages are still there when the password or the ACL has been corrected. */
+/**
+ * Returns whether an error is retryable. That includes authentication and permission errors, because the stale pages
+ * will still be on the server once the password or ACL is fixed.
+ */
 function isPassing(error: unknown): boolean {
   if (error instanceof CacheBatchError) return [...error.failed.values()].every(isPassing)
   return error instanceof CacheConnectionError

@@ -1,26 +1,32 @@
-/** What the revalidations of a tag mean for an entry. Pure; times are milliseconds since the epoch. */
+/**
+ * Determines whether an entry is fresh, stale, or expired from its tags' revalidations. Times are in milliseconds since
+ * the epoch.
+ */
 
 /** The revalidations of one or more tags. */
 export interface History {
-  /** Entries from before this have expired. */
+  /** Entries created before this time have expired. */
   readonly expiredAt: number
-  /** Entries from before this are served once more, and renewed in the background. */
+  /** Entries created before this time are stale: they're served once more and regenerated in the background. */
   readonly staleAt: number
-  /** When those expire, too. */
+  /** The time at which stale entries expire. */
   readonly staleUntil: number
 }
 
 export type PageStatus = 'fresh' | 'stale' | 'expired'
 
-/** The profile of a revalidation, as Next.js passes it: seconds until stale entries expire. Without one they expire at once. */
+/**
+ * The revalidation profile that Next.js passes. `expire` is the number of seconds until stale entries expire. Without a
+ * profile, entries expire immediately.
+ */
 export type Durations = { expire?: number | undefined } | undefined
 
-/** Finite, so that any codec can store it. */
+/** A time that's never reached. It's finite because some codecs can't store `Infinity`. */
 export const NEVER: number = Number.MAX_SAFE_INTEGER
 
 export const NO_HISTORY: History = { expiredAt: 0, staleAt: 0, staleUntil: NEVER }
 
-/** The clock that Next.js compares with: the one of `performance`. */
+/** Returns the current time from the `performance` clock, which Next.js uses to compare cache timestamps. */
 export function now(): number {
   return performance.timeOrigin + performance.now()
 }
@@ -40,7 +46,10 @@ export function revalidationAt(time: number, durations: Durations): History {
   return { expiredAt: 0, staleAt: time, staleUntil: Math.min(time + expire * 1000, NEVER) }
 }
 
-/** Returns a history that is at least as strict as each of these: a later revalidation never takes back an earlier one. */
+/**
+ * Combines histories into one that's at least as strict as each of them, so a later revalidation never undoes an
+ * earlier one.
+ */
 export function merge(histories: Iterable<History>, time: number): History {
   let { expiredAt, staleAt, staleUntil } = NO_HISTORY
   for (const history of histories) {
@@ -54,14 +63,14 @@ export function merge(histories: Iterable<History>, time: number): History {
   return { expiredAt, staleAt, staleUntil }
 }
 
-/** @param timestamp - when the making of the entry began */
+/** Returns the status, at `time`, of an entry that started rendering at `timestamp`. */
 export function verdictOf(histories: Iterable<History>, timestamp: number, time: number): PageStatus {
   const { expiredAt, staleAt } = merge(histories, time)
   if (expiredAt > timestamp) return 'expired'
   return staleAt > timestamp ? 'stale' : 'fresh'
 }
 
-/** FNV-1a, 32 bits. Tags with one hash are revalidated together, which costs a miss. */
+/** Hashes a tag with 32-bit FNV-1a. Tags that collide are revalidated together, which only causes an extra miss. */
 export function hashOfTag(tag: string): number {
   let hash = 0x811c9dc5
   for (let at = 0; at < tag.length; at++) hash = Math.imul(hash ^ tag.charCodeAt(at), 0x01000193)

@@ -1,10 +1,12 @@
 /**
- * The latest revalidations, spread over 256 cache entries by the hash of their tag.
+ * A log of recent revalidations, sharded across 256 cache entries by tag hash.
  *
- * Invalidating a tag reaches only the entries that exist. The log answers for the others: a render under way, a page of the
- * build, and a path that reads shared data for the first time. A record per tag could not do that, because a missing record
- * may have been evicted. All shards are created with the log, so a shard is either there, with all that it has dropped summed
- * up in `forgotten`, or its loss is noticed.
+ * Invalidating a tag only affects entries that are already cached. The log covers the other cases: in-flight renders,
+ * prerendered pages, and paths that read shared data for the first time.
+ *
+ * One record per tag wouldn't work, because an evicted record would look like a tag that was never revalidated.
+ * Instead, all shards are created up front, so a missing shard is known to be lost. When a shard drops old rows, it
+ * merges them into `forgotten`.
  */
 import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import type { Cache } from '../../cache.js'
@@ -13,38 +15,43 @@ import { expiryAt, type History, hashOfTag, merge, NO_HISTORY, now } from './his
 type Row = [tagHash: number, expiredAt: number, staleAt: number, staleUntil: number]
 
 interface Shard {
-  /** Applies to every tag of the shard. */
+  /** The merged history of rows that were dropped or lost. It applies to every tag in the shard. */
   readonly forgotten: History
-  /** One per tag, the latest last. */
+  /** One row per tag, with the most recently revalidated tag last. */
   readonly rows: readonly Row[]
 }
 
-/** Says that the shards have been created. */
+/** A marker entry that shows that all of the log's shards have been created. */
 interface Head {
-  /** Tells this log from one that took its place. */
+  /** When the log was created. This distinguishes it from a log that's recreated after data loss. */
   readonly createdAt: number
 }
 
 type Revalidation = readonly [tagHash: number, history: History]
 
 const HEAD = 'head'
-/** Release 1.1 keeps its whole log under this key. */
+/** The key of the legacy single-entry log, which is migrated when the shards are created. */
 const UNSHARDED_LOG = 'log'
 const SHARD_KEYS = Array.from({ length: 256 }, (_, index) => `shard:${index}`)
-/** A full shard takes about 500 bytes. */
+/** The maximum number of rows per shard. A full shard takes about 500 bytes. */
 const MAX_ROWS = 16
-/** How often a write is repeated when other servers write to the same shard. */
+/** How many times to retry a write that conflicts with another server's write to the same shard. */
 const MAX_RETRIES = 10
-/** Pages of the build have no end, and Redis's `volatile-*` policies do not evict a key without one. */
+/**
+ * The log has no TTL because prerendered pages never expire. This also protects it from Redis's `volatile-*` eviction
+ * policies.
+ */
 const FOREVER = Number.POSITIVE_INFINITY
 
 export class RevalidationLog {
   readonly #cache: Cache
-  /** When the oldest log was created that this process has evidence of. */
+  /**
+   * The earliest log creation time that this process has seen. A later one means that the log was lost and recreated.
+   */
   #oldest = Number.POSITIVE_INFINITY
   #creating: Promise<Head> | undefined
   #isRestoring = false
-  /** Revalidations that wait for the write under way. They are written together. */
+  /** Revalidations to write as one batch once the in-flight write finishes. */
   #batch: { revalidations: Revalidation[][]; written: Promise<void> } | undefined
   #lastWrite: Promise<unknown> = Promise.resolve()
 
@@ -52,7 +59,7 @@ export class RevalidationLog {
     this.#cache = cache
   }
 
-  /** Takes note of a log. Returns when the oldest known one was created. */
+  /** Records a log's creation time, and returns the earliest one seen so far. */
   remember(createdAt: number): number {
     this.#oldest = Math.min(this.#oldest, createdAt)
     return this.#oldest
@@ -96,7 +103,7 @@ export class RevalidationLog {
     return this.#batch.written
   }
 
-  /** Deletes all shards, so that the log vouches for nothing before now. */
+  /** Deletes all shards. Readers treat them as lost, and assume that every tag has just been revalidated. */
   async forget(): Promise<void> {
     await this.#cache.deleteMany(SHARD_KEYS)
   }
@@ -108,18 +115,23 @@ export class RevalidationLog {
     return this.#creating
   }
 
-  /** Several servers may do this at once. The head comes last, so that no server takes a shard for lost that is yet to come. */
+  /**
+   * Creates the log, which several servers may do concurrently. The head is written last, so that no server mistakes a
+   * shard that hasn't been created yet for a lost one.
+   */
   async #create(): Promise<Head> {
     const cache = this.#cache
     const unsharded = await cache.get<Head & Shard>(UNSHARDED_LOG)
-    // The first log of a cache begins empty, so that pages of the build and entries of release 1.0 are valid.
+    // A cache's first log starts empty, so that prerendered pages and legacy entries stay valid. A replacement log has
+    // to expire everything that's older.
     const isFirst = this.#oldest === Number.POSITIVE_INFINITY
     const head = { createdAt: unsharded?.createdAt ?? now() }
     const empty = { forgotten: unsharded?.forgotten ?? (isFirst ? NO_HISTORY : expiryAt(head.createdAt)), rows: [] }
     const taken = byShard((unsharded?.rows ?? []).map((row) => [row[0], historyOfRow(row)]))
     await Promise.all(SHARD_KEYS.map((key) => cache.add(key, appended(empty, taken.get(key) ?? []), FOREVER)))
     const isAdded = await cache.add(HEAD, head, FOREVER)
-    // After a loss of the shards it would pass for the whole truth.
+    // Delete the legacy log. If the shards were lost later, it would be migrated again and mistaken for the complete
+    // history.
     if (unsharded) await cache.delete(UNSHARDED_LOG)
     return isAdded ? head : ((await cache.get<Head>(HEAD)) ?? { createdAt: now() })
   }
@@ -131,8 +143,9 @@ export class RevalidationLog {
   }
 
   /**
-   * A lost shard costs the render that finds it, and a server that has evicted one is about to evict the others. So all are read,
-   * which counts as a use, and the lost ones are replaced before a render needs them. Never rejects.
+   * Recreates all lost shards, because each one would otherwise waste the render that discovers it. A server that has
+   * evicted one shard is probably about to evict the rest, and reading them marks them as recently used. It never
+   * rejects.
    */
   async #restoreAll(): Promise<void> {
     if (this.#isRestoring) return
@@ -147,7 +160,8 @@ export class RevalidationLog {
       await this.#cache.transaction(
         async (txn) => {
           const before = (await txn.get(key)) as Shard | undefined
-          // If many servers revalidate one tag, the latest revalidation stands for all.
+          // Skip the write if another server has already logged revalidations of these tags that are at least as
+          // strict.
           if (before && revalidations.every((revalidation) => covers(before, revalidation))) return txn.rollback()
           await txn.set(key, appended(before ?? shardAfterLoss(), revalidations), FOREVER)
         },
@@ -155,14 +169,18 @@ export class RevalidationLog {
       )
     } catch (error) {
       if (!isRefusal(error)) throw error
-      // A deletion needs neither a majority nor memory. It costs misses for the tags of this shard, unless they have a summary.
+      // Fall back to deleting the shard, which needs neither a quorum nor free memory. This causes misses for all of
+      // its tags, except those whose history is already cached.
       await this.#cache.delete(key)
       await this.#replaceLost(key, revalidations).catch(() => undefined)
     }
   }
 }
 
-/** Returns whether a transaction has failed although the cache answers: by conflicts, without a majority, or on a full server. */
+/**
+ * Returns whether a transaction failed even though the cache is reachable, because of conflicts, a missed quorum, or a
+ * full server.
+ */
 function isRefusal(error: unknown): boolean {
   if (error instanceof CacheQuorumError || error instanceof CacheTransactionError) return true
   return error instanceof CacheConnectionError && error.code === 'OOM'
@@ -201,7 +219,7 @@ function appended({ forgotten, rows }: Shard, revalidations: readonly Revalidati
   for (const [hash, history] of revalidations) {
     const before = byHash.get(hash)
     const { expiredAt, staleAt, staleUntil } = merge([before ? historyOfRow(before) : NO_HISTORY, history], time)
-    // Moves the row to the end.
+    // Delete the row first, so that setting it moves it to the end of the map.
     byHash.delete(hash)
     byHash.set(hash, [hash, expiredAt, staleAt, staleUntil])
   }

@@ -1,13 +1,18 @@
 /**
- * Revalidates tags, and says whether an entry is still valid. Losing any key of the cache costs misses, and brings nothing back.
+ * Revalidates tags and checks whether entries are still valid. Losing any cache key can cause misses, but doesn't make
+ * stale entries valid again.
  *
- * A revalidation invalidates its tags in the cache. An entry carries its tags as tags of the cache, so that deletes it. Four
- * cases are left: a revalidation that only makes entries stale, one during a render, the tags that a reader names (the path of
- * the page that reads a `fetch`), and pages of the build. For these, the time of the entry is compared with the log
- * (`revalidation-log.ts`).
+ * Entries are stored with their Next.js tags as cache tags, so a revalidation deletes most of them directly. In four
+ * cases, the entry's timestamp has to be compared with the revalidation log (`revalidation-log.ts`) instead:
  *
- * What the log says about a set of tags is cached under those tags, as a summary. A summary that exists is therefore up to
- * date, also long after the log has dropped the rows of that time or was lost. A hit does not read the log.
+ * - The revalidation only marks entries as stale.
+ * - The revalidation happens during a render.
+ * - The tag comes from the reader, such as the path of a page that reads a cached `fetch`.
+ * - The page was prerendered by `next build`.
+ *
+ * The log's result for a set of tags is cached as a "summary," which has those same tags. Revalidating any of them
+ * deletes it, so an existing summary is up to date even if the log has since dropped those rows or been lost. Summaries
+ * let cache hits skip the log.
  */
 import type { Cache } from '../../cache.js'
 import { isLocal } from '../../interop/description.js'
@@ -31,18 +36,21 @@ import {
 import { RevalidationLog } from './revalidation-log.js'
 import { readTagRecords, type TagRecord } from './tag-records.js'
 
-/** The namespaces of the entries of both handlers. */
+/** The namespaces where the two Next.js handlers store their entries. */
 export const NAMESPACES = { responses: 'next', useCache: 'next-use-cache' } as const
 
-/** The most tags that an entry of a cache may have. */
+/** The maximum number of tags on a cache entry. */
 export const MAX_TAGS = 255
 
-/** What an entry is judged by. */
+/** The metadata used to decide whether an entry is still valid. */
 export interface Provenance {
   tags: string[]
-  /** When its making began, ms since the epoch. */
+  /** When the entry started rendering, in milliseconds since the epoch. */
   timestamp: number
-  /** Names the log that existed when it was stored. Absent for pages of the build and entries of earlier releases. */
+  /**
+   * The creation time of the revalidation log that existed when the entry was stored. Prerendered pages and legacy
+   * entries don't have one.
+   */
   logCreatedAt?: number
 }
 
@@ -50,10 +58,16 @@ interface Summary extends History {
   readonly logCreatedAt: number
 }
 
-/** How long the summary of a reader's tags is kept, ms. Short, because each path that is requested makes one. */
+/**
+ * How long to cache the revalidation history of tags that are passed to `get`, in milliseconds. It's short because
+ * every requested path creates an entry.
+ */
 const READER_SUMMARY_TTL = 3_600_000
 
-/** The revalidations that have begun in this synchronous run of code, by their cache, and by their tags and profile. */
+/**
+ * Revalidations started in the current tick, keyed by cache and then by tags and profile, so that the handlers can
+ * deduplicate them.
+ */
 const justBegun = new WeakMap<Cache, Map<string, Promise<void>>>()
 
 export class Revalidations {
@@ -71,7 +85,7 @@ export class Revalidations {
     onLost: (error) => void this.#report(error),
   })
 
-  /** @param report - receives the errors of revalidations that are repeated */
+  /** @param report - Called with the errors of revalidations that are queued for retry. */
   constructor(cache: Cache, report: Report) {
     this.#justBegun = justBegun.get(cache) ?? new Map()
     justBegun.set(cache, this.#justBegun)
@@ -83,25 +97,29 @@ export class Revalidations {
     this.#log = new RevalidationLog(bookkeepingFor<unknown>(cache, 'next-log'))
   }
 
-  /** Makes sure that revalidations are logged from now on. Returns the `logCreatedAt` of entries that are stored now. */
+  /** Ensures that the revalidation log exists, and returns the `logCreatedAt` value for new entries. */
   watch(): Promise<number> {
     return this.#log.open()
   }
 
-  /** If the cache cannot be reached, that is reported, and the revalidation is applied when it is back. Rejects only if it is lost. */
+  /**
+   * Revalidates the tags. If the cache is unreachable, it reports the error and queues a retry. It only rejects if the
+   * error isn't retryable.
+   */
   async revalidate(given: readonly string[], durations: Durations): Promise<void> {
     const tags = given.filter(Boolean)
     if (tags.length === 0) return
     try {
       await (this.#isLocal ? this.#revalidate(tags, durations) : this.#revalidateOnce(tags, durations))
     } catch (error) {
-      // A server action has made its change by now, and would answer with the status 500.
+      // Avoid throwing if possible. A server action has already made its change at this point, but would respond with a
+      // 500 error.
       if (!this.#failed.add(tags, durations, error)) throw error
       await this.#report(error)
     }
   }
 
-  /** Expires what has this tag and was begun before `time`. */
+  /** Expires entries with this tag that started rendering before `time`. */
   async expireBefore(tag: string, time: number): Promise<void> {
     try {
       await this.#record([tag], expiryAt(time))
@@ -111,13 +129,16 @@ export class Revalidations {
     }
   }
 
-  /** Expires the page that has this tag, of a build from `builtAt`. Unlike `expireBefore`, it writes to the log only once. */
+  /**
+   * Expires the prerendered page with this tag, from a build that started at `builtAt`. Unlike `expireBefore`, it skips
+   * the log write if the page has already expired.
+   */
   async expireBuild(tag: string, builtAt: number, time: number): Promise<void> {
     const isLogged = (await this.#log.read([tag])).expiredAt > builtAt
     await (isLogged ? this.#summaries.deleteByTag(tag) : this.#record([tag], expiryAt(time)))
   }
 
-  /** Returns when one of a reader's tags is known to have expired last, else 0. */
+  /** Returns the last time that any of these tags is known to have expired, or 0 if none has. */
   async lastExpiry(tags: readonly string[]): Promise<number> {
     const histories = await Promise.all([
       readTagRecords(this.#records, tags),
@@ -126,19 +147,21 @@ export class Revalidations {
     return merge([...histories, ...this.#failed.historiesOf(tags)], now()).expiredAt
   }
 
-  /** @param ms - how long the entry lives */
+  /** Returns whether an entry is fresh, stale, or expired. `ms` is the entry's TTL in milliseconds. */
   async judge(entry: Provenance, ms: number, readerTags: readonly string[] = []): Promise<PageStatus> {
     if (entry.logCreatedAt !== undefined) this.#log.remember(entry.logCreatedAt)
     const own = new Set(entry.tags)
     const others = readerTags.filter((tag) => !own.has(tag))
-    // Taken first, because a retry may end while older summaries are on their way.
+    // Check the retry queue first. A retry could finish and leave the queue while the reads below are returning older
+    // results.
     const waiting = this.#failed.historiesOf([...own, ...others])
     const [recorded, ...summaries] = await Promise.all([
       readTagRecords(this.#records, [...own, ...others]),
       ...setsOf(own).map((tags) => this.#summaryOf(tags, ms)),
       ...setsOf(others).map((tags) => this.#summaryOf(tags, READER_SUMMARY_TTL)),
     ])
-    // A server that starts after the log was lost takes its new log for the first one. The entry knows better.
+    // A server that starts after the log was lost assumes that its new log is complete. An entry that was stored under
+    // an older log reveals the gap, and has to be treated as expired.
     const gaps = summaries.flatMap(({ logCreatedAt }) => {
       const oldest = this.#log.remember(logCreatedAt)
       return logCreatedAt > (entry.logCreatedAt ?? oldest) ? [expiryAt(logCreatedAt)] : []
@@ -147,8 +170,8 @@ export class Revalidations {
   }
 
   /**
-   * Next.js passes a revalidation to all handlers at once, and each of them reaches the entries of all. So they share the work.
-   * Otherwise their writes to the log would conflict in each round, and the wait would grow with that.
+   * Deduplicates a revalidation. Next.js sends it to all handlers at the same time, and each of them invalidates every
+   * handler's entries. Running it more than once would cause conflicting log writes and a longer wait.
    */
   #revalidateOnce(tags: readonly string[], durations: Durations): Promise<void> {
     const id = JSON.stringify([tags, expireOf(durations)])
@@ -165,7 +188,10 @@ export class Revalidations {
     await this.#publish((time) => this.#record(tags, revalidationAt(time, durations)))
   }
 
-  /** A local cache records within one turn of the event loop. No render can begin in that turn and also read a summary. */
+  /**
+   * Records a revalidation. A local cache can skip the commit wait, because its write finishes within one event loop
+   * turn, before a new render could read outdated history.
+   */
   #publish(record: (time: number) => Promise<void>): Promise<void> {
     return this.#isLocal ? record(now()) : recordWithCommitWait(record)
   }
@@ -176,13 +202,13 @@ export class Revalidations {
   }
 
   async #summaryOf(tags: readonly string[], ms: number): Promise<Summary> {
-    // The cache does not store a load during which one of its tags was invalidated.
+    // Tag the load, so that `getOrSet` doesn't cache the result if one of the tags is revalidated while it's in flight.
     const options = { tags, ttl: lifetime(Math.max(ms, 1)).ttl, singleFlight: 'process' } as const
     return this.#summaries.getOrSet(await digestOf(JSON.stringify(tags)), () => this.#log.read(tags), options)
   }
 }
 
-/** Returns the tags, sorted, in sets that one entry can carry. */
+/** Sorts and deduplicates the tags, and splits them into groups of at most `MAX_TAGS`. */
 function setsOf(tags: Iterable<string>): string[][] {
   const sorted = [...new Set(tags)].filter(Boolean).sort()
   const count = Math.ceil(sorted.length / MAX_TAGS)

@@ -1,12 +1,15 @@
-/** The revalidations of releases 1.0 and 1.1, which wrote one record per tag. Records are only read, and expire after a year. */
+/**
+ * Reads revalidations in the legacy format, which has one record per tag. These records are no longer written, and
+ * expire after a year.
+ */
 import type { Cache } from '../../cache.js'
 import { type History, merge, NEVER, now } from './history.js'
 
-/** Milliseconds since the epoch. */
+/** A tag's revalidation in the legacy format. Times are in milliseconds since the epoch. */
 export interface TagRecord {
-  /** From when on entries are renewed in the background. */
+  /** When the tag was revalidated. Older entries are regenerated in the background. */
   since: number
-  /** When they expire, if at all. */
+  /** When the stale entries expire, or `undefined` if they never do. */
   until: number | undefined
 }
 

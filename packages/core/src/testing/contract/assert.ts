@@ -1,21 +1,24 @@
-/** The assertions and helpers of the contract, so that it runs under any test runner. */
+/** Assertions and helpers that keep the conformance suite independent of any test runner. */
 import type { Cache, LoadContext } from '../../cache.js'
 import { quoted } from '../../input/checks.js'
 import { isError, typeTagOf } from '../../input/realms.js'
 
 type ErrorType = abstract new (...args: never[]) => Error
 
-/** A cache did not do what a case of the contract expects. */
+/** Thrown by a `cacheContract` test case when the cache doesn't behave as expected. */
 export class ContractViolation extends Error {
   override readonly name = 'ContractViolation'
 }
 
-/** @throws Error unless both are equal by value; `NaN` equals itself */
+/** Asserts deep equality, treating `NaN` as equal to itself. */
 export function equal(actual: unknown, expected: unknown, label = ''): void {
   if (!isEqual(actual, expected)) fail(label, show(expected), show(actual))
 }
 
-/** Expects each of the calls to reject with such an error, for each of the values. A call that throws at once fails. */
+/**
+ * Asserts that every call rejects with an error of the given type for every value. Throwing synchronously counts as a
+ * failure.
+ */
 export async function refuses(
   type: ErrorType,
   values: readonly unknown[],
@@ -24,7 +27,9 @@ export async function refuses(
   for (const value of values) for (const call of calls) await rejects(() => call(value), type, {}, show(value))
 }
 
-/** Expects a rejection with an error of this type that has these fields, or with this very value. */
+/**
+ * Asserts that a call rejects, either with an error of the given class and fields, or with the exact error instance.
+ */
 export async function rejects(
   call: () => Promise<unknown>,
   expected: ErrorType | Error,
@@ -44,7 +49,7 @@ export async function rejects(
   matches(error.reason, expected, fields, `${call} ${label}`)
 }
 
-/** Expects a call to throw such an error. */
+/** Asserts that a call synchronously throws an error of the given class. */
 export function throws(call: () => unknown, expected: ErrorType): void {
   let value: unknown
   try {
@@ -92,7 +97,7 @@ export function deferred() {
   return source
 }
 
-/** Waits until `holds` returns true. Over a network, calls that were made earlier can be answered later. */
+/** Polls until `holds` returns `true`. This is needed because responses can arrive out of order over a network. */
 export async function until(cache: Cache, holds: () => boolean | Promise<boolean>): Promise<void> {
   for (let round = 0; round < 100_000; round++) {
     if (await holds()) return
@@ -101,7 +106,7 @@ export async function until(cache: Cache, holds: () => boolean | Promise<boolean
   fail('waited in vain', `${holds}`, 'false')
 }
 
-/** Waits until so many reads found nothing, after which `getOrSet` loads or joins a load. */
+/** Waits until the cache has counted `reads` misses, after which `getOrSet` starts or joins a load. */
 export function missed(cache: Cache, reads: number): Promise<void> {
   return until(cache, () => cache.getStats().misses >= reads)
 }

@@ -1,7 +1,7 @@
-/** The form of the checks in this folder. */
+/** Types that the conformance tests in this folder share. */
 import type { Cache, Duration, Load, LoadingOptions, LoadMany } from '../../cache.js'
 
-/** Options that every cache takes, whatever it is. */
+/** The options that the conformance suite passes to `create`. Forward them to your cache's constructor. */
 export interface ContractOptions {
   defaultTtl?: Duration
   load?: Load<any>
@@ -11,15 +11,18 @@ export interface ContractOptions {
   enabled?: boolean | string
 }
 
-/** Checks one behaviour of a new cache. `open` makes further ones; `advance` moves the time of all. */
+/**
+ * Tests one behavior on a new cache. `tools.open` creates more caches, and `tools.advance` advances all of their
+ * clocks.
+ */
 export type Check = (cache: Cache, tools: Tools) => Promise<void>
 
 export interface Tools {
   advance(ms: number): Promise<void>
   open(options: ContractOptions): Promise<Cache>
-  /** Another client on the data of the cache; the cache itself where the fixture has none. */
+  /** A second client for the same data, or the cache itself if the fixture doesn't provide one. */
   readonly second: Cache
-  /** Resolves when both clients have heard of all completed changes. */
+  /** Resolves once all completed changes have reached both clients. */
   settle(): Promise<void>
 }
 

@@ -1,4 +1,4 @@
-/** Contract: with `enabled: false` a cache behaves as one that forgets each entry at once. */
+/** Contract: with `enabled: false`, a cache behaves as if every entry were evicted immediately. */
 import { CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
 import { collect, equal, refuses, rejects } from './assert.js'
 import type { Checks } from './checks.js'

@@ -1,4 +1,4 @@
-/** Contract: the deprecated names of calls and options still work. */
+/** Contract: deprecated method and option names still work. */
 import type { LoadMany } from '../../cache.js'
 import { collect, equal, rejects, valuesOf } from './assert.js'
 import type { Checks } from './checks.js'

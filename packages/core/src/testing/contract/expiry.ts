@@ -1,10 +1,10 @@
-/** Contract: how long entries live. */
+/** Contract: TTLs and expiration. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { equal, refuses, valuesOf } from './assert.js'
 import type { Checks } from './checks.js'
 
 const FOREVER = Number.POSITIVE_INFINITY
-/** 25 days: where milliseconds overflow a signed integer of 32 bits. */
+/** About 25 days in milliseconds, which is just enough to overflow a signed 32-bit integer. */
 const MONTH = 2 ** 31 + 1_000
 export const BAD_DURATIONS = [
   ...[0, -0, -1, Number.NaN, Number.NEGATIVE_INFINITY, 31_536_001, 60_000_000, null, true, [], [5]],

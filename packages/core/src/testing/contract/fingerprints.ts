@@ -1,4 +1,7 @@
-/** Contract: a call that names a fingerprint gets only what was stored or loaded with that one. */
+/**
+ * Contract: a call with the `fingerprint` option only returns values that were stored or loaded with the same
+ * fingerprint.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { deferred, equal, refuses, rejects, valuesOf } from './assert.js'
 import type { Checks } from './checks.js'

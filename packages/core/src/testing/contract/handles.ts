@@ -1,4 +1,7 @@
-/** Contract: each call of `namespace` returns a handle of its own on the same entries, statistics and loads. */
+/**
+ * Contract: each `namespace` call returns a separate handle, but handles with the same name share entries, statistics,
+ * and loads.
+ */
 import { CacheClosedError } from '@mtaio/exceptions'
 import { deferred, equal, rejects } from './assert.js'
 import type { Checks } from './checks.js'

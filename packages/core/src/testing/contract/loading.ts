@@ -1,4 +1,7 @@
-/** Contract: `getOrSet` and `getOrSetMany` load once, never store what has changed meanwhile, and let callers leave. */
+/**
+ * Contract: `getOrSet` and `getOrSetMany` coalesce concurrent loads, don't cache a result if the key changed during the
+ * load, and let callers abort.
+ */
 import { CacheClosedError, CacheConfigError, CacheKeyError, CacheLoadError, CacheValueError } from '@mtaio/exceptions'
 import type { Cache, LoadContext, LoadMany } from '../../cache.js'
 import { deferred, equal, missed, refuses, rejects, until, valuesOf } from './assert.js'
@@ -90,7 +93,8 @@ export const loading: Checks = {
     const calls = [
       (context: LoadContext<any>) => context.noStore(),
       (context: LoadContext<any>) => context.setTtl(0),
-      // As for a token whose last minute is not used: `setTtl(expires_in - 60)`.
+      // A negative TTL can result from subtracting a safety margin from a token's lifetime, as in
+      // `setTtl(expires_in - 60)`.
       (context: LoadContext<any>) => context.setTtl(-30),
     ]
     for (const call of calls) {
@@ -729,7 +733,8 @@ export const abortedLoads: Checks = {
     cache,
     { advance },
   ) => {
-    // The reason of `AbortSignal.timeout`; and any reason after a second.
+    // Test two cases: an immediate abort with the reason that `AbortSignal.timeout` uses, and an abort for any other
+    // reason after a second.
     const timedOut = Object.assign(new Error('timed out'), { name: 'TimeoutError' })
     for (const [reason, waited] of [
       [timedOut, 0],

@@ -1,11 +1,11 @@
-/** Contract: invalidating a tag concerns the loads that have the tag, whenever they name it, and no others. */
+/** Contract: invalidating a tag only affects the in-flight loads that have it, including those that add it later. */
 import type { Cache, GetOrSetOptions, Load } from '../../cache.js'
 import { deferred, equal, missed, rejects, until } from './assert.js'
 import type { Checks } from './checks.js'
 
 const down = new Error('down')
 
-/** A source that answers `load 1`, `load 2`, … once it is opened, and only then names these tags. */
+/** A fake data source that blocks until it's opened, and then sets `tags` and returns `load 1`, `load 2`, and so on. */
 export function gatedSource(tags?: readonly string[]): {
   load: Load<string>
   started: Promise<unknown>
@@ -22,7 +22,7 @@ export function gatedSource(tags?: readonly string[]): {
   return { load, started: gate.started, open: () => gate.resolve(undefined), calls: () => gate.calls }
 }
 
-/** Calls `getOrSet` for the key `k`, and waits until the call has missed, and so loads or has joined a load. */
+/** Calls `getOrSet` for the key `k` and waits for the cache miss, after which the call starts or joins a load. */
 export async function arrive(
   cache: Cache,
   load: Load<any>,

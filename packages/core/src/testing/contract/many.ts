@@ -1,4 +1,4 @@
-/** Contract: many keys in one call, and iteration. */
+/** Contract: batch operations and iteration. */
 import { CacheConfigError, CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import { collect, equal, refuses, rejects, sorted, valuesOf } from './assert.js'
 import type { Checks } from './checks.js'

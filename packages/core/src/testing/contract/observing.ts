@@ -130,7 +130,7 @@ export const events: Checks = {
     const once = (): void => {
       const remove = cache.on('set', () => {
         remove()
-        // Bounded, so that a cache that loops fails this case and does not hang.
+        // Limit the calls, so that a cache that loops forever fails the test instead of hanging it.
         if (++calls < 100) once()
       })
     }

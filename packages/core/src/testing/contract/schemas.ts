@@ -1,10 +1,12 @@
-/** Contract: a schema checks what is written, is applied once to what is read, and makes other shapes misses. */
+/**
+ * Contract: a schema validates writes and is applied once per read. Cached values that fail validation count as misses.
+ */
 import { CacheConfigError, CacheValueError } from '@mtaio/exceptions'
 import type { StandardSchema } from '../../cache.js'
 import { collect, equal, refuses, rejects, throws, valuesOf } from './assert.js'
 import type { Checks } from './checks.js'
 
-/** Takes euros and returns cents: applied to its own output, it would give a wrong number. */
+/** Converts euros to cents, so that applying the schema twice gives a visibly wrong result. */
 const schema: StandardSchema<number, number> = {
   '~standard': {
     version: 1,

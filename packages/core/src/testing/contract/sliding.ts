@@ -1,6 +1,6 @@
 /**
- * Contract: entries that live as long as they are read. A cache may skip a renewal while less than a tenth of the window has
- * passed, and may send it after the read has returned.
+ * Contract: sliding expiration, where reads renew an entry's TTL. A cache may skip a renewal if less than 10% of the
+ * window has passed, and may send it after the read returns.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache } from '../../cache.js'
@@ -8,7 +8,7 @@ import { collect, equal, refuses, rejects, until } from './assert.js'
 import type { Checks } from './checks.js'
 import { BAD_DURATIONS } from './expiry.js'
 
-/** Waits until a read has renewed `k` to more than so many seconds. */
+/** Waits until the remaining TTL of the key `k` exceeds `seconds`, which shows that a read renewed it. */
 export function renewed(cache: Cache, seconds: number): Promise<void> {
   return until(cache, async () => ((await cache.ttl('k')) ?? 0) > seconds)
 }

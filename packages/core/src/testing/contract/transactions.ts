@@ -1,4 +1,7 @@
-/** Contract: all or nothing. The keys share the hash tag `{t}`, which keeps them on one of several servers. */
+/**
+ * Contract: transactions apply all of their writes or none. The keys share the hash tag `{t}`, which keeps them on the
+ * same server.
+ */
 import { CacheConfigError, CacheTransactionError } from '@mtaio/exceptions'
 import type { Cache } from '../../cache.js'
 import { equal, refuses, rejects, valuesOf } from './assert.js'
@@ -117,7 +120,7 @@ export const transactions: Checks = {
   },
 
   'a commit that has begun is applied, also if the transaction is disposed of meanwhile': async (cache) => {
-    // What `await using txn = cache.transaction()` does around `return txn.commit()`.
+    // Simulates `await using txn = cache.transaction()` followed by `return txn.commit()`.
     const addOne = async (end: 'rollback' | typeof Symbol.asyncDispose): Promise<void> => {
       const txn = cache.transaction()
       try {

@@ -1,4 +1,7 @@
-/** Contract: what one client does, another one sees. Client A is the cache, B the fixture's second one. */
+/**
+ * Contract: one client's changes are visible to another. Client A is the fixture's `cache`, and client B is its
+ * `second`.
+ */
 import { CacheTransactionError } from '@mtaio/exceptions'
 import type { Cache } from '../../cache.js'
 import { collect, deferred, equal, rejects, sorted, valuesOf } from './assert.js'
@@ -8,7 +11,7 @@ import { renewed } from './sliding.js'
 
 type Call = (cache: Cache) => Promise<unknown>
 
-/** Each removes the key `k`, which has the tag `t`. */
+/** Operations that remove the key `k`, which has the tag `t`. */
 const removals: readonly Call[] = [
   (cache) => cache.delete('k'),
   (cache) => cache.deleteMany(['k', 'absent']),
@@ -21,7 +24,7 @@ const removals: readonly Call[] = [
 const expiries: readonly Call[] = [(cache) => cache.expire('k'), (cache) => cache.expireByTag('t')]
 const invalidations = [...removals, ...expiries]
 
-/** None concerns the key `k` or the tag `t`. */
+/** Operations that don't invalidate the key `k` or the tag `t`. */
 const unrelated: readonly Call[] = [
   (cache) => cache.set('other', 1, { tags: ['t', 'u'] }),
   (cache) => cache.expire('other'),
@@ -35,7 +38,7 @@ const unrelated: readonly Call[] = [
   (cache) => cache.namespace('n').clear(),
 ]
 
-/** A load names the tag `t` in the options of its call, or at its end. */
+/** The two ways to give a load the tag `t`: in the call's options (early), or just before the loader returns (late). */
 const TAGGINGS = [
   { name: 'early', early: ['t'], late: undefined },
   { name: 'late', early: undefined, late: ['t'] },
