@@ -35,7 +35,8 @@ export function reportTo(onError: ((error: unknown) => void) | undefined, adapte
   return async (error) => {
     try {
       if (onError) await onError(error)
-      else if (!isOutage(error)) warn(adapter, `${adapter}: ${error}. The option onError receives all such errors.`)
+      else if (!isOutage(error))
+        warn(adapter, `${adapter}: ${error}. Set the onError option to receive all such errors.`)
     } catch (failure) {
       warn('onError', `onError failed: ${failure}`)
     }

@@ -27,7 +27,7 @@ export function namespaceOf(cache: unknown, caller: string): CacheNamespace<unkn
   const namespace = findNamespace(cache)
   if (namespace) return namespace
   // Leave the argument out of the message, because it could be a URL that contains a password.
-  throw new CacheConfigError(`the first argument of ${caller} must be a cache of mtaio, or a namespace of one`)
+  throw new CacheConfigError(`the first argument of ${caller} must be an mtaio cache or one of its namespaces`)
 }
 
 /** Returns whether `inner` is the same namespace as `outer` or is nested inside it. */

@@ -101,7 +101,7 @@ function attributesOf(cache: TracedCache, key: unknown): Attributes {
  * @throws `CacheConfigError` on every call.
  */
 export function traceChannel(..._ignored: unknown[]): never {
-  throw new CacheConfigError('caches publish nothing on tracing channels: use traceCaches({ users })')
+  throw new CacheConfigError('caches do not publish to tracing channels: use traceCaches({ users })')
 }
 
 /**

@@ -22,7 +22,7 @@ export function collect<Stats>(
   const collected = measures.map((measure) => cachesOf(registry, measure))
   const taken = Object.keys(caches).find((name) => collected.some((known) => known.has(name)))
   if (taken !== undefined) {
-    throw new CacheConfigError(`the registry has a cache named ${quoted(taken)}: give this one another name`)
+    throw new CacheConfigError(`the registry already has a cache named ${quoted(taken)}: give this one another name`)
   }
   for (const known of collected) for (const [name, cache] of Object.entries(caches)) known.set(name, cache)
   return () => {

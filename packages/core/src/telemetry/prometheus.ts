@@ -42,7 +42,7 @@ export function collectCaches(
   const open = readingsOf(collected, MEASURES[0]!).map(([, attributes]) => attributes['cache.name']!)
   const taken = Object.keys(caches).find((name) => open.includes(name))
   if (taken !== undefined) {
-    throw new CacheConfigError(`the registry has a cache named ${quoted(taken)}: give this one another name`)
+    throw new CacheConfigError(`the registry already has a cache named ${quoted(taken)}: give this one another name`)
   }
   const undos = onLoads(caches, (seconds, attributes) => durations.observe(labelsOf(attributes), seconds))
   for (const [name, cache] of Object.entries(caches)) {

@@ -55,7 +55,8 @@ export class ManualClock implements Required<Clock> {
    * @throws `RangeError` if `ms` is negative or not finite.
    */
   advance(ms: number): void {
-    if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY)) throw new RangeError(`time moves forward only, not by ${ms} ms`)
+    if (!(ms >= 0 && ms < Number.POSITIVE_INFINITY))
+      throw new RangeError(`cannot advance the clock by ${ms} ms: pass a finite, non-negative number`)
     const end = this.time + ms
     for (let timer = this.earliest(end); timer !== undefined; timer = this.earliest(end)) {
       this.timers.delete(timer)

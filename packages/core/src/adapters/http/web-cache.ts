@@ -83,7 +83,9 @@ export class WebCache {
     const variesBy = vary.split(/[\s,]+/).filter(Boolean)
     const isPartial = response.bodyUsed || [0, 206].includes(response.status)
     if (method !== 'GET' || !url.startsWith('http') || isPartial || variesBy.includes('*')) {
-      throw new TypeError(`only complete responses to GET can be stored, and none with 'vary: *': ${method} ${url}`)
+      throw new TypeError(
+        `cannot cache ${method} ${url}: expected a complete, unread response to an HTTP GET, without 'vary: *'`,
+      )
     }
     const body = response.body && (await bytesOf(response.body, this.#responses.maxSize))
     if (body === undefined) return void (await this.delete(request))

@@ -76,10 +76,13 @@ export class TaggedEntries<E extends Provenance> {
  */
 function warnOnce(error: unknown): void {
   const kind = isOutage(error) ? `${ADAPTER} outage` : ADAPTER
-  warn(kind, `${ADAPTER}: ${error}. Next.js goes on as on a miss. The option onError receives all such errors.`)
+  warn(
+    kind,
+    `${ADAPTER}: ${error}. Next.js treats this as a cache miss. Set the onError option to receive all such errors.`,
+  )
 }
 
 function warnOfRevalidation(error: unknown): void {
-  const text = `a revalidation has failed, and is repeated while the cache cannot be reached: ${error}`
-  warn(`${ADAPTER} revalidation`, `${ADAPTER}: ${text}. The option onError receives all such errors.`)
+  const text = `a revalidation has failed (it is retried as long as the cache is unreachable): ${error}`
+  warn(`${ADAPTER} revalidation`, `${ADAPTER}: ${text}. Set the onError option to receive all such errors.`)
 }
