@@ -36,7 +36,7 @@ export class RequestsBuilder {
    */
   add(key: string, weight = 1): void {
     if (!(weight >= 0 && weight < Number.POSITIVE_INFINITY)) {
-      throw new CacheConfigError(`a weight must be a finite, non-negative number, not ${weight}`)
+      throw new CacheConfigError(`a weight must be a non-negative finite number, not ${weight}`)
     }
     const at = this.size++
     if (at === this.ids.length) this.ids = grown(this.ids, at)
