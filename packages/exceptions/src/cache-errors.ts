@@ -49,7 +49,7 @@ export interface CacheTransactionErrorOptions extends CacheErrorOptions {
  * Thrown when a transaction fails or its commit can't be confirmed. `code` gives the reason:
  *
  * - `'CONFLICT'`: A key changed after the transaction read it. Nothing was written.
- * - `'TOO_LARGE'`: The transaction doesn't fit in the cache. Nothing was written.
+ * - `'TOO_LARGE'`: The writes exceed the cache's capacity or its per-transaction limit. Nothing was written.
  * - `'CLOSED'`: The transaction was used after it ended.
  * - `'CROSS_PLACEMENT'`: The keys don't share a hash tag, such as `{user:7}`.
  * - `'UNKNOWN_OUTCOME'`: The commit may or may not have been applied.
