@@ -1,6 +1,7 @@
 /**
- * Node's modules that most programs never need, or that are costly to import. `import 'node:tls'` takes 15 to 35 ms of CPU time, and
- * `import 'node:fs'` 5 to 10 ms, because an import evaluates every export, also those that Node itself loads only on demand.
+ * Node.js modules that are loaded lazily, because most programs don't need them or they're slow to import. Importing
+ * `node:tls` takes 15 to 35 ms of CPU time and `node:fs` 5 to 10 ms, because `import` evaluates every export, even
+ * those that Node.js normally loads on demand.
  */
 import Module from 'node:module'
 
@@ -14,9 +15,10 @@ interface Builtins {
 
 const loaded: Partial<Builtins> = {}
 
-/** Returns the module, which is loaded by the first call. */
+/** Returns a built-in Node.js module, loading it on first use. */
 export function builtin<Name extends keyof Builtins>(name: Name): Builtins[Name] {
-  // `getBuiltinModule` came with Node 20.16. A module of Node's own is found from any path.
+  // `getBuiltinModule` requires Node.js 20.16. The `createRequire` fallback can use any path, because built-in modules
+  // resolve from anywhere.
   loaded[name] ??= (process.getBuiltinModule?.(name) ?? Module.createRequire(process.execPath)(name)) as Builtins[Name]
   return loaded[name] as Builtins[Name]
 }

@@ -1,9 +1,9 @@
 /**
- * `@mtaio/distributed` under the export condition `edge-light`: the edge runtime of Next.js, which has no sockets.
+ * A stub of `@mtaio/distributed` for the `edge-light` export condition. The Next.js edge runtime has no sockets.
  *
- * Next.js bundles the files of its cache handlers into middleware and edge routes, and with them the module that creates
- * the cache. It loads them there, and then uses the handlers of the Node.js server. So here a cache can be created and
- * configured, and every call that needs a server fails.
+ * Next.js bundles cache handlers into middleware and edge routes, along with the module that creates the cache. It
+ * loads them there, but then uses the handlers in the Node.js server. Creating and configuring a cache must therefore
+ * succeed here, while any operation that needs a server fails.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 
@@ -73,12 +73,14 @@ export async function explain(): Promise<never> {
   throw unavailable()
 }
 
-/** Of `@mtaio/distributed/sqlite`. */
+/** The stub for the class that `@mtaio/distributed/sqlite` exports. */
 export class SqliteCache extends DistributedCache {}
 
 export class StoreCache extends DistributedCache {}
 
-/** Also for memory: the cache of an edge bundle would not be the one of the server. */
+/**
+ * Returns a stub even for `memory:`, because an in-memory cache in the edge bundle would be separate from the server's.
+ */
 export function createCache(): DistributedCache {
   return new DistributedCache()
 }

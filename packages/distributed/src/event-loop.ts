@@ -1,6 +1,6 @@
 /**
- * The schedulers that move I/O along, which the fake timers of a user's test must not stop. Deadlines, TTLs and pauses use a
- * `Clock` instead, so that a test can move them.
+ * Real timer functions for driving I/O, which must keep running when a user's test installs fake timers. Deadlines,
+ * TTLs, and delays use a `Clock` instead, so that tests can control them.
  */
 import timers from 'node:timers'
 import promisedTimers from 'node:timers/promises'
@@ -8,8 +8,9 @@ import promisedTimers from 'node:timers/promises'
 type Timers = Pick<typeof timers, 'setImmediate' | 'setTimeout' | 'clearTimeout' | 'setInterval' | 'clearInterval'>
 
 /**
- * Jest and jsdom replace only the globals. Vitest and Sinon also patch `node:timers`, perhaps before this module is loaded. Their
- * fakes have a `clock`, which keeps each original under its name with an underscore.
+ * Returns the real timer function even if it has been faked. Jest and jsdom replace only the globals, but Vitest and
+ * Sinon also patch `node:timers`, possibly before this module loads. Their fakes keep the real function in
+ * `clock._<name>`.
  */
 function original<Name extends keyof Timers>(name: Name): Timers[Name] {
   const { clock } = timers[name] as { clock?: Record<string, Timers[Name] | undefined> }
@@ -21,12 +22,15 @@ export const realClearTimeout: Timers['clearTimeout'] = original('clearTimeout')
 export const realSetInterval: Timers['setInterval'] = original('setInterval')
 export const realClearInterval: Timers['clearInterval'] = original('clearInterval')
 
-/** The fakes of `node:test` are bound private methods that hide their originals. That runner leaves `scheduler.yield` alone. */
+/**
+ * The `node:test` fakes are bound private methods that don't expose the real functions. In that case, use
+ * `scheduler.yield`, which it doesn't fake.
+ */
 export const realSetImmediate: (task: () => void) => void = timers.setImmediate.name.startsWith('bound #')
   ? (task) => void promisedTimers.scheduler.yield().then(task)
   : original('setImmediate')
 
-/** Takes the place of `queueMicrotask`, which Jest fakes. */
+/** A replacement for `queueMicrotask` that keeps working under Jest's fake timers. */
 export function runInMicrotask(task: () => void): void {
   void Promise.resolve().then(task)
 }

@@ -1,4 +1,7 @@
-/** Tells from an address which kind of cache it is for. No error quotes it: a wrong setting may be any secret. */
+/**
+ * Determines the backend from a cache address. Errors never quote the address, because a misconfigured one may contain
+ * a secret.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { NOT_OVER_HTTP } from '../redis/transport/node-url.js'
 import { isFileUrl } from '../sqlite/file/file-path.js'
@@ -6,14 +9,14 @@ import { isFileUrl } from '../sqlite/file/file-path.js'
 export type CacheKind = 'memory' | 'file' | 'redis'
 
 const MEMORY = /^(memory(:(\/\/)?)?|((file|sqlite3?):(\/\/\/?)?)?:memory:)?$/i
-/** Also where the host is called `memory` or `cache.db`. */
+/** A `host:port` address always means Redis, even if the host is named `memory` or `cache.db`. */
 const HOST_AND_PORT = /^(\[[^\]]+\]|[\w.-]+):\d+\s*(,|$)/
 const REDIS_URL = /^(redis|valkey)[\w+-]*:\/\//i
-/** A colon only after a drive letter: otherwise it is a URL, or has a password. */
+/** A SQLite path can have a colon only after a drive letter. Any other colon indicates a URL or a password. */
 const DATABASE_PATH = /^([a-z]:[/\\])?[^:]+\.(db3?|sqlite3?)$/i
 const SCHEME = /^[a-z][a-z\d+.-]{0,15}:\/\//i
 
-/** @throws CacheConfigError for a string that is none of them */
+/** @throws `CacheConfigError` if the address doesn't match any backend. */
 export function kindOf(url: string): CacheKind {
   if (MEMORY.test(url)) return 'memory'
   if (HOST_AND_PORT.test(url) || REDIS_URL.test(url)) return 'redis'

@@ -1,9 +1,9 @@
-/** The cache in memory that `createCache` returns. */
+/** Builds the in-memory cache that `createCache` returns. */
 import { memoryLimit, TTLCache, type TTLCacheOptions } from '@mtaio/core'
 import type { Encoded, ValueCodec } from '../codec/value-codec.js'
 import { type CreateCacheOptions, MEMORY_OPTIONS, pick } from './options.js'
 
-/** @param codec - made of the options */
+/** @param codec - The codec built from `options`. It's used only if the `codec` or `classes` option is set. */
 export function memoryCache<T>(options: CreateCacheOptions<T>, codec: ValueCodec): TTLCache<T> {
   const { namespace, maxBytes } = options
   const own: TTLCacheOptions<T> = {
@@ -16,8 +16,9 @@ export function memoryCache<T>(options: CreateCacheOptions<T>, codec: ValueCodec
 }
 
 /**
- * Returns values as a shared cache with the same codec does: a new copy for each reader, of what the codec keeps of the value. It holds
- * the decoded value beside the bytes, because events and counters use what is held.
+ * An in-memory cache that round-trips values through a codec, so that each reader gets a fresh copy, as it would from a
+ * shared cache. It keeps the decoded value as well as the bytes, because events and counters use the stored value
+ * directly.
  */
 class EncodingCache<T> extends TTLCache<T> {
   readonly #codec: ValueCodec
@@ -28,7 +29,7 @@ class EncodingCache<T> extends TTLCache<T> {
     const { weigher } = options
     const weighBoth = (value: T, key: string): number =>
       weigher!(value, key) + (bytes.get(value as object)?.payload.length ?? 0)
-    // The weigher of `memoryLimit` counts tags through a property, which the wrapper needs too.
+    // Copy the weigher's properties to the wrapper, because the `memoryLimit` weigher uses one of them to weigh tags.
     super({ ...options, weigher: weigher && Object.assign(weighBoth, weigher) })
     this.#codec = codec
     this.#bytes = bytes
@@ -43,7 +44,7 @@ class EncodingCache<T> extends TTLCache<T> {
 
   protected override postGet(key: string, value: T | undefined): T | undefined {
     if (!isObject(value)) return value
-    // A loaded value that was not stored has no bytes yet.
+    // A value that was loaded but not cached hasn't been encoded yet.
     return this.#codec.decode(key, this.#bytes.get(value) ?? this.#codec.encode(key, value)) as T
   }
 }

@@ -1,4 +1,6 @@
-/** The metrics that release 0.1 had for a `DistributedCache` beyond those of `@mtaio/core`, as far as they are still counted. */
+/**
+ * The extra `DistributedCache` metrics that the deprecated entry points report in addition to those of `@mtaio/core`.
+ */
 import type { Attributes, Measure, MeasuredCache, Reading } from '@mtaio/core/otel'
 import type { DistributedCacheStats, NodeStats } from '../redis/cache/statistics.js'
 
@@ -8,7 +10,7 @@ export interface MeasuredDistributedCache extends MeasuredCache {
 
 const SERVER = ['server.address', 'server.port']
 
-/** A node, as OpenTelemetry's conventions name servers. */
+/** Converts a server's `host:port` name to OpenTelemetry's standard server attributes. */
 function serverOf(node: string): Attributes {
   const [, bracketed, host = bracketed, port] = /^(?:\[(.+)\]|(.+?)):(\d+)$/.exec(node) ?? []
   return host === undefined ? { 'server.address': node } : { 'server.address': host, 'server.port': Number(port) }

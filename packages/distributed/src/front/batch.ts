@@ -1,11 +1,14 @@
-/** Calls for many keys, each of which may fail by itself. A large call runs in windows, so that its memory is bounded. */
+/**
+ * Helpers for multi-key operations, in which each key can fail independently. To limit memory use, keys are processed
+ * in chunks called windows.
+ */
 import { type MaybePromise, quoted } from '@mtaio/core/engine'
 import { CacheBatchError, CacheConnectionError } from '@mtaio/exceptions'
 import type { StoreCall } from '../store/cache-store.js'
 import { isAnswer } from '../store/outcome.js'
 import type { ClientState } from './client.js'
 
-/** This many keys of one call are with the store at a time. Each takes a few kilobytes meanwhile. */
+/** The maximum number of keys that one batch operation has in flight. Each in-flight key uses a few kilobytes. */
 export const WINDOW_SIZE = 2048
 
 export function windowsOf(keys: readonly string[], size = WINDOW_SIZE): (readonly string[])[] {
@@ -14,7 +17,10 @@ export function windowsOf(keys: readonly string[], size = WINDOW_SIZE): (readonl
   return windows
 }
 
-/** Returns a `CacheBatchError` that names the keys that failed and those that did not; if there was only one key, that key's error. */
+/**
+ * Returns a `CacheBatchError` listing the failed and successful keys. For a single-key batch, returns that key's own
+ * error.
+ */
 export function batchError(operation: string, succeeded: string[], failed: Map<string, unknown>): unknown {
   const [key, cause] = failed.entries().next().value!
   const count = succeeded.length + failed.size
@@ -23,7 +29,10 @@ export function batchError(operation: string, succeeded: string[], failed: Map<s
   return new CacheBatchError(text, { succeeded, failed, cause })
 }
 
-/** The errors of a batch, by key. An error with its stack and its cause takes kilobytes, so keys that fail alike share one. */
+/**
+ * Collects a batch's errors by key. Identical connection errors share one object, because each error's stack and cause
+ * use kilobytes.
+ */
 export class Failures {
   readonly byKey = new Map<string, unknown>()
   readonly #byMessage = new Map<string, CacheConnectionError>()
@@ -35,12 +44,12 @@ export class Failures {
   }
 }
 
-/** The results of a read of many keys, window by window. */
+/** Accumulates the results of a multi-key read, one chunk of keys at a time. */
 export class Batch<R> {
   readonly #results = new Map<string, R>()
   readonly #failures = new Failures()
 
-  /** @param call - the limits of the next window */
+  /** @param call - The deadline and settings for the next chunk of keys. */
   constructor(
     private readonly client: ClientState,
     public call: StoreCall,
@@ -51,14 +60,17 @@ export class Batch<R> {
     else this.#failures.add(key, result.reason)
   }
 
-  /** @throws what `batchError` returns, if a key has failed */
+  /** Returns the results by key. @throws The error from `batchError` if any key failed. */
   finish(operation: string): Map<string, R> {
     const [results, failed] = [this.#results, this.#failures.byKey]
     if (failed.size > 0) throw batchError(operation, [...results.keys()], failed)
     return results
   }
 
-  /** Takes the results of a window. The next window has the time of a call again, unless the store has answered for no key. */
+  /**
+   * Records the results for a chunk of keys. The timeout restarts for the next chunk if the store responded for at
+   * least one key.
+   */
   add(keys: readonly string[], results: readonly PromiseSettledResult<R>[]): void {
     for (const [index, key] of keys.entries()) this.#note(key, results[index]!)
     if (results.every((each) => each.status === 'rejected' && !isAnswer(each.reason))) return
@@ -66,7 +78,7 @@ export class Batch<R> {
   }
 }
 
-/** Calls `run` for each key: at once for the first window, and for each further one when the one before has ended. */
+/** Calls `run` for each key, in sequential chunks of `WINDOW_SIZE` keys. The first chunk starts synchronously. */
 export async function inBatch<R>(
   operation: string,
   keys: readonly string[],

@@ -1,33 +1,31 @@
 /**
- * Decides whether the old value is deleted after a change has failed. Every failed change of the front comes through
- * here.
+ * Decides whether to delete a key's previous value after a change fails. Every failed change goes through this policy.
  *
- * A change was *refused* if the store has certainly changed nothing. Its outcome is *unknown* if it may have been
- * applied, or may still arrive. A *partial* change, which too few replicas have, needs no clean-up, because the store
- * passes it on.
+ * A change was *refused* if it definitely had no effect. Its outcome is *unknown* if it may have been applied or may
+ * still arrive. A *partial* change, which reached too few replicas, needs no cleanup because the store propagates it.
  *
- * | the change                                          | refused                  | unknown                  |
- * | --------------------------------------------------- | ------------------------ | ------------------------ |
- * | `'outdates-old'`: `set`, `expire`, a forced load    | the old value is deleted | the old value is deleted |
- * | `'deletion'`: `delete`                              | it is tried again        | it is tried again        |
- * | `'commit'`: a transaction, `take`                   | nothing changes          | its keys are deleted     |
- * | `'keeps-old'`: `add`, `increment`, `touch`, a load  | nothing changes          | nothing is deleted       |
+ * | Change                                             | Refused                   | Unknown                   |
+ * | -------------------------------------------------- | ------------------------- | ------------------------- |
+ * | `'outdates-old'`: `set`, `expire`, a forced load   | Delete the previous value | Delete the previous value |
+ * | `'deletion'`: `delete`                             | Retry                     | Retry                     |
+ * | `'commit'`: a transaction, `take`                  | Do nothing                | Delete its keys           |
+ * | `'keeps-old'`: `add`, `increment`, `touch`, a load | Do nothing                | Do nothing                |
  *
- * A *copy* is a value that can be loaded again. It is written because its source has changed, so the old value is
- * wrong, and deleting that costs one load. An *original*, such as a session, has no source, so deleting it loses data:
- * every change of an original, except a deletion, is treated as `'keeps-old'`.
+ * A cached value is normally written because its source changed, so the previous value is stale, and deleting it costs
+ * only a reload. Data in an `originals` namespace, such as a session, can't be reloaded. In those namespaces, every
+ * change except a deletion is treated as `'keeps-old'`.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { StoreCall, StoreNamespace } from '../store/cache-store.js'
 import { outcomeOf } from '../store/outcome.js'
 
 /**
- * Selects a row of the table above. Changes of originals have the kind `'outdates-old'` too, and `outdatesOldValue`
- * exempts them.
+ * The cleanup policy for a failed change: a row of the table in this file's header. Writes to `originals` namespaces
+ * also use `'outdates-old'`, but `outdatesOldValue` exempts them.
  */
 export type ChangeKind = 'outdates-old' | 'deletion' | 'commit' | 'keeps-old'
 
-/** Whether the old value has to be deleted after a change has failed with `error`. */
+/** Whether the key's previous value must be deleted after a change fails with `error`. */
 export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOriginal'>, error: unknown): boolean {
   const outcome = outcomeOf(error)
   if (outcome === 'partial') return false
@@ -37,8 +35,8 @@ export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOrig
 }
 
 /**
- * Deletes the old values of a failed change. To be called before any later change of the keys reaches the store. Never rejects: a
- * store that cannot take the deletions queues them.
+ * Deletes the previous values after a failed change. Call this before any later change to these keys reaches the store.
+ * It never rejects, because the store queues deletions that it can't apply.
  */
 export async function deleteOldValues(
   store: StoreNamespace,
@@ -46,17 +44,17 @@ export async function deleteOldValues(
   failed: StoreCall,
   error: unknown,
 ): Promise<void> {
-  // After a refusal by the server, only keys that hold a value are deleted: tombstones for absent keys would make a
-  // full server grow. After any other failure the tombstone is needed. It refuses the failed write if that still
-  // arrives, and it refuses loads that read the source before its change.
+  // If the server rejected the write, delete only existing keys, because tombstones for missing keys would use more
+  // memory on a full server. Any other failure needs the tombstone. It blocks the failed write if that arrives late, as
+  // well as loads that read the data source before it changed.
   const ifPresent = error instanceof CacheConnectionError && outcomeOf(error) === 'refused'
   const call = cleanUpCall(failed)
   await Promise.allSettled(keys.map(async (key) => store.remove(key, call, { ifPresent })))
 }
 
 /**
- * Returns the limits for a clean-up. It has the time that the failed call has left, ignores that call's signal, and
- * does not wait for a store that is down.
+ * Returns the `StoreCall` for cleaning up after a failed operation. It keeps the original deadline, ignores the abort
+ * signal, and doesn't wait for a store that's down.
  */
 export function cleanUpCall(failed: StoreCall): StoreCall {
   return { ...failed, isOptional: true, signal: undefined }

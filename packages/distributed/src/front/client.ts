@@ -1,4 +1,7 @@
-/** What all namespaces of one shared cache have in common: the store, the options, the near cache, and the calls under way. */
+/**
+ * The state that all namespaces of a shared cache have in common: the store, options, near cache, and in-flight
+ * operations.
+ */
 import type { Clock } from '@mtaio/core'
 import {
   type CheckedSetOptions,
@@ -19,17 +22,20 @@ import type { CheckedSharedOptions } from './options.js'
 import { Admission } from './order/admission.js'
 import { IS_WORKERD, RequestGuard } from './workerd.js'
 
-/** Options of single calls, from `cache.with`. */
+/** Per-operation settings from `cache.with`. */
 export interface CallSettings {
   readonly signal?: AbortSignal | undefined
-  /** ms */
+  /** The operation's timeout, in milliseconds. */
   readonly timeout?: number | undefined
   readonly consistency?: StoreCall['consistency']
-  /** Set by the option `originals` of `cache.namespace`, and not by `cache.with`. */
+  /** Set by the `originals` option of `cache.namespace`, not by `cache.with`. */
   readonly isOriginal?: boolean | undefined
 }
 
-/** A call that can go on without the store waits for the store only this fraction of its timeout. */
+/**
+ * An operation that can continue without the store, such as `getOrSet`, waits for it for only this fraction of its
+ * timeout.
+ */
 export const OPTIONAL_TIMEOUT_FRACTION = 1 / 4
 
 export interface ClientDependencies {
@@ -37,11 +43,14 @@ export interface ClientDependencies {
   readonly kind: string
   readonly store: CacheStore
   readonly options: CheckedSharedOptions<unknown>
-  /** Returns the servers or the file that calls wait for, for the messages of timeouts. */
+  /** Returns the server names or file path to show in timeout messages. */
   readonly storeName?: (() => string) | undefined
-  /** What the store adds to `getStats()`. */
+  /** Returns the store-specific fields of `getStats()`. */
   readonly storeStats?: (() => object) | undefined
-  /** Returns the time with which a user's `expiresAt` is compared, ms since the epoch. @defaultValue `store.now` */
+  /**
+   * Returns the current time for converting a user's `expiresAt` to a TTL, in milliseconds since the epoch.
+   * @defaultValue `store.now`
+   */
   readonly date?: (() => number) | undefined
   /** Returns a number in [0, 1). @defaultValue `Math.random` */
   readonly random?: (() => number) | undefined
@@ -50,24 +59,27 @@ export interface ClientDependencies {
 export class ClientState {
   readonly store: CacheStore
   readonly options: CheckedSharedOptions<unknown>
-  /** For waits of callers. Unlike the store's clock, this clock also runs while the event loop is blocked. */
+  /**
+   * The clock that times how long callers wait. Unlike the store's clock, it keeps running while the event loop is
+   * blocked.
+   */
   readonly clock: Required<Clock>
   readonly near: NearCache | undefined
   readonly admission: Admission
   readonly handles = new HandleCollector()
-  /** See `withLock`. */
+  /** Pending lock releases from `withLock`, which closing the cache waits for. */
   readonly releases = new Set<Promise<void>>()
-  /** See `verifyHits`. */
+  /** The listeners that `verifyHits` registers to observe cache hits. */
   hitListeners: readonly HitListener[] | undefined
   isClosed = false
-  /** The number of changes under way (see `track`), and the calls of `close` that wait for them. */
+  /** The number of in-flight changes (see `track`). `close` waits in `#waiting` until it reaches zero. */
   #changes = 0
   readonly #waiting: (() => void)[] = []
   readonly #keepAlive: KeepAlive
   readonly #requestGuard = IS_WORKERD ? new RequestGuard() : undefined
   #closing: Promise<void> | undefined
 
-  /** @throws CacheConfigError for a near cache over a store that reports no changes */
+  /** @throws `CacheConfigError` if `nearCache` is set but the store doesn't implement `watch`. */
   constructor(
     readonly dependencies: ClientDependencies,
     onError: (error: unknown) => void,
@@ -98,9 +110,10 @@ export class ClientState {
   }
 
   /**
-   * Checks a name other than a key, if the store needs that. A store that keeps any string apart from all others takes every name.
+   * Checks that a tag, prefix, or other non-key name is well-formed Unicode, if the store requires it. Stores that can
+   * represent any string losslessly accept every name.
    *
-   * @param what - such as `'a tag'`
+   * @param what - Describes the name in the error message, such as `'a tag'`.
    */
   checkName(name: string, what: string, Type?: typeof CacheError): void {
     if (this.dependencies.store.needsWellFormedNames) checkWellFormed(name, what, Type)
@@ -111,14 +124,20 @@ export class ClientState {
     if (fingerprint !== undefined) this.checkName(fingerprint, 'a fingerprint')
   }
 
-  /** Returns the limits of a call that begins now. @throws the signal's reason if the signal has aborted */
+  /**
+   * Returns the deadline and settings for an operation that starts now. @throws The signal's reason if it's already
+   * aborted.
+   */
   call({ signal, timeout = this.options.operationTimeout, consistency, isOriginal }: CallSettings): StoreCall {
     if (signal?.aborted) throw signal.reason
     this.#requestGuard?.check()
     return { deadline: this.store.clock.now() + timeout, timeout, isOptional: false, consistency, signal, isOriginal }
   }
 
-  /** The same for a caller that can go on without the store. @param fraction - of the call's timeout */
+  /**
+   * Like `call`, but for an operation that can continue without the store, and so waits for only `fraction` of its
+   * timeout.
+   */
   optionalCall(settings: CallSettings, fraction = OPTIONAL_TIMEOUT_FRACTION): StoreCall {
     const timeout = (settings.timeout ?? this.options.operationTimeout) * fraction
     const { signal, consistency, isOriginal } = settings
@@ -127,7 +146,10 @@ export class ClientState {
     return { deadline: this.store.clock.now() + timeout, timeout, isOptional: true, consistency, signal, isOriginal }
   }
 
-  /** Returns a promise if the store has to prepare before a call. Never throws, because a queue must not be left half done. */
+  /**
+   * Returns a promise if the store must initialize first. Exceptions become rejections, so that they can't leave a
+   * key's queue partially updated.
+   */
   whenReady(call: StoreCall): Promise<void> | undefined {
     try {
       return this.store.ready?.(call)
@@ -136,7 +158,11 @@ export class ClientState {
     }
   }
 
-  /** Ends the wait for `result` when the signal aborts. @param timeout - for the whole call, even one of many steps, ms */
+  /**
+   * Rejects if the signal aborts or the timeout elapses before `result` settles.
+   *
+   * @param timeout - The limit in milliseconds for the whole operation, even if it takes many round trips.
+   */
   limit<R>(result: Promise<R>, signal: AbortSignal | undefined, timeout = FOREVER): Promise<R> {
     if (signal === undefined && timeout === FOREVER) return result
     const late = (): Error =>
@@ -153,13 +179,13 @@ export class ClientState {
     return result
   }
 
-  /** Counts a change as under way until `result` settles: `close` waits for such changes, and the process stays alive. */
+  /** Tracks an in-flight change. Until `result` settles, `close` waits and the process stays alive. */
   track<R>(result: Promise<R>): Promise<R> {
     this.beginChange()
     return result.then(this.#succeeded, this.#failed)
   }
 
-  /** The same without a promise. `endChange` has to follow. */
+  /** Like `track`, but without allocating a promise. Must be paired with `endChange`. */
   beginChange(): void {
     if (this.#changes++ === 0) this.#keepAlive.hold()
   }
@@ -170,7 +196,7 @@ export class ClientState {
     if (this.isClosed) for (const resolve of this.#waiting.splice(0)) resolve()
   }
 
-  /** Closes the store once the changes under way have ended. */
+  /** Closes the store after in-flight changes have finished. */
   close(): Promise<void> {
     this.isClosed = true
     this.#closing ??= this.keepAlive(this.#close())
@@ -178,7 +204,7 @@ export class ClientState {
   }
 
   async #close(): Promise<void> {
-    // Loads are aborted later in this turn, and then give back their leases.
+    // Yield first: the caller aborts in-flight loads next, and their lease releases must count as changes to wait for.
     await Promise.resolve()
     if (this.#changes > 0) await new Promise<void>((resolve) => void this.#waiting.push(resolve))
     this.near?.close()

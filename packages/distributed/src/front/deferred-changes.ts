@@ -1,4 +1,7 @@
-/** The changes of one namespace within `aroundTransaction`: each becomes an invalidation that waits for the transaction's end. */
+/**
+ * Handles cache writes inside `aroundTransaction`. Each write becomes an invalidation that's deferred until the
+ * database transaction ends.
+ */
 import type { DeferredCall, Invalidator, ScopedTransaction } from '@mtaio/core/engine'
 import type { StoreCall } from '../store/cache-store.js'
 import { windowsOf } from './batch.js'
@@ -6,11 +9,11 @@ import { WITHOUT_VALUE } from './entries.js'
 import type { KeyChanges, NewValue } from './key-changes.js'
 import type { NamespaceState } from './namespace-state.js'
 
-/** The calls of `KeyChanges`, which a transaction keeps for its end. */
+/** The `KeyChanges` methods that are deferred inside a database transaction. */
 export type DeferrableWrites<T> = Pick<KeyChanges<T>, 'set' | 'setMany' | 'delete' | 'deleteMany' | 'refuse'>
 
 export class DeferredChanges<T> implements DeferrableWrites<T> {
-  /** @param open - returns the handle that applies the invalidations */
+  /** @param open - Returns the cache handle to use when the deferred invalidations are applied. */
   constructor(
     private readonly state: NamespaceState<T>,
     private readonly transaction: ScopedTransaction,
@@ -21,7 +24,7 @@ export class DeferredChanges<T> implements DeferrableWrites<T> {
     await this.transaction.defer(this.state.loads, call, names, this.open)
   }
 
-  /** The value may be rolled back, so only the old one is removed. */
+  /** Defers a deletion instead of caching the new value, because the transaction may roll back. */
   set(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<void> {
     return this.setMany(new Map([[key, next]]), call, validation)
   }
@@ -44,7 +47,7 @@ export class DeferredChanges<T> implements DeferrableWrites<T> {
   }
 
   async deleteMany(keys: readonly string[]): Promise<Map<string, boolean>> {
-    // The reads come first, because after a rollback the deletion is applied at once.
+    // Start the reads first, because `defer` deletes immediately if the transaction has already rolled back.
     const [found] = await Promise.all([this.#areLive(keys), this.defer('deleteMany', keys)])
     return found
   }
@@ -68,7 +71,10 @@ export class DeferredChanges<T> implements DeferrableWrites<T> {
     return found
   }
 
-  /** A store that does not answer must not fail the transaction. */
+  /**
+   * Whether the key has a live entry. A failed read counts as `false`, so that a cache outage can't fail the database
+   * transaction.
+   */
   async #isLive(key: string): Promise<boolean> {
     const { entries } = this.state
     const found = await entries.read(key, WITHOUT_VALUE, entries.client.optionalCall({})).catch(() => undefined)

@@ -1,4 +1,4 @@
-/** The store of a cache with `enabled: false`: it takes everything and keeps nothing. */
+/** A no-op store for caches with `enabled: false`. It accepts every write and stores nothing. */
 import { systemClock } from '@mtaio/core/engine'
 import type { CacheStore, Lookup, StoreNamespace } from '../store/cache-store.js'
 

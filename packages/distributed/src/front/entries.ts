@@ -1,7 +1,7 @@
 /**
- * Reads and changes the entries of one namespace. `Entries` encodes, compresses and encrypts values, and reverses that
- * for reads. It passes calls to the store through `CallOrder`, and drops from the near cache what this client changes.
- * Statistics, events and loads belong to its callers.
+ * Reads and writes the entries of one namespace. `Entries` encodes, compresses, and encrypts values, and reverses those
+ * steps on reads. It sends operations to the store through `CallOrder`, and drops the keys that this client changes
+ * from the near cache. Its callers handle statistics, events, and loading.
  */
 import { checkKey, type MaybePromise } from '@mtaio/core/engine'
 import { CacheKeyError } from '@mtaio/exceptions'
@@ -24,15 +24,15 @@ import type { NearNamespace } from './near/near-namespace.js'
 import { CallOrder } from './order/call-order.js'
 
 export { WITHOUT_VALUE } from './order/round.js'
-/** The options of a read that returns the value, and that no conditional write follows. */
+/** Options for a plain read that fetches the value and isn't followed by a conditional write. */
 export const WITH_VALUE: ReadOptions = { withValue: true, purpose: 'look' }
 
 export class Entries<T> {
   readonly store: StoreNamespace
   readonly near: NearNamespace<T> | undefined
-  /** The names of the namespace, joined by `/`. */
+  /** The namespace's path, such as `users/admins`. Empty for the root cache. */
   readonly path: string
-  /** What the namespace's keys start with among all keys of the client: its names joined by `/`, then `:`. */
+  /** The prefix that makes this namespace's keys unique within the client, such as `mtaio/users:`. */
   readonly keyPrefix: string
   readonly callOrder: CallOrder
 
@@ -52,8 +52,8 @@ export class Entries<T> {
   readonly now = (): number => this.client.store.now()
 
   /**
-   * Returns the time with which a user's `expiresAt` is compared, in ms since the epoch. It may differ from `now`,
-   * because `expiresAt` becomes a TTL before the store has been able to correct its clock.
+   * Returns the current time for converting a user's `expiresAt` to a TTL, in milliseconds since the epoch. It can
+   * differ from `now`, because the conversion may happen before the store has synchronized its clock.
    */
   readonly date = (): number => this.client.dependencies.date?.() ?? this.now()
 
@@ -62,25 +62,25 @@ export class Entries<T> {
     return this.keyPrefix + key
   }
 
-  /** @throws CacheKeyError if it is no valid key */
+  /** @throws `CacheKeyError` if the key is invalid or contains a lone surrogate. */
   checkKey(key: string): void {
     checkKey(key)
     if (isWellFormed(key)) return
     throw new CacheKeyError('a key must be well-formed Unicode: it has half of a surrogate pair', { key })
   }
 
-  /** Reads a key after this client's earlier changes of the key. */
+  /** Reads a key, after waiting for this client's earlier changes to it. */
   read(key: string, options: ReadOptions, call: StoreCall): Promise<Lookup> {
     this.checkKey(key)
     return this.client.keepAlive(this.callOrder.read(key, options, call))
   }
 
   /**
-   * Returns the live entry that a read has found.
+   * Returns the entry from a read result, or `undefined` if it's missing or stale.
    *
-   * @param withValue - true if the caller decrypts the entry next. Otherwise this method verifies the entry's seal,
-   *   which authenticates its metadata
-   * @throws CacheSerializationError
+   * @param withValue - Whether the caller will decrypt the entry. If not, this method authenticates the entry's
+   *   metadata by verifying its seal.
+   * @throws `CacheSerializationError` if the entry is unreadable or fails verification.
    */
   liveIn(key: string, { entry, staleSince, error }: Lookup, withValue = true): StoredEntry | undefined {
     if (error !== undefined) throw error
@@ -111,7 +111,12 @@ export class Entries<T> {
     return this.client.options.codec.decode(key, this.decrypt(key, entry)) as MaybePromise<T>
   }
 
-  /** @throws CacheKeyError; CacheSerializationError, CacheValueError for what cannot be stored */
+  /**
+   * Validates a key and serializes its value.
+   *
+   * @throws `CacheKeyError` for an invalid key, and `CacheSerializationError` or `CacheValueError` for a value that
+   *   can't be stored.
+   */
   encode(key: string, value: T): EncodedValue {
     this.checkKey(key)
     return this.client.options.codec.encode(key, value)
@@ -130,7 +135,7 @@ export class Entries<T> {
     return this.client.options.codec.compress(encoded)?.then(run) ?? run(encoded)
   }
 
-  /** Stores a loaded value, unless the key has changed since `found` was read. The store refuses it if its tags were invalidated. */
+  /** Stores a loaded value, unless the key has changed or one of its tags was invalidated since `found` was read. */
   fill(
     key: string,
     encoded: EncodedValue,
@@ -141,7 +146,7 @@ export class Entries<T> {
   ): Promise<FillResult> {
     const send = (limits: StoreCall): Promise<FillResult> =>
       this.withEntry(key, encoded, options, (entry) => {
-        // The load may have added tags.
+        // Validate the tags again, because the loader may have added some.
         this.client.checkEntryNames(entry)
         return this.store.fill(key, entry, found, limits)
       })
@@ -163,8 +168,8 @@ export class Entries<T> {
   }
 
   /**
-   * Gives the entry in `found` the lifetime of `changed`. The write bypasses the key's queue, because the store refuses
-   * it after any other change.
+   * Updates the entry in `found` to the lifetime of `changed`. This can safely bypass the key's queue, because the
+   * store rejects the update if the key has changed.
    */
   touch(key: string, changed: StoredEntry, found: Lookup, call: StoreCall): Promise<boolean> {
     const { near } = this
@@ -176,8 +181,8 @@ export class Entries<T> {
   }
 
   /**
-   * Invalidates entries in the store and in the near cache. The near cache is invalidated again at the end, because a
-   * read may have put an old value back meanwhile.
+   * Invalidates entries in the store and the near cache. The near cache is invalidated again afterward, because a
+   * concurrent read may have repopulated it with a stale value.
    */
   async invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
     const { near } = this.client

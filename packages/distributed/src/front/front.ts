@@ -1,12 +1,12 @@
 /**
- * Implements `Cache<T>` over any `CacheStore`. An instance is one handle of a namespace, with the settings of its
- * calls. It checks arguments, applies the schema, and passes the rest on to the state that all handles share
- * (`namespace-state.ts`).
+ * Implements `Cache<T>` on top of any `CacheStore`. Each `Front` instance is a handle to one namespace, with its own
+ * per-operation settings. It validates arguments, applies the schema, and delegates to the state that all of the
+ * namespace's handles share (`namespace-state.ts`).
  *
- * No call goes through another public one, so a subclass may override any of them. The exception is
+ * Public methods never call each other, so a subclass can override any of them independently. The exception is
  * `Symbol.asyncDispose`, which calls `close`.
  *
- * An *original* is a value that cannot be loaded again, such as a session. Every other value is a *copy* of its source.
+ * `isOriginal` marks a handle opened with `originals: true`, for data that can't be reloaded, such as sessions.
  */
 import type {
   Cache,
@@ -83,24 +83,24 @@ import { storeBackend } from './transactions.js'
 import type { CallOptions, SharedCache, SharedCacheStats } from './types.js'
 import { validateValues } from './validation.js'
 
-/** What one handle is made of. */
+/** The shared namespace state and per-handle settings that a `Front` is built from. */
 export interface FrontDependencies<T> {
   readonly state: NamespaceState<T>
   readonly defaults: DefaultLoading<T>
   readonly settings: CallSettings
   readonly schema: StandardSchema | undefined
-  /** `undefined` for the cache itself. */
+  /** Tracks whether this namespace handle is closed. `undefined` for the root cache. */
   readonly handle: Handle | undefined
   /**
-   * For a view from `with`: the object that `with` was called on. A handle closes when that object is garbage
-   * collected, so the view holds on to it.
+   * The cache that a `with` view was created from. The view holds this reference because their shared handle closes
+   * when that cache is garbage collected.
    */
   readonly origin?: object
 }
 
 const FOR_CHANGE: ReadOptions = { withValue: true, purpose: 'change' }
 const CONSISTENCIES: readonly unknown[] = [undefined, 'one', 'quorum', 'all']
-/** The longest pause before a transaction in conflict runs again, ms. */
+/** The maximum backoff before retrying a transaction after a conflict, in milliseconds. */
 const MAX_RETRY_PAUSE = 100
 
 /** Builds the dependencies of a new cache's root `Front`, and the reporter for the store's events. */
@@ -113,8 +113,8 @@ export function rootOf<T>(dependencies: ClientDependencies): FrontDependencies<T
 }
 
 /**
- * One handle of a namespace. Methods with several overloads in `Cache` return `any`, because no other type satisfies
- * all overloads.
+ * A handle to a shared cache or one of its namespaces. Methods that are overloaded in `Cache` return `any`, because no
+ * other type satisfies every overload.
  */
 export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   readonly #dependencies: FrontDependencies<T>
@@ -135,7 +135,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     this.#near = state.reads.nearFor(settings)
   }
 
-  /** What all handles of the namespace share: `withCache` compares this object to tell whether two functions use one cache. */
+  /**
+   * The state shared by all handles to this namespace. `withCache` compares it by identity to tell whether two
+   * functions use the same cache.
+   */
   get [Symbol.for('@mtaio/namespace')](): object {
     return this.#state
   }
@@ -162,8 +165,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   /**
-   * Returns a view that treats all values as originals, or `undefined` if this handle already does. Core's
-   * `openOriginals` calls it.
+   * Returns a view that behaves as if opened with `originals: true`, or `undefined` if this handle already does. Called
+   * by core's `openOriginals`.
    */
   [Symbol.for('@mtaio/originals')](): Front<T> | undefined {
     if (this.#settings.isOriginal) return undefined
@@ -171,7 +174,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return new Front({ ...this.#dependencies, settings: { ...this.#settings, isOriginal: true }, origin: this })
   }
 
-  /** Replaces a live value in one step, and stores nothing if the key is absent. `SessionStore` calls it. */
+  /** Atomically replaces a live value, and stores nothing if the key is missing. Called by `SessionStore`. */
   [Symbol.for('@mtaio/replace')](key: string, change: (stored: T) => T, ttl?: Duration): Promise<object | undefined> {
     const { entries, writes } = this.#state
     return this.#change(async (call) => {
@@ -191,8 +194,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
    */
   [Symbol.for('@mtaio/sight')](key: string, isUse: boolean): Promise<object | undefined> {
     const { entries, reads, reporter } = this.#state
-    // If the key has queued calls, a read with `WITH_VALUE` may be answered from them. A read for a change needs the
-    // store.
+    // If the key has queued operations, use a plain read, which can be served from the queue. A `FOR_CHANGE` read
+    // always needs a round trip to the store.
     const options = entries.callOrder.isBusy(key) ? WITH_VALUE : FOR_CHANGE
     return this.#read(key, options, (found, call) =>
       andThen(reads.valueIn(key, found, isUse, call), (value) => {
@@ -266,8 +269,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     try {
       this.#checkOpen()
       this.#recordRead(key)
-      // A hit in the near cache returns here, without a `StoreCall`. An async function would cost more than the whole
-      // hit.
+      // Fast path: a near cache hit returns without creating a `StoreCall`. This method isn't `async`, because that
+      // overhead would exceed the cost of the hit.
       const kept = this.#settings.signal?.aborted ? undefined : this.#near?.get(key)
       if (kept !== undefined) return Promise.resolve(this.#counted(key, kept.value, fallback))
     } catch (error) {
@@ -287,12 +290,12 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return kept === undefined ? this.#state.reads.fetch(key, call, isUse, take) : take(kept.value)
   }
 
-  /** Records that the caller's load has read the key, for `inheritTags`. */
+  /** If called from inside a loader, records that it read this key, for `inheritTags`. */
   #recordRead(key: string): void {
     if (scopes.inheritsTags) scopes.noteRead?.(this.#state.loads, key)
   }
 
-  /** Counts a read as a hit or a miss, and returns the value as the schema parses it, or else `fallback`. */
+  /** Records a hit or a miss. Returns the value, parsed by the schema if there is one, or `fallback` on a miss. */
   #counted(key: string, stored: T | undefined, fallback: unknown): unknown {
     const { reporter } = this.#state
     if (this.#schema === undefined) {
@@ -356,13 +359,16 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return options.wasForced ? this.#withDeletion(distinct, values) : values
   }
 
-  /** Within a database transaction, a forced load stores nothing and deletes the old values. */
+  /**
+   * Inside a database transaction, a forced load doesn't cache its result, so this schedules the previous values for
+   * deletion.
+   */
   async #withDeletion<R>(keys: readonly string[], loading: Promise<R>): Promise<R> {
     await Promise.allSettled([loading, this.#deferred()?.defer('deleteMany', keys)])
     return loading
   }
 
-  /** Builds the arguments of a load, to which the signal and the timeout of `cache.with` apply, too. */
+  /** Builds the arguments for a load, merging in the signal and timeout from `cache.with`. */
   #loadCall(load: Load<T>, options: CheckedLoading): LoadCall<T> {
     if (this.#client.dependencies.store.needsWellFormedNames && options.tags?.every(isWellFormed) === false) {
       return this.#loadCall(...withLateTags(load, options))
@@ -421,7 +427,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
       const checked = checkEntries(given, ttl, this.#client.options.defaultTtl, () => date)
       const keys = this.#distinct(checked.map(({ key }) => key))
       for (const { options } of checked) this.#client.checkEntryNames(options)
-      // All values are encoded and validated before one is sent: if one is invalid, nothing is stored.
+      // Encode and validate every value before sending any, so that nothing is stored if one is invalid.
       let values: (readonly [string, NewValue<T>])[]
       try {
         values = checked.map(({ key, value, options }) => [
@@ -494,10 +500,11 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   /**
-   * Checks values against the handle's schema, checks their tags, and reports the writes to the caller's load. Returns
-   * a promise only for an asynchronous schema.
+   * Validates values against the handle's schema, checks their tags, and reports the writes to the enclosing load, if
+   * any. Returns a promise only if the schema is asynchronous.
    *
-   * @throws CacheValueError; CacheConfigError for tags of a database that the namespace does not follow
+   * @throws `CacheValueError` if a value fails validation.
+   * @throws `CacheConfigError` if a tag refers to a database whose changes this namespace doesn't receive through CDC.
    */
   #validate(values: readonly (readonly [string, NewValue<T>])[]): Promise<unknown> | undefined {
     for (const [key, { options }] of values) {
@@ -507,8 +514,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.#schema && validateValues(this.#schema, this.#client.options.codec, values)
   }
 
-  // Invalidating. Each call first breaks the fences of this client's running loads, so that they store nothing even if
-  // the store cannot be reached.
+  // Invalidating. Each method first marks this client's matching in-flight loads as outdated (it breaks their fences),
+  // so that their results aren't cached even if the store is unreachable.
 
   clear(): Promise<void> {
     const state = this.#state
@@ -549,8 +556,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   ): Promise<void> {
     const { entries, loads } = this.#state
     const named = tagsOf(typeof given === 'string' ? [given] : given)
-    // A malformed tag is made well-formed, because an error would drop the invalidation of all other tags. At worst,
-    // the repaired tag removes a few more entries.
+    // Replace lone surrogates instead of throwing, because an error would prevent the other tags from being
+    // invalidated. At worst, the repaired tag invalidates a few extra entries.
     const tags = [...new Set(this.#client.dependencies.store.needsWellFormedNames ? named.map(toWellFormed) : named)]
     const deferred = this.#deferred()
     if (deferred) return deferred.defer(kind === 'delete-tags' ? 'deleteByTag' : 'expireByTag', tags)
@@ -619,7 +626,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     }
   }
 
-  /** Yields each key of the store once, in batches that may be read at once. */
+  /**
+   * Scans the store for keys with the prefix, and yields them without duplicates, in batches small enough to read
+   * concurrently.
+   */
   async *#keysToRead(prefix: string, { withValue }: ReadOptions, first: StoreCall): AsyncGenerator<readonly string[]> {
     const { store } = this.#state.entries
     const [client, settings] = [this.#client, this.#settings]
@@ -635,9 +645,12 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     }
   }
 
-  // The rest.
+  // Namespaces, transactions, statistics, and lifecycle.
 
-  /** A namespace inherits the `loading` defaults, but not the constructor's loaders, which are for the cache's own keys. */
+  /**
+   * Opens a nested namespace. It inherits the `loading` defaults but not the constructor's loaders, which apply only to
+   * the root cache's keys.
+   */
   namespace(name: string, options?: NamespaceOptions): Front<any> {
     this.#checkOpen()
     checkNamespaceName(name)
@@ -669,7 +682,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     const open = () => new Staged(storeBackend(scope))
     if (body === undefined) return open()
     const { clock, dependencies } = this.#client
-    // A random pause, so that transactions in conflict do not collide again.
+    // Back off with jitter, so that conflicting transactions are unlikely to collide again.
     const pause = (attempt: number): Promise<void> => {
       const ms = Math.min(2 ** attempt, MAX_RETRY_PAUSE) * (dependencies.random ?? Math.random)()
       return new Promise((resolve) => void setWaitingTimer(clock, resolve, ms))
@@ -719,13 +732,14 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   /**
-   * Ends this handle of a namespace. For the cache itself: ends all handles, and closes the store once the changes under way are
-   * stored. Refreshes that were passed to `waitUntil` end first, within their `timeout` and at most 30 seconds.
+   * On a namespace, closes only this handle. On the root cache, closes all handles, waits for in-flight writes, and
+   * closes the store. Refreshes passed to `waitUntil` are allowed to finish first, within their `timeout` and for at
+   * most 30 seconds.
    */
   async close(): Promise<void> {
     const { handle } = this.#dependencies
     if (handle !== undefined) return handle.close()
-    // The cache stays open meanwhile, because refreshes and the releases of locks use it.
+    // Keep the cache open while waiting for background refreshes and lock releases, because they still use it.
     const refreshes = this.#state.awaitedRefreshes()
     if (refreshes.length > 0) await Promise.allSettled(refreshes)
     const { releases, clock } = this.#client
@@ -739,7 +753,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.close()
   }
 
-  /** For `JSON.stringify` and `console.log`: no connections, no credentials. */
+  /** Returns a summary for `JSON.stringify` and `console.log` that omits connections and credentials. */
   toJSON(): object {
     const { entries, reporter } = this.#state
     return { name: entries.fullKeyOf('').slice(0, -1), hitRate: reporter.hitRate }
@@ -749,7 +763,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return `${this.#client.dependencies.kind} ${JSON.stringify(this)}`
   }
 
-  /** Calls `run`. For originals, removes the keys from its errors, because the key of a session is a secret. */
+  /**
+   * Calls `run`. In an `originals` namespace, redacts keys from its errors, because keys such as session IDs are
+   * secrets.
+   */
   #hidingSecrets<R>(run: () => R): R {
     return this.#settings.isOriginal ? hidingKeys(run) : run()
   }
@@ -758,7 +775,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     if (this.#client.isClosed || this.#dependencies.handle?.isClosed) throw closedError()
   }
 
-  /** Runs a call. An exception becomes a rejection. */
+  /** Runs an operation with this handle's timeout and abort signal. Synchronous exceptions become rejections. */
   #call<R>(run: (call: StoreCall) => Promise<R>): Promise<R> {
     const settings = this.#settings
     try {
@@ -774,12 +791,12 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     }
   }
 
-  /** Runs a call that changes entries: `close` waits for it. */
+  /** Runs an operation that modifies entries, and tracks it so that `close` waits for it. */
   #change<R>(run: (call: StoreCall) => Promise<R>): Promise<R> {
     return this.#client.track(this.#call(run))
   }
 
-  /** Returns each key once. @throws CacheKeyError if a key is invalid */
+  /** Validates and deduplicates keys. @throws `CacheKeyError` if a key is invalid. */
   #distinct(keys: Iterable<string>): readonly string[] {
     const distinct = keysOf(keys)
     for (const key of distinct) this.#state.entries.checkKey(key)

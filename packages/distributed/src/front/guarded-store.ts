@@ -1,6 +1,6 @@
 /**
- * Guards the cache against mistakes in a store that the user has written: missing methods are found at the start, and no call
- * waits longer than its deadline, even if the store never answers.
+ * Protects the cache from bugs in a custom store. It detects missing methods up front, and enforces deadlines even if
+ * the store never responds.
  */
 import { withTimeout } from '@mtaio/core/engine'
 import { CacheConfigError, CacheTimeoutError } from '@mtaio/exceptions'
@@ -14,12 +14,15 @@ const NAMESPACE_METHODS = [
   'read', 'write', 'fill', 'hasChanged', 'remove', 'replace', 'touch', 'commit', 'invalidate', 'scan', 'lease',
 ]
 const OPTIONAL_NAMESPACE_METHODS = ['increment', 'explain', 'watchLoad']
-/** The cache waits this much longer than a deadline, so that a store which keeps the deadline can give its own error, ms. */
+/**
+ * Extra milliseconds to wait after a deadline, so that a store that enforces the deadline can report its own error
+ * first.
+ */
 const GRACE = 25
 
 /** @throws CacheConfigError naming the methods that are missing */
 export function checkStore(store: CacheStore): void {
-  // The value is not quoted, because it may be an address with a password.
+  // Don't include `store` in the message, because the user may have passed a URL that contains a password.
   const missing = [
     ...missingMethods(store?.clock, ['now', 'setTimer'], []).map((name) => `clock.${name}`),
     ...missingMethods(store, STORE_METHODS, OPTIONAL_STORE_METHODS),
@@ -27,7 +30,11 @@ export function checkStore(store: CacheStore): void {
   if (missing.length > 0) throw new CacheConfigError(`store must be a CacheStore, with ${missing.join(', ')}`)
 }
 
-/** @param timeout - for the methods that get no `StoreCall`, ms */
+/**
+ * Wraps a store so that its asynchronous methods time out.
+ *
+ * @param timeout - The limit in milliseconds for methods that don't receive a `StoreCall`.
+ */
 export function guardStore(store: CacheStore, timeout: number): CacheStore {
   const deadlines = new Deadlines(store)
   const guarded: CacheStore = {
@@ -63,7 +70,10 @@ function missingMethods(object: unknown, needed: readonly string[], optional: re
 }
 
 function guardNamespace(space: StoreNamespace, deadlines: Deadlines): StoreNamespace {
-  /** A write that lands after the cache has given it up may replace a later one, so its keys are deleted once more. Originals stay. */
+  /**
+   * A write that completes after timing out may overwrite a newer value, so its keys are then deleted again.
+   * `originals` namespaces are exempt, because their data can't be reloaded.
+   */
   const deleteLater = (keys: Iterable<string>, call: StoreCall) => async (): Promise<void> => {
     if (call.isOriginal) return
     await Promise.allSettled([...keys].map(async (key) => space.remove(key, deadlines.renewed(call))))
@@ -104,7 +114,10 @@ function guardNamespace(space: StoreNamespace, deadlines: Deadlines): StoreNames
   return guarded
 }
 
-/** A prefix may take many steps, so its deletion gets more time for as long as the store reports deleted keys. */
+/**
+ * Runs an invalidation with a deadline. Deleting by prefix can take many round trips, so its deadline is extended as
+ * long as the store keeps reporting deleted keys.
+ */
 async function whileDeleting(
   invalidation: Invalidation,
   call: StoreCall,
@@ -131,13 +144,16 @@ async function whileDeleting(
   }
 }
 
-/** Each batch has the time of a call. */
+/** Applies the timeout to each batch of a scan, rather than to the whole scan. */
 function guardScan<B>(batches: AsyncIterable<B>, deadlines: Deadlines, timeout: number): AsyncIterable<B> {
   const iterator = batches[Symbol.asyncIterator]()
   return { [Symbol.asyncIterator]: () => ({ next: () => deadlines.within('scan', timeout, () => iterator.next()) }) }
 }
 
-/** A feed that does not answer is like one that has lost its connection: the near cache stops answering by itself. */
+/**
+ * Adds a timeout to `verify`. A timeout is treated like a lost connection: without verification, the near cache
+ * automatically stops serving entries.
+ */
 function guardFeed(feed: ChangeFeed, deadlines: Deadlines, timeout: number): ChangeFeed {
   const missing = missingMethods(feed, ['verify', 'close'], [])
   if (missing.length > 0) {
@@ -152,7 +168,7 @@ function guardFeed(feed: ChangeFeed, deadlines: Deadlines, timeout: number): Cha
 class Deadlines {
   constructor(private readonly store: Pick<CacheStore, 'clock'>) {}
 
-  /** Returns the same call with a deadline that counts from now. */
+  /** Returns a copy of `call` with its timeout restarted. */
   renewed(call: StoreCall): StoreCall {
     return { ...call, deadline: this.store.clock.now() + call.timeout }
   }
@@ -161,7 +177,7 @@ class Deadlines {
     return this.within(method, Math.max(0, deadline - this.store.clock.now()), run, onLate)
   }
 
-  /** @param onLate - is called when the store answers after all */
+  /** @param onLate - Called if the store's method eventually settles after the timeout. */
   async within<R>(method: string, ms: number, run: () => R | Promise<R>, onLate?: () => unknown): Promise<R> {
     const answer = Promise.resolve(run())
     const late = (): Error => {

@@ -1,13 +1,13 @@
-/** The inside of a shared cache, for functions such as `explain` that take a cache as an argument. */
+/** Gives standalone functions such as `explain` access to a shared cache's internal state. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { NamespaceState } from './namespace-state.js'
 
 /**
- * Returns what all handles of the cache's namespace share. A registered symbol names the state, so this works even if the cache is
- * from the CommonJS build and the caller from the ES module.
+ * Returns the internal state of a cache's namespace. It's looked up by a global symbol, so this works even if the cache
+ * comes from the CommonJS build and the caller from the ES module build.
  *
- * @param caller - the name of the function, for the error
- * @throws CacheConfigError if `cache` is not a shared cache
+ * @param caller - The name of the calling function, for the error message.
+ * @throws `CacheConfigError` if `cache` isn't a shared cache.
  */
 export function stateOf(cache: unknown, caller: string): NamespaceState<unknown> {
   const state: Partial<NamespaceState<unknown>> | undefined = Object(cache)[Symbol.for('@mtaio/namespace')]

@@ -1,6 +1,6 @@
 /**
- * Keeps the process alive while a caller waits. The sockets and timers of stores do not, so that an idle cache lets a script end.
- * Without this, Node would exit inside an `await` whenever a call waits for one of those alone.
+ * Keeps the process alive while a cache operation is pending. Stores unref their sockets and timers so that an idle
+ * cache lets a script exit. Without this module, Node.js could also exit in the middle of an awaited operation.
  */
 import { runDetached } from '@mtaio/core/engine'
 import { realSetInterval } from '../event-loop.js'
@@ -9,7 +9,7 @@ let holders = 0
 let timer: NodeJS.Timeout | undefined
 
 export interface KeepAlive {
-  /** To be followed by one `release`. */
+  /** Keeps the process alive until the matching call to `release`. */
   hold(): void
   release(): void
 }
@@ -25,5 +25,8 @@ export const PROCESS: KeepAlive = {
   },
 }
 
-/** For a cache on a test's timers. Its calls may never end, because the test may stop moving the clock. */
+/**
+ * A no-op for caches that use a test's timers. Their operations may never finish, because the test can stop advancing
+ * the clock.
+ */
 export const NO_KEEP_ALIVE: KeepAlive = { hold: () => undefined, release: () => undefined }

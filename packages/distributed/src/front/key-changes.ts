@@ -1,6 +1,6 @@
 /**
- * Turns the calls that change keys into steps of `CallOrder`, and reports their statistics and events. `Front` has
- * already checked the options. Some calls, such as `take`, `expire` and `touch`, have their key checked only here.
+ * Submits write operations to `CallOrder`, and records their statistics and events. `Front` has already validated the
+ * options, but for some operations, such as `take`, `expire`, and `touch`, the key is validated only here.
  */
 import type { CheckedSetOptions, Fences } from '@mtaio/core/engine'
 import type { Counter, EncodedValue, Lookup, StoreCall } from '../store/cache-store.js'
@@ -21,31 +21,34 @@ export interface NewValue<T> {
 
 /** The result of a `setMany` or `deleteMany`. Every key that is not in `failed` has succeeded. */
 interface Overwritten {
-  /** The keys that had a live value and have none now. */
+  /** The keys whose live value was deleted. */
   readonly deleted: string[]
   readonly failed: Failures
 }
 
-/** A live entry as a call has just read or stored it. */
+/** A snapshot of a live entry that was just read or written. */
 export interface Seen<T> {
   readonly value: T
   readonly expiresAt: number
-  /** The store's answer, if the entry was read with the purpose `'change'`. A conditional write can build on it. */
+  /**
+   * The store's read result, if the read had the purpose `'change'`. A conditional write can reuse it instead of
+   * reading again.
+   */
   readonly found?: Lookup | undefined
 }
 
 const DELETION: Request = { kind: 'delete', cleanUp: 'deletion' }
 /**
- * Renewing an original is skipped if its expiry would move by less than 1 second and by less than 1% of the TTL. A
- * session's cookie states its expiry only in whole seconds.
+ * In an `originals` namespace, `touch` is skipped if it would move the expiration time by less than both 1 second and
+ * 1% of the TTL. Session cookies only have one-second precision anyway.
  */
 const MAX_RENEWAL_TOLERANCE = 1000
 const RENEWAL_TOLERANCE_FRACTION = 0.01
 
 export class KeyChanges<T> {
   /**
-   * @param fences - those of this client's running loads. A change breaks the fences of its key in this process, so
-   *   that no load stores an outdated value even if the change never reaches the store
+   * @param fences - Tracks this client's in-flight loads. Changing a key marks its loads as outdated locally, so that
+   *   they don't cache a stale value even if the change never reaches the store.
    */
   constructor(
     private readonly entries: Entries<T>,
@@ -54,9 +57,9 @@ export class KeyChanges<T> {
     private readonly fences: Fences,
   ) {}
 
-  // Calls that replace what a key holds.
+  // Unconditional writes and deletions.
 
-  /** @param validation - an asynchronous schema's check of the value */
+  /** @param validation - The pending result of validating the value, if the schema is asynchronous. */
   set(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<void> {
     this.#breakLoads(key)
     const stored = this.entries.callOrder.change(key, overwriteOf(next), call, validation)
@@ -71,8 +74,9 @@ export class KeyChanges<T> {
   }
 
   /**
-   * @param validation - the check of all values: if it rejects, nothing is stored
-   * @param calledAt - from when the lifetimes count, ms since the epoch. Encoding many values takes time
+   * @param validation - The pending schema validation of all values. If it rejects, nothing is stored.
+   * @param calledAt - When the TTLs start, in milliseconds since the epoch. It's captured before encoding, which can be
+   *   slow for many values.
    */
   async setMany(
     values: ReadonlyMap<string, NewValue<T>>,
@@ -82,7 +86,8 @@ export class KeyChanges<T> {
   ): Promise<void> {
     const keys = [...values.keys()]
     const writing = this.#overwriteMany(keys, values, call, validation, calledAt)
-    // The schema's own error says more than a list of all keys.
+    // If validation fails, reject with the schema's error, which is more useful than a batch error that lists every
+    // key.
     const { failed } = await Promise.race([writing, validation?.then(() => writing) ?? writing])
     throwIfFailed('setMany', keys, failed)
   }
@@ -97,8 +102,8 @@ export class KeyChanges<T> {
   }
 
   /**
-   * Rejects a write whose values cannot be encoded. Unless they are originals, the old values are deleted first,
-   * because the caller has already replaced them at their source.
+   * Rejects a write whose values can't be encoded. Except in an `originals` namespace, the previous values are deleted
+   * first, because the caller has probably already updated the data source.
    */
   async refuse(keys: readonly string[], call: StoreCall, error: unknown): Promise<never> {
     if (outdatesOldValue('outdates-old', call, error)) await this.#overwriteMany(keys, undefined, call)
@@ -108,7 +113,7 @@ export class KeyChanges<T> {
   /**
    * Sets or deletes many keys, and resolves with the failures instead of rejecting.
    *
-   * @param values - in the order of the keys; `undefined` deletes the keys
+   * @param values - The new values, in the same order as `keys`, or `undefined` to delete the keys.
    */
   #overwriteMany(
     keys: readonly string[],
@@ -126,7 +131,8 @@ export class KeyChanges<T> {
         if (--open === 0) resolve(results)
       }
       const caller: Caller = {
-        // Reports one microtask later, as `set` and `delete` do, so that the events of a round keep their order.
+        // Report one microtask later, as `set` and `delete` do, so that operations sharing a round trip emit their
+        // events in order.
         resolve: (wasThere, key) => void Promise.resolve().then(() => report(key, wasThere)),
         reject: (reason, key) => {
           results.failed.add(key, reason)
@@ -139,9 +145,9 @@ export class KeyChanges<T> {
     })
   }
 
-  // Calls that depend on what a key holds.
+  // Operations that depend on the key's current entry.
 
-  /** @param validation - an asynchronous schema's check of the value */
+  /** @param validation - The pending result of validating the value, if the schema is asynchronous. */
   async add(key: string, next: NewValue<T>, call: StoreCall, validation?: Promise<unknown>): Promise<boolean> {
     const { value, encoded, options } = next
     if (options.ttlMs <= 0) {
@@ -158,7 +164,10 @@ export class KeyChanges<T> {
     return isStored
   }
 
-  /** Replaces a live value by what `change` makes of it, and stores nothing if the key is absent. `change` may run more than once. */
+  /**
+   * Replaces a live value with the result of `change`, which may run more than once. Stores nothing if the key is
+   * missing.
+   */
   async replace(key: string, change: (stored: T) => T, ttlMs: number, call: StoreCall): Promise<Seen<T> | undefined> {
     const apply = (draft: Draft): Seen<T> | undefined => {
       if (!draft.isLive) return undefined
@@ -172,13 +181,13 @@ export class KeyChanges<T> {
   }
 
   /**
-   * Gives a live entry a fixed TTL above 0.
+   * Sets a fixed TTL on a live entry. `ttlMs` must be positive.
    *
-   * @param seen - the entry as the caller has just read or stored it, which can save a read
+   * @param seen - The entry that the caller just read or wrote. Passing it can save a read.
    */
   touch(key: string, ttlMs: number, call: StoreCall, seen?: Seen<T>): Promise<boolean> {
-    // A session store renews the session with each request. Small renewals of originals are skipped, because saves by
-    // other processes would keep conflicting with them.
+    // Session stores call `touch` on every request. Skip tiny TTL changes in `originals` namespaces, because they would
+    // keep conflicting with session saves from other processes.
     const tolerance = call.isOriginal ? Math.min(MAX_RENEWAL_TOLERANCE, ttlMs * RENEWAL_TOLERANCE_FRACTION) : 0
     if (seen && Math.abs(this.entries.now() + ttlMs - seen.expiresAt) < tolerance) return Promise.resolve(true)
     const apply = (draft: Draft): boolean => draft.touch(ttlMs, tolerance)
@@ -203,12 +212,12 @@ export class KeyChanges<T> {
 
   expire(key: string, call: StoreCall): Promise<boolean> {
     this.entries.checkKey(key)
-    // `false` tells the loads that the entry stays, as a stale one.
+    // `false` tells in-flight loads that the entry isn't deleted, and remains available as a stale value.
     this.fences.breakKey(key, false)
     return this.#update(key, { needsValue: true, cleanUp: 'outdates-old', apply: (draft) => draft.expire() }, call)
   }
 
-  /** Adds to a number, or to 0 if the key is absent. An existing entry keeps its TTL and tags. */
+  /** Increments a number, starting from 0 if the key is missing. An existing entry keeps its TTL and tags. */
   async increment(key: string, by: number, ttlMs: number, call: StoreCall): Promise<Counter> {
     const counter = await this.entries.callOrder.change<Counter>(key, { kind: 'increment', by, ttlMs }, call)
     this.#stored(key, counter.value as T)
@@ -234,7 +243,7 @@ export class KeyChanges<T> {
     this.reporter.stored(key, value)
   }
 
-  /** Reports an overwrite, and returns whether it has deleted a live value. */
+  /** Records the statistics and event for a completed write or deletion. Returns whether a live value was deleted. */
   #report(key: string, next: NewValue<T> | undefined, wasThere: unknown): boolean {
     if (isStorable(next)) this.reporter.stored(key, next.value)
     else if (wasThere === true) this.reporter.deleted(key)
@@ -248,7 +257,7 @@ function throwIfFailed(operation: string, keys: readonly string[], { byKey: fail
   throw batchError(operation, succeeded, failed)
 }
 
-/** A value whose lifetime is over already deletes its key. */
+/** Whether there's a value to store. Writing an already expired value deletes the key instead. */
 function isStorable<T>(next: NewValue<T> | undefined): next is NewValue<T> {
   return next !== undefined && next.options.ttlMs > 0
 }

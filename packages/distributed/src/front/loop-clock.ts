@@ -1,13 +1,16 @@
 /**
- * Time for deadlines. While the event loop is blocked nothing can be sent or received, so that time does not count: a call is
- * late only if the network or the server was.
+ * A clock for deadlines that excludes time during which the event loop is blocked. No I/O can happen during that time,
+ * so an operation should time out only if the network or the server is slow.
  */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { setBackgroundTimer, systemClock } from '@mtaio/core/engine'
 
-/** While the clock is in use, a timer (the beat) checks at this interval whether the event loop was blocked, ms. */
+/** The interval of the heartbeat timer that detects a blocked event loop while the clock is in use, in milliseconds. */
 const BEAT_INTERVAL = 50
-/** A beat that is late by no more than this is normal, as after garbage collection or on a busy machine, ms. */
+/**
+ * A heartbeat delay of up to this many milliseconds is normal, for example after garbage collection or on a busy
+ * machine.
+ */
 const NORMAL_LAG = 50
 
 export class LoopClock implements Required<Clock> {
@@ -19,13 +22,14 @@ export class LoopClock implements Required<Clock> {
   readonly now = (): number => {
     const now = systemClock.now()
     if (this.cancelBeat === undefined) this.beatIn(BEAT_INTERVAL, now)
-    // A block is discounted here, before the overdue beat fires. A call that begins now would otherwise see the clock go back later, and wait longer.
+    // Subtract blocked time now, before the overdue heartbeat fires. Otherwise, an operation that starts now would
+    // later see the clock jump backward, and wait too long.
     else if (this.discountBlock(now)) this.beatIn(0, now)
     this.isUsed = true
     return now - this.blocked
   }
 
-  /** Waits for `delay` ms on this clock. Keeps no process alive. */
+  /** Calls `callback` after `delay` milliseconds on this clock. The timer doesn't keep the process alive. */
   readonly setTimer = (callback: () => void, delay: number): CancelTimer => {
     const due = this.now() + delay
     let cancel: CancelTimer
@@ -40,7 +44,9 @@ export class LoopClock implements Required<Clock> {
     return () => cancel()
   }
 
-  /** Returns whether the beat is so late that the loop was blocked. */
+  /**
+   * If the heartbeat is late enough to indicate a blocked event loop, adds the delay to `blocked` and returns `true`.
+   */
   private discountBlock(now: number): boolean {
     const late = now - this.beatDueAt
     if (late > NORMAL_LAG) this.blocked += late

@@ -1,4 +1,4 @@
-/** What all handles of one namespace share, and how long that state is kept. */
+/** The reference-counted state that all handles to one namespace share. */
 import { awaitedRefreshes, closedError } from '@mtaio/core/engine'
 import type { ClientState } from './client.js'
 import { Entries } from './entries.js'
@@ -7,7 +7,10 @@ import { Loads } from './loading/loads.js'
 import { Reads } from './reads.js'
 import { Reporter } from './reporter.js'
 
-/** This many namespaces without an open handle keep their statistics, near entries and background loads. Each takes about 4 KB. */
+/**
+ * The maximum number of namespaces that keep their statistics, near cache entries, and background loads without an open
+ * handle. Each uses about 4 KB.
+ */
 const MAX_IDLE_NAMESPACES = 1000
 
 export class NamespaceState<T> {
@@ -16,7 +19,10 @@ export class NamespaceState<T> {
   readonly reads: Reads<T>
   readonly writes: KeyChanges<T>
   readonly loads: Loads<T>
-  /** Of the whole cache: the number of its namespaces, and the idle ones, the longest idle first. */
+  /**
+   * Shared by the whole cache: the total number of namespaces, and the idle ones in the order in which they became
+   * idle.
+   */
   readonly tree: { count: number; readonly idle: Set<NamespaceState<unknown>> }
   readonly #children = new Map<string, NamespaceState<unknown>>()
   /** The number of this namespace's open handles and child namespaces. */
@@ -35,7 +41,7 @@ export class NamespaceState<T> {
     this.writes = new KeyChanges(this.entries, this.reads, this.reporter, this.loads.fences)
   }
 
-  /** Returns the child namespace of this name, and counts one more user of the child. */
+  /** Returns the named child namespace, creating it if needed, and increments its reference count. */
   open(name: string): NamespaceState<unknown> {
     let child = this.#children.get(name)
     if (child === undefined) {
@@ -48,7 +54,7 @@ export class NamespaceState<T> {
     return child
   }
 
-  /** Counts one user fewer. */
+  /** Decrements the reference count. At zero, the namespace becomes idle, and its state can be discarded. */
   release(): void {
     const { idle } = this.tree
     if (--this.#users > 0 || this.parent === undefined) return
@@ -63,7 +69,7 @@ export class NamespaceState<T> {
     for (const child of this.#children.values()) yield* child.withDescendants()
   }
 
-  /** Returns a promise for each refresh that was passed to `waitUntil`, in this namespace and within it. */
+  /** Returns a promise for each refresh that was passed to `waitUntil` in this namespace or its descendants. */
   awaitedRefreshes(): Promise<void>[] {
     return [...this.withDescendants()].flatMap(({ loads }) => awaitedRefreshes(loads))
   }
@@ -76,10 +82,13 @@ export class NamespaceState<T> {
     if (this.#users++ === 0) this.tree.idle.delete(this as NamespaceState<unknown>)
   }
 
-  /** Drops the state of an idle namespace. The store fences any of its loads that still run. */
+  /**
+   * Discards an idle namespace's state. Its in-flight loads remain safe, because the store itself rejects outdated
+   * results.
+   */
   #forget(): void {
     const { client, names, path, callOrder } = this.entries
-    // Open changes count as a user, because the calls of a new handle have to come after them.
+    // Keep the state while changes are pending, because operations on a new handle must be ordered after them.
     if (!callOrder.detach(() => this.release())) return this.#use()
     this.tree.idle.delete(this as NamespaceState<unknown>)
     this.tree.count--

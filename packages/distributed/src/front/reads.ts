@@ -1,4 +1,6 @@
-/** Reads of values: through the near cache, and with the renewal of sliding entries. No statistics. */
+/**
+ * Reads values through the near cache and renews sliding TTLs. Callers are responsible for counting hits and misses.
+ */
 import { andThen, type MaybePromise, scopes } from '@mtaio/core/engine'
 import type { Lookup, StoreCall, StoredEntry } from '../store/cache-store.js'
 import type { CallSettings } from './client.js'
@@ -16,16 +18,16 @@ export class Reads<T> {
     private readonly reporter: Reporter<T>,
   ) {}
 
-  /** Returns the near cache, unless the calls need the store's own answer. */
+  /** Returns the near cache, or `undefined` if an explicit `consistency` level requires reading from the store. */
   nearFor({ consistency }: CallSettings): NearNamespace<T> | undefined {
     return consistency === undefined ? this.entries.near : undefined
   }
 
   /**
-   * Reads a value from the store, after a miss of the near cache.
+   * Reads a value from the store after a near cache miss.
    *
-   * @param isUse - whether the read keeps a sliding entry alive
-   * @param take - is called with the value, which saves a promise
+   * @param isUse - Whether the read renews a sliding TTL.
+   * @param take - Receives the value. A callback avoids allocating another promise.
    */
   fetch<R>(key: string, call: StoreCall, isUse: boolean, take: (value: T | undefined) => MaybePromise<R>): Promise<R> {
     const read = (keep?: Keep<T>): Promise<R> =>
@@ -36,7 +38,10 @@ export class Reads<T> {
     return near === undefined ? read() : (near.read(key, read, ({ value }) => take(value) as R) as Promise<R>)
   }
 
-  /** Returns the live value that a read has found. @throws CacheSerializationError if the key holds something unreadable */
+  /**
+   * Decodes the live value in a read result, if there is one. @throws `CacheSerializationError` if the entry is
+   * unreadable.
+   */
   valueIn(key: string, found: Lookup, isUse: boolean, call: StoreCall, keep?: Keep<T>): MaybePromise<T | undefined> {
     const entry = this.entries.liveIn(key, found)
     if (entry === undefined || this.withheldFor(entry) !== undefined) return undefined
@@ -49,18 +54,21 @@ export class Reads<T> {
     })
   }
 
-  /** For how long a live entry has counted as stale because the follower of its database lags, ms. `undefined` if it may be served. */
+  /**
+   * Returns how many milliseconds an entry has been treated as stale because change data capture (CDC) is lagging, or
+   * `undefined` if it can be served.
+   */
   withheldFor({ tags }: StoredEntry): number | undefined {
     return scopes.lag?.ageOf({ shared: this.entries.client, path: this.entries.path }, tags)
   }
 
-  /** Gives the tags of an entry that was read to the load that the caller is in. */
+  /** With `inheritTags`, adds the tags of the entry that was read to the enclosing load, if any. */
   passTags(found: Lookup | undefined): void {
     const { client, path } = this.entries
     if (scopes.inheritsTags) scopes.load?.usePart({ shared: client, path }, found?.entry?.tags)
   }
 
-  /** Moves the expiry of a sliding entry that was used, if a renewal is due. Never rejects. */
+  /** Extends a sliding entry's expiration after a read, if a renewal is due. Never rejects. */
   renew(key: string, found: Lookup, call: CallSettings): MaybePromise<void> {
     const { entry } = found
     if (entry?.sliding === undefined || this.#renewing.has(key)) return undefined
@@ -74,7 +82,7 @@ export class Reads<T> {
     const { client } = this.entries
     this.#renewing.add(key)
     try {
-      // If the key has changed, its new entry has a lifetime of its own.
+      // Ignore a `false` result. It means that the key changed, and the new entry has its own TTL.
       await client.track(this.entries.touch(key, entry, found, client.optionalCall({ consistency })))
     } catch (error) {
       this.reporter.countDegraded(error)

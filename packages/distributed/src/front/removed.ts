@@ -1,18 +1,18 @@
-/** Errors and warnings for programs that were written for release 0.1 and use something that has been removed. */
+/** Errors and warnings for programs that use a removed feature. */
 import { warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 
-/** Returns the error for a removed feature that a program cannot do without. */
+/** Returns the error for a removed feature that can't be safely ignored. */
 export function removedError(what: string, wayOut: string): CacheConfigError {
   return new CacheConfigError(`${what} was removed: ${wayOut}`)
 }
 
-/** Warns once of a removed feature whose absence leaves the program's results correct. */
+/** Warns once about a removed feature that can be ignored without affecting correctness. */
 export function warnIgnored(what: string, why: string): void {
   warn(`ignored ${what}`, `${what} has no effect any more: ${why}`)
 }
 
-/** Returns the options without those in `reasons`, and warns of each such option that was given. */
+/** Strips the options listed in `reasons`, and warns about each one that was set. */
 export function withoutIgnored<O extends object, Name extends string>(
   options: O,
   reasons: Readonly<Record<Name, string>>,

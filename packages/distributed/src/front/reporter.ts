@@ -4,16 +4,16 @@ import { Emitter, NO_COUNTS, systemClock, warn } from '@mtaio/core/engine'
 import type { ClientState } from './client.js'
 import { hideKeys } from './secret-keys.js'
 
-/** The events of every cache, and any that a store adds. */
+/** The standard cache events, plus any store-specific ones. */
 export type Events<T> = CacheEvents<T> & { [name: string]: unknown[] }
 
-/** Equal errors within this time are reported once, ms. */
+/** Identical errors within this many milliseconds are reported only once. */
 const DUPLICATE_WINDOW = 100
 
 export class Reporter<T> {
   counts = { ...NO_COUNTS }
   degradedCalls = 0
-  /** True once the namespace has been opened for originals. */
+  /** Whether to redact keys from errors. Set once the namespace is opened with `originals: true`. */
   hasSecretKeys = false
   readonly events: Emitter<Events<T>>
   #reported = { text: '', at: 0 }
@@ -30,7 +30,7 @@ export class Reporter<T> {
     return hits === 0 ? 0 : hits / (hits + misses)
   }
 
-  /** Counts a read. */
+  /** Records a hit, or a miss if `value` is `undefined`. */
   countRead(key: string, value: T | undefined): void {
     if (value === undefined) {
       this.counts.misses++
@@ -52,9 +52,12 @@ export class Reporter<T> {
     if (this.events.size !== 0) this.events.emit('delete', key)
   }
 
-  /** Counts a call that goes on without the store. Keys that fail together, as those of `getOrSetMany` do, report the same error once. */
+  /**
+   * Counts and reports a cache failure that didn't fail the operation. If many keys fail with the same error, as in
+   * `getOrSetMany`, it's reported once.
+   */
   countDegraded(error: unknown): void {
-    // Calls that `close` ends are not failures.
+    // Operations that `close` interrupts don't count as failures.
     if (this.client.isClosed) return
     this.degradedCalls++
     const { text, at } = this.#reported

@@ -1,17 +1,20 @@
 /**
- * Takes the keys out of the errors of a namespace of originals. The key of a session or a token is a secret, and errors end up in logs.
- * Codecs and stores do not know which values are originals, so the front edits an error when it hands the error out.
+ * Redacts keys from errors in `originals` namespaces, because session IDs and tokens are secrets, and errors end up in
+ * logs. Codecs and stores don't know which keys are secret, so the cache redacts each error just before exposing it.
  */
 import { isPromise, quoted, StagedTransaction } from '@mtaio/core/engine'
 import { CacheBatchError, CacheError, CacheTransactionError } from '@mtaio/exceptions'
 
 const HIDDEN = '<hidden key>'
 
-/** Edits an error and its causes in place. Programs can still read `key` and `keys`, but logs no longer show them. */
+/**
+ * Redacts an error and its causes in place. `key` and `keys` stay readable, but become non-enumerable so that logs omit
+ * them.
+ */
 export function hideKeys(error: unknown): void {
   const chain: CacheError[] = []
   for (let each = error; each instanceof CacheError && !chain.includes(each); each = each.cause) chain.push(each)
-  // A message may quote that of its cause, so each error loses the keys of all.
+  // A message may quote its cause's message, so redact every key in the chain from every error.
   const spellings = chain.flatMap(keysNamedBy).flatMap((key) => [`'${key}'`, quoted(key), JSON.stringify(key)])
   const hide = (text: string): string => spellings.reduce((rest, spelling) => rest.replaceAll(spelling, HIDDEN), text)
   if (spellings.length === 0) return
@@ -23,7 +26,7 @@ export function hideKeys(error: unknown): void {
   }
 }
 
-/** Returns what `run` does, and hides the keys in the error that it throws or rejects with. */
+/** Calls `run`, and redacts the keys from any error that it throws or rejects with. */
 export function hidingKeys<R>(run: () => R): R {
   try {
     const result = run()

@@ -1,4 +1,7 @@
-/** Transactions over a store. Core stages them; a commit passes back what was read, and the store applies all or nothing. */
+/**
+ * Cache transactions for shared caches. Core stages the writes. On commit, the store checks that the keys that were
+ * read haven't changed, and applies the writes atomically.
+ */
 import type { StandardSchema } from '@mtaio/core'
 import {
   andThen,
@@ -21,13 +24,13 @@ import { validateValues } from './validation.js'
 
 type Changes<T> = TransactionChanges<T, Lookup, EncodedValue>
 
-/** What a transaction needs of the handle that it was opened through. */
+/** The state and settings of the cache handle that opened a transaction. */
 export interface TransactionScope<T> {
   readonly state: NamespaceState<T>
   readonly settings: CallSettings
   readonly schema: StandardSchema | undefined
   checkOpen(): void
-  /** Set within `aroundTransaction`. */
+  /** Returns the object that defers writes inside `aroundTransaction`, or `undefined` outside of it. */
   deferred(): DeferredChanges<T> | undefined
 }
 
@@ -65,7 +68,7 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
     async commit(changes) {
       const deferred = scope.deferred()
       if (deferred === undefined) return commitNow(changes)
-      // Within a database transaction, values and deletions become deletions at its end.
+      // Inside a database transaction, both writes and deletions become deletions that are deferred until it ends.
       const touches = new Map([...changes.writes].filter(([, { kind }]) => kind === 'touch'))
       const outdated = [...changes.writes.keys()].filter((key) => !touches.has(key))
       await Promise.all([deferred.defer('deleteMany', outdated), commitNow({ ...changes, writes: touches })])
@@ -74,7 +77,8 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
 }
 
 async function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
-  // A refused commit stops no load, so the fences are broken only once the old values are known to be gone.
+  // Stop in-flight loads from caching only once the previous values are known to be gone, because a rejected commit
+  // shouldn't affect them.
   const breakLoads = (): void => {
     for (const [key, { kind }] of changes.writes) if (kind !== 'touch') loads.fences.breakKey(key)
   }
@@ -87,12 +91,12 @@ async function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes
   breakLoads()
 }
 
-/** Gives a commit its place among the calls for its keys. */
+/** Queues a commit behind this client's earlier operations on the same keys. */
 function submit<T>(entries: Entries<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
   const { reads, writes } = changes
   const { callOrder } = entries
   const [first] = writes
-  // A commit that only sets one key is an overwrite like `set`, and shares its round trips in the same way.
+  // A commit with one write and no reads is equivalent to `set`, so queue it as one and let it share round trips.
   if (reads.size === 0 && writes.size === 1 && first?.[1].kind === 'set') {
     const [key] = first
     const { payload: encoded, options } = first[1]
@@ -102,7 +106,7 @@ function submit<T>(entries: Entries<T>, changes: Changes<T>, call: StoreCall): P
     }
     return callOrder.change(key, { kind: 'set', cleanUp: 'commit', tags: options.tags, encoded, options, write }, call)
   }
-  // The store cannot know of the invalidations that this client has yet to deliver.
+  // Check for conflicts with this client's pending invalidations here, because the store hasn't received them yet.
   const invalidated = [...reads].filter(
     ([key, { value, token }]) => value !== undefined && callOrder.isInvalidating(key, token.entry!.tags),
   )
@@ -148,7 +152,7 @@ async function apply<T>(
         key,
         entryOf((await codec.compress(write.payload)) ?? write.payload, write.options, calledAt),
       )
-    // The payload is not encrypted anew: a store may tell by its bytes that the value is the same.
+    // Don't re-encrypt the payload, because a store may compare its bytes to tell that the value is unchanged.
     const found = reads.get(key)!.token.entry!
     const entry = touched(found, write.ttlMs, calledAt)
     return { ...entry, seal: encryption.reseal(entries.fullKeyOf(key), found, entry) }
@@ -160,9 +164,15 @@ async function apply<T>(
   if (changed !== undefined) throw conflictError(changed)
 }
 
-/** For keys whose entries would have expired by now. Readers may have renewed a sliding one. @throws CacheTransactionError */
+/**
+ * Rereads keys that appear to have expired during the transaction, because another reader may have renewed a sliding
+ * TTL.
+ *
+ * @throws `CacheTransactionError` if any of them is no longer live.
+ */
 async function checkRenewed<T>(entries: Entries<T>, keys: readonly string[], call: StoreCall): Promise<void> {
-  // A failed read has changed nothing, so it must not look like a commit with an unknown outcome.
+  // Treat a failed read as a conflict. Nothing was written, so the error must not look like a commit with an unknown
+  // outcome.
   const found = await Promise.all(
     keys.map((key) => entries.store.read(key, WITHOUT_VALUE, call).catch(() => undefined)),
   )

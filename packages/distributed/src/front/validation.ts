@@ -1,6 +1,6 @@
 /**
- * Checks values against a schema before they are stored. On a read the schema sees what the codec has made of a value, so it has to
- * accept that form, too: otherwise the write would succeed and every read would miss.
+ * Validates values against a schema before they're stored. Reads validate the deserialized value, so the schema must
+ * accept that form too. Otherwise, the write would succeed but every read would miss.
  */
 import type { StandardSchema } from '@mtaio/core'
 import { andThen, isPromise, type MaybePromise, parseStored, parseValue, quoted } from '@mtaio/core/engine'
@@ -8,7 +8,12 @@ import { CacheSerializationError } from '@mtaio/exceptions'
 import type { ValueCodec } from '../codec/value-codec.js'
 import type { NewValue } from './key-changes.js'
 
-/** Returns a promise only for an asynchronous schema. @throws CacheValueError, or as `checkReadable` */
+/**
+ * Validates each value both as given and as a read would return it. Returns a promise only if the schema is
+ * asynchronous.
+ *
+ * @throws `CacheValueError` if a value is invalid, or `CacheSerializationError` if serialization makes it invalid.
+ */
 export function validateValues<T>(
   schema: StandardSchema,
   codec: ValueCodec,
@@ -22,7 +27,7 @@ export function validateValues<T>(
   for (const each of values) {
     const check = validate(each)
     if (!isPromise(check)) continue
-    // Nobody waits for this check if a later one throws.
+    // Prevent an unhandled rejection: if a later value throws synchronously, this promise is never awaited.
     check.catch(() => undefined)
     checks.push(check)
   }
@@ -30,10 +35,10 @@ export function validateValues<T>(
 }
 
 /**
- * Checks that the schema, which has accepted `given`, also accepts what a read would return.
+ * Checks that a valid value still passes the schema after serialization.
  *
- * @param asRead - what the codec makes of `given`
- * @throws CacheSerializationError that names the codec
+ * @param asRead - The result of encoding and then decoding `given`.
+ * @throws `CacheSerializationError` if the schema rejects `asRead`.
  */
 export function checkReadable(
   schema: StandardSchema,

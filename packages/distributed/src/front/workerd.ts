@@ -1,6 +1,7 @@
 /**
- * Cloudflare Workers. Sockets and timers belong to the request or the Durable Object that made them, and end with it. A call from
- * another request would wait forever for replies, and for its own timeout.
+ * Detects a cache that's reused across requests in Cloudflare Workers. Sockets and timers there belong to the request
+ * or Durable Object that created them, and end with it. An operation from another request would hang, because neither
+ * its reply nor its timeout would ever arrive.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 
@@ -12,12 +13,15 @@ interface Socket {
 
 declare const WebSocketPair: new () => { readonly 0: Socket }
 
-/** Remembers the request that has used a cache first. */
+/** Ties a cache to the first request that uses it. */
 export class RequestGuard {
-  /** workerd has no name for a request, but throws if one request reads the socket of another. This socket connects to nothing. */
+  /**
+   * A dummy socket that identifies the owning request. workerd has no request ID, but it throws when one request
+   * accesses another's socket.
+   */
   #socket: Socket | undefined
 
-  /** @throws CacheConfigError in any other request */
+  /** @throws `CacheConfigError` if the current request isn't the one that first used the cache. */
   check(): void {
     this.#socket ??= new WebSocketPair()[0]
     try {

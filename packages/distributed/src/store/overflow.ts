@@ -1,16 +1,23 @@
 /**
- * Decides what a store's outage queue drops when it is full. A dropped deletion can cost the entries of its namespace, so the queue
- * drops the flood itself, and keeps the few deletions of other namespaces, however old they are.
+ * Decides what to drop when a store's retry queue overflows. Dropping a deletion can force its whole namespace to be
+ * discarded, so the queue drops the namespaces that flood it, and keeps the deletions of other namespaces regardless of
+ * age.
  */
 
-/** The size of the queue of one Redis server. A missed write takes about 400 bytes. */
+/** The capacity of each Redis server's retry queue. A queued write uses about 400 bytes. */
 export const MAX_MISSED_WRITES = 30_000
-/** A store remembers so many namespaces whose deletions it has dropped. Beyond that it discards the whole cache. */
+/**
+ * The maximum number of namespaces with dropped deletions that a store tracks. Beyond that, it discards the whole
+ * cache.
+ */
 export const MAX_LOST_NAMESPACES = 100_000
-/** An overflow frees at least this fraction of the queue, so that the search for the flood is rare. */
+/** An overflow frees at least this fraction of the queue, so that the full scan in `groupsToDrop` runs rarely. */
 const FREED_FRACTION = 1 / 10
 
-/** Returns the groups to drop, with their names: the largest ones, and as few as free enough room. */
+/**
+ * Groups the queued items by name, and returns the groups to drop: the largest first, and only as many as needed to
+ * free enough space.
+ */
 export function groupsToDrop<T>(queued: readonly T[], groupOf: (item: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>()
   for (const item of queued) {

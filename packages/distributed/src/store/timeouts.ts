@@ -1,37 +1,41 @@
 /**
- * The words that all timeouts of a shared cache have in common. They never name a key, which may be a secret.
+ * Shared wording for timeout messages. They never include a key, because it may be a secret.
  *
- * A call has one deadline, and these steps take only a part of it. "Left" is the time until that deadline when the step begins.
+ * Each operation has one deadline, and the following steps get only part of the time. "The rest" is the time that
+ * remains until the deadline when the step starts.
  *
- * | file                                         | step                                                  | takes at most                 |
- * | -------------------------------------------- | ----------------------------------------------------- | ----------------------------- |
- * | `front/client.ts`                            | a read or fill that the call can do without           | 1/4 of the timeout            |
- * | `front/loading/lookups.ts`                   | the second read, if the store has missed that one     | 3/4 of the timeout            |
- * | `front/order/call-order.ts`                  | a tag's wait for changes that may concern it          | 1/4 of the timeout            |
- * | `front/order/update-round.ts`                | giving up early, with a call that a refusal has ended | 1/8 of the timeout            |
- * | `sqlite/sqlite-namespace.ts`                 | freeing the room of invalidated entries               | 1/2 of the timeout            |
- * | `redis/store/deletion.ts`                    | the write of a `delete`, after the slowest read       | 1/8 to 1/2 of what is left    |
- * | `redis/store/overlapping-loads.ts`           | a refresh's attempts before it deletes the old value  | 3/4 of what is left           |
- * | `redis/layouts/slots.ts`                     | the search for a namespace's slots                    | 1/2 of what is left           |
- * | `redis/layouts/slots.ts`                     | one command of that search                            | 1/4 of what is left           |
- * | `redis/replicas/readiness.ts`                | the margin for reporting why no server is ready       | 1/2 of what is left, or 25 ms |
- * | `redis/replicas/notes/known-notes.ts`              | the wait for the servers' notes                       | 1/2 of what is left           |
- * | `redis/replicas/writes/decision.ts`                 | one attempt of a write that can be repeated           | 1/4 of what is left (*)       |
- * | `redis/replicas/writes/replicate.ts`                | taking a refused fill back                            | 1/2 of what is left           |
- * | `redis/replicas/writes/replicate.ts`                | the wait for a slow replica before the note           | 1/2 of what is left           |
- * | `redis/replicas/writes/acknowledgement.ts`          | the wait for stragglers                               | 1/2 of what is left, or 50 ms |
- * | `redis/replicas/retry.ts`                    | the time that is kept for the answer to a retry       | 1/2 of what is left           |
- * | `redis/transport/pending-reply.ts`           | silence before a connection is checked                | 1/4 of what is left           |
- * | `redis/transport/topology/cluster-pushes.ts` | opening the push connections                          | 1/2 of what is left           |
- * | `redis/transport/topology/cluster-scan.ts`   | one page of a scan                                    | 1/2 of what is left           |
- * | `redis/transport/topology/first-answer.ts`   | the wait before the next of n servers is asked        | 1/(n+1) of that, or 200 ms    |
+ * | File                                         | Step                                                 | Limit                     |
+ * | -------------------------------------------- | ---------------------------------------------------- | ------------------------- |
+ * | `front/client.ts`                            | An optional read, or storing a loaded value          | 1/4 of the timeout        |
+ * | `front/loading/lookups.ts`                   | Retrying a failed optional read                      | 3/4 of the timeout        |
+ * | `front/order/call-order.ts`                  | Waiting for writes before invalidating a tag         | 1/4 of the timeout        |
+ * | `front/order/update-round.ts`                | Failing early when a shared write can't be sent      | 1/8 of the timeout        |
+ * | `sqlite/sqlite-namespace.ts`                 | Reclaiming the space of invalidated entries          | 1/2 of the timeout        |
+ * | `redis/store/deletion.ts`                    | Writing a deletion after the slowest read            | 1/8 to 1/2 of the rest    |
+ * | `redis/store/overlapping-loads.ts`           | Retrying a refresh before deleting the stale value   | 3/4 of the rest           |
+ * | `redis/layouts/slots.ts`                     | Searching for a namespace's slots                    | 1/2 of the rest           |
+ * | `redis/layouts/slots.ts`                     | One command in that search                           | 1/4 of the rest           |
+ * | `redis/replicas/readiness.ts`                | The margin for reporting why no server is ready      | 1/2 of the rest, or 25 ms |
+ * | `redis/replicas/notes/known-notes.ts`        | Waiting for the servers' notes on missed writes      | 1/2 of the rest           |
+ * | `redis/replicas/writes/decision.ts`          | One attempt at a retryable write                     | 1/4 of the rest (*)       |
+ * | `redis/replicas/writes/replicate.ts`         | Rolling back a rejected write of a loaded value      | 1/2 of the rest           |
+ * | `redis/replicas/writes/replicate.ts`         | Waiting for a slow replica before writing a note     | 1/2 of the rest           |
+ * | `redis/replicas/writes/acknowledgement.ts`   | Waiting for stragglers                               | 1/2 of the rest, or 50 ms |
+ * | `redis/replicas/retry.ts`                    | The time reserved for the reply to a retry           | 1/2 of the rest           |
+ * | `redis/transport/pending-reply.ts`           | Waiting before checking a silent connection          | 1/4 of the rest           |
+ * | `redis/transport/topology/cluster-pushes.ts` | Opening the push connections                         | 1/2 of the rest           |
+ * | `redis/transport/topology/cluster-scan.ts`   | One page of a scan                                   | 1/2 of the rest           |
+ * | `redis/transport/topology/first-answer.ts`   | Waiting before trying the next of n servers          | 1/(n+1) of it, or 200 ms  |
  *
- * (*) The attempt gets at least 500 ms if so much is left.
+ * (*) The attempt gets at least 500 ms if that much time remains.
  */
 
 export const LIMIT_ADVICE = '`operationTimeout` sets the limit of a call, or `timeout` of `cache.with`'
 
-/** Keeps two digits, so that calls which fail together have one message, and are reported once. */
+/**
+ * Rounds a duration to two significant digits, so that operations that fail together get the same message and are
+ * reported once.
+ */
 export function aboutMs(ms: number): string {
   return `${Math.round(Number(Math.max(0, ms).toPrecision(2)))} ms`
 }

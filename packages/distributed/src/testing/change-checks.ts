@@ -1,9 +1,9 @@
-/** Store contract: `watch`, for stores that have it. */
+/** Store contract tests for the optional `watch` method. */
 import { deepStrictEqual as equal, ok } from 'node:assert'
 import type { ChangeListener } from '../store/cache-store.js'
 import type { StoreChecks, StoreClient } from './store-client.js'
 
-/** Knows whether a near cache would still have the entry `key` with the tag `t` in the namespace `n`. */
+/** Simulates a near cache with one entry: the key `key`, tagged `t`, in the namespace `n`. */
 class OneEntry implements ChangeListener {
   isKept = false
   isVerified = false
@@ -42,7 +42,7 @@ const CHANGES: readonly ((client: StoreClient) => Promise<unknown>)[] = [
   (client) => client.in('n').deletePrefix('ke'),
   (client) => client.in('n').clear(),
   (client) => client.clear(),
-  // Between two looks the new entry has come and gone.
+  // The new entry is written and invalidated between two `verify` calls, but the write must still be reported.
   async (client) => {
     await client.in('n').write('key', 'new', { tags: ['other'] })
     await client.in('n').deleteTag('other')

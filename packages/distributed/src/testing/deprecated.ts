@@ -1,7 +1,10 @@
-/** The simulator is no longer published. `@mtaio/distributed/testing` still has its names, and using one says so. */
+/**
+ * Stubs for the simulator, which isn't published. Importing these names still works, but using one throws an
+ * explanatory error.
+ */
 import { removedError } from '../front/removed.js'
 
-/** @deprecated Throws. Test with `CacheNode`s, or with `cacheContract` of `@mtaio/core/testing`. */
+/** @deprecated Always throws. Test with `CacheNode`, or with `cacheContract` from `@mtaio/core/testing`. */
 function removed(..._ignored: unknown[]): never {
   throw removedError(
     'the simulator of @mtaio/distributed/testing',
@@ -9,7 +12,7 @@ function removed(..._ignored: unknown[]): never {
   )
 }
 
-/** @deprecated Reading it throws. */
+/** @deprecated Throws on any property access, because the simulator isn't published. */
 const removedList: readonly never[] = new Proxy<never[]>([], { get: removed })
 
 export {

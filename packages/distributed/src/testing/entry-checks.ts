@@ -1,4 +1,4 @@
-/** Store contract: what is written comes back, until it ends or is invalidated. */
+/** Store contract tests: an entry can be read back unchanged until it expires or is invalidated. */
 
 import { deepStrictEqual as equal, ok } from 'node:assert'
 import { FOREVER } from '@mtaio/core/engine'
@@ -8,7 +8,7 @@ import { type StoreChecks, type StoreClient, TTL } from './store-client.js'
 
 const ODD_TEXTS = ['a\0b', 'a\0c', '\x01', '\x010000', "'; --", '%_*?[', '/:', 'ü😀', '\ufeff', '\u{10ffff}', ' ']
 
-/** The fields that have to come back exactly. */
+/** Extracts the entry fields that a store must preserve exactly. */
 function fieldsOf(entry: StoredEntry | undefined): object | undefined {
   if (entry === undefined) return undefined
   const { codec, compressed, expiresAt, fingerprint, loadedTtl } = entry

@@ -1,10 +1,13 @@
-/** Store contract: a write that depends on a read is made only if no client has changed the key since. */
+/** Store contract tests: a conditional write succeeds only if no client has changed the key since it was read. */
 import { deepStrictEqual as equal, notStrictEqual as notEqual, ok } from 'node:assert'
 import { type StoreChecks, type StoreClient, TTL } from './store-client.js'
 
 type Change = (client: StoreClient) => Promise<unknown>
 
-/** Each concerns a load of `key` that names the tag `t` at its end, whatever the key holds. */
+/**
+ * Changes that must stop an in-flight load of `key` from being stored with the tag `t`, regardless of the key's initial
+ * state.
+ */
 export const CHANGES: readonly Change[] = [
   (client) => client.write('key', 'newer'),
   (client) => client.remove('key'),
@@ -14,7 +17,7 @@ export const CHANGES: readonly Change[] = [
   (client) => client.deletePrefix('key'),
   (client) => client.deleteTag('t'),
   (client) => client.expireTag('t'),
-  // The write has to count although its entry is gone.
+  // The write must still block the load, even though the written entry is already gone.
   (client) => client.write('key', 'newer', { tags: ['other'] }).then(() => client.deleteTag('other')),
 ]
 
@@ -30,7 +33,7 @@ const UNRELATED: readonly Change[] = [
   (client) => client.in('n').clear(),
 ]
 
-/** What the key holds when it is read. */
+/** The initial states to test: the key is missing, live, or stale. */
 const STARTS: readonly Change[] = [
   (client) => client.remove('key'),
   (client) => client.write('key', 'old'),
@@ -128,7 +131,7 @@ export const fenceChecks: StoreChecks = {
   },
 
   'a commit applies all its writes, or none and names a key that has changed': async (a, b) => {
-    // A store may ask for a common hash tag.
+    // The keys share the hash tag `{t}`, because stores such as Redis Cluster require one for transactions.
     const [read, written, deleted] = ['{t}read', '{t}written', '{t}deleted'] as const
     const writes = new Map([
       [written, a.entry('new')],

@@ -1,9 +1,11 @@
-/** Store contract: which of a load and a concurrent change wins does not depend on which arrives first. */
+/**
+ * Store contract tests: when a load races with a change, the winner doesn't depend on which reaches the store first.
+ */
 import { deepStrictEqual as equal, notStrictEqual as notEqual, ok } from 'node:assert'
 import type { Lookup } from '../store/cache-store.js'
 import { type StoreChecks, type StoreClient, TTL } from './store-client.js'
 
-/** What the key holds when the loads begin. */
+/** The initial states to test: the key is unused, deleted, live, expired by its TTL, or expired by a tag. */
 const STARTS: readonly ((client: StoreClient, key: string) => Promise<unknown>)[] = [
   async () => undefined,
   (client, key) => client.remove(key),
@@ -21,7 +23,7 @@ async function touch(client: StoreClient, key: string): Promise<void> {
   equal(await client.space.touch(key, lifetime, await client.read(key, 'change'), client.call), true)
 }
 
-/** What `expire` does. */
+/** Replaces the entry with a stale copy, as `cache.expire` does. */
 function makeStale(client: StoreClient, key: string, found: Lookup): Promise<boolean> {
   const stale = { ...found.entry!, expiresAt: client.after(-1000), staleFor: TTL }
   return client.space.replace(key, stale, found, client.call)
@@ -105,7 +107,7 @@ export const loadChecks: StoreChecks = {
     await a.fill('key', 'loaded', await a.read('key', 'load'), ['t'])
     advance(60_000)
     await b.expireTag('t')
-    // The time of `b` may be slightly ahead. Until `a` has reached it, `a` reports its own time, as no entry is stale since the future.
+    // The clock of `b` may be slightly ahead. Let `a` catch up, because it caps `staleSince` at its own current time.
     advance(1000)
     const { staleSince } = await a.read('key')
     ok(staleSince !== undefined)

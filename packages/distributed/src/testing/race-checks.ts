@@ -1,6 +1,6 @@
 /**
- * Store contract: the check and the write of a conditional call are one step. A store without that lock passes every case
- * whose calls follow each other, so these cases let two clients call at once.
+ * Store contract tests: a conditional write must check and write atomically. A non-atomic store passes every sequential
+ * test, so these tests run two clients concurrently.
  */
 import { strictEqual as equal, notStrictEqual as notEqual, ok } from 'node:assert'
 import type { Lookup } from '../store/cache-store.js'
@@ -8,11 +8,14 @@ import { CHANGES } from './fence-checks.js'
 import { type StoreCheck, type StoreChecks, type StoreClient, TTL } from './store-client.js'
 
 /**
- * By how many reads a change starts after the conditional call, or before it if negative. The two may need different numbers of
- * round trips, and a read is a delay that scales with the store.
+ * How long after the conditional write the competing change starts (negative means before), since the two may need
+ * different numbers of round trips. The unit is one read, so that the delay scales with the store's latency.
  */
 const LAGS = [-2, -1, 0, 1, 2]
-/** How often two equal calls race. The first rounds may not overlap, because a pool still opens its connections. */
+/**
+ * How many times to repeat each race. The first attempts may not overlap, because a pool may still be opening
+ * connections.
+ */
 const ROUNDS = 5
 
 async function afterReads(client: StoreClient, reads: number, call: () => Promise<unknown>): Promise<void> {
@@ -21,9 +24,10 @@ async function afterReads(client: StoreClient, reads: number, call: () => Promis
 }
 
 /**
- * Whichever call comes first, the value must be gone in the end: the change either refuses the write or undoes it.
+ * Races a conditional write against each kind of change. In either order, the value must end up gone, because the
+ * change either blocks the write or undoes it.
  *
- * @param write - stores the value `old` with the tag `t`, on the condition that the key is as it was found
+ * @param write - Stores the value `old` with the tag `t`, provided that the key hasn't changed since it was read.
  */
 function racesWithChanges(
   purpose: 'load' | 'change',
@@ -62,7 +66,7 @@ export const raceChecks: StoreChecks = {
 
   'of two commits that each change what the other has read, at most one succeeds': async (a, b) => {
     for (let round = 0; round < ROUNDS; round++) {
-      // A store may ask for a common hash tag.
+      // The keys share the hash tag `{t}`, because stores such as Redis Cluster require one for transactions.
       const [left, right] = [`{t}left${round}`, `{t}right${round}`]
       const [ofA, ofB] = [await a.read(left, 'change'), await b.read(right, 'change')]
       const conflicts = await Promise.all([

@@ -1,4 +1,4 @@
-/** One client of a store under test, with short forms of its calls. Values are text. */
+/** A test helper that wraps one store client with shorthand methods for string values. */
 
 import { decodeUtf8 } from '../codec/utf8.js'
 import type {
@@ -12,13 +12,16 @@ import type {
   StoreNamespace,
 } from '../store/cache-store.js'
 
-/** @param advance - moves the time of both clients, ms */
+/** @param advance - Advances both clients' clocks by the given number of milliseconds. */
 export type StoreCheck = (a: StoreClient, b: StoreClient, advance: (ms: number) => void) => Promise<void>
 export type StoreChecks = Readonly<Record<string, StoreCheck>>
 
-/** Of each call, ms. It is for stores that hang, not for slow machines. */
+/**
+ * The timeout for each store call, in milliseconds. It's generous, so that it catches hung stores without failing on
+ * slow machines.
+ */
 export const TIMEOUT = 20_000
-/** Of entries, unless a check says otherwise, ms. */
+/** The default TTL for test entries, in milliseconds. */
 export const TTL = 600_000
 const TEXT_CODEC = 1
 
@@ -45,7 +48,7 @@ export class StoreClient {
     return new StoreClient(this.store, names)
   }
 
-  /** The instant in so many ms. */
+  /** Returns the timestamp `ms` milliseconds from now, in the store's time. */
   after(ms: number): number {
     return Math.floor(this.store.now()) + ms
   }
@@ -70,7 +73,7 @@ export class StoreClient {
     return this.space.read(key, { withValue: true, purpose }, this.call)
   }
 
-  /** The live value. */
+  /** Returns the key's value, or `undefined` if it's missing or stale. */
   async get(key: string): Promise<string | undefined> {
     const { entry, staleSince } = await this.read(key)
     return entry && staleSince === undefined ? decodeUtf8(entry.payload) : undefined

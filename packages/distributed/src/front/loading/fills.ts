@@ -1,7 +1,7 @@
 /**
- * The write after a load. A loaded value is stored only if the store finds the key as it was read, so a change by any client since
- * the load began wins over the value. The caller gets the value even if it cannot be stored, and the old value is
- * then removed.
+ * Writes a loaded value to the store (a *fill*). To prevent the cache-aside race condition, the write succeeds only if
+ * no client has changed the key since it was read before the load. If the value can't be stored, the caller still gets
+ * it, and the previous value is removed.
  */
 import type { Fence, Storing } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
@@ -15,9 +15,9 @@ import type { LoadLookup } from './found.js'
 import { RecentKeys } from './recent-keys.js'
 
 export class Fills<T> {
-  /** The keys of the latest fills. */
+  /** The keys that loaded values were most recently written to. */
   readonly recent = new RecentKeys()
-  /** False from a fill that could not reach the store until the next one that does. */
+  /** Whether the most recent attempt to write a loaded value reached the store. */
   #isStoreReachable = true
 
   constructor(
@@ -25,7 +25,7 @@ export class Fills<T> {
     private readonly reporter: Reporter<T>,
   ) {}
 
-  /** Stores a loaded value, and returns it as a hit would. */
+  /** Stores a loaded value, and returns it in the form that a later cache hit would have. */
   async fill(key: string, loaded: T, storing: Storing, fence: Fence, found: LoadLookup<T>): Promise<T> {
     const { client } = this.entries
     const { lookup, keepInOutage } = found
@@ -34,7 +34,7 @@ export class Fills<T> {
     const { force, schema } = found.call.options
     const mayStore = (): boolean => storing.isStored && fence.holds(storing.tags) && !client.isClosed
     const { value, encoded } = this.#encode(key, loaded, hasPlace && mayStore())
-    // The caller gets the value through the schema, so a value that the codec spoils fails the load.
+    // The caller receives the value through the schema, so fail the load if serialization makes the value invalid.
     const checked = schema && checkReadable(schema, client.options.codec, key, loaded, value)
     if (checked !== undefined) await checked
     const isCurrent = mayStore()
@@ -45,10 +45,12 @@ export class Fills<T> {
       await this.#keepInOutage(key, encoded, storing, fence, keepInOutage!)
     } else if (isWanted && encoded !== undefined) {
       const stored = client.track(this.#store(key, value, encoded, storing, found))
-      // Only the store can tell whether the callers who have joined the load may have its value.
+      // If other callers joined this load, wait for the write. Only the store knows whether a tag was invalidated, in
+      // which case they can't use the value.
       const needsVerdict = found.mayHaveJoiners === true && (storing.tags?.length ?? 0) > 0
       const waits = client.options.waitsForWrite || needsVerdict || found.releaseLease !== undefined
-      // While writes fail, loads do not wait for them. A forced load is a change, and has to know whether the old value is gone.
+      // Don't wait for the write while the store is unreachable. A forced load always waits, because like `set`, it
+      // must know whether the previous value is gone.
       if (force || (waits && this.#isStoreReachable)) await stored
     }
     if (isWanted) this.recent.add(key)
@@ -56,7 +58,7 @@ export class Fills<T> {
     return value
   }
 
-  /** Removes a value that a load has outdated, unless the key has changed since it was read. */
+  /** Removes the previous value after a load showed it to be outdated, unless the key has changed since it was read. */
   remove(key: string, found: LoadLookup<T> | undefined): void {
     const { entries } = this
     const { client } = entries
@@ -68,15 +70,20 @@ export class Fills<T> {
     found.removal = client.track(removal).catch((error: unknown) => this.reporter.countDegraded(error))
   }
 
-  /** Removes the entry that was found. A forced load also removes it if it was expired meanwhile, which counts as a change. */
+  /**
+   * Removes the entry that was read before the load. A forced load removes it even if it has been expired since, which
+   * would normally block the conditional delete.
+   */
   async #removeFound(found: LoadLookup<T>, lookup: Lookup, call: StoreCall): Promise<void> {
     const { entries } = this
     const { key } = found
-    // The load may have given way to a later forced one, whose value a deletion would keep out.
+    // `'changed'` may mean that a later forced load superseded this one. Deleting the key would then stop that load
+    // from caching its value.
     const mayHaveGivenWay = found.fillResult === 'changed'
     const isRemoved = !mayHaveGivenWay && (await entries.removeIfUnchanged(key, lookup, call, cleanUpOf(found)))
     if (isRemoved || !found.call.options.force || (mayHaveGivenWay && found.live === undefined)) return
-    // A store that does not order forced loads refuses this one as soon as a later one has begun, and keeps the old value.
+    // A store that doesn't order forced loads rejects this one as soon as a later one starts, so the previous value may
+    // still be there.
     const mayBeOld = !lookup.isForced
     const latest = await entries.read(key, { withValue: mayBeOld, purpose: 'change' }, call)
     if (latest.staleSince !== undefined || (mayBeOld && isSameEntry(lookup.entry, latest.entry))) {
@@ -84,15 +91,18 @@ export class Fills<T> {
     }
   }
 
-  /** For a new value that cannot be stored. Never rejects. */
+  /** Removes the previous value when the newly loaded one can't be stored. Never rejects. */
   async #removeOld(key: string, found: LoadLookup<T>): Promise<void> {
-    // An original outlasts a failed write.
+    // An `originals` namespace keeps the previous value after a failed write, because it can't be reloaded.
     if (found.call.settings.isOriginal) return
     if (found.lookup?.entry !== undefined || found.call.options.force) this.remove(key, found)
     await found.removal
   }
 
-  /** Gives a loaded value the shape of a hit, even if it is not stored. A value that the codec refuses stays as it is. */
+  /**
+   * Encodes a loaded value, and converts it to the form that a cache hit would return, even if it won't be stored. If
+   * encoding fails, returns the value unchanged.
+   */
   #encode(key: string, loaded: T, isWanted: boolean): { value: T; encoded?: EncodedValue } {
     const { codec } = this.entries.client.options
     if (loaded === undefined || !(isWanted || codec.convertsValues)) return { value: loaded }
@@ -105,7 +115,10 @@ export class Fills<T> {
     }
   }
 
-  /** Keeps a copy in the near cache, as the store would keep one: the loader may go on changing its object. */
+  /**
+   * Caches a loaded value in the near cache during an outage. It stores a copy, because the loader may keep mutating
+   * its object.
+   */
   async #keepInOutage(
     key: string,
     encoded: EncodedValue,
@@ -122,7 +135,7 @@ export class Fills<T> {
     }
   }
 
-  /** Never rejects. */
+  /** Writes a loaded value to the store. Failures are reported through `countDegraded`, so this never rejects. */
   async #store(key: string, value: T, encoded: EncodedValue, storing: Storing, found: LoadLookup<T>): Promise<void> {
     const { entries } = this
     const { force } = found.call.options
@@ -146,14 +159,17 @@ function optionsOf({ ttl, slidingMs, tags, fingerprint, staleFor, refreshAhead }
   return { ttlMs: ttl, slidingMs, tags, fingerprint, staleFor, loadedTtl: refreshAhead > 0 ? ttl : undefined }
 }
 
-/** Whether two reads have found the same value with the same end. The renewal of a sliding entry does not count as a difference. */
+/** Whether two entries have the same payload and final expiration time. Sliding renewals are ignored. */
 function isSameEntry(a: StoredEntry | undefined, b: StoredEntry | undefined): boolean {
   if (a === undefined || b === undefined) return false
   if ((a.sliding?.limit ?? a.expiresAt) !== (b.sliding?.limit ?? b.expiresAt)) return false
   return a.payload.length === b.payload.length && a.payload.every((byte, index) => byte === b.payload[index])
 }
 
-/** A forced load is a change like `set`: if its write fails, the old value is deleted, at once or from the store's queue. */
+/**
+ * Returns the cleanup policy for a failed write. As with `set`, a forced load deletes the previous value, either
+ * immediately or through the store's retry queue.
+ */
 function cleanUpOf<T>({ call }: LoadLookup<T>): ChangeKind {
   return call.options.force ? 'outdates-old' : 'keeps-old'
 }

@@ -1,19 +1,22 @@
 /**
- * Holds back a forced load that a later call of this client has overtaken. Such a load sends nothing to the store, so other clients
- * read the old value until that later call has replaced it.
+ * Delays the return of a forced load that was superseded by a later operation from this client. A superseded load
+ * writes nothing, so other clients keep reading the stale value until the later operation replaces it.
  */
 import { type Entries, WITHOUT_VALUE } from '../entries.js'
 import type { Reporter } from '../reporter.js'
 import type { LoadLookup } from './found.js'
 
-/** The result of a forced load on its way to the store: a value, or the removal of the old one. */
+/** The in-flight store update for a forced load, which either writes the new value or removes the previous one. */
 interface Delivery<T> {
   readonly found: LoadLookup<T>
   readonly ended: Promise<void>
 }
 
 export class ForcedResults<T> {
-  /** By key. A delivery may take several calls of the store, between which the key's queue is empty. */
+  /**
+   * The latest in-flight update for each key. The key's queue can't track this, because it's empty between the store
+   * calls of one update.
+   */
   readonly #latest = new Map<string, Delivery<T>>()
 
   constructor(
@@ -21,7 +24,7 @@ export class ForcedResults<T> {
     private readonly reporter: Reporter<T>,
   ) {}
 
-  /** Notes that a forced load has answered, and has overtaken the earlier loads of its key. */
+  /** Records that a forced load has produced a result, which supersedes earlier loads of the same key. */
   begin(found: LoadLookup<T>): void {
     if (found.endDelivery !== undefined) return
     const ended = new Promise<void>((resolve) => {
@@ -31,15 +34,16 @@ export class ForcedResults<T> {
   }
 
   /**
-   * Resolves when the store has the load's own result, or the change that has taken its place. Never rejects.
+   * Resolves once the store has this load's result or the change that superseded it. Never rejects.
    *
-   * @param hasGivenWay - whether the load has answered, and was overtaken
+   * @param hasGivenWay - Whether the load produced a result but was superseded.
    */
   async end(found: LoadLookup<T>, hasGivenWay: boolean): Promise<void> {
     const { key, removal, fillResult } = found
     if (removal !== undefined) await removal
     else if (hasGivenWay && fillResult !== 'stored') {
-      // The store has answered this delivery. If it lasted until the next one ended, steady traffic would chain them without end.
+      // The store has responded to this write, so release the earlier loads now. If each load also waited for the next,
+      // steady traffic could block them forever.
       if (fillResult !== undefined) found.endDelivery?.()
       await this.#awaitLaterCalls(found)
     }

@@ -1,11 +1,11 @@
-/** What the steps of `getOrSet` pass to each other: the call, and what its read found. */
+/** The state passed between the stages of `getOrSet`: its arguments and the result of its cache read. */
 import type { Load } from '@mtaio/core'
 import type { CheckedLoading, Handle } from '@mtaio/core/engine'
 import type { FillResult, Lookup, StoredEntry } from '../../store/cache-store.js'
 import type { CallSettings } from '../client.js'
 import type { EntryFacts, NearEntry } from '../near/near-namespace.js'
 
-/** One call of `getOrSet` or `getOrSetMany`. */
+/** The arguments and settings of one `getOrSet` or `getOrSetMany` call. */
 export interface LoadCall<T> {
   readonly load: Load<T>
   readonly options: CheckedLoading
@@ -16,32 +16,35 @@ export interface LoadCall<T> {
 /** The fields of an entry that decide whether a call may use it, and whether a refresh is due. */
 export type Freshness = Pick<StoredEntry, 'expiresAt' | 'sliding' | 'fingerprint' | 'loadedTtl'>
 
-/** What a read found out about a key. If a load follows, the load keeps its state here, too. */
+/** The result of reading a key for `getOrSet`. If a load follows, this object also holds the load's state. */
 export interface LoadLookup<T> {
   readonly key: string
   readonly call: LoadCall<T>
-  /** The store's answer. Without one, as in an outage, a loaded value is not stored. */
+  /** The store's read result. If it's `undefined`, as in an outage, the loaded value isn't written to the store. */
   lookup: Lookup | undefined
-  /** The live value as it is stored, whether or not this call can use it. */
+  /** The unexpired cached value before schema parsing, whether or not this call can use it. */
   live: { readonly value: T; readonly entry: Freshness } | undefined
-  /** The live value after the call's schema; `undefined` if the call has to load. */
+  /** The value to return on a hit, parsed by the call's schema. `undefined` if the call has to load. */
   hit: T | undefined
   stale: { readonly value: T; readonly since: number; readonly fingerprint: string | undefined } | undefined
-  /** Set if the store did not answer: keeps the loaded value in the near cache instead. */
+  /** Caches the loaded value in the near cache instead of the store. Set only if the store didn't respond. */
   keepInOutage?: ((value: T, entry: EntryFacts) => void) | undefined
   /** True once another caller has considered joining the load that began with this read. */
   mayHaveJoiners?: boolean
-  /** Set while this client holds the key's lease: lets other clients load the key. */
+  /** Releases the key's lease so that other clients can load it. Set only if this client holds the lease. */
   releaseLease?: (() => void) | undefined
-  /** True if the holder of the lease has stored the value, and this client has read it. */
+  /** Whether this client got the value from another client that held the lease and loaded it. */
   wasLoadedElsewhere?: boolean
-  /** Set while the store looks for writes of the key. */
+  /** Stops the store from watching for concurrent writes to the key. Set while `watchLoad` is active. */
   stopWatching?: (() => void) | undefined
-  /** What the store has said to the loaded value. */
+  /** Whether the store accepted the loaded value, and if not, why. */
   fillResult?: FillResult
-  /** The removal of a value that the load has outdated and does not replace, by the load itself or by a later call. */
+  /**
+   * The pending removal of an outdated value that this load doesn't overwrite. Either the load or a later operation
+   * performs it.
+   */
   removal?: Promise<unknown>
-  /** Set once the result of a forced load is on its way to the store: lets the loads that it has overtaken return. */
+  /** Unblocks the earlier loads that this forced load superseded. Set once its result is being written to the store. */
   endDelivery?: () => void
 }
 

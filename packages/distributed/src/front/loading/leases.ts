@@ -1,6 +1,6 @@
 /**
- * `singleFlight: 'cluster'`: a client loads a key only while it holds the key's lease, and the other clients poll for the value.
- * A lease only saves loads: if the store does not answer, every client loads.
+ * Implements `singleFlight: 'cluster'`. The client that holds a key's lease loads it, while other clients poll for the
+ * value. Leases are only an optimization: if the store doesn't respond, every client loads.
  */
 import type { Load, LoadContext } from '@mtaio/core'
 import { type CheckedLoading, onAbort, setWaitingTimer } from '@mtaio/core/engine'
@@ -8,9 +8,9 @@ import type { Entries } from '../entries.js'
 import type { LoadLookup } from './found.js'
 import type { Lookups } from './lookups.js'
 
-/** Pauses between reads of a value that another client loads, ms. */
+/** The polling backoff while another client loads the value, in milliseconds. */
 const POLL_PAUSE = { first: 25, longest: 250 }
-/** After this time another client loads too, because the holder of the lease may have died, ms. */
+/** The lease expires after this many milliseconds, so that another client can take over if its holder crashes. */
 const DEFAULT_LEASE_TTL = 10_000
 
 export class Leases<T> {
@@ -19,7 +19,10 @@ export class Leases<T> {
     private readonly lookups: Lookups<T>,
   ) {}
 
-  /** Returns a function that calls `load` under the lease, or returns the value that the holder of the lease has stored. */
+  /**
+   * Wraps a loader so that it runs only while holding the key's lease. If another client stores the value first, the
+   * wrapper returns that value.
+   */
   around(load: Load<T>, { force, timeout, lease = DEFAULT_LEASE_TTL }: CheckedLoading, found: LoadLookup<T>): Load<T> {
     const { store, client } = this.entries
     const begun = found.lookup
@@ -27,12 +30,12 @@ export class Leases<T> {
     return async (context: LoadContext<T>) => {
       const { key, signal } = context
       for (let pause = POLL_PAUSE.first; ; pause = Math.min(2 * pause, POLL_PAUSE.longest)) {
-        // The lease ends with the callers' timeout, so that a load which hangs lets the next one begin.
+        // Cap the lease at the load's timeout, so that a hung load doesn't block the next one.
         found.releaseLease = await this.#take(key, signal, Math.min(lease, timeout))
         const latest = await this.lookups.findAgain(key, found.call)
         const isNew = latest.lookup !== undefined && store.hasChanged(key, begun, latest.lookup)
         if (!force && latest.hit !== undefined && isNew) {
-          // The value is stored already, and without a lookup it is not stored again.
+          // Another client has already stored the value. Clearing `lookup` prevents it from being stored again.
           found.lookup = undefined
           found.wasLoadedElsewhere = true
           context.setTags(latest.lookup!.entry!.tags)
@@ -40,8 +43,8 @@ export class Leases<T> {
         }
         if (signal.aborted) throw signal.reason
         if (found.releaseLease !== undefined) {
-          // The load begins only now, so earlier changes must not refuse its value.
-          // A forced load needs the result of a forced read, or any refresh that begins later would refuse its value.
+          // The load only starts now, so use a fresh lookup, or changes made during the wait would stop its value from
+          // being cached. A forced load needs a forced read, or any refresh that starts later would block its value.
           if (!force) found.lookup = latest.lookup
           else if (isNew) found.lookup = await this.lookups.beginAgain(key, found.call)
           return load(context)
@@ -51,7 +54,7 @@ export class Leases<T> {
     }
   }
 
-  /** Returns the function that ends the lease, or `undefined` while another client holds it. */
+  /** Acquires the key's lease. Returns a function that releases it, or `undefined` if another client holds it. */
   async #take(key: string, signal: AbortSignal, ttl: number): Promise<(() => void) | undefined> {
     const { client, store } = this.entries
     const nothing = async (): Promise<void> => undefined

@@ -1,7 +1,8 @@
 /**
- * `getOrSet` over a store. Core's `Loader` shares and times the loads; `Lookups` reads before a load, and `Fills` stores after it.
+ * Implements `getOrSet` for shared caches. Core's `Loader` coalesces loads and enforces their timeouts, `Lookups` reads
+ * the cache before a load, and `Fills` stores the result.
  *
- * If the store does not answer, or the stored value cannot be decoded, the caller gets the loader's value.
+ * If the store doesn't respond or the cached value can't be decoded, the call falls back to the loader.
  */
 import type { Clock, Load } from '@mtaio/core'
 import {
@@ -36,7 +37,10 @@ import { Lookups } from './lookups.js'
 import { raceWithStore } from './outages.js'
 import { ReplacedResults } from './replaced-results.js'
 
-/** Of one `getOrSetMany`. A key takes about 7 KB while it is loaded and stored. */
+/**
+ * The maximum number of keys that one `getOrSetMany` call processes concurrently. Each uses about 7 KB while it's
+ * loaded and stored.
+ */
 const MAX_KEYS_AT_ONCE = 10_000
 
 export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
@@ -45,7 +49,10 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
   readonly clock: Required<Clock>
   readonly defaultTtl: number
   readonly isDisabled: boolean
-  /** Broken by this client's invalidations. The store notices those of other clients. */
+  /**
+   * Tracks in-flight loads, so that this client's invalidations can stop them from caching stale results. The store
+   * detects other clients' invalidations.
+   */
   readonly fences = new Fences()
   readonly loader: Loader<T, LoadLookup<T>> = new Loader(this)
   readonly #lookups: Lookups<T>
@@ -71,12 +78,12 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     this.#leases = new Leases(entries, this.#lookups)
   }
 
-  /** Returns the entry in the near cache, if the call needs neither the store nor a refresh. */
+  /** Returns the near cache entry if it can serve the call without a store read or a refresh. */
   nearHit(key: string, options: CheckedLoading, settings: CallSettings): NearEntry<T> | undefined {
     return this.#lookups.nearHit(key, options, settings)
   }
 
-  /** Lets `verifyHits` see a hit. */
+  /** Notifies the `verifyHits` listeners of a cache hit. */
   callHitListeners(key: string, load: Load<T>, options: CheckedLoading): void {
     for (const listener of this.shared.hitListeners!) listener(this, key, load, options)
   }
@@ -90,7 +97,7 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     return this.#refreshOrLoad(key, found)
   }
 
-  /** A very large call runs in windows, one after the other, and each window calls the loader. */
+  /** Splits very large key lists into sequential chunks, each of which calls the loader separately. */
   async getOrSetMany(keys: readonly string[], call: LoadCall<T>): Promise<Map<string, T>> {
     if (keys.length <= MAX_KEYS_AT_ONCE) return this.#getOrSetAtOnce(keys, call)
     const within = withinThisLoad()
@@ -105,7 +112,7 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     const within = withinThisLoad()
     const lookups = this.#lookups
     const { options, settings } = call
-    // All keys are read before any load begins, because loads that begin together share one call of the loader.
+    // Read all keys before starting any load, because only loads that start together are batched into one loader call.
     const fillsBefore = this.#fills.recent.count
     let found = await Promise.all(keys.map((key) => lookups.find(key, call, lookups.nearHit(key, options, settings))))
     if (found.some((each) => this.#isOvertaken(each, fillsBefore))) {
@@ -116,7 +123,10 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     return within(() => valuesOf(keys, (key, index) => this.#refreshOrLoad(key, found[index]!)))
   }
 
-  /** True if a load ended while the key was being read. No load is left to share then, and another read finds its value. */
+  /**
+   * Whether a load of this key finished while the read that missed was in flight. It's too late to join that load, but
+   * a second read finds its value.
+   */
   #isOvertaken({ key, hit, call }: LoadLookup<T>, fillsBefore: number): boolean {
     return hit === undefined && !call.options.force && this.#fills.recent.hasSince(fillsBefore, key)
   }
@@ -149,7 +159,7 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     return loaded.then((value) => (value === undefined ? value : parseValue<T>(schema, key, value)))
   }
 
-  // What `Loader` needs; see `LoadTarget`.
+  // The `LoadTarget` interface, called by core's `Loader`.
 
   fill(key: string, loaded: T, storing: Storing, fence: Fence, found: LoadLookup<T>): Promise<T> {
     if (storing.isStored) this.#replaced.note(found)
@@ -181,7 +191,10 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     return this.#lookups.findAgain(key, call)
   }
 
-  /** The tags of a call were checked when it joined. One more read, for all callers, checks the other tags of the load. */
+  /**
+   * Decides whether callers that joined an in-flight load can use its result. Each caller's own tags were checked when
+   * it joined. If the load has other tags, one extra read, shared by all callers, checks whether they were invalidated.
+   */
   forJoiners(answer: Answer<T>, begun: LoadLookup<T>): LoadOutcome<T, LoadLookup<T>> {
     const { tags = [] } = answer
     let checked: Promise<LoadOutcome<T, LoadLookup<T>>> | undefined
@@ -201,7 +214,7 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
   readonly hasChanged = (begun: LoadLookup<T>, found: LoadLookup<T>): boolean => {
     begun.mayHaveJoiners = true
     if (found.lookup === undefined) return false
-    // A load that began without the store may be older than any change.
+    // A load that started during an outage has no read to compare against, so assume that the key changed.
     if (begun.lookup === undefined) return true
     return this.entries.store.hasChanged(begun.key, begun.lookup, found.lookup)
   }
@@ -241,7 +254,7 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
     this.reporter.reportError(error)
   }
 
-  // What `verifyHits` needs; see `Probe`.
+  // The `Probe` interface, called by `verifyHits`.
 
   get counts(): Probe<T>['counts'] {
     return this.reporter.counts as object

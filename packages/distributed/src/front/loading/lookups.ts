@@ -1,4 +1,6 @@
-/** The read before a load: asks the near cache and the store, and decides whether the call can use what they hold. */
+/**
+ * The read phase of `getOrSet`. Checks the near cache and the store, and decides whether the cached value is usable.
+ */
 import {
   andThen,
   type CheckedLoading,
@@ -24,7 +26,7 @@ export class Lookups<T> {
     private readonly reporter: Reporter<T>,
   ) {}
 
-  /** Returns the entry in the near cache, if the call needs neither the store nor a refresh. */
+  /** Returns the near cache entry if it can serve the call without a store read or a refresh. */
   nearHit(key: string, options: CheckedLoading, settings: CallSettings): NearEntry<T> | undefined {
     if (options.force || options.signal?.aborted || settings.signal?.aborted) return undefined
     const entry = this.reads.nearFor(settings)?.get(key)
@@ -39,9 +41,10 @@ export class Lookups<T> {
   }
 
   /**
-   * The first read of a call. If the store does not answer within a quarter of the call's timeout, the call goes on without it.
+   * Performs the initial read for `getOrSet`. If the store doesn't respond within a quarter of the timeout, the call
+   * continues without it.
    *
-   * @param near - what `nearHit` has returned
+   * @param near - The result of `nearHit`.
    */
   find(key: string, call: LoadCall<T>, near?: NearEntry<T>): MaybePromise<LoadLookup<T>> {
     const { client } = this.entries
@@ -49,7 +52,8 @@ export class Lookups<T> {
     this.entries.checkKey(key)
     if (call.options.isPrivate) return nothingFound(key, call)
     if (near !== undefined) {
-      // A value that the schema refuses is read from the store, so that a load can replace it.
+      // If the near cache's value fails validation, read from the store, because a load needs that lookup to replace
+      // the value.
       return andThen(this.#withHit(foundNear(key, call, near)), (found) =>
         found.hit === undefined ? this.find(key, call) : found,
       )
@@ -65,9 +69,10 @@ export class Lookups<T> {
   }
 
   /**
-   * Reads the key again for all callers of a load, so the signal of one caller must not end the read.
+   * Rereads a key on behalf of all callers that share a load. It ignores the abort signal, so that one caller can't
+   * cancel the read for the others.
    *
-   * @param moreTags - those of a load that has ended, to learn whether one of them was invalidated
+   * @param moreTags - The tags of a finished load, to check whether any of them was invalidated.
    */
   async readAgain(key: string, call: LoadCall<T>, moreTags?: readonly string[]): Promise<LoadLookup<T>> {
     const tags = moreTags ? [...new Set([...(call.options.tags ?? []), ...moreTags])] : call.options.tags
@@ -75,7 +80,7 @@ export class Lookups<T> {
     return this.#read(key, call, options, this.entries.client.optionalCall({ consistency: call.settings.consistency }))
   }
 
-  /** Like `readAgain`, but goes on without the store if the read fails. */
+  /** Like `readAgain`, but continues without the store if the read fails. */
   findAgain(key: string, call: LoadCall<T>, moreTags?: readonly string[]): Promise<LoadLookup<T>> {
     return this.readAgain(key, call, moreTags).catch((error: unknown) => {
       this.reporter.countDegraded(error)
@@ -83,14 +88,17 @@ export class Lookups<T> {
     })
   }
 
-  /** Gives a forced load a new start in the order of loads. Returns `undefined` if the store does not answer. */
+  /**
+   * Repeats a forced load's initial read, so that the store treats the load as starting now. Returns `undefined` if the
+   * read fails.
+   */
   beginAgain(key: string, { options, settings }: LoadCall<T>): Promise<Lookup | undefined> {
     const storeCall = this.entries.client.optionalCall({ consistency: settings.consistency })
     const reading = { withValue: true, purpose: 'load', tags: options.tags, isForced: true } as const
     return this.entries.read(key, reading, storeCall).catch((error: unknown) => void this.reporter.countDegraded(error))
   }
 
-  /** Asks a store that has not answered `find` again, for the rest of the call's timeout. Returns the stored value of a hit. */
+  /** Retries a read that failed in `find`, using the rest of the timeout. Returns the stored value on a hit. */
   async retry(key: string, call: LoadCall<T>): Promise<T | undefined> {
     const { client } = this.entries
     const storeCall = { ...client.optionalCall(call.settings, 1 - OPTIONAL_TIMEOUT_FRACTION), isOptional: false }
@@ -101,7 +109,7 @@ export class Lookups<T> {
     return live?.value
   }
 
-  /** Returns what a call has to go on with after its read has failed with `error`. */
+  /** Returns the fallback result for a failed store read, which may include a stale value from the near cache. */
   withoutStore(key: string, call: LoadCall<T>, error: unknown): LoadLookup<T> {
     return foundInOutage(key, call, this.reads.nearFor(call.settings), error)
   }
@@ -115,7 +123,7 @@ export class Lookups<T> {
       : near.read(key, read, (entry) => foundNear(key, call, entry)).then(this.#withHit)
   }
 
-  /** Decodes the store's answer. An entry that cannot be read counts as a miss, so a load replaces it. */
+  /** Decodes the store's read result. An unreadable entry counts as a miss, so that a load replaces it. */
   #foundIn(key: string, call: LoadCall<T>, lookup: Lookup, keep: Keep<T> | undefined): MaybePromise<LoadLookup<T>> {
     const found: LoadLookup<T> = { key, call, lookup, live: undefined, hit: undefined, stale: undefined }
     const { entry, error } = lookup
@@ -136,7 +144,8 @@ export class Lookups<T> {
       keep?.(value, entry, renewalTime(entry))
       if (entry.sliding === undefined) return this.#withHit(found)
       return andThen(this.#withHit(found), () => {
-        // A refresh has to find the entry as it was read.
+        // Don't renew the sliding TTL if a refresh is due, because the refresh needs the entry to be unchanged since
+        // this read.
         const renews = found.hit !== undefined && !this.isRefreshDue(entry, call.options)
         return renews ? andThen(this.reads.renew(key, lookup, call.settings), () => found) : found
       })
@@ -149,7 +158,7 @@ export class Lookups<T> {
     }
   }
 
-  /** Sets `found.hit` if the call accepts the live value. */
+  /** Sets `found.hit` if the live value matches the call's fingerprint and schema, and the load isn't forced. */
   readonly #withHit = (found: LoadLookup<T>): MaybePromise<LoadLookup<T>> => {
     const { live, call } = found
     const { options } = call

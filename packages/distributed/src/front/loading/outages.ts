@@ -1,13 +1,19 @@
-/** What `getOrSet` does if the store has not answered its read: the near cache stands in, and the store gets a second chance. */
+/**
+ * Outage handling for `getOrSet`. If the store read fails, the call falls back to the near cache and may retry the
+ * store while the loader runs.
+ */
 import type { Clock } from '@mtaio/core'
 import { CacheConnectionError, CacheLoadError } from '@mtaio/exceptions'
 import type { NearNamespace } from '../near/near-namespace.js'
 import { type LoadCall, type LoadLookup, nothingFound } from './found.js'
 
-/** If a load takes longer than this, a store that has not answered is asked again, ms. */
+/** After a failed store read, retry the store if the load takes longer than this many milliseconds. */
 const RETRY_STORE_AFTER = 100
 
-/** Returns what the near cache offers in place of a read that has failed with `error`: a stale value, and room for the loaded one. */
+/**
+ * Builds the result for a failed store read. If `serveStaleOnOutage` allows, it includes a stale value from the near
+ * cache and a callback that caches the loaded value there.
+ */
 export function foundInOutage<T>(
   key: string,
   call: LoadCall<T>,
@@ -23,9 +29,10 @@ export function foundInOutage<T>(
 }
 
 /**
- * Returns the loaded value, or the stored one if a store that had stalled answers before the source does, or the source fails.
+ * Races a load against a second read from a store that failed to respond. Returns the cached value if it arrives first
+ * or the load fails, and the loaded value otherwise.
  *
- * @param readStore - resolves with `undefined` for a miss
+ * @param readStore - Resolves to the cached value, or `undefined` on a miss.
  */
 export function raceWithStore<T>(
   loaded: Promise<T>,
@@ -38,12 +45,12 @@ export function raceWithStore<T>(
         const stored = await readStore()
         if (stored !== undefined) resolve(stored)
       } catch {
-        // The store is still away, so the load decides.
+        // The store is still unavailable, so the load determines the result.
       }
     }
     const cancel = clock.setTimer(tryStore, RETRY_STORE_AFTER)
     loaded.finally(cancel).then(resolve, async (error: unknown) => {
-      // A caller whose own time is over does not wait for the store either.
+      // If the load timed out, the caller has no time left to wait for the store.
       if (!(error instanceof CacheLoadError && error.code === 'TIMEOUT')) await tryStore()
       reject(error)
     })

@@ -1,9 +1,9 @@
-/** The last keys of a sequence, to ask whether a key was added after some point. */
+/** A ring buffer of recent keys, for checking whether a key was added after a given point. */
 
 const CAPACITY = 256
 
 export class RecentKeys {
-  /** How many keys were added. */
+  /** The total number of keys ever added. */
   count = 0
   readonly #keys: string[] = []
 
@@ -11,7 +11,7 @@ export class RecentKeys {
     this.#keys[this.count++ % CAPACITY] = key
   }
 
-  /** Whether the key was added since `count` had this value. Only the last 256 are known. */
+  /** Whether the key was added since `this.count` equaled `count`. Only the last 256 keys are remembered. */
   hasSince(count: number, key: string): boolean {
     for (let at = Math.max(count, this.count - CAPACITY); at < this.count; at++) {
       if (this.#keys[at % CAPACITY] === key) return true

@@ -1,20 +1,24 @@
 /**
- * Notices when two builds, such as a web server and a worker, keep replacing each other's results of `withCache`. Without
- * `namespace` they have the same keys and different fingerprints, so every call after the other build's call is a load.
+ * Detects when two builds, such as a web server and a worker, keep overwriting each other's `withCache` results.
+ * Without the `namespace` option, they use the same keys but different fingerprints, so each build's result is a cache
+ * miss for the other.
  */
 import { matchesFingerprint, ORIGIN_MARK, quoted, warn } from '@mtaio/core/engine'
 import type { LoadLookup } from './found.js'
 
-/** A deployment replaces each result once, and perhaps again while both versions run. The third repetition causes the warning. */
+/**
+ * Warn only on the third repeated overwrite. A normal deployment overwrites each result once, and possibly again while
+ * both versions are running.
+ */
 const REPETITIONS = 3
 const MAX_KEYS = 1000
 
 export class ReplacedResults {
-  /** The latest keys under which this process has replaced the result of another build. */
+  /** The most recent keys for which this process overwrote another build's result. */
   readonly #keys = new Set<string>()
   #repetitions = 0
 
-  /** Takes note of a load whose value is about to be stored. */
+  /** Records a load that's about to be cached, and warns if loads keep overwriting another build's results. */
   note<T>({ key, live, call: { options } }: LoadLookup<T>): void {
     if (live === undefined || !options.fingerprint?.includes(ORIGIN_MARK)) return
     if (matchesFingerprint(options, live.entry.fingerprint)) return

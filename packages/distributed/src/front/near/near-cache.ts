@@ -1,7 +1,8 @@
 /**
- * Keeps entries that were read in this process, until the store reports that they have changed.
+ * The near cache keeps in-process copies of entries until the store reports that they've changed.
  *
- * Entries are valid as long as the store reports changes without a gap. After a gap everything is read again.
+ * The copies are valid only while the store's change feed is uninterrupted. After a gap, every entry must be read from
+ * the store again.
  */
 import { type Clock, memoryLimit } from '@mtaio/core'
 import { FOREVER, LONG_AGO, scopes, systemClock } from '@mtaio/core/engine'
@@ -22,9 +23,12 @@ import {
 } from './near-namespace.js'
 import type { CheckedNearOptions } from './options.js'
 
-/** The time between two checks that the store still reports changes, ms. */
+/** The interval between health checks of the store's change feed, in milliseconds. */
 const VERIFY_INTERVAL = MAX_STALENESS / 4
-/** The checks stop after this many without a read. That is a minute, in which most entries have expired. */
+/**
+ * Stop checking the change feed after this many checks without a read. That's one minute, by which time most near cache
+ * entries have expired.
+ */
 const MAX_IDLE_CHECKS = 120
 
 export class NearCache implements ChangeListener, NearDependencies {
@@ -35,14 +39,19 @@ export class NearCache implements ChangeListener, NearDependencies {
   readonly #cache: Local<unknown>
   readonly #feed: ChangeFeed
   readonly #spaces = new Map<string, NearNamespace<unknown>>()
-  /** The namespaces that hold values loaded during an outage, and until when those may be served, ms on the monotonic clock. */
+  /**
+   * The namespaces that hold values loaded during an outage. Those values can be served until `#outageEntriesUntil`, in
+   * milliseconds on the monotonic clock.
+   */
   readonly #withOutageEntries = new Set<NearNamespace<unknown>>()
   #outageEntriesUntil = LONG_AGO
   #cancelBeat: (() => void) | undefined
 
   /**
-   * @param clock - a clock that runs while the event loop is blocked or the process is frozen: changes are missed then, too
-   * @param onRefused - called if the store cannot report changes, once until a later attempt succeeds
+   * @param clock - Must keep running while the event loop is blocked or the process is frozen, because changes can be
+   *   missed during that time.
+   * @param onRefused - Called if the store can't report changes. It isn't called again until a later attempt has
+   *   succeeded.
    */
   constructor(
     readonly store: CacheStore & Required<Pick<CacheStore, 'watch'>>,
@@ -55,22 +64,25 @@ export class NearCache implements ChangeListener, NearDependencies {
       maxSize,
       evictionPolicy,
       ...(maxMemory < FOREVER ? byMemory(maxMemory) : undefined),
-      // The local cache's default clock costs less than a given one, because it is read rarely.
+      // Prefer `TTLCache`'s default clock, which is faster than an explicit one because it reads the time less often.
       clock: clock === systemClock ? undefined : clock,
     })
     this.#feed = store.watch(this)
-    // Reads must know whether they are inside a load, also after an `await`.
+    // Enable async context tracking. Reads inside a loader must bypass the near cache, even after an `await`.
     scopes.follow?.()
   }
 
-  /** A test that gives the cache a clock moves the store's time, and not the machine's date. */
+  /**
+   * Returns the wall-clock time. With a custom clock, it uses the store's time, because tests advance that and not the
+   * system date.
+   */
   date(): number {
     return this.clock === systemClock ? Date.now() : this.store.now()
   }
 
-  /** To be called once per namespace, and again only after `forget`. */
+  /** Creates the near cache for a namespace. Don't call this again for the same path without calling `forget` first. */
   namespace<T>(path: string): NearNamespace<T> {
-    // Names of local namespaces are free of `/`, and not empty.
+    // Escape the path, because a `TTLCache` namespace name can't be empty or contain `/`.
     const namespace = new NearNamespace<T>(
       this,
       this.#cache.namespace(`.${path.replaceAll('.', '..').replaceAll('/', '.-')}`),
@@ -79,7 +91,7 @@ export class NearCache implements ChangeListener, NearDependencies {
     return namespace
   }
 
-  /** Removes a namespace and its entries. Reports of its changes are ignored from then on. */
+  /** Removes a namespace and its entries. Later change notifications for it are ignored. */
   forget(path: string): void {
     const space = this.#spaces.get(path)
     if (space === undefined) return
@@ -88,7 +100,10 @@ export class NearCache implements ChangeListener, NearDependencies {
     this.#withOutageEntries.delete(space)
   }
 
-  /** Resolves when the store reports changes or has failed to. @throws CacheConfigError if the store cannot report changes */
+  /**
+   * Waits for the attempt to subscribe to the store's changes. @throws `CacheConfigError` if the store can't report
+   * changes.
+   */
   async start(): Promise<void> {
     this.keepVerified()
     const refusal = await this.#feed.verify()
@@ -96,11 +111,12 @@ export class NearCache implements ChangeListener, NearDependencies {
   }
 
   /**
-   * Fetches the changes that are complete now, for the next holder of a lock. If the returned function is called before they have
-   * arrived, reads go to the store meanwhile. So a slow subscription delays no lock, and a quick one costs no hit.
+   * Fetches pending change notifications, so that a lock's next holder doesn't read stale values. If the returned
+   * function is called before they arrive, reads bypass the near cache until they do. This way, a slow feed doesn't
+   * delay the lock, and a fast one doesn't cause misses.
    */
   catchUp(): (() => void) | undefined {
-    // A near cache that nobody reads serves nothing before its next check.
+    // An idle near cache doesn't need to catch up, because it serves nothing until the change feed is verified again.
     if (this.#cancelBeat === undefined && this.clock.now() >= this.period.completeUntil) return undefined
     let hasArrived = false
     const arrival = this.#feed.verify().then(() => {
@@ -140,7 +156,8 @@ export class NearCache implements ChangeListener, NearDependencies {
     if (completeUntil > LONG_AGO) {
       if (this.period.completeUntil === LONG_AGO) this.#recovered()
       this.period.completeUntil = completeUntil
-      // With a given clock, the date is the store's time, which jumps when the first server answers.
+      // Skip the wall-clock limit with a custom clock. `date()` then uses the store's time, which jumps when the first
+      // server responds.
       if (this.clock === systemClock) this.period.completeUntilDate = this.date() + completeUntil - this.clock.now()
     }
   }
@@ -163,7 +180,7 @@ export class NearCache implements ChangeListener, NearDependencies {
     }
   }
 
-  /** For an invalidation by this client, which does not wait for the store's report. */
+  /** Applies this client's own invalidation immediately, without waiting for the store's change notification. */
   invalidate(path: string, invalidation: Invalidation): void {
     if (invalidation.kind === 'clear') return this.onClear(path)
     this.#spaces.get(path)?.dropWhere((local) => {
@@ -172,7 +189,10 @@ export class NearCache implements ChangeListener, NearDependencies {
     })
   }
 
-  /** Drops the values that were loaded during the outage: the store does not know them, so it would not report their changes. */
+  /**
+   * Drops the values that were loaded during the outage. They were never written to the store, so it wouldn't report
+   * changes to them.
+   */
   #recovered(): void {
     this.recoveries++
     for (const space of this.#withOutageEntries) space.dropOutageEntries()
@@ -181,12 +201,12 @@ export class NearCache implements ChangeListener, NearDependencies {
   }
 }
 
-/** The memory that a near entry takes in addition to its value. */
+/** The memory overhead of a near cache entry, excluding its value. */
 const ENTRY_BYTES = 100
 
 function byMemory(bytes: number): { maxWeight: number; weigher: (entry: NearEntry<unknown>, key: string) => number } {
   const { maxWeight, weigher } = memoryLimit(bytes)
   const weighEntry = ({ value }: NearEntry<unknown>, key: string): number => ENTRY_BYTES + weigher(value, key)
-  // The weigher counts tags through a property, which the wrapper needs too.
+  // Copy the weigher's properties to the wrapper, because one of them is used to weigh tags.
   return { maxWeight, weigher: Object.assign(weighEntry, weigher) }
 }

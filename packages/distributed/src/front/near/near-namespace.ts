@@ -1,62 +1,84 @@
-/** The entries of one namespace in the near cache. If a change arrives while its key is being read, the value is not kept. */
+/**
+ * The near cache entries of one namespace. If a key changes while it's being read from the store, the result isn't
+ * cached.
+ */
 import { type Clock, TTLCache, type TTLCacheOptions } from '@mtaio/core'
 import { type SyncTTLCache, scopes } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { type CacheStore, MAX_STALENESS, type StoredEntry } from '../../store/cache-store.js'
 import type { CheckedNearOptions } from './options.js'
 
-/** A time without a gap in what the store reports. */
+/** A span of time during which the store's change feed had no gaps. */
 export interface Period {
-  /** Until when no report can be missing, ms on the monotonic clock. */
+  /** The time until which the change feed can be trusted, in milliseconds on the monotonic clock. */
   completeUntil: number
-  /** The same by `NearDependencies.date`, which also runs during a suspend. */
+  /**
+   * `completeUntil` on the wall clock (`NearDependencies.date`), which keeps running while the machine is suspended.
+   */
   completeUntilDate?: number
 }
 
-/** What the near cache needs of an entry in addition to its value. */
+/** The entry metadata that the near cache needs. */
 export type EntryFacts = Pick<StoredEntry, 'expiresAt' | 'staleFor' | 'sliding' | 'fingerprint' | 'loadedTtl' | 'tags'>
 
-/** A value as it was read. All readers share it, as in every local cache. */
+/** A decoded value and its metadata. As with `TTLCache`, all readers get the same object. */
 export interface NearEntry<T> extends Omit<EntryFacts, 'tags'> {
   readonly value: T
-  /** The period in which the value was read. */
+  /**
+   * The gap-free period of the change feed in which the value was read. `get` serves only entries from the current
+   * period.
+   */
   readonly period: Period
-  /** When the value has to be read again, by `NearDependencies.date`. */
+  /** When the value must be read from the store again, on the wall clock (`NearDependencies.date`). */
   readonly validUntil: number
 }
 
-/** Keeps a value that was read. @param until - when the value has to be read again at the latest, ms since the epoch */
+/**
+ * Adds a value that was read from the store to the near cache.
+ *
+ * @param until - The latest time at which the copy may be served, in milliseconds since the epoch.
+ */
 export type Keep<T> = (value: T, entry: StoredEntry, until: number) => void
 
 export type Local<T> = SyncTTLCache<NearEntry<T>>
 
-/** What all namespaces share. */
+/** The near cache state that all namespaces share. */
 export interface NearDependencies {
   readonly options: CheckedNearOptions
   readonly clock: Required<Clock>
   readonly store: Pick<CacheStore, 'now'>
-  /** A time that also runs while the machine is suspended, unlike the monotonic clock, ms. */
+  /**
+   * Returns the wall-clock time in milliseconds. Unlike the monotonic clock, it keeps running while the machine is
+   * suspended.
+   */
   date(): number
   readonly period: Period
-  /** The number of checks of the subscription since the last read. */
+  /** The number of change feed health checks since the last read. */
   idle: number
-  /** How often the store has begun to report changes. */
+  /** The number of times that the change feed has started or recovered from a gap. */
   readonly recoveries: number
-  /** How many holders of locks need reports that are still on their way. No entry is served meanwhile. */
+  /**
+   * The number of lock holders whose change notifications haven't arrived yet. The near cache is bypassed while this is
+   * nonzero.
+   */
   readonly overdueCatchUps: number
-  /** Verifies the subscription again and again, for as long as the cache is read. */
+  /** Starts periodic health checks of the change feed, which continue as long as the cache is being read. */
   keepVerified(): void
-  /** @param until - until when the entry may be returned, ms on the monotonic clock */
+  /**
+   * Records that a namespace holds a value that was loaded during an outage.
+   *
+   * @param until - The latest time at which the value may be served, in milliseconds on the monotonic clock.
+   */
   onOutageEntry(space: NearNamespace<unknown>, until: number): void
 }
 
-/** The tag of the values that were loaded during an outage. */
+/** Tags the values that were loaded during an outage, so that they can be dropped on recovery. */
 const OUTAGE_TAG = '\0outage'
 
-/** Stands in for the entries of all namespaces that were left. */
+/** A shared empty cache that replaces a namespace's own cache after `leave`. */
 let empty: Local<unknown> | undefined
 
-/** Returns a local cache without promises, and with the internal calls that keep an entry beyond its TTL. */
+/** Creates a synchronous in-memory cache, typed to expose the internal methods that keep an entry beyond its TTL. */
 export function openLocal<T>(options?: TTLCacheOptions): Local<T> {
   return new TTLCache(options).sync as unknown as Local<T>
 }
@@ -70,7 +92,7 @@ export class NearNamespace<T> {
     private local: Local<T>,
   ) {}
 
-  /** Calls that are under way find an empty cache, and keep nothing. */
+  /** Discards this namespace's near cache. In-flight operations then see an empty cache and can't add to it. */
   leave(): void {
     this.#isLeft = true
     this.local.clear()
@@ -83,17 +105,20 @@ export class NearNamespace<T> {
     return this.local.size
   }
 
-  /** Returns the entry, unless a change of it was reported or may have been missed. */
+  /** Returns the cached entry, unless it has changed or a change notification may have been missed. */
   get(key: string): NearEntry<T> | undefined {
-    // The report of a change may be on its way. That costs a reader a moment, but a load would store the old data for a whole TTL.
+    // Bypass the near cache inside a loader. A delayed notification makes an ordinary read only briefly stale, but a
+    // loader would cache the stale data for a full TTL.
     if (scopes.load) return undefined
     const { near } = this
     if (near.overdueCatchUps > 0) return undefined
     const entry = this.local.read(key, true)
     if (entry === undefined || entry.period !== near.period || this.#isWithheld(key)) return undefined
-    // No timer can stand in for the clock: a process that was blocked or frozen may get a request before its timers run.
+    // Check the clock instead of relying on a timer, because a blocked or frozen process may handle a request before
+    // its timers fire.
     if (near.clock.now() >= entry.period.completeUntil) return undefined
-    // The monotonic clock shows neither a TTL that has ended during a suspend, nor the reports that were missed then.
+    // Also check the wall clock. The monotonic clock stops while the machine is suspended, which would hide expired
+    // TTLs and missed notifications.
     if (near.date() >= Math.min(entry.validUntil, entry.period.completeUntilDate ?? entry.validUntil)) return undefined
     near.idle = 0
     this.counts.hits++
@@ -101,22 +126,23 @@ export class NearNamespace<T> {
   }
 
   /**
-   * Reads from the store, and keeps what `run` passes to `keep`, unless it may have changed meanwhile. While the store cannot be
-   * reached, `take` gets the live entry that was up to date a short time ago, if `serveStaleOnOutage` allows it.
+   * Calls `run` to read from the store, and caches the value that it passes to `keep`, unless the key may have changed
+   * during the read. If the store is unreachable and `serveStaleOnOutage` allows it, passes the unexpired local copy to
+   * `take` instead.
    */
   async read<R>(key: string, run: (keep: Keep<T>) => Promise<R>, take: (entry: NearEntry<T>) => R): Promise<R> {
     const { near, local } = this
     near.keepVerified()
     this.counts.misses++
     const { period } = near
-    // Changes by other clients break this fence, too.
+    // The fence detects changes to the key during the read, including those reported for other clients.
     const fence = local.fences.open(key)
     const before = near.options.serveStaleOnOutage > 0 ? this.#kept(key) : undefined
     try {
       const result = await run((value, entry, until) => {
         if (period === near.period && fence.holds(entry.tags)) this.#put(key, value, entry, until, period)
       })
-      // What the store has not confirmed must not come back in a later outage.
+      // Drop the previous copy if this read didn't refresh it, so that it can't be served in a later outage.
       if (before !== undefined && this.#kept(key) === before) this.local.delete(key)
       return result
     } catch (error) {
@@ -129,7 +155,7 @@ export class NearNamespace<T> {
     }
   }
 
-  /** Returns the entry, live or stale, if `serveStaleOnOutage` allows it in place of a store that cannot be reached. */
+  /** Returns the live or stale entry to serve while the store is unreachable, if `serveStaleOnOutage` allows it. */
   getInOutage(key: string): NearEntry<T> | undefined {
     const { options, clock } = this.near
     const entry = this.#kept(key)
@@ -138,7 +164,10 @@ export class NearNamespace<T> {
     return clock.now() - verifiedAt < options.serveStaleOnOutage ? entry : undefined
   }
 
-  /** To be called when the store has failed. Returns a function that keeps the value loaded instead, unless the store is back by then. */
+  /**
+   * Call this after a store read fails. Returns a function that caches the loaded value locally, unless the store has
+   * recovered by then.
+   */
   outageKeeper(key: string): ((value: T, entry: EntryFacts) => void) | undefined {
     const { near } = this
     const { recoveries, options, clock } = near
@@ -146,7 +175,8 @@ export class NearNamespace<T> {
     const since = clock.now()
     return (value, entry) => {
       if (near.recoveries !== recoveries) return
-      // The entry gets a period of its own, which is never the current one, so `get` does not return the entry.
+      // Give the entry its own `Period`, which never matches the current one, so that `getInOutage` returns it but
+      // `get` doesn't.
       const period = { completeUntil: since + MAX_STALENESS }
       this.#put(key, value, { ...entry, tags: [...entry.tags, OUTAGE_TAG] }, entry.expiresAt, period)
       near.onOutageEntry(this as NearNamespace<unknown>, since + options.serveStaleOnOutage)
@@ -167,7 +197,10 @@ export class NearNamespace<T> {
     this.counts.invalidations += before - this.items
   }
 
-  /** Whether the entry is made of database rows whose follower lags. */
+  /**
+   * Whether the entry must not be served because change data capture (CDC) is lagging for the database that it came
+   * from.
+   */
   #isWithheld(key: string): boolean {
     return scopes.lag?.ageOf(undefined, this.local.replacedTags(key)) !== undefined
   }

@@ -1,6 +1,7 @@
 /**
- * Bounds how many keys are with the store at a time, because each takes a few kilobytes meanwhile. The other keys wait in a backlog.
- * While the store works off a backlog, the wait of every call is measured from the store's latest answer, and not from the call.
+ * Admission control: limits how many keys have a store request in flight, because each uses a few kilobytes. The
+ * remaining keys wait in a backlog. While the backlog drains, timeouts are measured from the store's latest response
+ * instead of from the start of each operation.
  */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { setWaitingTimer } from '@mtaio/core/engine'
@@ -10,53 +11,68 @@ import { markRefused } from '../../store/outcome.js'
 import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
 import { Backlog } from './backlog.js'
 
-/** The limit for the calls of one key each. A call for many keys has a smaller window of its own, so that it delays no other call. */
+/**
+ * The concurrency limit for single-key operations. Each batch operation has its own, smaller limit, so that it doesn't
+ * delay other operations.
+ */
 const MAX_KEYS_AT_ONCE = 10_000
 const MAX_CLEAN_UPS_AT_ONCE = 1000
-/** A call counts as large above this weight, bytes. That is a few percent of the smallest usual backlog. */
+/**
+ * Operations that use more than this many bytes go to `batchBacklog`. That's a few percent of the smallest typical
+ * backlog limit.
+ */
 const LARGE_CALL = 4 * 2 ** 20
-/** A call counts as small up to this weight, bytes. That covers a logout, a counter, and a session of 15 kB. */
+/**
+ * Operations that use up to this many bytes can use the reserved backlog. That covers a logout, a counter, or a 15 KB
+ * session.
+ */
 const SMALL_CALL = 32 * 2 ** 10
-/** The room that only small calls can take, bytes. It holds the logins of about a thousand requests at a time. */
+/** The backlog capacity reserved for small operations, in bytes. It's enough for about 1,000 concurrent logins. */
 const RESERVE = 2 * 2 ** 20
 
-/** A queue that waits for room in a window. */
+/** A key's queue that's waiting for a concurrency slot in a `Window`. */
 export interface Applicant {
-  /** Returns `false` if the queue no longer needs the room. Otherwise `Window.leave` has to follow. */
+  /**
+   * Offers the queue a slot. Returns `false` if it no longer needs one. Otherwise, the queue must call `Window.leave`
+   * when it's done.
+   */
   admit(window: Window): boolean
 }
 
-/** What the queues of all namespaces of one client share. */
+/** The concurrency and memory limits shared by all of a client's key queues, across namespaces. */
 export class Admission {
   readonly window = new Window(this, MAX_KEYS_AT_ONCE)
-  /** For the clean-ups of the calls that a backlog has no room for. */
+  /** Limits concurrency for cleanups, which delete the previous value after a full backlog rejects a write. */
   readonly cleanUps = new Window(this, MAX_CLEAN_UPS_AT_ONCE)
-  /** For those that find no room either. They do not wait for the store, so this window is soon free again. */
+  /**
+   * Limits concurrency for cleanups that don't fit in the backlog either. They don't wait for the store, so these slots
+   * free up quickly.
+   */
   readonly overflow = new Window(this, MAX_CLEAN_UPS_AT_ONCE)
   readonly backlog = new Backlog()
-  /** Large calls have a backlog of their own, so that one of them does not get all other calls refused. */
+  /** A separate backlog for large operations, so that one of them can't cause all other operations to be rejected. */
   readonly batchBacklog = new Backlog()
-  /** Small calls use this one first, so that they also find room beside a burst of large values. */
+  /** Small operations use this backlog first, so that they're still accepted during a burst of large values. */
   readonly reserve = new Backlog()
-  /** False if the latest round has failed to reach the store. */
+  /** Whether the most recent request from a key's queue reached the store. */
   isStoreAnswering = true
   #position = 0
   #progressAt = Number.NEGATIVE_INFINITY
 
-  /** @param storeName - returns the servers or the file that calls wait for */
+  /** @param storeName - Returns the server names or file path to show in timeout messages. */
   constructor(
     private readonly clock: Required<Clock>,
     readonly storeName: () => string = () => 'the store',
   ) {}
 
-  /** Returns the backlog that takes or refuses a call. @param weight - of all its keys, bytes */
+  /** Selects the backlog for an operation, given the estimated memory use of all its keys in bytes. */
   backlogFor(weight: number): Backlog {
     const { reserve, backlog, batchBacklog } = this
     if (weight <= SMALL_CALL && reserve.bytes < RESERVE) return reserve
     return weight <= LARGE_CALL || (batchBacklog.isFull && backlog.canSpare(weight)) ? backlog : batchBacklog
   }
 
-  /** Numbers the calls of the client, from 1. */
+  /** Returns the next sequence number (*position*) for ordering this client's operations, starting at 1. */
   nextPosition(): number {
     return ++this.#position
   }
@@ -69,13 +85,13 @@ export class Admission {
     return isOptional ? deadline : Math.max(deadline, this.#progressAt + timeout)
   }
 
-  /** Returns the limits for a call that has waited for its turn. */
+  /** Returns `call` with its deadline extended if the store has been draining a backlog while it waited. */
   extended(call: StoreCall): StoreCall {
     const deadline = this.deadlineOf(call)
     return deadline === call.deadline ? call : { ...call, deadline }
   }
 
-  /** Calls `fire` at the deadline of a call, which may move meanwhile. */
+  /** Calls `fire` at an operation's deadline, rescheduling the timer if the deadline is extended. */
   setDeadlineTimer(call: StoreCall, fire: (deadline: number) => void): CancelTimer {
     let cancel: CancelTimer
     const wait = (deadline: number): void => {
@@ -86,17 +102,22 @@ export class Admission {
     return () => cancel()
   }
 
-  /** Nothing was sent, so the call counts as refused. @param what - such as `'a read'` */
+  /**
+   * Returns the error for an operation that timed out while queued. It was never sent, so the error is marked as having
+   * changed nothing.
+   *
+   * @param what - Describes the operation in the message, such as `'a read'`.
+   */
   lateError(what: string, { timeout }: StoreCall): Error {
     const text = `${what} has waited ${aboutMs(timeout)} for ${this.storeName()} to answer earlier changes, and was not sent`
     return markRefused(new CacheTimeoutError(`${text}; ${LIMIT_ADVICE}`))
   }
 
   /**
-   * Returns the error for a read that has failed after its turn. A store's timeout names only the time that was left, which is
-   * next to nothing behind a write that has timed out.
+   * Rewords the timeout error of a read that spent most of its time queued. The store's own message mentions only the
+   * remaining time, which is misleadingly short if the read waited behind a write that timed out.
    *
-   * @param timeLeft - when the read went to the store, ms
+   * @param timeLeft - The milliseconds that remained when the read was sent.
    */
   errorAfterTurn(error: unknown, { timeout }: StoreCall, timeLeft: number): unknown {
     if (!(error instanceof CacheTimeoutError) || timeLeft >= timeout / 2) return error
@@ -105,7 +126,10 @@ export class Admission {
     return new CacheTimeoutError(`${text}; ${LIMIT_ADVICE}`, { code, key, node, causes, cause: error })
   }
 
-  /** Waits for the turn of a call. @throws CacheTimeoutError at its deadline */
+  /**
+   * Waits for `turn`, which resolves when an operation may be sent. @throws `CacheTimeoutError` if its deadline passes
+   * first.
+   */
   limit(what: string, turn: Promise<unknown>, call: StoreCall): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const cancel = this.setDeadlineTimer(call, () => reject(this.lateError(what, call)))
@@ -114,15 +138,15 @@ export class Admission {
   }
 
   /**
-   * Returns the limits for the clean-up of a call that has failed before its turn. If the store answers, the clean-up gets
-   * time of its own: the store would take a deadline that has passed for an outage.
+   * Returns the `StoreCall` for cleaning up after an operation that failed while queued. If the store is responding,
+   * the cleanup gets a fresh deadline, because the store would mistake an expired one for an outage.
    */
   afterLate(call: StoreCall, timeout: number): StoreCall {
     return this.isStoreAnswering ? { ...call, timeout, deadline: this.clock.now() + timeout } : call
   }
 }
 
-/** Admits a fixed number of queues, and the others in the order of their arrival. */
+/** A FIFO semaphore that limits how many key queues can use the store concurrently. */
 export class Window {
   #backlog: (Applicant | undefined)[] = []
   #next = 0
@@ -138,10 +162,14 @@ export class Window {
     else this.#backlog.push(applicant)
   }
 
-  /** @param hasAnswer - whether the store has answered the queue that leaves */
+  /**
+   * Releases a slot and admits waiting queues.
+   *
+   * @param hasAnswer - Whether the store responded to the queue that held the slot.
+   */
   leave(hasAnswer: boolean): void {
     this.free++
-    // A queue may leave while it is being admitted. The loop below then goes on, and the stack does not grow.
+    // `admit` can call `leave` synchronously. In that case, let the outer call's loop continue instead of recursing.
     if (this.#backlog.length === 0 || this.#isAdmitting) return
     if (hasAnswer) this.admission.noteProgress()
     this.#isAdmitting = true

@@ -1,26 +1,36 @@
 /**
- * Bounds the memory of the changes that a client has accepted and the store has not answered. Their timeouts do not: those restart
- * while the store makes progress, so callers who never wait could outrun it until the process dies.
+ * Limits the memory used by pending changes. Timeouts alone don't, because they restart as long as the store makes
+ * progress. Callers that never await their writes could otherwise outpace the store until the process runs out of
+ * memory.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { builtin } from '../../builtins.js'
 import { markRefused } from '../../store/outcome.js'
 import type { Request } from './step.js'
 
-/** What a waiting call counts for. With the caller's own promises it takes about half as much again. */
+/** The estimated memory overhead of a queued operation. The caller's own promises add about 50% more. */
 const BYTES_PER_STEP = 1024
-/** What the clean-up of a refused change counts for. It has neither a value nor a caller. */
+/**
+ * The estimated memory use of the deletion that follows a rejected write. It's small because it holds no value or
+ * caller.
+ */
 export const BYTES_PER_CLEAN_UP = 512
-/** Clean-ups may exceed the limit by this fraction of it. */
+/** Deletions that clean up after rejected writes may exceed the backlog limit by this fraction. */
 const CLEAN_UP_RESERVE = 1 / 8
-/** Nothing can wait in this much of a heap: V8's young generation has up to 192 MB, and the keys that are with the store take the rest. */
+/**
+ * The part of the heap that's unavailable to the backlog: up to 192 MB for V8's young generation, and the rest for
+ * in-flight keys.
+ */
 const UNUSABLE_HEAP = 256 * 2 ** 20
-/** Leaves room for the application in a heap of 256 MB. */
+/** The baseline backlog limit in bytes, which leaves room for the application in a 256 MB heap. */
 const USUAL_LIMIT = 96 * 2 ** 20
-/** Every limit is higher, so the heap is only asked above this many bytes. */
+/** A backlog smaller than this many bytes is never full, so the heap size doesn't need to be queried. */
 const MIN_LIMIT = 16 * 2 ** 20
 
-/** Returns about how many bytes a change keeps in memory. A value counts twice, because the caller's own is kept for the event. */
+/**
+ * Estimates the bytes that a pending change retains. A value counts twice, because the unencoded value is also kept for
+ * the `'set'` event.
+ */
 export function weightOf(request: Request, overhead = BYTES_PER_STEP): number {
   return request.kind === 'set' ? overhead + 2 * request.encoded.payload.length : overhead
 }
@@ -28,16 +38,24 @@ export function weightOf(request: Request, overhead = BYTES_PER_STEP): number {
 export class Backlog {
   bytes = 0
   #limit: number | undefined
-  /** One for all calls that are refused in a row, because an error with its stack takes more memory than a waiting call. */
+  /**
+   * Consecutive rejections share this error, because an error with its stack uses more memory than a queued operation.
+   */
   #error: Error | undefined
 
-  /** Returns the error for a further call, if there is no room. A call that finds room is accepted whole, however large it is. */
+  /**
+   * Returns the error to reject a new operation with if the backlog is full. Otherwise, the operation is accepted
+   * regardless of its size.
+   */
   refusal(): Error | undefined {
     this.#error = this.isFull ? (this.#error ?? fullError(this.bytes)) : undefined
     return this.#error
   }
 
-  /** Clean-ups take the room of later changes. The store's own queue is small, and its overflow costs a namespace its entries. */
+  /**
+   * Whether the backlog can hold another cleanup deletion. Cleanups take priority over new changes, because the store's
+   * retry queue is small, and overflowing it discards a namespace's entries.
+   */
   get hasRoomForCleanUp(): boolean {
     return this.#isBelow(1 + CLEAN_UP_RESERVE)
   }
@@ -46,7 +64,7 @@ export class Backlog {
     return !this.#isBelow(1)
   }
 
-  /** Whether a call of this weight would leave half of the room to others. */
+  /** Whether the backlog would still be less than half full after adding `weight` bytes. */
   canSpare(weight: number): boolean {
     return this.#isBelow(1 / 2, this.bytes + weight)
   }
@@ -65,13 +83,15 @@ function fullError(bytes: number): Error {
   )
 }
 
-/** As high as the heap allows, because a burst that fits would succeed without any limit. */
+/**
+ * Returns the largest backlog limit that the heap allows, so that bursts that fit in memory aren't rejected needlessly.
+ */
 function limitForHeap(): number {
   try {
     const heap = builtin('node:v8').getHeapStatistics().heap_size_limit || 3 * USUAL_LIMIT
     return Math.max((heap - UNUSABLE_HEAP) / 2, Math.min(USUAL_LIMIT, heap / 3))
   } catch {
-    // The runtime is not Node.
+    // Heap statistics may be unavailable in runtimes other than Node.js.
     return USUAL_LIMIT
   }
 }

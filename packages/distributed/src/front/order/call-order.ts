@@ -1,62 +1,64 @@
 /**
- * Keeps the calls of one client in their order, even if they are not awaited, and lets the calls of a busy key share
+ * Preserves the order of one client's operations, even if they aren't awaited, and lets operations on a hot key share
  * round trips.
  *
- * The rule of order: a call reaches the store only after the store has answered the earlier changes of the same
- * entries. So a store may send, repeat and reorder whatever it is given. There are two exceptions: a read's renewal of
- * a sliding entry bypasses the queue (`Entries.touch`), and a tag invalidation waits only briefly for changes whose
- * tags are unknown (`UNCERTAIN_WAIT_FRACTION`).
+ * An operation is sent only after the store has responded to earlier changes to the same entries. A store can therefore
+ * retry and reorder anything that it receives. There are two exceptions: renewing a sliding TTL on read bypasses the
+ * queue (`Entries.touch`), and a tag invalidation waits only briefly for changes whose tags are unknown
+ * (`UNCERTAIN_WAIT_FRACTION`).
  *
- * A change is *open* until the store has answered it. A call for a key without an open change waits at most for the
- * store to get ready, for room in a window, or for an earlier invalidation. Any other call waits as a *step* in the
- * key's queue, and each *round* of the queue carries many steps with one write:
+ * A change is pending (*open* in identifiers) until the store responds. If a key has no pending change, an operation
+ * waits at most for the store to initialize, for a concurrency slot, or for an earlier invalidation. Otherwise, it
+ * becomes a *step* in the key's queue. The queue runs in *rounds*, each of which combines many steps into one write:
  *
- *     round  call           the caller gets   the store gets, for the whole round
- *     1      set(k, 1)                        write 1
- *     2      increment(k)   2                 read, then replace 1 by 2
+ *     Round  Operation      Result   Sent to the store for the whole round
+ *     1      set(k, 1)               write 1
+ *     2      increment(k)   2        read, then replace 1 with 2
  *            touch(k, 60)   true
- *     3      set(k, 10)                       remove
+ *     3      set(k, 10)              remove
  *            increment(k)   11
  *            get(k)         11
  *            set(k, 20)
  *            take(k)        20
  *
- * 1. Nothing is open, so the `set` is sent alone.
+ * 1. Nothing is pending, so `set` is sent alone.
  * 2. Both steps depend on the stored entry, so they share a read and a conditional write.
- * 3. After a `set` or `delete` the client knows the entry, so it computes (*folds*) the following steps itself. Only
- *    the result is sent, here a removal. Without the `take`, the store would get "write 20".
+ * 3. After `set` or `delete`, the client knows the entry, so it evaluates (*folds*) the following steps locally. It
+ *    sends only the final result, which here is a removal. Without `take`, it would send "write 20".
  *
- * A store may repeat a `write` after a lost answer. So a `write` only ever carries the value of a `set`, and
- * whatever was derived from an entry goes in a conditional write, which takes effect once at most.
+ * A store may retry `write` after a lost reply, so `write` is used only for values passed to `set`. Anything derived
+ * from an existing entry uses a conditional write, which takes effect at most once.
  *
- * An invalidation is not a step, because it may concern any number of keys. It waits for the earlier changes that it
- * may concern. A round folds its steps into a *draft*, the client's own picture of the entry, and also applies the
- * invalidations that lie between those steps.
+ * An invalidation isn't a step, because it can affect any number of keys. Instead, it waits for the earlier changes
+ * that it might affect. A round applies its steps to a *draft*, a local model of the entry, along with any
+ * invalidations that were issued between those steps.
  *
- * A write normally waits for an earlier invalidation that concerns it, which could otherwise remove the new value. The
- * write need not wait if a later invalidation removes that value anyway. So if writes and invalidations alternate, they
- * do not each cost a round trip.
+ * A write normally waits for an earlier matching invalidation, which could otherwise remove the new value. It doesn't
+ * need to wait if a later invalidation removes that value anyway, so alternating writes and invalidations don't each
+ * cost a round trip.
  *
- * Three more terms are used in this folder:
+ * Other terms used in this folder:
  *
- * - A *lane* counts the open steps that have something in common, such as a tag, so that an invalidation can wait for
+ * - A *position* is an operation's sequence number within the client.
+ * - A *lane* counts pending steps that have something in common, such as a tag, so that an invalidation can wait for
  *   them.
- * - A *series* is the open invalidations of one tag or prefix, in the order of their calls.
- * - A *window* admits a fixed number of keys to the store at a time. The queues of other keys wait for room in it.
+ * - A *series* is the list of pending invalidations for one tag or prefix, in call order.
+ * - A *window* is a semaphore that limits how many keys have a store request in flight.
+ * - A *fill* is the conditional write that caches a loaded value.
  *
- * | file                    | its job                                                                     |
- * | ----------------------- | --------------------------------------------------------------------------- |
- * | `../key-changes.ts`     | turns `set`, `add`, `take` and the others into steps, and reports them      |
- * | this file               | gives reads, changes and invalidations of a namespace their place           |
- * | `key-queue.ts`          | holds the steps of one key (`step.ts`), and their deadlines                 |
- * | `overwrite-round.ts`    | sends a round that begins with `set` or `delete`                            |
- * | `update-round.ts`       | sends a round that depends on the stored entry                              |
- * | `conditional-round.ts`  | sends fills and commits; `round.ts` has what all three share                |
- * | `fold.ts`               | applies steps to a `draft.ts`, and decides where a round ends               |
- * | `open-invalidations.ts` | finds the invalidations that concern a change; `lane.ts` has the lanes      |
- * | `prefix-walk.ts`        | lets calls pass a long `deleteByPrefix`                                     |
- * | `admission.ts`          | has the windows; `backlog.ts` bounds the memory of all open changes         |
- * | `large-batch.ts`        | makes the steps of a large `setMany` or `deleteMany` as they are needed     |
+ * | File                    | Responsibility                                                             |
+ * | ----------------------- | -------------------------------------------------------------------------- |
+ * | `../key-changes.ts`     | Turns `set`, `add`, `take`, and other writes into steps, and reports them  |
+ * | This file               | Orders a namespace's reads, changes, and invalidations                     |
+ * | `key-queue.ts`          | Holds the steps of one key (`step.ts`) and enforces their deadlines        |
+ * | `overwrite-round.ts`    | Sends a round that starts with `set` or `delete`                           |
+ * | `update-round.ts`       | Sends a round that depends on the stored entry                             |
+ * | `conditional-round.ts`  | Sends fills and commits (`round.ts` is the base class of all three rounds) |
+ * | `fold.ts`               | Applies steps to a draft (`draft.ts`) and decides where a round ends       |
+ * | `open-invalidations.ts` | Finds the invalidations that affect a change (see also `lane.ts`)          |
+ * | `prefix-walk.ts`        | Lets operations proceed during a long `deleteByPrefix`                     |
+ * | `admission.ts`          | Limits concurrency (`backlog.ts` limits the memory of pending changes)     |
+ * | `large-batch.ts`        | Lazily creates the steps of a large `setMany` or `deleteMany`              |
  */
 import { KeyMap, withTimeout } from '@mtaio/core/engine'
 import type { Invalidation, InvalidationProgress, Lookup, ReadOptions, StoreCall } from '../../store/cache-store.js'
@@ -72,14 +74,14 @@ import { PrefixWalk } from './prefix-walk.js'
 import { type EntryAccess, WITHOUT_VALUE } from './round.js'
 import { type Caller, type ConditionalRequest, type Request, Step } from './step.js'
 
-/** What the steps of one call have in common. */
+/** The context shared by all keys of one operation. */
 interface Submission {
   readonly call: StoreCall
-  /** ms since the epoch. */
+  /** When the operation was called, in milliseconds since the epoch. */
   readonly calledAt: number
   /**
-   * Set if the steps have to wait for the store to get ready, or for a schema to check the values. Resolves with
-   * `calledAt`, corrected if need be: the store's clock is not valid before the store is ready.
+   * Set if the operation must wait for store initialization or asynchronous schema validation. Resolves to a corrected
+   * `calledAt`, because the store's time isn't valid until it's initialized.
    */
   readonly ready: Promise<number> | undefined
   /** The part of `ready` that waits for the store. */
@@ -92,21 +94,21 @@ interface Submission {
  * stuck on another server.
  */
 const UNCERTAIN_WAIT_FRACTION = 1 / 4
-/** How many keys of a large batch have a step at a time: one window is with the store, and the next one is ready. */
+/** How many keys of a large batch are queued at a time: one chunk in flight, and one ready to follow it. */
 const STEPS_PER_BATCH = 2 * WINDOW_SIZE
 const NONE: readonly never[] = []
 
 export class CallOrder implements QueueOwner {
   readonly invalidations: OpenInvalidations
   readonly #queues = new KeyMap<KeyQueue>()
-  /** The open changes that store an entry with a tag. */
+  /** Pending writes, indexed by the tags of the entries that they store. */
   readonly #changesByTag = new Map<string, Lane>()
-  /** The open changes that depend on a stored entry, whose tags only the store knows. */
+  /** Pending changes that depend on an existing entry, whose tags only the store knows. */
   readonly #changesOfUnknownTags = new Lane()
   readonly #batches = new Set<LargeBatch>()
   readonly #walks = new Set<PrefixWalk>()
   readonly #children = new Set<CallOrder>()
-  /** The number of queues and of open invalidations. */
+  /** The number of active key queues plus the number of pending invalidations. */
   #open = 0
   #onIdle: (() => void) | undefined
 
@@ -120,23 +122,27 @@ export class CallOrder implements QueueOwner {
 
   // Reading.
 
-  /** Reads a key after the earlier changes that concern it. No call waits for a read, so the read may show a later change. */
+  /**
+   * Reads a key after the earlier changes that affect it. Writes never wait for reads, so the result may also reflect a
+   * later change.
+   */
   read(key: string, options: ReadOptions, call: StoreCall): Promise<Lookup> {
     const { store, client } = this.entries
-    // `close` waits for the earlier changes, and would otherwise end the store just when this read's turn has come.
+    // Track a queued read, or `close` would close the store as soon as the earlier changes finish, just as the read is
+    // sent.
     if (this.isBusy(key)) return client.track(this.#readInTurn(key, options, call, options.purpose !== 'look'))
     return client.whenReady(call)?.then(() => store.read(key, options, call)) ?? store.read(key, options, call)
   }
 
   /**
-   * Resolves when `explain` may inspect a key: the store is ready, and the earlier changes that may concern the key
-   * have ended.
+   * Resolves when `explain` can inspect a key: the store is ready, and earlier changes that might affect the key have
+   * finished.
    */
   async beforeReport(key: string, call: StoreCall): Promise<void> {
     await (this.isBusy(key) ? this.#readInTurn(key, WITHOUT_VALUE, call, true) : this.entries.client.whenReady(call))
   }
 
-  /** Resolves when the store is ready, and the earlier changes of the keys with a prefix have ended. */
+  /** Resolves once the store is ready and earlier changes to keys with this prefix have finished. */
   async beforeListing(prefix: string, call: StoreCall): Promise<void> {
     const changes = new Lane()
     this.#collectChanges(prefix, changes)
@@ -144,8 +150,8 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Returns the queue of a key. If an earlier large batch has the key but no step for it yet, that step is queued
-   * first.
+   * Returns the key's queue, if any. If an earlier large batch includes the key but hasn't queued its change yet, that
+   * change is queued first to preserve order.
    */
   #queueOf(key: string): KeyQueue | undefined {
     if (this.#batches.size > 0) for (const batch of this.#batches) batch.bringForward(key)
@@ -164,7 +170,7 @@ export class CallOrder implements QueueOwner {
     const queue = this.#queues.get(key)
     if (queue === undefined) return this.#readAfterInvalidations(key, options, call, position)
     return new Promise((resolve, reject) => {
-      // The read is sent from the callback, and so before the queue's next round.
+      // Send the read directly from this callback, so that it goes out before the queue's next write.
       const onTurn = (folded: Lookup | undefined): void => {
         if (folded === undefined) resolve(this.#readAfterInvalidations(key, options, call, position))
         else resolve({ ...folded, entry: folded.entry && entries.encrypt(key, folded.entry) })
@@ -178,9 +184,9 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Reads a key after the earlier invalidations that concern it. If the entry turns out to have a tag that was being
-   * invalidated, waits for that tag and reads again. Waiting for every tag would let one slow invalidation hold up the
-   * namespace.
+   * Reads a key after the earlier invalidations that affect it. If the entry turns out to have a tag that was being
+   * invalidated, waits for that invalidation and reads again. Waiting for every tag up front would let one slow
+   * invalidation block the whole namespace.
    */
   async #readAfterInvalidations(key: string, options: ReadOptions, call: StoreCall, position: number): Promise<Lookup> {
     const { invalidations } = this
@@ -206,10 +212,10 @@ export class CallOrder implements QueueOwner {
   // Changing keys.
 
   /**
-   * Records the time of a call, and what its steps have to wait for.
+   * Records when an operation was called and what it must wait for before it can be sent.
    *
-   * @param validation - an asynchronous schema's check. The steps keep their place meanwhile, and drop out if it
-   *   rejects
+   * @param validation - Pending asynchronous schema validation. The operation keeps its place in the queue while it
+   *   waits, and is dropped if validation fails.
    */
   #submission(call: StoreCall, validation?: Promise<unknown>, calledAt = this.entries.now()): Submission {
     const { client, now } = this.entries
@@ -221,13 +227,13 @@ export class CallOrder implements QueueOwner {
     return { call, calledAt, ready, preparing, window: admission.window }
   }
 
-  /** Gives a change of one key its place in the order. */
+  /** Queues a change to one key behind earlier operations, and resolves to its result. */
   change<R>(key: string, request: Request, call: StoreCall, validation?: Promise<unknown>): Promise<R> {
     return new Promise((resolve, reject) => {
       const caller = { resolve: resolve as Caller['resolve'], reject }
       const backlog = this.entries.client.admission.backlogFor(weightOf(request))
-      // A full backlog refuses no fill or commit. They never wait for room in a window, so their deadlines bound their
-      // memory.
+      // Conditional writes (loaded values and commits) are accepted even if the backlog is full. They never wait for a
+      // concurrency slot, so their deadlines already limit their memory use.
       const refusal = request.kind === 'conditional' ? undefined : backlog.refusal()
       if (refusal === undefined) this.#submit(key, request, this.#submission(call, validation), caller, backlog)
       else this.#refuse(key, request, call, refusal, caller)
@@ -235,8 +241,8 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Gives changes of many distinct keys their place in the order, all now. At most `WINDOW_SIZE` of them are with the
-   * store at a time.
+   * Queues changes to many distinct keys, all ordered before any later operation. At most `WINDOW_SIZE` of them are in
+   * flight at a time.
    */
   changeMany(
     keys: readonly string[],
@@ -291,8 +297,8 @@ export class CallOrder implements QueueOwner {
     const counters = [batch]
     for (const key of keys) {
       near?.drop(key)
-      // A key with an open change gets its step now. Only for the other keys is it certain that no call can come
-      // between.
+      // Queue the change now if the key already has a pending one. Only for idle keys is it certain that no other
+      // operation can get in between.
       if (this.#queueOf(key) !== undefined) batch.bringForward(key)
     }
     batch.advance(STEPS_PER_BATCH)
@@ -300,7 +306,8 @@ export class CallOrder implements QueueOwner {
   }
 
   #enqueue(key: string, step: Step, waiting: KeyQueue | undefined, { ready, preparing, window }: Submission): void {
-    // The near cache drops the key now, and again when the step ends, because a read may have put the old value back.
+    // Drop the key from the near cache now. It's dropped again when the change finishes, because a concurrent read may
+    // restore the stale value.
     this.entries.near?.drop(key)
     this.#addToLanes(key, step)
     const queue = waiting ?? new KeyQueue(key, step, this)
@@ -310,15 +317,18 @@ export class CallOrder implements QueueOwner {
     } else {
       this.#queues.set(key, queue)
       this.#opened()
-      // Fills and commits bypass the window. The keys of a commit wait for each other, so waiting for room could
-      // deadlock them.
+      // Conditional writes (loaded values and commits) bypass the concurrency limit. A commit's keys wait for each
+      // other, so waiting for slots could deadlock.
       if (step.request.kind === 'conditional') queue.admit(undefined)
       else window.enter(queue)
     }
     step.hasWaited = true
   }
 
-  /** Fails a change that the backlog has no room for. Its clean-up takes its place in the order. */
+  /**
+   * Rejects a change because the backlog is full. If that leaves the previous value stale, queues a deletion in its
+   * place.
+   */
   #refuse(key: string, request: Request, refused: StoreCall, error: Error, caller: Caller): void {
     caller.reject(error, key)
     if (!outdatesOldValue(request.cleanUp ?? 'keeps-old', refused, error)) return
@@ -342,7 +352,10 @@ export class CallOrder implements QueueOwner {
     })
   }
 
-  /** Calls `send` once the turn of each key has come. If a key's step fails first, `send` is not called. */
+  /**
+   * Queues a multi-key commit, and calls `send` once it reaches the front of every key's queue. If it fails in any
+   * queue first, `send` isn't called.
+   */
   async changeTogether(
     requests: ReadonlyMap<string, Omit<ConditionalRequest, 'send'>>,
     call: StoreCall,
@@ -362,12 +375,12 @@ export class CallOrder implements QueueOwner {
     const steps = [...requests].map(([key, request]) =>
       this.change(key, { ...request, send: arrive }, call).catch(giveUp),
     )
-    // The steps end after their clean-up.
+    // Wait for every key's step too, so that cleanup after a failure finishes before the caller sees the error.
     await Promise.allSettled([sent, ...steps])
     await sent
   }
 
-  /** Whether an open invalidation hits an entry with these tags. */
+  /** Whether a pending invalidation affects an entry with this key and these tags. */
   isInvalidating(key: string, tags: readonly string[]): boolean {
     return this.invalidations.effectOn(key, tags, 0, Number.POSITIVE_INFINITY) !== undefined
   }
@@ -378,8 +391,8 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * If a running `deleteByPrefix` has yet to delete the key, deletes it ahead of the scan. Returns a promise while that
-   * deletion is under way.
+   * If a running `deleteByPrefix` hasn't reached the key yet, deletes it ahead of the scan. Returns a promise while
+   * that deletion is in flight.
    */
   deleteAhead(key: string): Promise<unknown> | undefined {
     if (this.#walks.size === 0) return undefined
@@ -399,7 +412,7 @@ export class CallOrder implements QueueOwner {
 
   // Invalidating.
 
-  /** Passes an invalidation to the store after the earlier changes that it may concern. */
+  /** Sends an invalidation to the store after the earlier changes that it might affect. */
   async invalidate(invalidation: Invalidation, call: StoreCall): Promise<void> {
     const { store, client } = this.entries
     const { admission, options } = client
@@ -419,7 +432,8 @@ export class CallOrder implements QueueOwner {
       const turn = this.#turnOf('an invalidation', call, earlier)
       if (turn !== undefined) await turn
     } catch (error) {
-      // The caller has waited long enough. The store still has to hear of the invalidation, so that it can apply or queue it.
+      // The caller gets the error, but the store must still receive the invalidation so that it can apply it or queue
+      // it for retry.
       const send = async (limits: StoreCall): Promise<void> => store.invalidate(invalidation, cleanUpCall(limits))
       if (earlier === undefined) await send(call).then(end, end)
       else earlier.then(() => send(admission.afterLate(call, options.operationTimeout))).then(end, end)
@@ -455,7 +469,10 @@ export class CallOrder implements QueueOwner {
     }
   }
 
-  /** Returns a promise for the end of the open changes that an invalidation may concern, if there are any. */
+  /**
+   * Returns a promise that resolves when the pending changes that an invalidation might affect have finished, or
+   * `undefined` if there are none.
+   */
   #changesBefore(invalidation: Invalidation, series: readonly Series[], call: StoreCall): Promise<unknown> | undefined {
     if ('tags' in invalidation) {
       const { clock } = this.entries.client.store
@@ -470,8 +487,8 @@ export class CallOrder implements QueueOwner {
         uncertain && withTimeout(clock, uncertain, call.timeout * UNCERTAIN_WAIT_FRACTION, ignore).catch(ignore),
       ])
     }
-    // While a series is open, `#addToLanes` adds new changes to its lane. So only the first invalidation of a series
-    // has to search the queues.
+    // Only the first pending invalidation of a prefix has to scan the queues. After that, `#addToLanes` adds each new
+    // matching change to `changes`.
     const { changes, isEmpty } = series[0]!
     const prefix = invalidation.kind === 'prefix' ? invalidation.prefix : undefined
     if (isEmpty) this.#collectChanges(prefix, changes)
@@ -480,9 +497,9 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Returns a promise for the end of each batch that has yet to make the step of a key with the prefix.
+   * Returns a completion promise for each large batch that still has an unqueued key with the prefix.
    *
-   * @param prefix - as for `#collectChanges`
+   * @param prefix - `undefined` matches all keys, including those in nested namespaces.
    */
   #batchesWith(prefix: string | undefined): Promise<void>[] {
     const own = [...this.#batches].filter((batch) => batch.hasPrefix(prefix ?? '')).map(({ ended }) => ended)
@@ -491,7 +508,11 @@ export class CallOrder implements QueueOwner {
       : own
   }
 
-  /** @param prefix - `undefined` for all keys, and for those of the namespaces within this one */
+  /**
+   * Adds the pending changes for keys with the prefix to `lane`.
+   *
+   * @param prefix - `undefined` matches all keys, including those in nested namespaces.
+   */
   #collectChanges(prefix: string | undefined, lane: Lane): void {
     for (const { key, steps } of this.#queues.values()) {
       if (prefix !== undefined && !key.startsWith(prefix)) continue
@@ -500,11 +521,11 @@ export class CallOrder implements QueueOwner {
     if (prefix === undefined) for (const child of this.#children) child.#collectChanges(undefined, lane)
   }
 
-  // The rest.
+  // Lifecycle and helpers.
 
   /**
-   * Removes this namespace from its parent, and returns `true`. If calls are still open, returns `false` instead, and
-   * calls `onIdle` when they have ended.
+   * Removes this namespace from its parent and returns `true`. If operations are still pending, returns `false`
+   * instead, and calls `onIdle` when they finish.
    */
   detach(onIdle: () => void): boolean {
     if (this.#open > 0) this.#onIdle = onIdle
@@ -513,8 +534,8 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Counts a new queue or invalidation, for which `close` then waits. A queue counts even if its callers have left,
-   * because it may have to clean up.
+   * Registers a new queue or invalidation so that `close` waits for it. A queue counts even after its callers time out,
+   * because it may still have to delete a stale value.
    */
   #opened(): void {
     if (this.#open++ === 0) this.entries.client.beginChange()
@@ -528,7 +549,10 @@ export class CallOrder implements QueueOwner {
     onIdle?.()
   }
 
-  /** Returns what a call has to wait for, the store's readiness included; `undefined` if the call can go on in this tick. */
+  /**
+   * Returns a promise that resolves once `earlier` has finished and the store is ready, or `undefined` if the operation
+   * can proceed synchronously.
+   */
   #turnOf(what: string, call: StoreCall, earlier: Promise<unknown> | undefined): Promise<unknown> | undefined {
     const { client } = this.entries
     const ready = client.whenReady(call)

@@ -1,6 +1,7 @@
 /**
- * A round of fills and commits. Those that have read the key go side by side, and the store lets one of them win. So do commits that
- * have not read the key, except for the last one, whose value has to stay.
+ * Sends a key's queued conditional writes: loaded values and transaction commits. Those that read the key first are
+ * sent concurrently, and the store picks the winner. Commits that didn't read the key are also sent concurrently,
+ * except for the last one, which waits so that its value is final.
  */
 import { leading, NO_TAGS, Round } from './round.js'
 import type { ConditionalRequest, Step } from './step.js'
@@ -16,14 +17,15 @@ export class ConditionalRound extends Round {
     return steps.length === 1 ? this.#send(first) : Promise.all(steps.map((step) => this.#send(step)))
   }
 
-  /** Returns the steps that may be with the store at the same time. */
+  /** Returns the queued conditional writes that can be sent concurrently. */
   #sideBySide(): Step[] {
     const { invalidations } = this.context
     const { hasRead } = this.first.request as ConditionalRequest
     const changes = this.queue.steps.filter(({ request, isEnded }) => request.kind !== 'read' && !isEnded)
     const steps = leading(changes, ({ request, isReady, position }, index) => {
-      // An `add` or `touch` that leaves the value as it is refuses no write, so such calls would split the round again and again.
-      // They are passed, unless an invalidation is open: it could wait for them while a commit of this round waits for it.
+      // Skip over queued `add` and `touch` calls. If they leave the value unchanged, they can't cause a conflict, and
+      // stopping at each would keep splitting the batch. Don't skip them while an invalidation is pending, because it
+      // could wait for them while a commit in this batch waits for it.
       if (request.kind === 'update') return hasRead && !request.needsValue && invalidations.isEmpty
       if (request.kind !== 'conditional' || !isReady || request.hasRead !== hasRead) return false
       const next = changes[index + 1]?.position ?? Number.POSITIVE_INFINITY

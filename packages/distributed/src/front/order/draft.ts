@@ -1,34 +1,43 @@
-/** A key as the steps of one round see and change it, in the client. No I/O. */
+/**
+ * A local model of one entry. Queued operations are applied to it to compute their results and a single combined write,
+ * without any I/O.
+ */
 import { sumOf } from '@mtaio/core/engine'
 import type { Counter, EncodedValue, StoredEntry } from '../../store/cache-store.js'
 import { type EntryOptions, entryOf, expired, touched } from '../lifetime.js'
 
-/** The codec of one key. Unlike `ValueCodec` it is synchronous: a round decodes a compressed entry beforehand. */
+/**
+ * Encodes and decodes the values of one key. Unlike `ValueCodec`, it's synchronous, because compressed entries are
+ * decoded in advance.
+ */
 export interface DraftCodec {
   encode(value: unknown): EncodedValue
   decode(entry: StoredEntry): unknown
 }
 
-/** What has to be stored for the steps so far. */
+/** The single write that represents all the operations applied to a draft so far. */
 export interface PendingWrite {
-  /** Neither encrypted nor newly compressed. `undefined` deletes the key. */
+  /** The entry to write, before encryption and any new compression. `undefined` deletes the key. */
   readonly entry: StoredEntry | undefined
-  /** `'sum'` if the value that was found has only been added to. */
+  /** Whether the stored value is unchanged (`'same'`), only incremented (`'sum'`), or replaced or deleted (`'new'`). */
   readonly value: 'same' | 'sum' | 'new'
   readonly isRenewed: boolean
-  /** True for a number that the store can add to. It is stored without encryption. */
+  /** Whether the entry is a plain number that the store can increment. Counters are stored unencrypted. */
   readonly isCounter: boolean
 }
 
 export class Draft {
-  /** The entry that the next step sees. Unlike `write`, it reflects the invalidations that the store has yet to apply. */
+  /**
+   * The entry as the next operation sees it. Unlike `write`, it reflects invalidations that the store hasn't applied
+   * yet.
+   */
   entry: StoredEntry | undefined
-  /** Since when that entry is stale; `undefined` while it is live. */
+  /** When `entry` became stale, or `undefined` while it's live. */
   staleSince: number | undefined
   write: PendingWrite
-  /** The position of the step that has created the entry; 0 for an entry that was found in the store. */
+  /** The sequence number of the operation that created the entry, or 0 if it was read from the store. */
   createdBy = 0
-  /** The position and the time of the step that is being applied. */
+  /** The sequence number and call time of the operation that's being applied. */
   #position = 0
   #now = 0
 
@@ -53,7 +62,7 @@ export class Draft {
     return this.isLive ? this.codec.decode(this.entry!) : undefined
   }
 
-  /** Moves on to the next step. The entry may have expired by the time of its call. */
+  /** Advances to the next operation, and expires the entry if its TTL had elapsed when that operation was called. */
   beginStep(position: number, now: number): void {
     this.#position = position
     this.#now = now
@@ -62,7 +71,10 @@ export class Draft {
     if (this.entry.expiresAt + this.entry.staleFor <= now) this.entry = undefined
   }
 
-  /** Shows the effect of an invalidation, which needs no write: the store applies it by itself. */
+  /**
+   * Applies an invalidation to the draft. `write` is left unchanged, because the store applies the invalidation
+   * separately.
+   */
   invalidate(effect: 'delete' | 'expire', now: number): void {
     if (effect === 'delete') this.entry = undefined
     else this.staleSince ??= now
@@ -80,7 +92,10 @@ export class Draft {
     return isLive
   }
 
-  /** Returns whether the key had a live value. An absent key is written, too, so that loads under way are not stored. */
+  /**
+   * Marks the entry as stale, and returns whether it was live. Even a missing key is written, so that in-flight loads
+   * don't cache their results.
+   */
   expire(): boolean {
     const { isLive, entry } = this
     this.#replace(entry && expired(entry, this.staleSince, this.#now))
@@ -89,9 +104,9 @@ export class Draft {
   }
 
   /**
-   * Gives a live entry a fixed TTL, and returns whether there was one.
+   * Sets a fixed TTL on a live entry, and returns whether there was one.
    *
-   * @param tolerance - ms. An entry whose expiry would move by less than this is left as it is
+   * @param tolerance - Skip the update if the expiration time would move by less than this many milliseconds.
    */
   touch(ttlMs: number, tolerance: number): boolean {
     if (!this.isLive) return false
@@ -103,7 +118,10 @@ export class Draft {
     return true
   }
 
-  /** An existing entry keeps its TTL and tags. @throws CacheValueError if the value is no number */
+  /**
+   * Increments the value. An existing entry keeps its TTL and tags. @throws `CacheValueError` if the value isn't a
+   * number.
+   */
   increment(by: number, ttlMs: number): Counter {
     const value = sumOf(this.key, this.value(), by)
     const encoded = this.codec.encode(value)

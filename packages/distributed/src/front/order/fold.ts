@@ -1,4 +1,7 @@
-/** Applies the waiting steps of a key to a draft, and decides how many of them one write can carry. No I/O. */
+/**
+ * Applies a key's queued operations to a local `Draft` of its entry, and decides how many of them can be combined into
+ * one write. Performs no I/O.
+ */
 import type { Lookup } from '../../store/cache-store.js'
 import type { Draft, PendingWrite } from './draft.js'
 import type { OpenInvalidations } from './open-invalidations.js'
@@ -6,23 +9,24 @@ import type { Request, Step } from './step.js'
 
 export type Outcome = { readonly result: unknown } | { readonly error: unknown }
 
-/** The steps of one round, and the write that carries them. */
+/** A group of queued operations, their results, and the single write that applies them all. */
 export interface Plan {
   readonly steps: readonly Step[]
-  /** What each step gets once the write has succeeded. */
+  /** The result or error to deliver for each step once the write succeeds. */
   readonly outcomes: Outcome[]
   readonly write: PendingWrite
   /** The last step that changes the key. */
   readonly last: Step
-  /** True if an invalidation that has been called already deletes what is written. */
+  /** Whether an invalidation that's already pending will delete the written entry. */
   readonly isSuperseded: boolean
 }
 
 /**
- * Returns the longest round that the steps allow, or `undefined` if even the first one has to wait for an invalidation.
+ * Combines as many queued operations as possible into one write. Returns `undefined` if even the first has to wait for
+ * an invalidation.
  *
- * @param queue - all steps of the key. The first one is a change, and the draft is what that step finds
- * @param limit - how many of the steps may join the round
+ * @param queue - All of the key's queued operations. The first is a change, and `draft` is the entry's state before it.
+ * @param limit - The maximum number of operations to combine.
  */
 export function fold(
   key: string,
@@ -70,21 +74,23 @@ export function isOverwrite({ kind }: Request): boolean {
 function canJoin(first: Step, { request, call, isReady }: Step, { write }: Draft): boolean {
   if (request.kind === 'read') return isReady
   if (!isReady || call.consistency !== first.call.consistency) return false
-  // A conditional write joins only to be told that the store would refuse it.
+  // Include a conditional write only if the value that it read has changed, so that it can be rejected without a round
+  // trip.
   if (request.kind === 'conditional') return request.hasRead && write.value !== 'same'
-  // An overwrite stays out of a round that has to read, in which the changes of other clients could make it fail.
+  // Don't merge `set` or `delete` into a read-modify-write, where conflicts with other clients could make it fail.
   return isOverwrite(first.request) || !isOverwrite(request)
 }
 
 /**
- * Returns what a round has to write if it ends after `last`, or `undefined` if it cannot end there.
+ * Returns the combined write for the operations from `first` to `last`, or `undefined` if they can't be sent as one
+ * write.
  *
- * @param isSafe - false if an earlier invalidation could still hit the draft's entry in the store
+ * @param isSafe - `false` if an earlier, still pending invalidation could affect the entry after it's written.
  */
 function writeAfter(first: Step, last: Step, draft: Draft, isSafe: boolean): PendingWrite | undefined {
   const { write } = draft
-  // A store may repeat an overwrite after a lost answer, so an overwrite never carries the result of an update. And the result of
-  // a leading `delete` needs the store's own deletion.
+  // A store may retry an unconditional write after a lost reply, so that write must never contain the result of an
+  // update. A leading `delete` must also be sent as a deletion, because its return value comes from the store.
   const canWrite = !isOverwrite(first.request) || (first.request.kind === 'set' && last.request.kind === 'set')
   if (canWrite) return isSafe ? write : undefined
   return draft.entry === undefined ? { ...write, entry: undefined } : undefined
@@ -117,7 +123,10 @@ function apply(first: Step, { request, call }: Step, draft: Draft): unknown {
   }
 }
 
-/** The renewal of a sliding entry needs the store's own lookup. */
+/**
+ * Serves a read from the draft. Returns `undefined` for a sliding entry, because renewing it requires a real lookup
+ * from the store.
+ */
 function lookupOf({ entry, staleSince }: Draft): Lookup | undefined {
   return entry?.sliding === undefined ? { entry, staleSince: entry && staleSince, error: undefined } : undefined
 }

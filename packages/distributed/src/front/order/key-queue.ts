@@ -1,4 +1,7 @@
-/** The open calls of one key, in their order. The queue runs one round at a time, and sees to it that no caller waits too long. */
+/**
+ * The FIFO queue of pending operations for one key. It sends one group of operations (a `Round`) at a time, and
+ * enforces each caller's deadline.
+ */
 import { CacheTimeoutError } from '@mtaio/exceptions'
 import { isAnswer } from '../../store/outcome.js'
 import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
@@ -12,18 +15,18 @@ import type { Step } from './step.js'
 import { UpdateRound } from './update-round.js'
 
 export interface QueueOwner extends QueueContext {
-  /** Called when the last step of a queue has ended. */
+  /** Called when the key's queue is empty and can be discarded. */
   forget(key: string): void
 }
 
-/** Wraps the error with which a schema has refused the value of a step. */
+/** Wraps a schema validation error, to distinguish it from a store failure. */
 export class InvalidValue extends Error {}
 
 export class KeyQueue implements RoundQueue, Applicant {
   readonly steps: Step[]
-  /** `'parked'`: the queue waits for room in a window. `'idle'`: its first step is not ready. */
+  /** `'parked'` means waiting for a concurrency slot, and `'idle'` means waiting for the first step to become ready. */
   #state: 'parked' | 'idle' | 'running' = 'parked'
-  /** The window in which the first round runs. */
+  /** The concurrency limiter in which this queue holds a slot. The slot is released after the first round. */
   #window: Window | undefined
 
   constructor(
@@ -34,7 +37,9 @@ export class KeyQueue implements RoundQueue, Applicant {
     this.steps = [first]
   }
 
-  /** True if the last step will delete the key, and has not begun to. */
+  /**
+   * Whether the queue already ends with a cleanup deletion that hasn't started, which makes another one unnecessary.
+   */
   get awaitsCleanUp(): boolean {
     return this.#state === 'parked' && this.steps.at(-1)?.request.kind === 'clean-up'
   }
@@ -50,12 +55,13 @@ export class KeyQueue implements RoundQueue, Applicant {
     this.steps.push(step)
     this.limitWait(step)
     if (this.#state !== 'parked' || this.steps.length > 2) return
-    // A key that another call waits for does not wait for the rest of its `setMany`.
+    // Another operation now depends on this key, so request a shared concurrency slot instead of waiting behind the
+    // rest of a `setMany`.
     this.limitWait(this.steps[0]!)
     this.owner.entries.client.admission.window.enter(this)
   }
 
-  /** Keeps a step and those behind it waiting until `ready` resolves with the time of its call. */
+  /** Blocks a step, and those queued behind it, until `ready` resolves to the step's corrected call time. */
   holdUntil(step: Step, ready: Promise<number>, preparing: Promise<void> | undefined): void {
     step.isReady = false
     step.preparing = preparing
@@ -65,7 +71,7 @@ export class KeyQueue implements RoundQueue, Applicant {
       this.#wake()
     }
     ready.then(onReady, (error: unknown) => {
-      // An invalid value is a mistake of the caller, and says nothing about the old one.
+      // A validation failure is a usage error and doesn't imply that the previous value is stale, so skip the cleanup.
       if (error instanceof InvalidValue) {
         this.end(step, { error: error.cause })
       } else {
@@ -101,12 +107,14 @@ export class KeyQueue implements RoundQueue, Applicant {
     if (step.caller === undefined || step.cancelTimer !== undefined) return
     const onLate = (deadline: number): void => {
       if (step.sentUntil === undefined) this.abandon(step, this.#lateError(step))
-      // If the write has the step's own deadline, the store ends it now, and names the cause.
+      // Time out here only if the in-flight write has a later deadline. Otherwise, the store is about to fail it with a
+      // more specific error.
       else if (step.sentUntil > deadline) this.#answer(step, { error: this.#unansweredError(step) })
     }
     step.cancelTimer = this.owner.entries.client.admission.setDeadlineTimer(step.call, (deadline) => {
       if (step.preparing === undefined) return onLate(deadline)
-      // A store that cannot get ready gives up at this deadline, too. Its error names the cause, and `holdUntil` passes it on.
+      // Store initialization times out at this same deadline. Wait for it, so that `holdUntil` can report its more
+      // specific error.
       void step.preparing.then(() => onLate(deadline)).catch(() => undefined)
     })
   }
@@ -115,7 +123,7 @@ export class KeyQueue implements RoundQueue, Applicant {
     if (this.#state === 'idle') this.#advance()
   }
 
-  /** Begins the next round, or gives the queue up if it is empty. */
+  /** Sends the next group of operations, or discards the queue if it's empty. */
   #advance(): void {
     this.#state = 'running'
     const first = this.#firstChange()
@@ -130,7 +138,10 @@ export class KeyQueue implements RoundQueue, Applicant {
     }
   }
 
-  /** Lets the reads at the head of the queue go to the store, and drops the steps that have ended or are late. */
+  /**
+   * Returns the first pending change, after releasing the reads ahead of it and dropping steps that have finished or
+   * timed out.
+   */
   #firstChange(): Step | undefined {
     const { steps } = this
     const { admission, store } = this.owner.entries.client

@@ -1,4 +1,7 @@
-/** Counts open steps that have something in common, such as a tag, so that an invalidation can wait for them without a search. */
+/**
+ * A `Lane` counts pending operations that have something in common, such as a tag, so that an invalidation can wait for
+ * them without scanning every queue.
+ */
 import type { Step, StepCounter } from './step.js'
 
 /** The steps that were added between two calls of `ended`. */
@@ -13,18 +16,21 @@ export class Lane {
   /** Resolves when the steps of all earlier groups have ended. */
   #earlier: Promise<unknown> | undefined
 
-  /** @param onEmpty - is called whenever the last open step has ended */
+  /** @param onEmpty - Called whenever the number of pending steps drops to zero. */
   constructor(private readonly onEmpty?: () => void) {}
 
   add(step: Step): void {
     this.#latest ??= this.#newGroup()
     this.#latest.open++
     this.#open++
-    // Unlike `push`, `concat` reserves no room for more, which adds up in a large `setMany`.
+    // Use `concat` because `push` over-allocates the array, and the wasted memory adds up in a large `setMany`.
     step.counters = step.counters?.concat(this.#latest) ?? [this.#latest]
   }
 
-  /** Returns a promise for the end of the steps that are open now, or `undefined` if there are none. O(1). */
+  /**
+   * Returns a promise that resolves when all currently pending steps have finished, or `undefined` if there are none.
+   * O(1).
+   */
   ended(): Promise<unknown> | undefined {
     const group = this.#latest
     if (group === undefined || group.open === 0) return this.#earlier

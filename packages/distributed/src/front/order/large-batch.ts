@@ -1,39 +1,42 @@
 /**
- * A `setMany` or `deleteMany` with more keys than are with the store at a time. A step and a queue for each key would take several
- * times the memory of the call itself. So the batch has one place in the order, and a key gets its step only when its turn is near,
- * or when another call needs that key.
+ * Handles a `setMany` or `deleteMany` with more keys than can be in flight concurrently. Creating a `Step` and a queue
+ * for every key up front would multiply its memory use. Instead, the whole batch gets one sequence number, and each key
+ * is queued shortly before it's sent, or when another operation needs it.
  */
 import { type Backlog, weightOf } from './backlog.js'
 import type { Request, StepCounter } from './step.js'
 
-/** Measured: what a key takes while it has no step, in bytes. */
+/** The measured memory overhead of a key that hasn't been queued yet, in bytes. */
 const BYTES_PER_KEY = 400
 
-/** What a batch needs of its `CallOrder`. */
+/** The backlog and callbacks that `CallOrder` provides to a batch. */
 export interface BatchOwner {
   readonly backlog: Backlog
-  /** Makes the step of a key, which reports its end to the batch. */
+  /** Queues the change for one key. The batch's `stepEnded` is called when that change finishes. */
   submit(key: string, request: Request): void
   onEnd(): void
 }
 
 export class LargeBatch implements StepCounter {
-  /** Resolves when the steps of all keys have ended. */
+  /** Resolves when the changes to all keys in the batch have finished. */
   readonly ended: Promise<void>
-  /** The keys before this index have their steps. */
+  /** The index of the next key to queue. All earlier keys have been queued. */
   #next = 0
-  /** The indexes of the keys without a step. So large a map is slow, so it is only made once another call asks for a key. */
+  /**
+   * Maps each unqueued key to its index. A map this large is slow to build, so it's created only when another operation
+   * looks up a key.
+   */
   #waiting: Map<string, number> | undefined
   readonly #weightPerKey: number
   #open: number
   #end!: () => void
-  /** How many more keys may get a step now. */
+  /** How many more keys can be queued right now. */
   #room = 0
   #isSubmitting = false
-  /** Collected when the first tag invalidation asks. */
+  /** The tags that the batch's remaining writes use, computed when a tag invalidation first needs them. */
   #tags: { readonly stored: Set<string>; hasUnknown: boolean } | undefined
 
-  /** @param keys - distinct */
+  /** @param keys - Must not contain duplicates. */
   constructor(
     private readonly keys: readonly string[],
     private readonly requestAt: (index: number) => Request,
@@ -46,7 +49,7 @@ export class LargeBatch implements StepCounter {
     owner.backlog.bytes += this.#weightPerKey * keys.length
   }
 
-  /** Gives the key its step now, if it is one of this batch and has none. */
+  /** Queues the key's change immediately, if it's part of this batch and isn't queued yet. */
   bringForward(key: string): void {
     const waiting = this.#waitingKeys()
     const index = waiting.get(key)
@@ -55,7 +58,10 @@ export class LargeBatch implements StepCounter {
     this.owner.submit(key, this.requestAt(index))
   }
 
-  /** Gives the next keys their steps. A step may end while it is being submitted. The loop then goes on, and the stack does not grow. */
+  /**
+   * Queues up to `count` more keys. If a change finishes synchronously and re-enters this method, the outer loop
+   * continues instead of recursing.
+   */
   advance(count: number): void {
     this.#room += count
     if (this.#isSubmitting) return
@@ -77,19 +83,19 @@ export class LargeBatch implements StepCounter {
     this.#end()
   }
 
-  /** Whether a key without a step has this prefix. O(keys). */
+  /** Whether any unqueued key starts with the prefix. O(keys). */
   hasPrefix(prefix: string): boolean {
     for (const key of this.#waitingKeys().keys()) if (key.startsWith(prefix)) return true
     return false
   }
 
-  /** Whether a key without a step may get one of these tags. */
+  /** Whether any unqueued write might use one of these tags. */
   storesAnyOf(tags: readonly string[]): boolean {
     const { stored } = this.#collectTags()
     return tags.some((tag) => stored.has(tag))
   }
 
-  /** Whether a key without a step may be deleted. Only the store knows the tags of its entry. */
+  /** Whether any unqueued change might be a deletion. Only the store knows the tags of the entry being deleted. */
   get hasUnknownTags(): boolean {
     return this.#collectTags().hasUnknown
   }

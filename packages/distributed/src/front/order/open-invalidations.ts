@@ -1,7 +1,7 @@
 /**
- * The invalidations that concern one namespace and have not taken effect yet, indexed by tag and by prefix. The queues ask here which
- * invalidation lies between two calls, and which one a write has to wait for. `clear` is the prefix `''` of a namespace and of those
- * within it.
+ * Tracks a namespace's pending invalidations, indexed by tag and prefix. Key queues use it to find the invalidations
+ * that were issued between two operations, and those that a write must wait for. `clear` acts like an empty prefix that
+ * also covers nested namespaces.
  */
 import type { Invalidation } from '../../store/cache-store.js'
 import { Lane } from './lane.js'
@@ -14,21 +14,21 @@ interface Member {
   readonly end: () => void
 }
 
-/** The open invalidations of one kind and name, in the order of their calls. */
+/** The pending invalidations of one kind for a single tag or prefix, in call order. */
 export class Series {
-  /** For a prefix: the open changes of its keys. */
+  /** The pending changes to the keys that match this prefix. Unused for tags. */
   readonly changes = new Lane()
   readonly #members: Member[] = []
   #onGrowth: (() => void)[] = []
 
-  /** @param onEnd - is called when an invalidation has left the series */
+  /** @param onEnd - Called each time a completed invalidation is removed from the series. */
   constructor(private readonly onEnd: (isEmpty: boolean) => void) {}
 
   get isEmpty(): boolean {
     return this.#members.length === 0
   }
 
-  /** Returns the function that says that the invalidation has taken effect. It may be called twice. */
+  /** Adds an invalidation, and returns an idempotent function to call once it has taken effect. */
   add(position: number): () => void {
     const members = this.#members
     let end!: () => void
@@ -44,7 +44,7 @@ export class Series {
     }
   }
 
-  /** Returns the latest invalidation that was called before the position. O(log n). */
+  /** Returns the latest invalidation whose sequence number is less than `position`. O(log n). */
   latestBefore(position: number): Member | undefined {
     const members = this.#members
     let [low, high] = [0, members.length]
@@ -62,7 +62,10 @@ export class Series {
   }
 }
 
-/** The tags whose invalidations took effect in a stretch of time. Only the reads that overlap a stretch keep it in memory. */
+/**
+ * A linked-list node with the tags that were invalidated during one time span. Past nodes are referenced only by
+ * overlapping reads, so they're garbage collected when those reads finish.
+ */
 interface Stretch {
   readonly tags: Set<string>
   next?: Stretch
@@ -74,7 +77,7 @@ const NONE: readonly never[] = []
 export class OpenInvalidations {
   readonly #deletedTags = new Map<string, Series>()
   readonly #expiredTags = new Map<string, Series>()
-  /** By the length of the prefix, so that a key needs one lookup for each length. */
+  /** Pending prefix deletions, grouped by prefix length so that matching a key takes one lookup per length. */
   readonly #prefixes = new Map<number, Map<string, Series>>()
   #clears: Series | undefined
   #stretch: Stretch | undefined
@@ -89,7 +92,7 @@ export class OpenInvalidations {
     return !this.hasTags && this.#prefixes.size === 0 && !this.#hasClears()
   }
 
-  /** Returns the series that an invalidation belongs to: one for each of its tags, or else one. */
+  /** Returns the series to add an invalidation to: one per tag, or a single one for a prefix or `clear`. */
   seriesOf(invalidation: Invalidation): Series[] {
     if (invalidation.kind === 'prefix') return [this.#seriesOfPrefix(invalidation.prefix)]
     if (invalidation.kind === 'clear') {
@@ -102,7 +105,7 @@ export class OpenInvalidations {
     return invalidation.tags.map((tag) => seriesIn(byTag, tag, () => this.#noteEnd(tag)))
   }
 
-  /** Returns the series that delete the key, whatever its tags. */
+  /** Returns the pending `deleteByPrefix` and `clear` invalidations that cover the key. */
   deletionsOf(key: string): Series[] {
     const found: Series[] = []
     for (const [length, byPrefix] of this.#prefixes) {
@@ -115,7 +118,10 @@ export class OpenInvalidations {
     return found
   }
 
-  /** Returns what the invalidations between two positions do to an entry with these tags. */
+  /**
+   * Returns how an entry is affected by the pending invalidations whose sequence numbers are between `after` and
+   * `before`.
+   */
   effectOn(key: string, tags: readonly string[], after: number, before: number): 'delete' | 'expire' | undefined {
     if (this.isEmpty) return undefined
     const isBetween = (series: Series | undefined): boolean => (series?.latestBefore(before)?.position ?? 0) > after
@@ -125,11 +131,12 @@ export class OpenInvalidations {
   }
 
   /**
-   * Whether an entry may be written now. An earlier invalidation that is still open could hit the entry in the store. That does no
-   * harm only if a later invalidation does the same to the entry before the key's next change.
+   * Whether an entry can be written now. An earlier invalidation that's still pending could reach the store after the
+   * write and wrongly affect it. That's harmless only if a later invalidation has at least the same effect before the
+   * key's next change.
    *
-   * @param position - of the call that has created the entry
-   * @param next - the position of the key's next change
+   * @param position - The sequence number of the operation that created the entry.
+   * @param next - The sequence number of the key's next change.
    */
   allowsWrite(key: string, tags: readonly string[], position: number, next: number): boolean {
     const earlier = this.effectOn(key, tags, 0, position)
@@ -138,21 +145,26 @@ export class OpenInvalidations {
     return later === 'delete' || later === earlier
   }
 
-  /** Returns a promise for the end of the invalidations before the position that hit an entry with these tags, if there are any. */
+  /**
+   * Returns a promise that resolves when the matching invalidations issued before `position` have taken effect, or
+   * `undefined` if there are none.
+   */
   ended(key: string, tags: readonly string[], position: number): Promise<unknown> | undefined {
     const ends = this.#hitting(key, tags).flatMap((series) => series.latestBefore(position)?.ended ?? NONE)
     return ends.length === 0 ? undefined : Promise.all(ends)
   }
 
-  /** Resolves when `allowsWrite` may have changed its answer. */
+  /** Resolves when the result of `allowsWrite` may have changed. */
   changed(key: string, tags: readonly string[], position: number): Promise<unknown> {
     return Promise.race([this.ended(key, tags, position), ...this.#hitting(key, tags).map((series) => series.grown())])
   }
 
   /**
-   * To be called when a read begins. Only the store knows the tags of an entry, so the read does not wait for every tag.
+   * Call this when a read starts. An entry's tags are unknown until it's read, so reads check them afterward instead of
+   * waiting for every pending tag invalidation.
    *
-   * @returns a function that tells whether an invalidation of one of the tags has taken effect since, which the read may have missed
+   * @returns A function that checks whether any of the given tags has been invalidated since, or `undefined` if no tag
+   *   invalidation is pending.
    */
   watchTags(): ((tags: readonly string[]) => boolean) | undefined {
     if (!this.hasTags) return undefined
@@ -165,7 +177,10 @@ export class OpenInvalidations {
     }
   }
 
-  /** The same, also for the `clear` and `deleteByPrefix` of the key that were called before the position. */
+  /**
+   * Like `watchTags`, but also detects a `clear` or `deleteByPrefix` that covers the key and was issued before
+   * `position`.
+   */
   watch(key: string, position: number): (tags: readonly string[]) => boolean {
     const isDeleting = (): boolean => this.effectOn(key, NONE, 0, position) !== undefined
     const [wasDeleting, hasMissed] = [isDeleting(), this.watchTags()]
@@ -178,7 +193,7 @@ export class OpenInvalidations {
     if (!this.hasTags) this.#stretch = undefined
   }
 
-  /** Returns the current stretch, or begins the next one if the current one has more tags. */
+  /** Returns the current `Stretch`, or starts a new one if it holds more than `count` tags. */
   #stretchWithAtMost(count: number): Stretch {
     const current = this.#stretch
     if (current !== undefined && current.tags.size <= count) return current
@@ -208,7 +223,7 @@ export class OpenInvalidations {
   }
 }
 
-/** Returns the series of a name. A series stays in its map for as long as it has an open invalidation. */
+/** Gets or creates the series for a tag or prefix. It's removed from the map once it has no pending invalidations. */
 function seriesIn(byName: Map<string, Series>, name: string, onEnd: () => void): Series {
   const series =
     byName.get(name) ??

@@ -1,7 +1,7 @@
 /**
- * Sends a round that begins with `set` or `delete`, or with the clean-up of a failed change. After a `set` or `delete`
- * the client knows the entry without a read. So it applies (*folds*) the following steps itself, and sends only the
- * last `set`, or a deletion.
+ * Sends a group of queued operations that starts with `set`, `delete`, or the cleanup of a failed change. After `set`
+ * or `delete`, the client knows the entry without reading it. It therefore evaluates the following operations locally,
+ * and sends only the last `set` or a deletion.
  */
 import type { StoreCall, StoredEntry } from '../../store/cache-store.js'
 import { deleteOldValues } from '../clean-up.js'
@@ -21,7 +21,8 @@ export class OverwriteRound extends Round {
   }
 
   /**
-   * Whether the first step is the key's only one, and no invalidation is under way. This common case needs no folding.
+   * Whether the key has only one queued operation and no invalidation is pending. In this common case, there's nothing
+   * to combine.
    */
   #isAlone(): boolean {
     const { invalidations } = this.context
@@ -58,8 +59,9 @@ export class OverwriteRound extends Round {
       this.finished = { steps, outcomes: [{ result: await store.remove(key, this.send(steps)) }] }
       return
     }
-    // `delete` returns whether the key had a live value, but the store may not have this client's tag invalidations
-    // yet. So the entry's tags are read first. If that read fails, the entry counts as invalidated.
+    // `delete` returns whether the key had a live value, but the store may not have received this client's tag
+    // invalidations yet. Read the entry's tags first to check them locally. If that read fails, treat the entry as
+    // invalidated.
     const { hasTags } = invalidations
     const found = hasTags ? await store.read(key, WITHOUT_VALUE, this.take([first])).catch(() => undefined) : undefined
     const ahead = this.context.deleteAhead(key)
@@ -75,10 +77,10 @@ export class OverwriteRound extends Round {
   }
 
   /**
-   * Deletes the old value after a change has failed, once for all clean-ups at the head of the queue.
+   * Deletes the previous value after a failed change. Consecutive cleanups at the head of the queue share one deletion.
    *
-   * @param isOverflow - the backlog has no room even for clean-ups, so this one gets no extra time to wait for the
-   *   store
+   * @param isOverflow - Whether the backlog is too full even for cleanups, in which case this one gets no extra time to
+   *   wait for the store.
    */
   async #cleanUp(error: unknown, isOverflow = false): Promise<void> {
     const { client, store } = this.entries

@@ -1,21 +1,28 @@
 /**
- * A `deleteByPrefix` that the store carries out key by key. Such a walk can take minutes, so later calls do not wait for its end.
- * Instead a call for a key with the prefix has that key deleted ahead of the walk, and the walk then leaves the key alone.
+ * Coordinates a `deleteByPrefix` that the store performs by scanning keys. The scan (*walk*) can take minutes, so later
+ * operations don't wait for it. Instead, an operation on a matching key deletes that key first, and the scan then skips
+ * it.
  */
 export class PrefixWalk {
-  /** The deletions that later calls have asked for. Kept to the end, because the walk can meet a key at any time, and twice. */
+  /**
+   * The keys that were deleted ahead of the scan. They're remembered until it ends, because it can reach a key at any
+   * time, and more than once.
+   */
   readonly #early = new Map<string, Promise<void>>()
-  /** The deletions that are under way: the early ones, and the walk's own. */
+  /** All in-flight deletions, whether started by the scan or ahead of it. */
   readonly #running = new Map<string, Promise<void>>()
   #isOver = false
 
-  /** @param remove - deletes one key of the namespace */
+  /** @param remove - Deletes one key from the namespace. */
   constructor(
     private readonly prefix: string,
     private readonly remove: (key: string) => Promise<void>,
   ) {}
 
-  /** Returns a promise unless the walk is done with the key. It never rejects: the store queues a deletion that fails. */
+  /**
+   * Deletes a matching key ahead of the scan, and returns a promise while that deletion is in flight. It never rejects,
+   * because the store queues failed deletions for retry.
+   */
   deleteAhead(key: string): Promise<void> | undefined {
     if (!key.startsWith(this.prefix)) return undefined
     if (!this.#isOver && !this.#early.has(key)) {
@@ -26,15 +33,18 @@ export class PrefixWalk {
   }
 
   /**
-   * Begins no further deletion, and resolves when those under way have ended. The store does not wait for a deletion of a key that it
-   * has not met, which could otherwise remove what is written after the `deleteByPrefix`.
+   * Stops starting deletions and waits for those in flight. The store waits only for keys that its scan found, so an
+   * early deletion of another key could otherwise remove a value written after `deleteByPrefix` returns.
    */
   async finish(): Promise<void> {
     this.#isOver = true
     await Promise.allSettled(this.#running.values())
   }
 
-  /** For the store: runs `remove`, unless the key is dealt with already. */
+  /**
+   * Called by the store for each scanned key. Runs `remove`, unless the key was deleted early or is already being
+   * deleted.
+   */
   readonly visit = (key: string, remove: () => Promise<void>): Promise<void> => {
     const known = this.#early.get(key) ?? this.#running.get(key)
     if (known !== undefined) return known

@@ -1,4 +1,7 @@
-/** What all kinds of rounds share. A round is one trip of a key's queue to the store, and the kind of its first step decides its kind. */
+/**
+ * The base class for rounds. A round sends a group of one key's queued operations (*steps*) to the store together. The
+ * first step determines which subclass is used.
+ */
 import { CacheValueError } from '@mtaio/exceptions'
 import type {
   CacheStore,
@@ -16,7 +19,7 @@ import { fold, type Outcome, type Plan } from './fold.js'
 import type { OpenInvalidations } from './open-invalidations.js'
 import type { Step } from './step.js'
 
-/** What `CallOrder` needs of `ClientState`. */
+/** The subset of `ClientState` that `CallOrder` uses. */
 interface ClientAccess {
   readonly store: Pick<CacheStore, 'clock'>
   readonly options: Pick<CheckedSharedOptions<unknown>, 'codec' | 'operationTimeout'>
@@ -28,7 +31,7 @@ interface ClientAccess {
   endChange(): void
 }
 
-/** What `CallOrder` needs of `Entries`. */
+/** The subset of `Entries` that `CallOrder` uses. */
 export interface EntryAccess {
   readonly client: ClientAccess
   readonly store: StoreNamespace
@@ -41,23 +44,32 @@ export interface EntryAccess {
   touch(key: string, changed: StoredEntry, found: Lookup, call: StoreCall): Promise<boolean>
 }
 
-/** What the queues of one namespace share. */
+/** The state shared by all key queues in a namespace. */
 export interface QueueContext {
   readonly entries: EntryAccess
   readonly invalidations: OpenInvalidations
-  /** Returns a promise if a walk of `deleteByPrefix` has yet to delete the key. */
+  /**
+   * If a running `deleteByPrefix` covers the key, deletes it ahead of the scan. Returns a promise while that deletion
+   * is in flight.
+   */
   deleteAhead(key: string): Promise<unknown> | undefined
 }
 
-/** What a round needs of its queue. */
+/** The subset of `KeyQueue` that a `Round` uses. */
 export interface RoundQueue {
   readonly key: string
-  /** The first step is a change that is ready. Steps are appended while the round runs, and may end early. */
+  /**
+   * The queued operations, starting with a change that's ready to send. While a round runs, more can be appended, and
+   * some may finish early.
+   */
   readonly steps: readonly Step[]
   end(step: Step, outcome: Outcome): void
-  /** Fails a step that has not taken effect. Its clean-up takes its place in the queue. */
+  /**
+   * Fails an operation that hasn't taken effect. If that leaves the previous value stale, a deletion replaces it in the
+   * queue.
+   */
   abandon(step: Step, error: unknown): void
-  /** Makes sure that the caller of a step leaves at its deadline. */
+  /** Starts a timer that rejects the step's caller at its deadline. */
   limitWait(step: Step): void
 }
 
@@ -65,16 +77,19 @@ export const WITHOUT_VALUE = { withValue: false, purpose: 'look' } as const
 export const NO_TAGS: readonly string[] = []
 
 export abstract class Round implements DraftCodec {
-  /** False if the round has only waited or cleaned up, and so has learned nothing about the store. */
+  /**
+   * `false` if the round's outcome doesn't show whether the store is reachable, for example because it only waited or
+   * cleaned up.
+   */
   hasAskedStore = true
   protected readonly key: string
   protected readonly first: Step
   protected readonly entries: EntryAccess
-  /** The limits that the changes of the round share. */
+  /** The deadline and settings shared by all changes in this round. */
   protected call: StoreCall
-  /** The steps that end if `run` succeeds, with their outcomes. A round may set this before it sends anything. */
+  /** The steps to complete if `run` succeeds, and their results. This may be set before anything is sent. */
   protected finished: Pick<Plan, 'steps' | 'outcomes'> | undefined
-  /** The changes that fail if the store does. */
+  /** The changes to reject if the store request fails. */
   #changes: readonly Step[] | undefined
 
   constructor(
@@ -87,7 +102,10 @@ export abstract class Round implements DraftCodec {
     this.call = this.first.call
   }
 
-  /** `succeed` or `fail` has to follow. A round may only wait and end no step; the queue then begins another one. */
+  /**
+   * Runs the round. The caller must then call `succeed` or `fail`. A round may just wait without completing any step,
+   * in which case the queue starts another.
+   */
   abstract run(): Promise<unknown>
 
   succeed(): void {
@@ -96,12 +114,12 @@ export abstract class Round implements DraftCodec {
     for (let index = 0; index < steps.length; index++) this.queue.end(steps[index]!, outcomes[index]!)
   }
 
-  /** Reads and conditional writes stay in the queue, because they were not sent. */
+  /** Fails the changes in this round. Reads and conditional writes stay queued, because they weren't sent. */
   async fail(error: unknown): Promise<void> {
     const changes = (this.#changes ?? [this.first]).filter(({ isEnded }) => !isEnded)
     const isAboutLastValue = error instanceof CacheValueError && changes.at(-1)?.request.kind === 'set'
     if (changes.length < 2 || !isAboutLastValue) return this.failAll(changes, this.call, error)
-    // A value that is too large is no failure of the steps before it, so those get another round.
+    // An oversized value should fail only its own `set`, so the earlier operations stay queued and are retried.
     for (const step of changes) step.sentUntil = undefined
     this.queue.abandon(changes.at(-1)!, error)
   }
@@ -119,8 +137,8 @@ export abstract class Round implements DraftCodec {
   }
 
   /**
-   * Records which changes this round carries, so that they fail if the store does. Returns the `StoreCall` for the
-   * round: that of the step with the latest deadline. The callers of the other steps may time out earlier.
+   * Records which changes belong to this round, so that they're rejected if the store request fails. Returns the
+   * `StoreCall` with the latest deadline among them. Callers with earlier deadlines may time out first.
    */
   protected take(steps: readonly Step[], isOriginal?: boolean): StoreCall {
     this.#changes = steps.length === 1 ? steps : steps.filter(isCarried)
@@ -141,7 +159,10 @@ export abstract class Round implements DraftCodec {
     return call
   }
 
-  /** Passes an entry to `use` as it is stored: at once, or when it is compressed. */
+  /**
+   * Compresses and encrypts an entry as configured, and passes it to `use`. This is synchronous unless compression is
+   * needed.
+   */
   protected withStored<R>(entry: StoredEntry, use: (stored: StoredEntry) => Promise<R>): Promise<R> {
     const { key, entries } = this
     const compressing = entry.compressed ? undefined : entries.client.options.codec.compress(entry)
@@ -155,7 +176,7 @@ export abstract class Round implements DraftCodec {
     for (const step of steps) this.queue.end(step, { error })
   }
 
-  /** For a first step that an earlier invalidation would hit. */
+  /** Waits while an earlier, pending invalidation blocks the first queued write. */
   protected awaitInvalidations(): Promise<void> {
     const { request, position } = this.first
     return this.wait(this.context.invalidations.changed(this.key, request.tags ?? NO_TAGS, position))
@@ -172,7 +193,7 @@ function isCarried({ request }: Step): boolean {
   return request.kind !== 'read' && request.kind !== 'conditional'
 }
 
-/** Returns the steps up to the first one that fails the test. */
+/** Returns the leading steps that pass `test`, like `takeWhile`. */
 export function leading(steps: readonly Step[], test: (step: Step, index: number) => boolean): Step[] {
   const count = steps.findIndex((step, index) => !test(step, index))
   return steps.slice(0, count === -1 ? steps.length : count)

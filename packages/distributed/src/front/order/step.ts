@@ -1,4 +1,6 @@
-/** One call in the queue of a key: what it asks for, who waits for it, and how far it has come. */
+/**
+ * A `Step` is one operation in a key's queue. It holds the request, the waiting caller, and the operation's progress.
+ */
 import type { CancelTimer } from '@mtaio/core'
 import type { EncodedValue, Lookup, StoreCall, StoredEntry } from '../../store/cache-store.js'
 import type { ChangeKind } from '../clean-up.js'
@@ -6,18 +8,18 @@ import type { EntryOptions } from '../lifetime.js'
 import type { Draft } from './draft.js'
 
 interface BaseRequest {
-  /** Decides whether the old value goes if the call fails. @defaultValue 'keeps-old' */
+  /** Determines whether the previous value is deleted if the operation fails. @defaultValue 'keeps-old' */
   readonly cleanUp?: ChangeKind | undefined
   /** The tags of the entry that the call may store. */
   readonly tags?: readonly string[] | undefined
 }
 
-/** Replaces the entry, whatever the key holds. */
+/** An unconditional write that overwrites any existing entry. */
 export interface SetRequest extends BaseRequest {
   readonly kind: 'set'
   readonly encoded: EncodedValue
   readonly options: EntryOptions
-  /** Stores the entry in place of the store's `write`. */
+  /** Called instead of the store's `write` method, if set. Single-key commits use this. */
   readonly write?: ((entry: StoredEntry, call: StoreCall) => Promise<unknown>) | undefined
 }
 
@@ -28,24 +30,36 @@ export interface IncrementRequest extends BaseRequest {
   readonly ttlMs: number
 }
 
-/** Depends on what the key holds: `add`, `touch`, `take`, `expire`, and the save of a session. */
+/** A read-modify-write operation: `add`, `touch`, `take`, `expire`, or saving a session. */
 export interface UpdateRequest extends BaseRequest {
   readonly kind: 'update'
-  /** True if the update needs the payload, or may store the entry anew. */
+  /** Whether the read must fetch the payload, because the update uses the value or may rewrite the entry. */
   readonly needsValue: boolean
-  /** An earlier read of the key. A round may begin with it, because its conditional write shows if the key has changed since. */
+  /**
+   * An earlier read of the key, which can save a round trip. Reusing it is safe, because the conditional write fails if
+   * the key has changed.
+   */
   readonly seen?: Lookup | undefined
-  /** Returns the call's result. Runs again after a conflict, and leaves the draft as it was if it throws. */
+  /**
+   * Applies the update to the draft and returns the operation's result. It runs again after a conflict, and must leave
+   * the draft unchanged if it throws.
+   */
   apply(draft: Draft): unknown
 }
 
-/** A write that only the store can decide, by what its caller has read: the fill of a load, or one key of a commit. */
+/**
+ * A write that the store accepts or rejects based on the caller's earlier read: caching a loaded value, or one key of a
+ * commit.
+ */
 export interface ConditionalRequest extends BaseRequest {
   readonly kind: 'conditional'
-  /** False for a key that a commit writes without having read it. Otherwise the store refuses the write after a new value. */
+  /**
+   * Whether the caller read the key first, so that a newer value makes the write fail. `false` for a key that a commit
+   * writes without reading.
+   */
   readonly hasRead: boolean
   send(call: StoreCall, calledAt: number): Promise<unknown>
-  /** Returns or throws what `send` does when the store refuses the write. */
+  /** Produces the same result or error as `send` would on a conflict, without contacting the store. */
   refuse(): unknown
 }
 
@@ -54,48 +68,57 @@ export type Request =
   | IncrementRequest
   | UpdateRequest
   | ConditionalRequest
-  /** The result says whether the key had a live value. */
+  /** Deletes the key, and resolves to whether it had a live value. */
   | (BaseRequest & { readonly kind: 'delete' })
   /**
-   * Stands in for a call that has failed before it was sent, and deletes the old value in its place. If the backlog has no room for it,
-   * it gets no time, and so goes into the store's own bounded queue of deletions.
+   * Replaces a change that failed before it was sent, and deletes the previous value instead. If the backlog is full
+   * (`isOverflow`), it runs with an expired deadline, which sends it to the store's bounded retry queue.
    */
   | (BaseRequest & { readonly kind: 'clean-up'; readonly error: unknown; readonly isOverflow?: boolean })
-  /** The result is a `Lookup` if a round can answer the read, and `undefined` when the read may go to the store. */
+  /**
+   * A queued read. It resolves to a `Lookup` if the preceding writes determine the result, or to `undefined` once it
+   * can be sent to the store.
+   */
   | (BaseRequest & { readonly kind: 'read'; readonly needsStore: boolean })
 
-/** Receives the outcome of a step. Callbacks, because a promise for each key would double the memory of a large `setMany`. */
+/**
+ * Receives the outcome of a queued operation. It uses callbacks, because a promise per key would double the memory use
+ * of a large `setMany`.
+ */
 export interface Caller {
   resolve(result: unknown, key: string): void
   reject(error: unknown, key: string): void
 }
 
-/** Something that waits for steps to end. */
+/** Counts pending steps, and is notified as each one finishes. */
 export interface StepCounter {
   stepEnded(): void
 }
 
 export class Step {
-  /** False while the store prepares, or an asynchronous schema checks the value. */
+  /** `false` while waiting for store initialization or asynchronous schema validation. */
   isReady = true
-  /** The store's preparation, if the step has had to wait for it. */
+  /** The store's initialization promise, if this step had to wait for it. */
   preparing: Promise<void> | undefined
-  /** The deadline of the write that carries the step; `undefined` while the step is not with the store. */
+  /** The deadline of the in-flight write that includes this step, or `undefined` if the step isn't in flight. */
   sentUntil: number | undefined
   isEnded = false
-  /** False only while the step is being submitted, when it cannot be late yet. */
+  /**
+   * `false` only while the step is being enqueued, when it can't have timed out yet and the deadline check is skipped.
+   */
   hasWaited = false
-  /** What the step counts for in its backlog, bytes. */
+  /** The estimated bytes that this step adds to its backlog. */
   weight = 0
   backlog: { bytes: number } | undefined
   cancelTimer: CancelTimer | undefined
-  /** The later invalidations wait for the step through these. */
+  /** The counters to notify when this step finishes. Later invalidations use them to wait for it. */
   counters: StepCounter[] | undefined
 
   /**
-   * @param position - the place of the call among all calls of the client
-   * @param calledAt - ms since the epoch. Lifetimes count from here, however long the step waits
-   * @param caller - `undefined` once the caller has left
+   * @param position - The operation's sequence number within the client.
+   * @param calledAt - When the operation was called, in milliseconds since the epoch. TTLs start then, no matter how
+   *   long it's queued.
+   * @param caller - `undefined` once the caller has received a result or timed out.
    */
   constructor(
     public request: Request,

@@ -1,6 +1,7 @@
 /**
- * A round that begins with a call that depends on the stored entry. Its steps share one read and one conditional write, so they do not
- * conflict with each other. Increments alone need no read, because the store adds by itself.
+ * Sends a group of queued read-modify-write operations on one key. They share one read and one conditional write, so
+ * they don't conflict with each other. If they're all increments, the read is skipped, because the store can increment
+ * atomically.
  */
 import { setWaitingTimer } from '@mtaio/core/engine'
 import { CacheConnectionError, CacheTransactionError } from '@mtaio/exceptions'
@@ -12,20 +13,23 @@ import { isOverwrite, type Plan } from './fold.js'
 import { leading, NO_TAGS, Round } from './round.js'
 import type { IncrementRequest, Step } from './step.js'
 
-/** After a refusal, the calls give up that have at most this fraction of their timeout more than the first one to leave. */
+/**
+ * When a shared write can't be sent, an operation fails without a retry if its deadline is within this fraction of its
+ * timeout of the earliest deadline.
+ */
 const GIVE_UP_FRACTION = 1 / 8
 
-/** What the `touch` calls among the increments of a round do. */
+/** The effect of `touch` calls that are combined with increments in one write. */
 interface Renewal {
   readonly expiresAt: number
-  /** The expiry that each increment reports, which is that of the last `touch` before it. */
+  /** The expiration time that each increment returns, as set by the last `touch` before it. */
   readonly expiryAtStep: ReadonlyMap<Step, number>
 }
 
 export class UpdateRound extends Round {
-  /** The changes of the write that is with the store. */
+  /** The changes included in the in-flight write. */
   #sent: readonly Step[] = []
-  /** The value of a compressed entry that was found. */
+  /** The stored entry's value, decoded in advance if it's compressed, because `decode` must be synchronous. */
   #decompressed: PromiseSettledResult<unknown> | undefined
 
   async run(): Promise<void> {
@@ -41,7 +45,10 @@ export class UpdateRound extends Round {
     return this.#readModifyWrite(steps)
   }
 
-  /** A store that cannot be reached has given up for the first caller to leave. The calls that have more time get another round. */
+  /**
+   * If the store gave up on sending the write at the earliest caller's deadline, fails only the operations that are
+   * nearly out of time. The others are retried.
+   */
   override fail(error: unknown): Promise<void> {
     const isUnsent = error instanceof CacheConnectionError && outcomeOf(error) === 'refused'
     if (this.call.sendBy === undefined || !isUnsent) return super.fail(error)
@@ -52,7 +59,10 @@ export class UpdateRound extends Round {
     return this.failAll(this.#sent.filter(isDue), this.call, error)
   }
 
-  /** The write carries all its steps or none. So it must not be sent again once a caller has left, who could not be told its outcome. */
+  /**
+   * Sets `sendBy` to the earliest caller's deadline. The combined write is all-or-nothing, so it must not be resent
+   * after a caller has timed out and can no longer learn the outcome.
+   */
   protected override send(steps: readonly Step[], isOriginal?: boolean): StoreCall {
     const call = super.send(steps, isOriginal)
     if (steps.length === 1) return call
@@ -72,7 +82,9 @@ export class UpdateRound extends Round {
     return this.#decompressed!.value
   }
 
-  /** @throws CacheTransactionError `'CONFLICT'` if other clients keep changing the key until the time of the calls is over */
+  /**
+   * @throws `CacheTransactionError` with the code `CONFLICT` if other clients keep changing the key until the deadline.
+   */
   async #readModifyWrite(steps: readonly Step[]): Promise<void> {
     const { key, first, entries, context } = this
     const { store, dependencies } = entries.client
@@ -94,23 +106,28 @@ export class UpdateRound extends Round {
       const found = await entries.store.read(key, options, this.take(steps))
       const draft = await this.#draftOf(found, withValue)
       if (first.isEnded || first.request.kind === 'clean-up') return
-      // The fold applies the invalidations that are still open. After one that has ended during the read, the next round reads again.
+      // `fold` accounts only for pending invalidations. If one completed during the read, the result may be stale, so
+      // let the next round read again.
       if (hasMissed(found.entry?.tags ?? NO_TAGS)) return this.queue.limitWait(first)
       const plan = this.fold(draft, steps.length)
       if (plan === undefined) return this.awaitInvalidations()
       firstFound ??= found
       if (await this.#writeIfUnchanged(plan, found, firstFound)) return
       for (const step of plan.steps) step.sentUntil = undefined
-      // Two clients that both repeat at once can keep their rhythm, so that the same one loses each time.
+      // Add jitter. Two clients that retry immediately can stay in lockstep, with the same one losing every time.
       const pause = attempt === 1 ? 0 : (clock.now() - startedAt) * (dependencies.random ?? Math.random)()
       if (clock.now() + pause >= this.call.deadline) throw starvedError(key)
       if (pause >= 1) await new Promise<void>((resolve) => void setWaitingTimer(clock, resolve, pause))
-      // The next round takes along the calls that have come meanwhile. They would otherwise have to win a second contest after this one.
+      // Start a new round that includes the operations queued in the meantime. Otherwise, they'd have to compete with
+      // other clients all over again.
       if (attempt > 1 && this.queue.steps.length > queued) return this.queue.limitWait(first)
     }
   }
 
-  /** Returns the earlier read of a `touch` that is alone, and that no invalidation has to come before. */
+  /**
+   * Returns the caller's earlier read if it can be reused, which requires a single queued `touch` and no pending
+   * invalidation.
+   */
   #seenBefore(steps: readonly Step[]): Lookup | undefined {
     const { request } = this.first
     if (steps.length > 1 || request.kind !== 'update' || request.seen === undefined) return undefined
@@ -118,7 +135,7 @@ export class UpdateRound extends Round {
     return invalidations.isEmpty && this.context.deleteAhead(this.key) === undefined ? request.seen : undefined
   }
 
-  /** @throws CacheSerializationError if the key holds something that this client cannot read */
+  /** @throws `CacheSerializationError` if this client can't read the stored entry. */
   async #draftOf(found: Lookup, withValue: boolean): Promise<Draft> {
     const { key, entries } = this
     const isLive = entries.liveIn(key, found, withValue) !== undefined
@@ -135,8 +152,8 @@ export class UpdateRound extends Round {
   }
 
   /**
-   * Writes with the weakest call of the store that does the job, because that is the least likely to conflict. Each of these calls
-   * takes effect once at most. Returns `false` after a conflict.
+   * Applies a plan using the store method that's least likely to conflict: `increment`, `touch`, or `replace`. Each
+   * takes effect at most once. Returns `false` on a conflict.
    */
   async #writeIfUnchanged(plan: Plan, found: Lookup, firstFound: Lookup): Promise<boolean> {
     const { entry, value, isRenewed } = plan.write
@@ -159,11 +176,14 @@ export class UpdateRound extends Round {
     return entry === undefined || isCounter ? replace(entry) : this.withStored(entry, replace)
   }
 
-  /** Lets the store add the increments of a plan, which no other client can disturb. Returns `false` if the value is no counter. */
+  /**
+   * Applies a plan's increments atomically in the store, so that they can't conflict with other clients. Returns
+   * `false` if the value isn't a counter.
+   */
   async #addInStore(plan: Plan, renews = false): Promise<boolean> {
     const increments = plan.steps.filter(({ request, isEnded }) => request.kind === 'increment' && !isEnded)
     const call = this.send(plan.steps)
-    // A sum of fractions depends on the order of its terms, so those are added one by one.
+    // Floating-point addition isn't associative, so increments are combined only if they're integers with a safe total.
     const isExact =
       increments.every((step) => Number.isInteger(amountOf(step))) && Number.isSafeInteger(totalOf(increments))
     const groups = isExact ? [increments] : increments.map((step) => [step])
@@ -174,7 +194,8 @@ export class UpdateRound extends Round {
     const failure = failures.find(({ reason }) => outcomeOf(reason) !== 'refused') ?? failures[0]
     if (failure !== undefined) throw failure.reason
     if (!increments.some(({ isEnded }) => isEnded)) return false
-    // The draft did not have the increments of other clients, so it answers no read.
+    // Leave reads queued so that they go to the store, because the local draft doesn't include other clients'
+    // increments.
     for (const [index, step] of plan.steps.entries()) {
       const { kind } = step.request
       if (kind !== 'increment' && kind !== 'read') this.queue.end(step, plan.outcomes[index]!)
@@ -182,7 +203,10 @@ export class UpdateRound extends Round {
     return true
   }
 
-  /** Gives each increment the sum that it would have got alone. */
+  /**
+   * Sends several increments as one, and gives each caller the value that it would have received if they'd been sent
+   * separately.
+   */
   async #addTogether(steps: readonly Step[], call: StoreCall, renewal: Renewal | undefined): Promise<void> {
     const { store } = this.entries
     const { request, calledAt } = steps[0]!
@@ -201,8 +225,8 @@ export class UpdateRound extends Round {
 }
 
 /**
- * True if another client has given the entry about the wanted expiry while this round was under way. The round's `touch` then counts
- * as the earlier of the two, and needs no write. So processes that all renew one key do not take turns.
+ * Whether another client set roughly the desired expiration time during this round. If so, the local `touch` is treated
+ * as having happened first and needs no write. This avoids contention when many processes renew the same key.
  */
 function isRenewedByOthers(wanted: StoredEntry, { entry }: Lookup, firstFound: Lookup, tolerance: number): boolean {
   if (entry === undefined || entry.sliding !== undefined || firstFound.entry === undefined) return false

@@ -1,4 +1,7 @@
-/** Puts the front over a Redis store. The network, time and randomness are given, so the simulator runs the same client. */
+/**
+ * Wires the cache layer (`Front`) to a Redis store. The network, time, and randomness are injected, so that the
+ * simulator can run the same client.
+ */
 import { type FrontDependencies, rootOf } from '../../front/front.js'
 import type { CheckedSharedOptions } from '../../front/options.js'
 import type { Counts } from '../store/hit-rate/reporter.js'
@@ -33,7 +36,8 @@ export function assemble<T>(
     },
   }
   const countsOf = (): Counts[] => [...root.state.withDescendants()].map(({ reporter }) => reporter.counts)
-  // With a clock of its own it is under test: time jumps, and commands are counted.
+  // A custom clock indicates a test. Skip background reporting there, because tests jump forward in time and count
+  // commands.
   const store: RedisStore = options.clock === undefined ? new ReportingStore(parts, countsOf) : new RedisStore(parts)
   const storeStats = (): object => ({
     nodes: Object.freeze(store.replicas.all.map(statsOf)),

@@ -1,4 +1,7 @@
-/** The earlier forms of `codec`, `maxValueBytes` and `encryption`. Only a cache that uses one of them runs this code. */
+/**
+ * Supports `maxValueBytes` and the deprecated forms of `codec` and `encryption`. Only caches that use them run this
+ * code.
+ */
 import { checkBoolean, checkInteger, checkKnownOptions, isRecord } from '@mtaio/core/engine'
 import { CacheConfigError, CacheValueError } from '@mtaio/exceptions'
 import { CUSTOM_BYTES, CUSTOM_TEXT } from '../../../codec/encoded.js'
@@ -8,17 +11,17 @@ import { removedError } from '../../../front/removed.js'
 import type { StoredEntry } from '../../../store/cache-store.js'
 import type { EncryptionOptions } from './types.js'
 
-/** Writes with the first of several codecs, reads with all, and refuses values over a limit. */
+/** Encodes with the first codec in a list, decodes with any of them, and rejects values larger than `maxValueBytes`. */
 export class CodecList extends ValueCodec {
   readonly #custom: ValueCodec | undefined
   readonly #maxBytes: number
 
-  /** @throws CacheConfigError for an invalid option, and for two custom codecs */
+  /** @throws `CacheConfigError` if an option is invalid or there's more than one custom codec. */
   constructor(codecs: readonly CodecChoice[], maxBytes: number | undefined, options: CodecOptions) {
     super({ ...options, codec: codecs[0] })
     if (codecs.length === 0) throw new CacheConfigError('codec is an empty array: name one codec')
     const [custom, ...others] = codecs.filter((codec) => codec !== 'msgpack' && codec !== 'json')
-    // Records no longer say which custom codec wrote them, so one would be given the bytes of the other.
+    // Records don't identify which custom codec wrote them, so one codec could be asked to decode another's output.
     if (others.length > 0) {
       throw removedError('a second codec of your own', 'give one, and start a new codec in a new `namespace`')
     }
@@ -41,19 +44,25 @@ export class CodecList extends ValueCodec {
   }
 }
 
-/** Encrypts what it writes, and also reads what was written without encryption. */
+/** Encrypts new entries but still reads unencrypted ones, for the deprecated `acceptPlain` option. */
 export class EncryptionWithFallback extends Encryption {
   override verify(key: string, entry: StoredEntry): ValueKeys | undefined {
     return entry.seal === undefined ? undefined : super.verify(key, entry)
   }
 }
 
-/** Whether the option `encryption` has its earlier form. Arrays and bytes have `keys`, too, but are no records. */
+/**
+ * Whether the `encryption` option has the deprecated `{ keys }` form. `isRecord` excludes arrays and buffers, which
+ * have a `keys` method.
+ */
 export function isEncryptionOptions(encryption: unknown): encryption is EncryptionOptions {
   return isRecord(encryption) && 'keys' in encryption
 }
 
-/** Returns the keys without their ids. @throws CacheConfigError for an invalid option; the message contains no key */
+/**
+ * Returns the encryption keys without their IDs. @throws `CacheConfigError` if an option is invalid. The message never
+ * includes a key.
+ */
 export function secretsOf(options: EncryptionOptions): EncryptionKey[] {
   checkKnownOptions(options, ['keys', 'acceptPlain'], 'encryption')
   const { keys } = options
