@@ -150,7 +150,7 @@ describe.runIf(requireRedis())('a cache', () => {
     expect(removed).toBeGreaterThan(0)
     await servers[0]!.kill()
     expect(await cache.getMany(entries.keys())).toEqual(entries)
-    expect(() => cache.removeNode(first!)).toThrow('is no node of this cache')
+    expect(() => cache.removeNode(first!)).toThrow('is not a node of this cache')
   })
 })
 

@@ -23,8 +23,8 @@ export function kindOf(url: string): CacheKind {
   if (isFileUrl(url) || DATABASE_PATH.test(url)) return 'file'
   const scheme = SCHEME.exec(url)?.[0]
   const what = scheme === undefined ? 'this address' : `an address that begins with ${scheme}`
-  if (/^https?:/i.test(url)) throw new CacheConfigError(`createCache does not know ${what}: ${NOT_OVER_HTTP}`)
+  if (/^https?:/i.test(url)) throw new CacheConfigError(`createCache does not recognize ${what}: ${NOT_OVER_HTTP}`)
   throw new CacheConfigError(
-    `createCache does not know ${what}: write 'memory:', 'file:./cache.db', a path that ends in .db or .sqlite, 'redis://host:6379' or 'host:6379'`,
+    `createCache does not recognize ${what}: use 'memory:', 'file:./cache.db', a path that ends in .db or .sqlite, 'redis://host:6379' or 'host:6379'`,
   )
 }

@@ -48,6 +48,6 @@ export function traceCaches(options?: TraceAllCachesOptions): () => void {
  * @deprecated Has no effect. To get a span for each operation, use `traceCaches({ users })` from `@mtaio/core/otel`.
  */
 export function traceNodes(_options?: TraceNodesOptions): () => void {
-  warnIgnored('traceNodes', 'traceCaches({ users }) of @mtaio/core/otel makes a span of each call')
+  warnIgnored('traceNodes', 'use traceCaches({ users }) from @mtaio/core/otel to get a span for each operation')
   return () => {}
 }

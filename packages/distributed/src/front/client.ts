@@ -93,7 +93,10 @@ export class ClientState {
     this.admission = new Admission(store.clock, dependencies.storeName)
     this.#keepAlive = hasSystemTimers(this.clock) ? PROCESS : NO_KEEP_ALIVE
     if (options.nearCache === undefined || !options.isEnabled) return
-    if (store.watch === undefined) throw new CacheConfigError('this store reports no changes: leave nearCache out')
+    if (store.watch === undefined)
+      throw new CacheConfigError(
+        'nearCache requires a store that implements watch(): add that method or remove the option',
+      )
     this.near = new NearCache(store as Required<CacheStore>, this.clock, options.nearCache, onError)
   }
 
@@ -167,7 +170,7 @@ export class ClientState {
     if (signal === undefined && timeout === FOREVER) return result
     const late = (): Error =>
       new CacheTimeoutError(
-        `the call has waited ${timeout} ms for ${this.admission.storeName()}, which is its \`timeout\` from \`cache.with\`; it may take effect all the same`,
+        `the call has waited ${timeout} ms for ${this.admission.storeName()}, which is its \`timeout\` from \`cache.with\`; it may still take effect`,
       )
     return withTimeout(this.store.clock, result, timeout, late, signal)
   }

@@ -182,7 +182,7 @@ class Deadlines {
     const answer = Promise.resolve(run())
     const late = (): Error => {
       if (onLate) void answer.then(onLate, onLate)
-      return new CacheTimeoutError(`the store has not answered ${method}() in ${aboutMs(ms)}; ${LIMIT_ADVICE}`)
+      return new CacheTimeoutError(`the store did not answer ${method}() in ${aboutMs(ms)}; ${LIMIT_ADVICE}`)
     }
     return withTimeout(this.store.clock, answer, ms + GRACE, late)
   }

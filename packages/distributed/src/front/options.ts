@@ -156,5 +156,5 @@ export function checkSharedOptions<T>(raw: SharedCacheOptions<T>): CheckedShared
 export function checkTimeout(duration: Duration, name: string): number {
   const ms = parseWait(duration, name)
   if (ms < FOREVER) return ms
-  throw new CacheConfigError(`${name} must be finite: give seconds`)
+  throw new CacheConfigError(`${name} must be finite: pass a number of seconds or a string such as '2s'`)
 }

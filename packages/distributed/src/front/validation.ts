@@ -55,8 +55,8 @@ export function checkReadable(
           "codec: 'json' changes the value (a Date becomes a string)",
           'use the default codec, or a schema that takes JSON, such as z.coerce.date()',
         ]
-      : ['the option codec or classes changes the value', 'let the schema accept what they decode']
-    const text = `cannot store ${quoted(key)}: ${cause}, and the schema would refuse it on every read; ${wayOut}`
+      : ['the codec or classes option changes the value', 'make the schema accept the decoded value']
+    const text = `cannot store ${quoted(key)}: ${cause}, and the schema would reject it on every read; ${wayOut}`
     throw new CacheSerializationError(text, { key })
   })
 }

@@ -30,7 +30,7 @@
  * (*) The attempt gets at least 500 ms if that much time remains.
  */
 
-export const LIMIT_ADVICE = '`operationTimeout` sets the limit of a call, or `timeout` of `cache.with`'
+export const LIMIT_ADVICE = 'to change the limit, set `operationTimeout` or pass `timeout` to `cache.with`'
 
 /**
  * Rounds a duration to two significant digits, so that operations that fail together get the same message and are

@@ -205,7 +205,7 @@ export class KeyQueue implements RoundQueue, Applicant {
     const { key } = this
     const { request, call } = step
     const store = this.owner.entries.client.admission.storeName()
-    const text = `${store} did not answer ${nameOf(step)} in ${aboutMs(call.timeout)}; the call may take effect all the same; ${LIMIT_ADVICE}`
+    const text = `${store} did not answer ${nameOf(step)} in ${aboutMs(call.timeout)}; the call may still take effect; ${LIMIT_ADVICE}`
     const mustNotRepeat = request.kind === 'increment' || request.kind === 'update' || request.cleanUp === 'commit'
     return new CacheTimeoutError(text, mustNotRepeat ? { key, code: 'UNKNOWN_OUTCOME' } : { key })
   }

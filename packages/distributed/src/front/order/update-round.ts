@@ -252,6 +252,6 @@ function totalOf(increments: readonly Step[]): number {
 }
 
 function starvedError(key: string): Error {
-  const text = `'${key}' was changed by others again and again: try it again`
+  const text = `'${key}' could not be updated because other clients kept changing it: retry the operation`
   return new CacheTransactionError(text, { key, keys: [key], code: 'CONFLICT' })
 }

@@ -119,7 +119,7 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
   addNode(node: NodeInput): void {
     const address = parseNode(node, this.#options)
     if (this.#replicas.byId(address.id) !== undefined) {
-      throw new CacheConfigError(`${address.id} is a node of this cache already`, { node: address.id })
+      throw new CacheConfigError(`${address.id} is already a node of this cache`, { node: address.id })
     }
     this.#replicas.addNode(address)
   }
@@ -137,10 +137,10 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
     const { id } = parseNode(node, this.#options)
     const { all, deps } = this.#replicas
     if (this.#replicas.byId(id) === undefined)
-      throw new CacheConfigError(`${id} is no node of this cache`, { node: id })
+      throw new CacheConfigError(`${id} is not a node of this cache`, { node: id })
     if (all.length <= deps.quorums.copies) {
       throw new CacheConfigError(
-        `${id} is needed: entries have ${deps.quorums.copies} copies, and there are no more nodes`,
+        `${id} cannot be removed: too few servers would remain for a replicationFactor of ${deps.quorums.copies}; call addNode first`,
       )
     }
     this.#replicas.removeNode(id)

@@ -86,13 +86,13 @@ const IGNORED = {
   hintTtl: FIXED,
   backgroundRate: FIXED,
   membershipLease: 'clients do not learn of new nodes; call addNode and removeNode in every process',
-  repairOnReturn: 'reads repair single entries, and repair() all of them',
+  repairOnReturn: 'reads repair individual entries; call repair() to repair all of them',
   name: 'name the cache in traceCaches({ users })',
-  keyTemplate: 'use showKey of traceCaches',
+  keyTemplate: 'use the showKey option of traceCaches',
   wallClock: 'use `clock`',
 }
 const IGNORED_OF_NEAR_CACHE = {
-  negativeTtl: 'store null for what does not exist',
+  negativeTtl: 'for negative caching, store null',
 }
 
 /**
@@ -132,7 +132,7 @@ export function checkSharedAndDeprecated<T>(given: SharedAndDeprecatedOptions<T>
 
 function currentCompression(given: OptionsWithEarlierForms['compression'] = false): boolean {
   if (!isRecord(given)) return checkBoolean(given, 'compression')
-  const why = 'values from 1 KiB on are compressed by deflate; write compression: true'
+  const why = 'values of 1 KiB or more are compressed with deflate; use compression: true'
   const ignored: Record<keyof CompressionOptions, string> = { algorithm: why, threshold: why, level: why }
   const [unknown] = Object.keys(withoutIgnored(given, ignored, 'compression.'))
   if (unknown === undefined) return true
@@ -146,13 +146,13 @@ function currentNearOptions(given: OptionsWithEarlierForms['nearCache']): Shared
     return options
   throw removedError(
     `nearCache.maxStaleness below ${MAX_STALENESS / 1000} s`,
-    'give nearCache.ttl that time, which also limits how old a value can be',
+    'set nearCache.ttl instead, which also limits how stale a value can be',
   )
 }
 
 /** Strips the deprecated weight from `{ host, port, weight }`, `{ id, client, weight }`, and `redis://…?weight=2`. */
 export function withoutWeights(nodes: unknown): unknown {
-  const why = 'all nodes hold the same share of the keys'
+  const why = 'keys are distributed evenly across all servers'
   if (Array.isArray(nodes)) return nodes.map(withoutWeights)
   if (isRecord(nodes)) return withoutIgnored(nodes, { weight: why }, "a node's ")
   const url = typeof nodes === 'string' ? /^(rediss?:\/\/.*)\?weight=[\d.]+$/.exec(nodes)?.[1] : undefined

@@ -19,11 +19,14 @@ export class CodecList extends ValueCodec {
   /** @throws `CacheConfigError` if an option is invalid or there's more than one custom codec. */
   constructor(codecs: readonly CodecChoice[], maxBytes: number | undefined, options: CodecOptions) {
     super({ ...options, codec: codecs[0] })
-    if (codecs.length === 0) throw new CacheConfigError('codec is an empty array: name one codec')
+    if (codecs.length === 0) throw new CacheConfigError('codec is an empty array: specify a codec')
     const [custom, ...others] = codecs.filter((codec) => codec !== 'msgpack' && codec !== 'json')
     // Records don't identify which custom codec wrote them, so one codec could be asked to decode another's output.
     if (others.length > 0) {
-      throw removedError('a second codec of your own', 'give one, and start a new codec in a new `namespace`')
+      throw removedError(
+        'support for a second custom codec',
+        'pass only one, and use a new `namespace` when you switch codecs',
+      )
     }
     this.#custom = custom === undefined ? undefined : new ValueCodec({ codec: custom })
     this.#maxBytes = maxBytes === undefined ? Number.POSITIVE_INFINITY : checkInteger(maxBytes, 'maxValueBytes', 1)
