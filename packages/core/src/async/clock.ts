@@ -1,69 +1,77 @@
 /**
- * Time for caches and their timers.
+ * Clocks and timers for caches.
  *
- * Reading the machine's clock costs as much as four hits of a cache. So all caches share one coarse time, renewed about
- * once a millisecond. A deadline less than ten seconds ahead of it is compared with the exact time: code may have run for
- * long without letting the event loop turn.
+ * Reading the system clock costs as much as four cache hits, so all caches share a coarse time that's refreshed about
+ * once per millisecond. The coarse time falls behind while the event loop is blocked, so a deadline less than ten
+ * seconds away is compared with the exact time instead.
  *
- * A timer of the system keeps the process alive only while a caller waits for it. The timer itself says that it is the system's, so
- * this also holds behind a clock that wraps `systemClock`. Any other timer, such as a test's, is left as its clock has made it.
+ * A system timer keeps the process alive only while a caller is waiting for it. System timers are recognized by their
+ * `KEEP_ALIVE` method, so this works even with a clock that wraps `systemClock`. Other timers, such as those of a test
+ * clock, are left unchanged.
  */
 import { runDetached } from '#runtime'
 import { FOREVER } from '../input/duration.js'
 
-/** Undoes a timer. Harmless once it has fired. */
+/** Cancels a timer. Does nothing if the timer has already fired. */
 export type CancelTimer = () => void
 
-/** A source of time, for tests: `ManualClock` of `@mtaio/core/testing`. */
+/** The source of time for a cache. To control time in tests, use `ManualClock` from `@mtaio/core/testing`. */
 export interface Clock {
-  /** Milliseconds from any fixed point, never going back. */
+  /** Returns the number of milliseconds since any fixed point in time. The result must never decrease. */
   now(): number
-  /** Calls `fire` once after `delay` ms. @defaultValue `setTimeout`, which keeps no process alive */
+  /**
+   * Calls `fire` once after `delay` milliseconds, and returns a function that cancels the timer.
+   *
+   * @defaultValue a `setTimeout` that doesn't keep the process alive
+   */
   setTimer?(fire: () => void, delay: number): CancelTimer
 }
 
-/** Registered, because the clock may be from the CommonJS build and the caller from the ES module. */
+/** Uses `Symbol.for` because the clock may come from the CommonJS build and its caller from the ESM build. */
 const KEEP_ALIVE: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/keep-alive')
 
 interface Timer extends CancelTimer {
-  /** Makes a timer that has just been set keep the process alive. Only the timers of the system have this method. */
+  /** Makes a newly set timer keep the process alive. Only `systemClock` timers have this method. */
   [KEEP_ALIVE]?(): void
 }
 
-/** How far ahead a deadline must lie for the coarse time to decide on it, ms. */
+/** Deadlines less than this many milliseconds away are checked against the exact time instead of the coarse time. */
 const MARGIN = 10_000
-/** A longer delay overflows `setTimeout`, which then fires at once. */
+/** A longer delay overflows `setTimeout`, which then fires immediately. */
 const MAX_DELAY = 2 ** 31 - 1
 const importedTimeout = globalThis.setTimeout
-// Where fake timers were installed before this module was loaded, no `Date` counts as the real one.
+// If fake timers were installed before this module loaded, the real `Date` is unknown, so `RealDate` is `undefined`.
 const isNative = Date.prototype.constructor === Date && /native code/.test(Function.prototype.toString.call(Date))
 const RealDate = isNative ? Date : undefined
-// The fake timers of Jest 29 put a function there.
+// Jest 29's fake timers replace `timeOrigin` with a function.
 const timeOrigin = Number(performance.timeOrigin) || 0
-// In Cloudflare Workers time stands still between I/O, and a timer ends with its request.
+// Cloudflare Workers need special handling: time only advances on I/O, and timers are canceled when their request ends.
 export const isWorker = 'WebSocketPair' in globalThis
 
 /**
- * [0] the coarse time; [1] the same plus `MARGIN`, or `Infinity` while there is none. A typed array, as V8 allocates each
- * double that is assigned to a variable.
+ * Index 0 holds the coarse time. Index 1 holds that time plus `MARGIN`, or `Infinity` if the coarse time is out of
+ * date. This is a typed array because V8 allocates memory for each double that's assigned to a variable.
  */
 export const coarse = new Float64Array([0, FOREVER])
-/** The same for caches with a clock of their own: they always read it. */
+/** Replaces `coarse` in caches with a custom clock. It's always out of date, which forces them to read their clock. */
 export const NEVER_COARSE = new Float64Array([0, FOREVER])
 
 function release(): void {
   coarse[1] = FOREVER
 }
 
-/** Whether fake timers are installed: the coarse time would then not move with them. Costs nothing, as V8 watches globals. */
+/**
+ * Whether fake timers are installed, in which case the coarse time wouldn't advance with them. The check is free
+ * because V8 treats unchanged globals as constants.
+ */
 export function isFake(): boolean {
   return setTimeout !== importedTimeout || Date !== RealDate
 }
 
-/** The exact time, which is then the coarse one, too. */
+/** Returns the exact time, and updates the coarse time. */
 function readClock(): number {
-  // `node:test`, and vitest with `setSystemTime`, replace `Date` but not `performance`. A `Date` lacks the fraction of its
-  // millisecond: without the 1, entries that were stored before would expire late.
+  // `node:test` and Vitest's `setSystemTime` replace `Date` but not `performance`. `Date.now()` drops fractions of a
+  // millisecond, so add 1 to keep entries that were stored earlier from expiring late.
   if (Date !== RealDate) return Date.now() - timeOrigin + 1
   const now = performance.now()
   if (isWorker || isFake()) return now
@@ -73,33 +81,40 @@ function readClock(): number {
   return now
 }
 
-/** Calls `fire` after `delay` ms, if the process is still running, and outside of the caller's `AsyncLocalStorage`. */
+/**
+ * Calls `fire` after `delay` ms, outside the caller's `AsyncLocalStorage` context. The timer doesn't keep the process
+ * alive.
+ */
 export function setBackgroundTimer(fire: () => void, delay: number): CancelTimer {
   const set = () => setTimeout(fire, Math.min(delay, MAX_DELAY))
-  // Angular renders after each timer of its own zone, and counts as unstable while there is one.
+  // Use the root zone, because Angular rerenders after each timer in its own zone and isn't stable while one is
+  // pending.
   const { Zone } = globalThis as { Zone?: { root?: { run<R>(call: () => R): R } } }
   let timer: ReturnType<typeof set> | undefined
   try {
     timer = runDetached(() => (Zone?.root ? Zone.root.run(set) : set()))
     ;(timer as { unref?(): void }).unref?.()
   } catch {
-    // Workers refuse timers outside of requests. A later write sets it.
+    // Cloudflare Workers don't allow timers outside a request. A later cache write sets the timer.
   }
   const cancel: Timer = () => timer !== undefined && clearTimeout(timer)
   cancel[KEEP_ALIVE] = () => {
-    // `ref()` would leave the timer outside of the zone and the `AsyncLocalStorage` of the caller that waits.
+    // Recreate the timer, because `ref()` would leave it outside the waiting caller's zone and `AsyncLocalStorage`
+    // context.
     cancel()
     timer = set()
   }
   return cancel
 }
 
-/** The machine's monotonic clock: changing the system's date changes nothing. */
+/** The default clock. It's monotonic, so changing the system date doesn't affect it. */
 export const systemClock: Required<Clock> = { now: readClock, setTimer: setBackgroundTimer }
 
-/** Calls `fire` after `delay` ms for a caller that waits: the process stays alive meanwhile. */
+/**
+ * Calls `fire` after `delay` ms, and keeps the process alive until then. Use it when a caller is waiting for the timer.
+ */
 export function setWaitingTimer(clock: Required<Clock>, fire: () => void, delay: number): CancelTimer {
-  // The way below would set a background timer only to replace it with this one.
+  // A shortcut for the system clock: the general path below would set a background timer only to replace it.
   if (clock.setTimer === setBackgroundTimer) {
     const timer = setTimeout(fire, Math.min(delay, MAX_DELAY))
     return () => clearTimeout(timer)
@@ -109,18 +124,18 @@ export function setWaitingTimer(clock: Required<Clock>, fire: () => void, delay:
   return cancel
 }
 
-/** Whether a wait on this clock keeps the process alive. Sets one timer, and cancels it at once. */
+/** Whether this clock's timers can keep the process alive. To find out, it sets a timer and immediately cancels it. */
 export function hasSystemTimers(clock: Required<Clock>): boolean {
   const cancel: Timer = clock.setTimer(() => undefined, 1)
-  // A stub in a JavaScript test may return nothing.
+  // A stubbed `setTimer` in a JavaScript test may not return anything.
   if (typeof cancel !== 'function') return false
   cancel()
   return KEEP_ALIVE in cancel
 }
 
 /**
- * Waits for `outcome`, but at most `timeout` ms, and until the signal aborts. Then rejects with what `late` returns, or with
- * the signal's reason.
+ * Waits for `outcome`. Rejects with the result of `late()` after `timeout` ms, or with the signal's reason if it
+ * aborts.
  */
 export async function withTimeout<T>(
   clock: Required<Clock>,
@@ -140,7 +155,10 @@ export async function withTimeout<T>(
   }
 }
 
-/** Calls `fail` with what `late` returns after `timeout` ms, and with the signal's reason when it aborts. Returns the undo. */
+/**
+ * Calls `fail` with the result of `late()` after `timeout` ms, or with the signal's reason if it aborts. Returns a
+ * function that removes the timer and the listener.
+ */
 export function onTimeoutOrAbort(
   clock: Required<Clock>,
   fail: (error: unknown) => void,
@@ -148,7 +166,7 @@ export function onTimeoutOrAbort(
   late: () => unknown,
   signal: AbortSignal | undefined,
 ): () => void {
-  // A wait without a timeout needs a timer, too: that of `AbortSignal.timeout` keeps no process alive.
+  // Set a timer even if there's no timeout, because `AbortSignal.timeout` doesn't keep the process alive.
   const cancelTimer = setWaitingTimer(clock, () => timeout < FOREVER && fail(late()), Math.min(timeout, MAX_DELAY))
   const stopListening = signal && onAbort(signal, () => fail(signal.reason))
   return () => {
@@ -157,7 +175,7 @@ export function onTimeoutOrAbort(
   }
 }
 
-/** The calls that wait for a signal, as its one listener: Node warns of leaks from the eleventh on. */
+/** Combines all of a signal's callbacks into one listener, because Node.js warns about a leak above ten listeners. */
 class AbortCalls extends Set<() => void> {
   handleEvent(): void {
     for (const leave of this) leave()
@@ -165,7 +183,7 @@ class AbortCalls extends Set<() => void> {
 }
 const aborting = new WeakMap<AbortSignal, AbortCalls>()
 
-/** Calls `leave` when the signal aborts; returns the undo. */
+/** Calls `leave` when the signal aborts. Returns a function that unsubscribes. */
 export function onAbort(signal: AbortSignal, leave: () => void): () => void {
   const calls = aborting.get(signal) ?? new AbortCalls()
   aborting.set(signal, calls)
@@ -173,7 +191,8 @@ export function onAbort(signal: AbortSignal, leave: () => void): () => void {
   calls.add(leave)
   return () => {
     calls.delete(leave)
-    // Node keeps signals of `AbortSignal.any` and `AbortSignal.timeout` as long as they have a listener.
+    // Node.js doesn't garbage-collect signals from `AbortSignal.any` or `AbortSignal.timeout` while they have a
+    // listener.
     if (calls.size === 0) signal.removeEventListener('abort', calls)
   }
 }

@@ -1,9 +1,12 @@
 /**
- * Keeps a cache out of a database transaction.
+ * Keeps a database transaction from leaving stale or uncommitted data in the cache. It prevents this race condition:
  *
- * 1. A transaction updates a row and invalidates its entry. 2. Another request misses, and loads the row as it was, because the
- * update is not committed. 3. The transaction commits. The old row is now cached for a whole TTL. So invalidations wait for the
- * end of the transaction. And what the transaction loads may be rolled back, so none of it is shared or stored.
+ * 1. A transaction updates a row and invalidates its cache entry.
+ * 2. Another request misses and loads the old row, because the update isn't committed yet.
+ * 3. The transaction commits, but the old row stays cached for a full TTL.
+ *
+ * Invalidations are therefore deferred until the transaction ends. Values that the transaction loads may be rolled
+ * back, so they're never cached or shared with other callers.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { andThen, started } from '../async/maybe-promise.js'
@@ -14,24 +17,42 @@ import { namespaceOf } from '../interop/namespaces.js'
 import { TransactionScope } from './transaction-scope.js'
 
 /**
- * Runs a function that holds a database transaction, and returns its result. Within it, for the cache and its namespaces:
+ * Runs a function that contains a database transaction, and defers its cache invalidations until it ends. This keeps
+ * other requests from caching the old rows again before the commit. Returns the function's result, or rejects with its
+ * error.
  *
- * - `getOrSet` and `withCache` call the source. They read, share and store nothing.
- * - Invalidations wait, and `set` and `force` count as deletions. They are applied when the outermost `aroundTransaction` ends,
- *   whether the function has returned or thrown, and before the promise settles. A failure to apply them is an `'error'` event.
- * - `increment`, `add`, `take` and plain reads such as `get` act at once.
+ * Inside the function, these rules apply to the cache and its namespaces, except those opened with `originals: true`:
  *
- * If the function fails, calls that it has left running store nothing for the next minute: their writes are deletions.
+ * - `getOrSet` and `withCache` always call their loader, and don't cache the result or share it with other callers.
+ * - Invalidations are deferred, and `set` and forced loads become deferred deletions. They're applied when the
+ *   outermost `aroundTransaction` ends, even if it throws, and before its promise settles. If applying them fails, the
+ *   cache emits an `'error'` event.
+ * - `increment`, `add`, `take`, and plain reads such as `get` run immediately.
  *
- * @throws CacheConfigError if the runtime has no `AsyncLocalStorage`
+ * If the function throws, any work that it left running may hold rolled-back data, so that work's writes are treated as
+ * deletions for the next minute.
+ *
+ * @param transaction - A function that begins the database transaction and waits for it to commit or roll back.
+ * @throws `CacheConfigError` if the runtime doesn't support `AsyncLocalStorage`.
  * @example
- * await aroundTransaction(cache, () => db.transaction(async (tx) => {
- *   await tx.update(users).set({ name }).where(eq(users.id, 7))
- *   await cache.deleteByTag('user:7')
+ * declare function inDbTransaction(body: () => Promise<void>): Promise<void>
+ *
+ * await aroundTransaction(cache, () => inDbTransaction(async () => {
+ *   await db.rename(7, 'Ada')
+ *   await cache.deleteByTag('user:7') // applied after the commit
  * }))
  */
 export function aroundTransaction<R>(cache: Cache<any, any>, transaction: () => R): Promise<Awaited<R>>
-/** With `cache.sync` and a synchronous function, as with better-sqlite3, all is done when the call returns. */
+/**
+ * Runs a function that contains a synchronous database transaction, as with better-sqlite3, and returns its result.
+ * Pass `cache.sync` as the cache.
+ *
+ * Inside the function, `getOrSet` bypasses the cache, `set` becomes a deletion, and invalidations are deferred. They're
+ * applied before the outermost `aroundTransaction` returns or throws. Namespaces opened with `originals: true` aren't
+ * affected.
+ *
+ * @throws `CacheConfigError` if the runtime doesn't support `AsyncLocalStorage`.
+ */
 export function aroundTransaction<R>(cache: SyncCache<any, any>, transaction: () => R): R
 export function aroundTransaction(cache: object, transaction: () => unknown): unknown {
   if (Symbol.iterator in Object(cache)) return runTransaction(cache, transaction)

@@ -1,9 +1,10 @@
 /**
- * Finds invalidations that an application has forgotten, by loading a sample of its hits again.
+ * Finds missing invalidations by reloading a sample of cache hits.
  *
- * One comparison gives false alarms: the row may have changed a moment ago, with its invalidation still to come, and some
- * fields differ in every load. So an entry that differs is looked at again after a pause. It is reported only if it is still
- * there, and only for the fields in which two loads agree with each other and not with the entry.
+ * A single comparison would produce false positives: the row may have just changed, with its invalidation still to
+ * come, and some fields differ on every load. An entry that differs is therefore checked again after a pause. It's
+ * reported only if it's still cached, and only for fields where both loads agree with each other but not with the
+ * entry.
  */
 import { CacheClosedError } from '@mtaio/exceptions'
 import { emitWarning } from '#runtime'
@@ -23,35 +24,46 @@ import { isPartTag } from '../runtime/scopes/part-tags.js'
 import { CheckQueue } from './check-queue.js'
 import { differences, overlap } from './differences.js'
 
-/** An entry whose value is not what its loader returns. */
+/** A stale entry that `verifyHits` found: its cached value differs from the value that its loader now returns. */
 export interface Mismatch {
+  /** The key of the stale entry. */
   readonly key: string
-  /** The names of its namespace, joined by `/`; `undefined` for a key of the cache itself. */
+  /** The path of the entry's namespace, with nested names joined by `/`, or `undefined` if it isn't in a namespace. */
   readonly namespace: string | undefined
+  /** The entry's tags. */
   readonly tags: readonly string[]
-  /** Where the values differ, such as `'items.0.price'`; `''` for the whole value. At most 20. */
+  /**
+   * Up to 20 property paths where the values differ, such as `'items.0.price'`. An empty string means the whole value.
+   */
   readonly paths: readonly string[]
 }
 
+/** Options for {@link verifyHits}. */
 export interface VerifyHitsOptions {
-  /** The share of hits that are loaded again, from 0 to 1. @defaultValue 0.001 */
+  /** The fraction of cache hits to reload and compare, from 0 to 1. @defaultValue 0.001 */
   share?: number | string | undefined
   /** Called for each stale entry that is found. @defaultValue a process warning for the first one */
   onMismatch?: ((mismatch: Mismatch) => unknown) | undefined
 }
 
-/** Ends the verification, with the checks under way. */
+/** Call this function to stop `verifyHits`. Checks that are still in flight won't report mismatches. */
 export interface StopVerifying {
   (): void
-  /** Resolves when the checks under way have ended, and those that wait for their turn: for the end of a test. */
+  /** Resolves when all running and queued checks have finished. Await it at the end of a test. */
   flush(): Promise<void>
 }
 
-/** With `share: 1`, up to 10,000 checks wait for their turn. Each holds its loader, and with it a request. */
+/**
+ * Limits the queue with `share: 1`, because each queued check keeps its loader's closure, and so an HTTP request, in
+ * memory.
+ */
 const MAX_WAITING_CHECKS = 10_000
-/** The time that a write has between its commit and its invalidation, ms. With it a prototype had no false alarm in 632 checks. */
+/**
+ * How long to wait before rechecking a mismatch, in ms. This gives a write that just committed time to invalidate the
+ * entry.
+ */
 const PAUSE = 300
-/** A load without a `timeout` is given up after this time, ms. */
+/** The longest that a check waits for its load, in ms. A shorter `timeout` option takes precedence. */
 const LOAD_TIMEOUT = 30_000
 const MAX_REPORTED_PATHS = 20
 
@@ -65,7 +77,7 @@ const CHECKS: OptionChecks<typeof DEFAULTS> = {
   onMismatch: checkFunction,
 }
 
-/** A hit that is checked. */
+/** A cache hit, with everything needed to repeat its load. */
 interface Hit<T> {
   readonly namespace: CacheNamespace<T>
   readonly key: string
@@ -73,24 +85,32 @@ interface Hit<T> {
   readonly options: CheckedLoading
 }
 
-/** The check of a hit, from the hit to its report. */
+/** The state of one queued or running check. */
 interface Check {
-  /** Whether it has read the entry. From then on it cannot stand for later hits: the source may change before them. */
+  /**
+   * Whether the check has started reading the entry. If so, later hits need a new check, because the source may have
+   * changed.
+   */
   hasBegun: boolean
   /** Resolves to whether the key was reported. Never rejects. */
   ended?: Promise<boolean>
 }
 
 /**
- * Loads a share of the hits of `getOrSet` and `withCache` again in the background, in the cache and its namespaces, and reports
- * the entries that are stale. It never delays or fails a caller, and repairs nothing. At most 100 checks begin per second, each
- * with one or two loads. With `share: 1` further checks wait for their turn, and a process warning tells of a hit that could not
- * be checked. `getStats().mismatches` counts the reports.
+ * Detects missing invalidations. It reloads a sample of `getOrSet` and `withCache` hits in the background, and reports
+ * entries that differ from the reloaded value. It covers the cache and its namespaces.
  *
- * @returns the function that ends it
- * @throws CacheConfigError that names an invalid option
+ * Checks never delay or fail the original call, and they don't repair stale entries. At most 100 checks start per
+ * second, and each calls the loader once or twice. With `share: 1`, additional checks are queued, and the first hit
+ * that can't be checked triggers a process warning. `getStats().mismatches` counts the reports.
+ *
+ * @returns A function that stops the verification.
+ * @throws `CacheConfigError` if an option is invalid.
  * @example
- * const stop = verifyHits(cache, { share: 0.001, onMismatch: ({ key, paths }) => log.warn({ key, paths }, 'stale') })
+ * const stop = verifyHits(cache, {
+ *   share: 0.01, // check 1% of hits
+ *   onMismatch: ({ key, paths }) => console.warn('stale entry', key, paths),
+ * })
  */
 export function verifyHits(
   cache: Cache<any, any> | SyncCache<any, any>,
@@ -114,7 +134,10 @@ export function verifyHits(
 
 class Verifier {
   isStopped = false
-  /** The checks under way, by namespace and key. Of two checks of one key this has the later, which waits for the other. */
+  /**
+   * Unfinished checks, by namespace and key. If a key has two, this holds the later one, which waits for the earlier
+   * one.
+   */
   readonly #checks = new Map<string, Check>()
   readonly #queue: CheckQueue
   #hasWarnedOfSkip = false
@@ -145,13 +168,15 @@ class Verifier {
   }
 
   async flush(): Promise<void> {
-    // The timers of checks keep no process alive.
+    // Keep the process alive while waiting, because the checks' own timers don't.
     const cancel = setWaitingTimer(systemClock, () => undefined, 2 * (2 * LOAD_TIMEOUT + PAUSE))
     await this.#queue.drain(Promise.all(Array.from(this.#checks.values(), ({ ended }) => ended)))
     cancel()
   }
 
-  /** A test that uses `share: 1` takes silence to mean that every hit was right. */
+  /**
+   * Warns once about a skipped hit, because a test with `share: 1` would otherwise assume that every hit was verified.
+   */
   #skip<T>({ key }: Hit<T>, reason: string): undefined {
     if (this.options.share < 1 || this.isStopped || this.#hasWarnedOfSkip) return
     this.#hasWarnedOfSkip = true
@@ -162,10 +187,10 @@ class Verifier {
 
   async #check<T>(hit: Hit<T>, check: Check, earlier: Check | undefined): Promise<boolean> {
     if (earlier && (await earlier.ended)) return true
-    // Even a synchronous load must not run in the caller's turn.
+    // Yield to the event loop, so that even a synchronous loader doesn't delay the original caller.
     await pause(hit, 0)
     check.hasBegun = true
-    // A source or a store that fails proves nothing about the entry.
+    // A loader or cache failure doesn't mean that the entry is stale, so skip the check.
     const mismatch = await this.#findMismatch(hit).catch((error: unknown) => {
       if (error instanceof CacheClosedError) return undefined
       return this.#skip(
@@ -205,23 +230,27 @@ class Verifier {
     return { key, namespace: namespace.path || undefined, tags: entry.tags.filter((tag) => !isPartTag(tag)), paths }
   }
 
-  /** Returns the entry that the call would get now. */
+  /** Returns the key's current entry, if its fingerprint matches the sampled call. */
   async #entryOf<T>({ namespace, key, options }: Hit<T>): Promise<LiveEntry<T> | undefined> {
     const entry = this.isStopped ? undefined : await probe(namespace).liveEntry(key)
     return entry && matchesFingerprint(options, entry.fingerprint) ? entry : undefined
   }
 }
 
-/** A promise, so that the check goes on in the caller's `AsyncLocalStorage`, which its loader may need. */
+/**
+ * Waits `delay` ms. Unlike a timer callback, a promise preserves the `AsyncLocalStorage` context that the loader may
+ * need.
+ */
 function pause<T>({ namespace }: Hit<T>, delay: number): Promise<void> {
   return new Promise((resolve) => void namespace.clock.setTimer(resolve, delay))
 }
 
 /**
- * Returns what a hit would return if the key were loaded now; `undefined` if the load has withheld its value by `noStore()`.
+ * Reloads the key, and returns the value as a cache hit would return it, or `undefined` if the loader calls
+ * `noStore()`.
  *
- * The cached calls inside the load ask the source too, and store nothing. Writes and invalidations act as they always do, because
- * a queue may run those of another request in this scope.
+ * Nested cached calls also run their loaders, and don't store the results. Writes and invalidations work normally,
+ * because a task queue may run another request's operations in this async context.
  */
 async function loadAgain<T>(hit: Hit<T>): Promise<{ readonly value: unknown } | undefined> {
   const { namespace, key, load, options } = hit
@@ -254,7 +283,7 @@ async function loadAgain<T>(hit: Hit<T>): Promise<{ readonly value: unknown } | 
   }
 }
 
-/** Returns what the call makes of a stored value. */
+/** Applies the hooks and schema that a cache hit would apply to a stored value. */
 function asHit<T>({ namespace, key, options: { schema } }: Hit<T>, stored: T): unknown {
   if (namespace.present) return namespace.present(key, stored, schema)
   return schema ? parseStored(schema, stored) : stored

@@ -1,34 +1,42 @@
 /**
- * Limits a cache by memory: `new TTLCache({ ...memoryLimit('64mb') })`. No runtime tells how much memory a value takes, so it is
- * estimated, by the sizes that V8 has on 64 bits.
+ * Estimates entry sizes for `memoryLimit`. No runtime reports how much memory a value uses, so the estimate is based on
+ * object sizes in 64-bit V8.
  *
- * A value is a tree of which most parts are alike, so some speak for the others: about 200 nodes are looked at, each
- * with an allowance of nodes below it. `benchmarks/README.md` has measurements.
+ * Large values tend to be repetitive, so the estimate samples about 200 nodes of the object tree and extrapolates. Each
+ * node divides its sampling budget among its children. See `benchmarks/README.md` for measurements.
  */
 import { invalid, numberOf } from './checks.js'
 import { FOREVER } from './duration.js'
 import { typeTagOf } from './realms.js'
 import { WEIGH_TAGS } from './weigher.js'
 
-/** An amount of memory: bytes, or a string with a unit of 1,024: `'512kb'`, `'64 MB'`, `'1.5GiB'`. */
+/**
+ * An amount of memory, as a number of bytes or a string such as `'512kb'`, `'64 MB'`, or `'1.5GiB'`. All units are
+ * powers of 1,024.
+ */
 export type Bytes = number | string
 
 const PREFIXES = ['', 'k', 'm', 'g', 't']
 const AMOUNT = /^(\d+(?:\.\d+)?(?:e\+?\d+)?|\.\d+(?:e\+?\d+)?)\s*([kmgt]?)(?:i?b?|bytes?)$/i
 
 /**
- * Returns the options that limit a `TTLCache` to about so much memory, keys, tags and the cache's own columns included. Each
- * write then estimates its value's size, which takes a microsecond for a small object. The estimate cannot see behind a promise,
- * so store the awaited value.
+ * Returns `maxWeight` and `weigher` options that limit a `TTLCache` to approximately the given amount of memory,
+ * including keys, tags, and per-entry overhead. Spread the result into the cache's options.
  *
- * @throws CacheConfigError unless an amount above 0
+ * Each write estimates the size of its value, which takes about a microsecond for a small object. The estimate can't
+ * see inside a promise, so store the resolved value.
+ *
+ * @param limit - A number of bytes, or a string such as `'64mb'`. Units are powers of 1,024.
+ * @throws `CacheConfigError` if `limit` isn't a finite size greater than 0.
+ * @example
+ * const users = new TTLCache<User>({ ...memoryLimit('64mb'), defaultTtl: '10m' })
  */
 export function memoryLimit(limit: Bytes): { maxWeight: number; weigher: (value: unknown, key: string) => number } {
   const weigher = Object.assign((value: unknown, key: string) => sizeOf(key, value), { [WEIGH_TAGS]: sizeOfTags })
   return { maxWeight: parseBytes(limit, 'memoryLimit'), weigher }
 }
 
-/** @throws CacheConfigError that names the option, unless an amount above 0 */
+/** Converts a size to bytes. @throws CacheConfigError if it isn't a finite size greater than 0 */
 export function parseBytes(value: Bytes, name: string): number {
   const bytes = (typeof value === 'string' ? parseAmount(value, 1024) : undefined) ?? numberOf(value)
   if (bytes > 0 && bytes < FOREVER) return bytes
@@ -36,41 +44,52 @@ export function parseBytes(value: Bytes, name: string): number {
 }
 
 /**
- * Reads `1000`, `5_000`, `5e3`, `64m` or `1.5 GiB`. Returns `undefined` for other text.
+ * Parses an amount such as `1000`, `5_000`, `5e3`, `64m`, or `1.5 GiB`. Returns `undefined` for invalid text.
  *
- * @param base - what the prefix `k` stands for
+ * @param base - The multiplier for `k`.
  */
 export function parseAmount(text: string, base: 1000 | 1024): number | undefined {
   const [, digits, prefix = ''] = AMOUNT.exec(text.trim().replaceAll('_', '')) ?? []
   return digits === undefined ? undefined : Number(digits) * base ** PREFIXES.indexOf(prefix.toLowerCase())
 }
 
-/** What an entry takes beside key and value: its columns, its place in the index and in the policy. */
+/** Bytes of overhead per entry: its metadata, and its records in the key index and the eviction policy. */
 const ENTRY = 80
-/** Bytes per tagged entry: its array of tags, the object that holds the array, and its first link's offset. */
+/** Bytes per tagged entry: its tag array, the object that holds the array, and its offset into the tag index. */
 const TAG_LIST = 78
-/** Bytes per tag of an entry: a word in that array, and a 20-byte link in a column that grows by doubling. */
+/**
+ * Bytes for each tag on an entry: an element of the entry's tag array, and a 20-byte link in the tag index, which grows
+ * by doubling.
+ */
 const TAG_LINK = 42
-/** Bytes per distinct tag, excluding its text: its columns and its position in the tag index's hash table. */
+/** Bytes per distinct tag, excluding its text: its metadata and its position in the tag index's hash table. */
 const DISTINCT_TAG = 40
-/** Nodes that are looked at, roughly; how deep, and how many children of one. */
+/**
+ * Sampling limits for one value: the approximate number of nodes, the maximum depth, and the maximum children per node.
+ */
 const ALLOWANCE = 200
 const DEEPEST = 16
 const MOST_CHILDREN = 32
 
-/** A character beyond Latin-1. For text that is stored with one byte a character, V8 answers without reading it. */
+/**
+ * Matches characters outside Latin-1, which make a string use two bytes per character. V8 skips the scan for one-byte
+ * strings.
+ */
 const WIDE = /[^\0-\xff]/
 
-/** Returns the bytes that an entry takes, estimated: a positive integer. Calls no getter, though a Proxy's traps. Never throws. */
+/**
+ * Estimates an entry's size in bytes, as a positive integer. It doesn't call getters, but does trigger `Proxy` traps.
+ * Never throws.
+ */
 export function sizeOf(key: string, value: unknown): number {
   const total = Math.round(ENTRY + sizeOfLeaf(key)! + (sizeOfLeaf(value) ?? sizeOfTree(value as object)))
-  // A class may say of its `byteLength` what it likes.
+  // The total may be nonsense, because a subclass can override `byteLength`.
   return total > ENTRY && total < 1e15 ? total : ENTRY
 }
 
 /**
- * Returns the bytes that its tags add to an entry, estimated. The entries with a tag share the cost of its text and its columns.
- * The first entry does not pay that for all, because the tag may outlast that entry.
+ * Estimates how many bytes tags add to an entry. Entries with the same tag share the cost of its text and metadata.
+ * Charging only the first entry would undercount, because the tag may outlive that entry.
  */
 function sizeOfTags(tags: readonly string[], countOthers: (tag: string) => number): number {
   let total = TAG_LIST
@@ -81,9 +100,9 @@ function sizeOfTags(tags: readonly string[], countOthers: (tag: string) => numbe
   return Math.round(total)
 }
 
-/** What a value takes beside the word that refers to it; `undefined` for an object. */
+/** Returns a primitive's size in bytes, excluding the pointer to it, or `undefined` for an object. */
 function sizeOfLeaf(value: unknown): number | undefined {
-  // A header of 16, and what is lost on average by rounding up to words.
+  // A string has a 16-byte header and an average of 4 bytes of padding.
   if (typeof value === 'string') return 20 + value.length * (WIDE.test(value) ? 2 : 1)
   if (typeof value === 'number') return Object.is(value, value | 0) ? 0 : 16
   if (typeof value === 'bigint') return 20 + value.toString(16).length / 2
@@ -94,7 +113,7 @@ function sizeOfTree(root: object): number {
   const seen = new Set<object>()
   let visited = 0
 
-  /** The node, and what is below it as far as `allowance` nodes tell. */
+  /** Estimates the size of a node and its descendants by sampling about `allowance` nodes. */
   const visit = (node: object, allowance: number, depth: number): number => {
     if (seen.has(node) || depth > DEEPEST) return 0
     seen.add(node)
@@ -103,22 +122,22 @@ function sizeOfTree(root: object): number {
       const { size, count, children, names } = partsOf(node)
       const known = (names ?? children).length
       const taken = Math.min(known, MOST_CHILDREN, Math.ceil(allowance))
-      // Where not all are looked at, they are others in the next node.
+      // Vary the offset, so that similar nodes don't all sample the same children.
       const phase = (visited * 0.618) % 1
       let inside = 0
       for (let i = 0; i < taken; i++) {
         const at = Math.floor(((i + phase) * known) / taken)
         const child = Object.getOwnPropertyDescriptor(children, names?.[at] ?? at)
-        // An array's hole takes nothing: it is as likely in the part that is not looked at.
+        // Count an array hole as 0 bytes, assuming that the unsampled elements are equally sparse.
         if (child === undefined) continue
-        // An array of numbers has them unboxed.
+        // V8 stores the elements of a numeric array inline, so they need no extra memory.
         const leaf = Array.isArray(node) && typeof child.value === 'number' ? 0 : sizeOfLeaf(child.value)
         if (leaf !== undefined) visited++
         inside += 8 + (leaf ?? visit(child.value, Math.max(1, (end - visited) / (taken - i)), depth + 1))
       }
       return size + (taken && (inside * count) / taken)
     } catch {
-      // Its content cannot be read.
+      // The object can't be inspected (a revoked `Proxy`, for example), so assume a small size.
       return 64
     }
   }
@@ -126,28 +145,29 @@ function sizeOfTree(root: object): number {
   return visit(root, ALLOWANCE, 0)
 }
 
-/** What a node takes without its children, how many those are, and where the known ones are found. */
+/** Returns a node's shallow size in bytes, its total number of children, and the children available for sampling. */
 function partsOf(node: object): { size: number; count: number; children: any; names?: string[] } {
   if (Array.isArray(node)) return { size: 48, count: node.length, children: node }
-  // Only objects of another realm pay for their tag.
+  // `typeTagOf` is slow, so use it only where `instanceof` fails, as it does for objects from another realm.
   const foreign = node instanceof Object ? undefined : typeTagOf(node)
   if (ArrayBuffer.isView(node) || node instanceof ArrayBuffer || foreign === 'ArrayBuffer')
     return { size: 192 + (node as ArrayBuffer).byteLength, count: 0, children: [] }
   const isMap = node instanceof Map || foreign === 'Map'
   if (isMap || node instanceof Set || foreign === 'Set') {
     const children: unknown[] = []
-    // As the runtime has it, whatever a class has made of its iterator.
+    // Use the built-in iterator, because a subclass may have overridden it.
     for (const element of (isMap ? Map : Set).prototype[Symbol.iterator].call(node as never)) {
       if (children.push(...(isMap ? element : [element])) >= MOST_CHILDREN) break
     }
     const entries = (node as Set<unknown>).size
     const count = entries * (isMap ? 2 : 1)
-    // Room for a power of two of entries; the words that refer to keys and values are counted with these.
+    // The table's capacity is a power of two. Subtract the pointers to keys and values, which the caller counts per
+    // child.
     return { size: 72 + powerOfTwo(Math.max(4, entries)) * (isMap ? 28 : 20) - 8 * count, count, children }
   }
   const names = Object.keys(node)
   const count = names.length
-  // More than 128 make it a hash table, of three words each.
+  // V8 stores an object with more than 128 properties as a hash table, with three words per slot.
   const table = count > 128 ? 24 * powerOfTwo(1.5 * count) - 8 * count : 0
   const size = table + (node instanceof Error ? 400 : node instanceof Date ? 112 : 24)
   return { size, count, children: node, names }

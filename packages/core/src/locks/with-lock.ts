@@ -1,4 +1,7 @@
-/** `withLock`: one call from its first attempt to the release. `lock.ts` stores the lock, and `renewal.ts` keeps it. */
+/**
+ * Implements `withLock`, from the first acquisition attempt to the release. `lock.ts` stores locks, and `renewal.ts`
+ * renews them.
+ */
 import { CacheConfigError, CacheLockError } from '@mtaio/exceptions'
 import { type Clock, onAbort, systemClock, withTimeout } from '../async/clock.js'
 import type { MaybePromise } from '../async/maybe-promise.js'
@@ -17,31 +20,39 @@ import { Renewal, validUntil } from './renewal.js'
 import { Turns } from './turns.js'
 import { hasWaiters, Waiter, wakeNext } from './waiter.js'
 
+/** Options for {@link withLock}. */
 export interface LockOptions {
   /**
-   * How long a holder that has died blocks the others. The lock is renewed while the function runs, so this does not limit the
-   * function.
+   * How long the lock lasts if its holder crashes, in seconds or as a string such as `'30s'`. The lock is renewed
+   * automatically, so this doesn't limit how long your function can run.
    *
    * @defaultValue 30
    */
   ttl?: Duration | undefined
   /**
-   * How long the call waits for other holders before it rejects with the code `LOCKED`. With 0 it tries once.
+   * How long to wait for the lock before rejecting with the code `LOCKED`, in seconds or as a string such as `'500ms'`.
+   * Pass 0 to try only once.
    *
    * @defaultValue 10
    */
   timeout?: Duration | undefined
-  /** Ends the wait with the signal's reason. Once the function runs, it aborts the function's `signal`. */
+  /**
+   * Cancels the wait for the lock, so that the call rejects with the signal's reason. If your function is already
+   * running, the abort is forwarded to the `signal` that it received.
+   */
   signal?: AbortSignal | undefined
 }
 
-/** What the function of `withLock` receives. */
+/** The argument that {@link withLock} passes to your function. */
 export interface LockContext {
-  /** Aborts with a `CacheLockError` of the code `LOCK_LOST` if the lock was removed or not renewed in time, and with the caller's signal. */
+  /**
+   * Aborts if the lock is removed or isn't renewed in time. The reason is then a `CacheLockError` with the code
+   * `LOCK_LOST`. It also aborts when the signal that you passed to `withLock` does.
+   */
   readonly signal: AbortSignal
 }
 
-/** Times in ms. */
+/** Validated lock options, with durations in milliseconds. */
 interface CheckedLockOptions extends Record<keyof LockOptions, unknown> {
   readonly ttl: number
   readonly timeout: number
@@ -61,16 +72,25 @@ const CHECKS: OptionChecks<CheckedLockOptions> = {
 }
 
 /**
- * Runs a function while it holds the lock `key`, and returns its result or throws its error. One caller holds a lock at a time,
- * among all clients of the cache. The lock is not reentrant, and is apart from the entry with the same key.
+ * Acquires a lock, runs `work`, and releases the lock. Returns the result of `work`, or rejects with its error.
  *
- * A lock can be lost while the function runs, which aborts the function's `signal`. So it avoids double work, and does not replace
- * the constraints of a database. A loss that shows only at the release is an `'error'` event. So is a release that fails, which is
- * repeated in the background.
+ * The lock applies to all clients of the cache, and is renewed automatically while `work` runs. It isn't reentrant.
  *
- * @throws CacheLockError with the code `LOCKED` after `timeout`, or the error of a cache that fails. The function has then not run
+ * A lock can be lost, for example during an outage, so use it to avoid duplicate work and not as a replacement for
+ * database constraints. Losing the lock aborts the `signal` passed to `work`. If the loss is only detected on release,
+ * or if the release fails, the cache emits an `'error'` event. A release that fails because of an outage is retried in
+ * the background.
+ *
+ * @param key - The name of the lock. It's independent of any cache entry with the same key.
+ * @throws `CacheLockError` with the code `LOCKED` if another caller still holds the lock after `timeout` (10 seconds by
+ *   default).
+ * @throws The cache's error, such as `CacheConnectionError`, if a failure prevents acquiring the lock. In both cases,
+ *   `work` hasn't run.
+ * @throws `CacheConfigError` if an option is invalid or the cache has `enabled: false`.
  * @example
- * const report = await withLock(cache, 'report:7', ({ signal }) => build(signal), { ttl: '30s', timeout: '10s' })
+ * await withLock(cache, 'report:7', async ({ signal }) => {
+ *   await fetch('https://example.com/reports/7', { method: 'POST', signal })
+ * }, { timeout: '5s' })
  */
 export async function withLock<R>(
   cache: Cache,
@@ -91,18 +111,20 @@ export async function withLock<R>(
 
 class LockCall {
   readonly #locks: Cache<string>
-  /** `undefined` for a cache of the user's own. */
+  /** The internals of the lock namespace, or `undefined` for a custom `Cache` implementation. */
   readonly #namespace: CacheNamespace<unknown> | undefined
-  /** The object by which the callers of one client find each other. */
+  /** Identifies this client's lock namespace. Calls with the same owner share their wait queues. */
   readonly #owner: object
   readonly #clock: Required<Clock>
   readonly #random: () => number
-  /** `undefined` for a local cache, which has no other clients. */
+  /** Shares the lock fairly with other clients. It's `undefined` for a local cache, which has only one client. */
   readonly #turns: Turns | undefined
   #lock: Lock
   /** The latest attempt to acquire the lock. */
   #attempt: MaybePromise<boolean> = false
-  /** The call and each of its releases in the background use `#locks`. The last of them closes that handle. */
+  /**
+   * A reference count for `#locks`: one for this call, plus one per background release. The handle is closed at zero.
+   */
   #users = 1
 
   constructor(
@@ -136,12 +158,13 @@ class LockCall {
       : new LocalLock(this.#namespace!.view as LocalEntries<unknown>, key, options.ttl)
   }
 
-  /** Returns when the successful attempt began. */
+  /** Waits for the lock, and returns the time at which the successful attempt started. */
   async #acquire(): Promise<number> {
     const { timeout, signal } = this.options
     const clock = this.#clock
     const deadline = clock.now() + timeout
-    // The signal of a `cache.with` view ends the calls to the cache, but a caller behind another waiter makes none.
+    // Also watch the signal of a `cache.with` view. It only aborts cache operations, and a queued caller isn't running
+    // any.
     const signals = [signal, describeCache(this.#locks)?.signal].filter((each) => each !== undefined)
     const waiter = new Waiter(this.#owner, this.key, clock, this.#random, signals)
     const timeToYield = (): number => Math.min(this.#turns?.yieldsUntil ?? LONG_AGO, deadline) - clock.now()
@@ -168,13 +191,13 @@ class LockCall {
     }
   }
 
-  /** Also returns `false` after a failure that the caller waits out. */
+  /** Tries to acquire the lock. Returns `false` if it's taken, or after a transient failure that should be retried. */
   async #tryOnce(waiter: Waiter, deadline: number): Promise<boolean> {
     const { signal } = this.options
     try {
       const attempt = this.#lock.acquire()
       this.#attempt = attempt
-      // The cache's own timeout bounds the attempt.
+      // No timeout is needed here, because the cache's own timeout limits the attempt.
       const abortable =
         signal && isPromise(attempt) ? withTimeout(this.#clock, attempt, FOREVER, () => undefined, signal) : attempt
       const isAcquired = await abortable
@@ -190,8 +213,8 @@ class LockCall {
   }
 
   /**
-   * Frees the lock that the latest attempt may have stored, though the attempt was aborted, too slow or got no answer. The next
-   * attempt gets a new token, so that this release cannot free its lock.
+   * Releases the lock after an attempt that was aborted, was too slow, or got no response, because the attempt may
+   * still have acquired it. The next attempt uses a new token, so this release can't affect it.
    */
   #abandonAttempt(): void {
     const lock = this.#lock
@@ -239,7 +262,7 @@ class LockCall {
     releases?.add(finishing)
   }
 
-  /** Follows a release that no caller waits for, and repeats the release if it fails. Never rejects. */
+  /** Waits for a background release, and retries it after a transient failure. Never rejects. */
   async #finishRelease(lock: Lock, releasing: MaybePromise<boolean>): Promise<void> {
     this.#users++
     try {
