@@ -1,4 +1,4 @@
-/** `node scripts/options-page.mjs`: writes the tables of docs/options.md from the types of the options and their comments. */
+/** `node scripts/options-page.mjs` generates the tables in docs/options.md from the option types and their TSDoc. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
@@ -22,7 +22,7 @@ export function optionsPage(page = readFileSync(PAGE, 'utf8')) {
     interfaces.set(name, interfaceOf(file, name))
     const members = interfaces.get(name).members.filter((member) => !without?.split(' ').includes(member.name.text))
     const rows = members.map((member) => rowOf(member, interfaces))
-    return `${start}\n${align([['option', 'type', 'meaning'], ...rows])}\n\n${end}`
+    return `${start}\n${align([['Option', 'Type', 'Description'], ...rows])}\n\n${end}`
   })
 }
 
@@ -38,19 +38,19 @@ function interfaceOf(file, name) {
 }
 
 /**
- * The default shares the cell of the meaning. As a column it would take the meaning's width, and GitHub allows no styles.
+ * The default goes in the description cell. A separate column would squeeze the description, and GitHub ignores styles.
  *
  * @param {ts.PropertySignature} member
- * @param {Map<string, ts.InterfaceDeclaration>} interfaces those of the tables so far
+ * @param {Map<string, ts.InterfaceDeclaration>} interfaces the interfaces used by earlier tables
  */
 function rowOf(member, interfaces) {
   const [comment] = ts.getJSDocCommentsAndTags(member).filter(ts.isJSDoc)
   const types = shortType(resolved(member.type, interfaces)).filter((type) => !DEPRECATED_TYPES.includes(type))
   const defaultValue = textOf(comment?.tags?.find((tag) => tag.tagName.text === 'defaultValue'))
-  const meaning = [textOf(comment)]
-  if (member.questionToken === undefined) meaning.push('**Required.**')
-  if (defaultValue !== '') meaning.push(`**Default:** ${defaultText(defaultValue, types)}`)
-  return [`\`${member.name.text}\``, types.map(typeText).join(' or '), meaning.join('<br>')]
+  const description = [textOf(comment)]
+  if (member.questionToken === undefined) description.push('**Required.**')
+  if (defaultValue !== '') description.push(`**Default:** ${defaultText(defaultValue, types)}`)
+  return [`\`${member.name.text}\``, types.map(typeText).join(' or '), description.join('<br>')]
 }
 
 /**
@@ -63,7 +63,7 @@ function resolved(type, interfaces) {
   if (!ts.isIndexedAccessTypeNode(type)) return type
   const members = interfaces.get(type.objectType.getText())?.members
   const member = members?.find(({ name }) => name.text === type.indexType.literal.text)
-  if (member === undefined) throw new Error(`${type.getText()} is no option of an earlier table`)
+  if (member === undefined) throw new Error(`${type.getText()} isn't an option in an earlier table`)
   return member.type
 }
 
