@@ -1,11 +1,22 @@
-/** How many copies an entry has and how many of them must answer: defaults, limits and the `consistency` of single calls. */
+/** Resolves and validates the replication factor, the read and write quorums, and the per-call `consistency` option. */
 import { checkInteger, quoted } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
 
-/** `'sloppy'`: one replica is enough, and other servers stand in if all are down. `'strict'`: fewer than the quorum is a `CacheQuorumError`. */
+/**
+ * What happens when too few of a key's replicas are reachable to form a quorum.
+ *
+ * - `'sloppy'` (the default): one replica is enough, and fallback servers take over if all replicas are down. Writes to
+ *   a fallback server can be lost.
+ * - `'strict'`: the call rejects. The error is a `CacheQuorumError` if some replicas responded, but not enough.
+ */
 export type QuorumMode = 'sloppy' | 'strict'
 
-/** How many replicas a call waits for: a single one, the majority, or every one. The last two are strict. */
+/**
+ * How many replicas a call waits for: one (`'one'`), a majority (`'quorum'`), or all of them (`'all'`). This overrides
+ * `readQuorum` and `writeQuorum`.
+ *
+ * With `'quorum'` or `'all'`, the call rejects if too few replicas respond, even if the cache uses a sloppy quorum.
+ */
 export type Consistency = 'one' | 'quorum' | 'all'
 
 export interface QuorumOptions {
@@ -22,7 +33,7 @@ export interface Quorums {
   readonly isStrict: boolean
 }
 
-/** @throws CacheConfigError that names the invalid option and says what to do */
+/** @throws CacheConfigError if an option is invalid */
 export function resolveQuorums(nodes: number, options: QuorumOptions): Quorums {
   const { replicationFactor = Math.min(2, nodes), readQuorum = 1, quorum = 'sloppy' } = options
   const copies = checkInteger(replicationFactor, 'replicationFactor', 1)
@@ -36,7 +47,11 @@ export function resolveQuorums(nodes: number, options: QuorumOptions): Quorums {
   throw new CacheConfigError(`quorum must be 'sloppy' or 'strict', not ${quoted(quorum)}`)
 }
 
-/** @throws CacheConfigError for a consistency that does not exist */
+/**
+ * Applies a call's `consistency` option to the cache's quorums.
+ *
+ * @throws CacheConfigError if `consistency` is invalid
+ */
 export function quorumsFor(quorums: Quorums, consistency: Consistency): Quorums {
   const { copies } = quorums
   if (consistency === 'one') return { ...quorums, read: 1, write: 1 }
@@ -45,7 +60,10 @@ export function quorumsFor(quorums: Quorums, consistency: Consistency): Quorums 
   throw new CacheConfigError(`consistency must be 'one', 'quorum' or 'all', not ${quoted(consistency)}`)
 }
 
-/** Whether every read hears from a server that has taken part in every acknowledged write. */
+/**
+ * Whether read and write quorums always overlap, so that every read reaches a server with the latest acknowledged
+ * write.
+ */
 export function isStrictMajority({ copies, read, write, isStrict }: Quorums): boolean {
   return isStrict && read + write > copies
 }
