@@ -1,4 +1,4 @@
-/** `cachePut` and `cacheEvict`: keep the results of `withCache` up to date where a function writes. */
+/** `cachePut` and `cacheEvict` wrap functions that write data, to keep the results of `withCache` up to date. */
 import { findNamespace, isPromise, tagsOf, tagsOfChangedParts, tagsOfRemovedParts } from '@mtaio/core/engine'
 import { CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
 import { decorator, type FurtherOptions } from './decorate.js'
@@ -15,33 +15,52 @@ import { storingOf } from './readers.js'
 import { deletionsOf, isInTransaction, takeAllSteps } from './steps.js'
 import type { AndMore, CacheSource, CacheWriter, CallOptions, Fixed } from './types.js'
 
-/** How `cachePut` stores results. */
+/**
+ * Options for {@link cachePut}. `namespace` and `key` must match those of the `withCache` function that reads the
+ * results.
+ */
 export interface CachePutOptions<T = any, A extends any[] = any[], S = any, I = any> extends CallOptions<T, A, S, I> {
-  /** The namespace of the function that reads the results. */
+  /** The `namespace` of the `withCache` function that reads the results. */
   namespace: string
-  /** What identifies the result, as in the function that reads it: `(user) => user.id`. Called after the function. */
+  /**
+   * Receives the call's arguments and returns the value that identifies the result in the `withCache` function, as in
+   * `(user) => user.id`. It's called both before and after your function, so it can use an ID that your function
+   * assigns.
+   */
   key: (this: I, ...args: AndMore<A>) => unknown
 }
 
 const PUT_OPTIONS: FurtherOptions<CachePutOptions> = { ttl: true, unless: true }
 
 /**
- * Runs the function on every call and stores its result where a function with the same `namespace` and `key` reads it.
- * The result gets the reader's tags, TTL and stale windows; `ttl` replaces that TTL, and `tags` adds to the tags. A result that
- * is not to be stored removes the old one.
+ * Wraps a function or method that writes data, and caches its result (write-through). The function runs on every call,
+ * and its result replaces the one cached by the {@link withCache} function with the same `namespace` and key.
  *
- * If the function throws, the cache stays as it is. If storing fails, the old result is removed, and the call rejects
- * although the function has run. Within `aroundTransaction` the old result is removed at the end, and nothing is stored.
+ * - The entry gets the `withCache` function's tags, TTL, and stale windows. `ttl` overrides that TTL, and `tags` adds
+ *   more tags.
+ * - If the result can't be cached, for example because it's `undefined`, the previous entry is deleted.
+ * - If the function throws, the cache isn't changed.
+ * - If the cache write fails, the previous entry is deleted and the call rejects, even though the function has run.
+ * - Inside `aroundTransaction`, nothing is cached, and the previous entry is deleted when the transaction ends.
  *
- * @throws CacheConfigError for invalid options
+ * @param cache - Any cache, or a function that gets one from the instance, such as `(self) => self.cache`.
+ * @throws `CacheConfigError` if an option is missing or invalid.
  * @example
- * const saveUser = cachePut(cache, { namespace: 'user', key: (user: User) => user.id })(async (user: User) => db.save(user))
+ * const saveUser = cachePut(cache, { namespace: 'user', key: (user: User) => user.id })(
+ *   async (user: User) => {
+ *     await db.rename(user.id, user.name)
+ *     return user
+ *   },
+ * )
  */
 export function cachePut<T, A extends any[] = any[], S = any, I = S>(
   cache: CacheSource<T, S>,
   options: CachePutOptions<T, A, S, Fixed<I>>,
 ): CacheWriter<T, A, S, I>
-/** @deprecated Pass the `namespace` and the `key` of the function that reads. */
+/**
+ * @deprecated Pass the `namespace` and `key` of the `withCache` function that reads the results. Only the form of
+ *   `cachePut` without `namespace` is deprecated.
+ */
 export function cachePut<T>(cache: CacheSource<T, any>, options: WholeKeyPutOptions<T>): CacheWriter<T, any[], any>
 export function cachePut(
   source: CacheSource<any, any>,
@@ -64,11 +83,11 @@ export function cachePut(
 
 async function put(decorated: Decorated, self: unknown, args: unknown[]): Promise<unknown> {
   const cache = decorated.cacheOf(self)
-  // There may be none yet: the function may give its argument an id.
+  // The call may not have a key yet, because the function may be what assigns its argument an ID.
   const keyBefore = decorated.keyIfAny(cache, self, args)
   const result = await decorated.original.apply(self, args)
   const outdated = new Set(keyBefore === undefined ? [] : [keyBefore])
-  /** The key whose old result `set` has replaced or removed. */
+  /** The key that `set` has already overwritten or deleted, so it doesn't need another delete. */
   let settledKey: string | undefined
   const store = async (): Promise<void> => {
     const keys = decorated.keysToRemove(cache, self, args)
@@ -78,18 +97,20 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
     if (address === undefined || decorated.isInstanceUnknown(self)) return
     const { key, fingerprint } = address
     const storing = await storingOf(decorated, { cache, self, args, key, result })
-    // If the key has changed, the caller may have reused the arguments, and nothing tells whose result this is.
+    // If the key changed, the caller may have reused the argument objects, so it's unclear which key the result belongs
+    // to.
     if (storing === undefined || (keyBefore ?? key) !== key || decorated.keyIfAny(cache, self, args) !== key) return
     try {
       await cache.set(key, result, fingerprint === undefined ? storing : { ...storing, fingerprint })
       settledKey = key
     } catch (error) {
-      // A shared cache of mtaio has seen to the old result. Another deletion would add a tombstone to a server that is full.
+      // mtaio's shared caches handle deleting the previous value after a failed `set`. A second delete would add a
+      // tombstone to a server that may be full.
       if (error instanceof CacheConnectionError && findNamespace(cache) !== undefined) settledKey = key
       throw error
     }
   }
-  // Whatever keeps the new result out of the cache, the old one goes.
+  // If the new result isn't cached for any reason, the stale one must still be deleted.
   const stored = store()
   await Promise.allSettled([stored])
   const others = [...outdated].filter((key) => key !== settledKey)
@@ -98,31 +119,48 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
   return result
 }
 
-/** What `cacheEvict` removes: at least one of `namespace`, `tags` and `all`. */
+/**
+ * Options that select the entries for {@link cacheEvict} to invalidate. Pass at least one of `namespace`, `tags`, and
+ * `all`.
+ */
 export interface CacheEvictOptions<A extends any[] = any[], S = any, I = any>
   extends Omit<CallOptions<unknown, A, S, I>, 'ttl' | 'unless'> {
-  /** Whether all results in `namespace` are removed, which walks over the keys, or without it all of the cache. @defaultValue false */
+  /**
+   * Deletes every result in `namespace`, which requires scanning the keys. Without `namespace`, it clears the whole
+   * cache.
+   *
+   * @defaultValue false
+   */
   all?: boolean | undefined
 }
 
 const EVICT_OPTIONS: FurtherOptions<CacheEvictOptions> = { all: true }
 
 /**
- * Removes results once the function has returned: that of a function with the same `namespace` and `key`, and all that
- * carry one of `tags`. A load that began before is not stored.
+ * Wraps a function or method that writes data, and invalidates cached results after it succeeds. It deletes the result
+ * of the {@link withCache} function with the same `namespace` and key, and every entry that has one of the `tags`.
  *
- * If the function throws, the cache stays as it is. If one removal fails, the others are still made or queued, and the call
- * rejects although the function has run.
+ * - In-flight loads of those entries don't cache their results.
+ * - If the function throws, the cache isn't changed.
+ * - If one invalidation fails, the others still run or are queued. The call then rejects, even though the function has
+ *   run.
  *
- * @throws CacheConfigError for invalid options, and if they name nothing to remove
+ * @param cache - Any cache, or a function that gets one from the instance, such as `(self) => self.cache`.
+ * @throws `CacheConfigError` if an option is invalid, or if the options don't select anything to invalidate.
  * @example
- * const deleteUser = cacheEvict(cache, { namespace: 'user', key: (id: string) => id })(async (id: string) => db.delete(id))
+ * const renameUser = cacheEvict(cache, { namespace: 'user', key: (id: number) => id })(
+ *   async (id: number, name: string) => db.rename(id, name),
+ * )
+ * await renameUser(7, 'Ada') // invalidates the cached result for user 7
  */
 export function cacheEvict<A extends any[] = any[], S = any, I = S>(
   cache: CacheSource<any, S>,
   options: CacheEvictOptions<A, S, Fixed<I>>,
 ): CacheWriter<unknown, A, S, I>
-/** @deprecated Pass the `namespace` and the `key` of the function that reads. */
+/**
+ * @deprecated Replace `keys`, `before`, and `unless` with the `namespace` and `key` of the `withCache` function that
+ *   reads the results. `cacheEvict` itself isn't deprecated.
+ */
 export function cacheEvict(
   cache: CacheSource<any, any>,
   options: WholeKeyEvictOptions & ({ keys: unknown } | { before: unknown } | { unless: unknown }),
@@ -134,7 +172,7 @@ export function cacheEvict(source: CacheSource<any, any>, options: CacheEvictOpt
       const answer = when === undefined || when.apply(self, args)
       if (!(isPromise(answer) ? await answer : answer)) return decorated.original.apply(self, args)
       const cache = decorated.cacheOf(self)
-      // Before the function runs, which may change its arguments.
+      // Compute the keys and tags first, because the function may mutate its arguments.
       const keys = namespace === undefined || all ? [] : decorated.keysToRemove(cache, self, args)
       const prefix = namespace !== undefined && all ? decorated.prefixOf(cache, self) : undefined
       const removedTags = tagsOf(tags?.apply(self, args) ?? [])

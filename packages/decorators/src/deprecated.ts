@@ -1,4 +1,4 @@
-/** The calls of release 0.1 that have newer forms. */
+/** Deprecated types and call signatures, kept for backward compatibility. */
 import type { Cache, Duration, GetOrSetOptions } from '@mtaio/core'
 import { checkFunction, tagsOfChangedParts, valid, warn } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -17,9 +17,9 @@ export type CacheEvict<_K = unknown, _G = unknown, _B = unknown, _W = unknown, _
   any[],
   any
 >
-/** @deprecated Write the type of the function. */
+/** @deprecated Write out the function's type instead. */
 export type Cacheable<T> = (...args: never[]) => T | undefined | Promise<T | undefined>
-/** @deprecated Use `Cached`, or write the type of the function. */
+/** @deprecated Use `Cached`, or write out the function's type. */
 export type Asynchronous<F extends AnyFunction> =
   ReturnType<F> extends Promise<unknown>
     ? F
@@ -29,33 +29,36 @@ export type LoadingOptions = Omit<GetOrSetOptions, 'signal' | 'tags' | 'force' |
   negativeTtl?: Duration | undefined
 }
 
-/** A function of a call's result, and then of its arguments. */
+/** A callback that receives a call's result, followed by its arguments. */
 type OfResult<R, T = any> = (this: any, result: T, ...args: any[]) => R
 
-/** @deprecated Give `cachePut` the `namespace` and the `key` of the function that reads. */
+/** @deprecated Pass `cachePut` the `namespace` and `key` of the `withCache` function that reads the results. */
 export interface WholeKeyPutOptions<T = any> extends Pick<CallOptions<T>, 'ttl' | 'when' | 'unless'> {
   namespace?: undefined
-  /** Returns the whole key in the cache. */
+  /** Receives the result and the arguments, and returns the full cache key. */
   key: OfResult<string, T>
   tags?: OfResult<readonly string[], T> | undefined
 }
 
 const PUT_OPTIONS: FurtherOptions<WholeKeyPutOptions> = { ttl: true, unless: true }
 
-/** @deprecated Give `cacheEvict` the `namespace` and the `key` of the function that reads. */
+/** @deprecated Pass `cacheEvict` the `namespace` and `key` of the `withCache` function that reads the results. */
 export interface WholeKeyEvictOptions extends Pick<CallOptions, 'when' | 'unless'> {
-  /** Returns whole keys in the cache. */
+  /** Receives the result and the arguments, and returns the full cache keys to delete. */
   keys?: OfResult<string | readonly string[]> | undefined
   tags?: OfResult<readonly string[]> | undefined
   all?: boolean | undefined
-  /** Removes before the function runs. `keys` and `tags` then get `undefined` for the result. @defaultValue false */
+  /**
+   * Invalidates before the function runs, so `keys` and `tags` receive `undefined` as the result. @defaultValue false
+   */
   before?: boolean | undefined
 }
 
 const EVICT_OPTIONS: FurtherOptions<WholeKeyEvictOptions> = { keys: true, all: true, before: true, unless: true }
 
 /**
- * Returns the key under which a function with this namespace, and without `key` and `keyThis`, keeps a result.
+ * Returns the cache key that a `withCache` function with this namespace uses for `args`, provided that it has no `key`
+ * or `keyThis` option.
  *
  * @deprecated Use the function's `keyOf`, or `cacheEvict` with its `namespace`.
  */
@@ -84,7 +87,7 @@ export function putByWholeKey(source: CacheSource<any, any>, options: WholeKeyPu
     },
   }))
   refuseNewerOptions('cachePut without `namespace`', options, ['keyThis'])
-  // It looks like a call that has forgotten its namespace.
+  // Warn at runtime, because simply forgetting `namespace` also selects this deprecated form.
   warn(
     'cachePut without namespace',
     'cachePut without `namespace` is deprecated: its `key` gets the result and must return the whole key in the cache. ' +
@@ -93,7 +96,10 @@ export function putByWholeKey(source: CacheSource<any, any>, options: WholeKeyPu
   return put
 }
 
-/** Whether they are the options of release 0.1. With `tags` alone they cannot be told from today's. */
+/**
+ * Whether the options use the deprecated form of `cacheEvict`. Options with only `tags` are ambiguous and count as the
+ * current form.
+ */
 export function evictsByWholeKey(options: object | null): boolean {
   const { keys, before, unless } = (options ?? {}) as WholeKeyEvictOptions
   return keys !== undefined || before !== undefined || unless !== undefined

@@ -1,5 +1,6 @@
 /**
- * `cacheQueries`: a client for a second pool, over a follower of `followPostgres`. `README.md` has the way of a query.
+ * `cacheQueries`: a caching client for a second pool, invalidated by a `followPostgres` follower. See `README.md` for
+ * the query lifecycle.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Follower } from '../follow/follow.js'
@@ -19,34 +20,39 @@ import { Shapes } from './shape.js'
 import { type QueryStats, Stats } from './stats.js'
 import { TimedFollower } from './timed-follower.js'
 
+/** The result of {@link cacheQueries}. You can destructure it. */
 export interface CachedQueries<Client> {
-  /** A subclass of pg's `Client`, for the option `Client` of a pool. */
+  /** A subclass of pg's `Client` that caches SELECTs and rejects writes. Pass it as a pool's `Client` option. */
   readonly Client: Client
-  /** Returns the counts of all connections of this class. It needs no `this`. */
+  /** Returns the hit, miss, and bypass counts across all connections that use this `Client`. */
   getStats(): QueryStats
 }
 
-/** The choice of the pool is all that `cacheQueries` knows of a caller. */
+/** `cacheQueries` doesn't track callers, so anyone who uses its pool can get a cache hit. */
 const ANY_CALLER: Caller = { whyNoHit: () => undefined, noteWrite() {} }
 
-/** All clients of one follower share what they know of its database. */
+/** Clients that use the same follower share their catalog checks and query analyses. */
 const databaseByFollower = new WeakMap<FollowerAccess, DatabaseState>()
 
 /**
- * Returns a client class for a second pool, whose SELECTs are cached without keys or tags. A write shows there after
- * the follower's next poll, or after `follower.sync()`. So do not read through it what you write back, or what decides
- * access.
+ * Returns a `pg` client class for a second, read-only pool that caches SELECTs automatically, without keys or tags.
  *
- * A statement that begins with INSERT, UPDATE, DELETE or MERGE is rejected with a `CacheConfigError`. No other query
- * fails because of the cache. A cause that stops all caching is an `'error'` event of the follower's cache.
+ * Writes become visible after the follower's next poll, or after `follower.sync()`. Because results can be stale until
+ * then, don't use this pool for read-modify-write operations or access control.
+ *
+ * Statements that start with INSERT, UPDATE, DELETE, or MERGE are rejected with a `CacheConfigError`. No other query
+ * fails because of the cache. Problems that disable caching are emitted as `'error'` events on the follower's cache.
  *
  * @experimental
- * @param db - the result of `followPostgres`. Only queries that read nothing but its tables are cached.
- * @param pg - the module `pg`, in version 8.16 or later
- * @throws CacheConfigError for another follower, an older `pg`, or an invalid option
+ * @param db - The follower that `followPostgres` resolves to. A query is only cached if all of its tables are followed.
+ * @param pg - The `pg` module, version 8.16 or later.
+ * @throws `CacheConfigError` if `db` isn't a PostgreSQL follower, `pg` is unsupported, or an option is invalid.
  * @example
- * const { Client, getStats } = cacheQueries(follower, pg)
- * const cached = drizzle(new pg.Pool({ connectionString, Client }))
+ * import pg from 'pg'
+ * declare const follower: Awaited<ReturnType<typeof followPostgres>>
+ * const { Client } = cacheQueries(follower, pg)
+ * const readPool = new pg.Pool({ connectionString: url, Client })
+ * await readPool.query('select * from products')
  */
 export function cacheQueries<Tables extends FollowedTables, Pg extends PgModule>(
   db: Follower<Tables>,

@@ -1,6 +1,6 @@
 /**
- * `cachedDriver`: cached queries on the application's only pool, without a follower to set up. A SELECT inside of a
- * scope goes the way that `README.md` describes, and `on-demand/` polls when such reads come.
+ * `cachedDriver`: query caching on the application's main pool, with a built-in follower that polls when reads arrive
+ * (`on-demand/`). See `README.md` for the query lifecycle.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { emitWarning } from '#runtime'
@@ -26,48 +26,88 @@ import { Scopes } from './scopes.js'
 import { Shapes } from './shape.js'
 import { type QueryStats, Stats } from './stats.js'
 
+/** Options for {@link cachedDriver}. Pass either `connectionString` or `connection`. */
 export interface CachedDriverOptions extends CacheQueriesOptions {
-  /** The address of the application's pool. Polls use one more connection to it, with the pool's `ssl`. */
+  /**
+   * The connection string that your pool uses. The driver opens one extra connection to poll for changes, using the
+   * pool's `ssl` setting.
+   */
   connectionString?: string | undefined
-  /** A whole config of pg's `Client`, including `ssl`, instead of `connectionString`. */
+  /**
+   * A complete `pg.Client` configuration for the polling connection, including `ssl`. Use it instead of
+   * `connectionString`.
+   */
   connection?: object | undefined
   /**
-   * Keeps the results, and emits problems as `'error'` events.
+   * The cache that stores query results. Problems are emitted as its `'error'` events.
    *
-   * @defaultValue 64 MB of memory, for one hour; problems are process warnings
+   * @defaultValue a 64 MB in-memory cache with a one-hour TTL, which reports problems as process warnings
    */
   cache?: Cache | undefined
   /**
-   * The only tables whose results are cached, such as `['posts', 'billing.plans']`.
+   * Limits caching to these tables, such as `['posts', 'billing.plans']`.
    *
-   * @defaultValue all that have triggers
+   * @defaultValue all tables that have mtaio's triggers
    */
   tables?: readonly string[] | undefined
-  /** The least time between polls. A hit shows all that was committed 1.5 intervals before it. @defaultValue '100ms' */
+  /**
+   * How often to poll for changes while reads are arriving, in seconds or as a duration string. A cache hit reflects
+   * every write that committed at least 1.5 intervals before the query.
+   *
+   * @defaultValue '100ms'
+   */
   interval?: Duration | undefined
 }
 
-/** Its functions need no `this`. */
+/** The result of {@link cachedDriver}. You can destructure it, because its functions don't use `this`. */
 export interface CachedDriver<Pg extends PgModule> {
-  /** Stands for the module `pg`. Make the application's pool with its `Pool`, or give it to the ORM that makes one. */
+  /**
+   * A replacement for the `pg` module. Create your pool with `driver.Pool`, or pass `driver` to an ORM that creates its
+   * own. Don't use pg's own `Pool` with `driver.Client`, which can run a query in another request's scope.
+   */
   readonly driver: Pg
-  /** Runs `work`, whose SELECTs may be cached until it ends, or until it sends a statement that may write. */
+  /**
+   * Runs `work` in a scope where SELECTs can be served from the cache, and resolves to its result. Caching stops when
+   * `work` finishes or sends a statement that might write. Queries in transactions aren't cached.
+   *
+   * Results can be up to 150 ms stale by default, so don't use `cached` for read-modify-write operations or access
+   * control.
+   *
+   * @example
+   * import pg from 'pg'
+   * const { driver, cached } = cachedDriver(pg, { connectionString: url })
+   * const pool = new driver.Pool({ connectionString: url })
+   * const { rows } = await cached(() => pool.query('select * from products'))
+   */
   cached<T>(work: () => T): Promise<Awaited<T>>
-  /** Runs `work` without the cache, also inside of `cached`. */
+  /**
+   * Runs `work` without the query cache, even inside `cached`, and resolves to its result. Use it for reads that must
+   * be current, such as a login check. Calling `cached` inside `work` enables caching again.
+   */
   uncached<T>(work: () => T): Promise<Awaited<T>>
   /**
-   * For the option `Client` of a second pool, which refuses writes, and whose SELECTs need no scope to be cached. Make
-   * that pool with `driver.Pool`, because pg's own can hide that a query comes from a loader, which must get no hit.
+   * A client class that rejects writes and caches SELECTs without a `cached` scope. Pass it as the `Client` option of a
+   * second pool.
+   *
+   * Create that pool with `driver.Pool`. Queries from a cache loader must bypass the query cache, and pg's own pool can
+   * lose the async context that identifies them.
    */
   readonly ReadClient: Pg['Client']
   /**
-   * Makes the later hits of this process show all that was committed before the call. With a shared cache it also waits
-   * up to three seconds for a poll, which serves the other processes. It never rejects.
+   * Ensures that later cache hits in this process reflect every write that committed before the call. With a shared
+   * cache, it also waits up to three seconds for a poll, which invalidates stale results for other processes. It never
+   * rejects.
    */
   sync(): Promise<void>
-  /** Returns the counts of the SELECTs inside of scopes, and of those of `ReadClient`. */
+  /**
+   * Returns the hit, miss, and bypass counts for SELECTs sent inside `cached` or through `ReadClient`. Check `reasons`
+   * to see why queries aren't cached.
+   */
   getStats(): QueryStats
-  /** Ends the connection for polls. The application's pool goes on working, without the cache. */
+  /**
+   * Closes the polling connection, and the default cache if you didn't pass your own. Your pool keeps working without
+   * caching.
+   */
   close(): Promise<void>
 }
 
@@ -95,32 +135,40 @@ const CHECKS: OptionChecks<typeof DEFAULTS> = {
 }
 
 /**
- * Returns a stand-in for `pg`, whose SELECTs inside of `cached(…)` are cached without keys or tags. A hit may be 150 ms
- * old, so do not read in a scope what you write back, or what decides access.
+ * Returns a replacement for the `pg` module that caches SELECTs inside `cached(…)`, without keys or tags. It uses
+ * triggers and polling to invalidate results when their tables change.
  *
- * It connects with the first such SELECT. Until the database answers and has the SQL of `postgresSetup`, queries go
- * their usual way, and the cause is reported once. It keeps no process alive.
+ * - Results can be up to 150 ms stale by default, so don't use `cached` for read-modify-write operations or access
+ *   control.
+ * - Install the triggers with a migration from `postgresSetup` or `npx mtaio postgres sql`. Until the database is
+ *   reachable and set up, queries bypass the cache and the cause is reported once.
+ * - The polling connection opens on the first SELECT inside `cached`, and doesn't keep the process alive.
  *
  * @experimental
- * @param pg - the module `pg`, in version 8.16 or later
- * @throws CacheConfigError for an older `pg`, or an invalid option
+ * @param pg - The `pg` module, version 8.16 or later. `pg.native` isn't supported.
+ * @param options - Must include either `connectionString` or `connection`. Numeric durations are in **seconds**.
+ * @throws `CacheConfigError` if `pg` is unsupported or an option is invalid.
  * @example
- * const { driver, cached } = cachedDriver(pg, { connectionString })
- * const orm = drizzle(new driver.Pool({ connectionString }))
- * await cached(() => orm.select().from(posts))
+ * import pg from 'pg'
+ * const { driver, cached } = cachedDriver(pg, { connectionString: url })
+ * const pool = new driver.Pool({ connectionString: url })
+ * await cached(() => pool.query('select * from products')) // can be a cache hit
+ * await pool.query('select * from products') // always queries the database
  */
 export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverOptions): CachedDriver<Pg> {
   const driver = checkDriver(pg, 'the first argument of cachedDriver')
   const checked = checkOptions(options, DEFAULTS, CHECKS, 'cachedDriver')
   const { connectionString, connection: config, cache = defaultCache() } = checked
-  // A build may lack the variable with the address. pg then connects as it does for the application's pool.
+  // Accept an explicit `undefined`, because the environment variable may be unset during a build. pg then uses its
+  // defaults, as it does for the application's pool.
   const hasAddress = config !== undefined || 'connectionString' in options || 'connection' in options
   if (!hasAddress || (config !== undefined && connectionString !== undefined)) {
     throw new CacheConfigError('cachedDriver needs one of the options connectionString and connection')
   }
 
   const problems = new Problems(namespaceOf(cache, 'cachedDriver'))
-  // Many programs give their pool `ssl` beside the address. Analyses carry the values of queries, so they need TLS too.
+  // Copied from the pool's clients, because `ssl` is often set outside the connection string. The polling connection
+  // needs TLS too, since it sends query values for analysis.
   let ssl: unknown
   const connection = new OwnConnection(() => new driver.Client(config ?? { connectionString, ssl }))
   const follower = new OnDemandFollower(connection, cache, checked, problems)
@@ -159,7 +207,8 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
 }
 
 /**
- * Nobody else can listen to this cache, and without a listener only the first error of a process would be a warning.
+ * Creates the default cache and emits its errors as warnings. Users can't attach a listener to this cache, and without
+ * one, only the first error in the process would be reported.
  */
 function defaultCache(): Cache {
   const cache = new TTLCache({ ...memoryLimit('64mb'), defaultTtl: '1h' })
@@ -167,7 +216,7 @@ function defaultCache(): Cache {
   return cache
 }
 
-/** Works as `valid`, but leaves the value out of the error, because it may hold a password. */
+/** Like `valid`, but omits the value from the error because it may contain a password. */
 function validUnquoted<T>(isValid: boolean, name: string, expected: string, value: T): T {
   if (isValid) return value
   throw new CacheConfigError(`the option ${name} of cachedDriver must be ${expected}`)

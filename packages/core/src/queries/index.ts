@@ -1,4 +1,4 @@
-/** `@mtaio/core/pg`: a client for `pg` whose SELECTs are cached, and follow the database. */
+/** `@mtaio/core/pg`: automatic query caching for `pg`, with invalidation when tables change. */
 
 export { type CachedQueries, cacheQueries } from './cache-queries.js'
 export { type CachedDriver, type CachedDriverOptions, cachedDriver } from './cached-driver.js'

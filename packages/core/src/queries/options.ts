@@ -4,12 +4,22 @@ import { type OptionChecks, valid } from '../input/checks.js'
 import { FOREVER, parseDuration, parseWait } from '../input/duration.js'
 import { type Bytes, parseBytes } from '../input/memory-limit.js'
 
+/** Query caching options for `cacheQueries` and `cachedDriver`. */
 export interface CacheQueriesOptions {
-  /** How long a result is kept if none of its tables changes. @defaultValue the cache's `defaultTtl` */
+  /**
+   * How long a result stays cached if its tables don't change, in seconds or as a string such as `'5m'`. @defaultValue
+   * the cache's `defaultTtl`
+   */
   ttl?: Duration | undefined
-  /** A larger result is returned, but not stored. @defaultValue '256kb' */
+  /**
+   * The largest result to cache, in bytes or as a string such as `'1mb'`. Larger results are returned but not cached.
+   * @defaultValue '256kb'
+   */
   maxResultSize?: Bytes | undefined
-  /** How long a query waits for the cache before it goes to the database. @defaultValue '100ms' */
+  /**
+   * How long a query waits for the cache before falling back to the database, in seconds or as a duration string.
+   * @defaultValue '100ms'
+   */
   timeout?: Duration | undefined
 }
 
@@ -24,7 +34,7 @@ export const RESULT_CHECKS: OptionChecks<typeof RESULT_DEFAULTS> = {
   timeout: parseFiniteWait,
 }
 
-/** Returns ms. @throws CacheConfigError unless it is a finite duration */
+/** Converts a duration to milliseconds. @throws `CacheConfigError` if it's invalid or infinite. */
 export function parseFiniteWait(value: Duration, name: string): number {
   const ms = parseWait(value, name)
   valid(ms < FOREVER, name, 'finite', value)

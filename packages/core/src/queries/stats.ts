@@ -1,21 +1,24 @@
 /** Counts how each SELECT was answered. */
 
 /**
- * Counts since the start. Each SELECT that might be cached is in one of the first three, and other statements are in
- * none.
+ * Cumulative query cache statistics. Each SELECT that's considered for caching counts as a hit, a miss, or a bypass.
+ * Other statements aren't counted.
  */
 export interface QueryStats {
-  /** Queries that the cache has answered. */
+  /** The number of queries served from the cache. */
   readonly hits: number
-  /** Queries that the database has answered for the cache. */
+  /** The number of queries that went to the database and had their results passed to the cache. */
   readonly misses: number
-  /** Queries that went to the database, and were not cached. */
+  /** The number of queries that went to the database and weren't cached. */
   readonly bypasses: number
-  /** The bypasses by their reason, such as `'orders is not followed'`. A reason holds no value of a query. */
+  /** Bypass counts by reason, such as `'orders is not followed'`. Reasons never include query values. */
   readonly reasons: Readonly<Record<string, number>>
 }
 
-/** Reasons name tables and functions, so there can be many. Those beyond this number are counted together. */
+/**
+ * Caps the number of distinct bypass reasons, which include table and function names. The rest count as
+ * `OTHER_REASONS`.
+ */
 const MAX_REASONS = 1000
 const OTHER_REASONS = 'other reasons'
 
