@@ -1,9 +1,9 @@
 /**
- * Publishes the keys that this client changes on a server, for near caches that the server refuses client tracking.
+ * Publishes the keys that this client changes, so that near caches work on servers that don't allow client tracking.
  *
- * Writers publish only while such a near cache keeps a key on the server, which they look for twice a second. The near cache trusts its
- * subscription once that key has existed for `NOTICE`, and starts empty if the key has been away. So a writer that cannot
- * publish deletes the key.
+ * Such a near cache (a *listener*) keeps a *listeners key* alive on the server. Writers check for that key up to twice
+ * a second, and publish only while it exists. The near cache trusts its subscription once the key has existed for
+ * `NOTICE` ms, and empties itself if the key disappears. A writer that can't publish therefore deletes the key.
  */
 
 import { createHash } from 'node:crypto'
@@ -17,13 +17,19 @@ import type { Answer, SendOptions } from '../transport/transport.js'
 import type { ClusterClock } from './clock/cluster-clock.js'
 import type { MissedWrites } from './health/missed-writes.js'
 
-/** No change goes unpublished on knowledge that is older than this, ms. */
+/** How long a writer may skip publishing after a check that found no listening near cache, in ms. */
 export const NOTICE = 1000
-/** How long a write waits to learn whether anyone listens, ms. In a Redis Cluster that key may be on a shard that hangs. */
+/**
+ * How long a write waits to learn whether a near cache is listening, in ms. In a Redis Cluster, the listeners key may
+ * be on an unresponsive shard.
+ */
 const LISTENER_CHECK_TIMEOUT = 100
 const REFUSED_IN_SCRIPT = 'NOPUBLISH'
 
-/** Takes a channel and a message from the end of the arguments. As part of the script, no crash can come between the two. */
+/**
+ * A script prefix that publishes a message, using the last two arguments as the channel and the message. Publishing
+ * inside the script means that a client can't crash between making a change and announcing it.
+ */
 const PUBLISH_FIRST = `do
   local message = table.remove(ARGV)
   local published = redis.pcall('PUBLISH', table.remove(ARGV), message)
@@ -43,9 +49,12 @@ export interface AnnouncingServer {
 }
 
 export class Announcer {
-  /** Until when nobody can be relying on announcements, by `ClusterClock.elapsed`. */
+  /**
+   * Publishing can be skipped until this time (by `ClusterClock.elapsed`), because no near cache can be relying on it
+   * yet.
+   */
   #quietUntil = LONG_AGO
-  /** Whether the last look has found a listener. */
+  /** Whether the last check found a near cache listening for published changes. */
   #isHeard = false
   #lookedAt = LONG_AGO
   #looking: Promise<void> = Promise.resolve()
@@ -53,7 +62,10 @@ export class Announcer {
 
   constructor(private readonly server: AnnouncingServer) {}
 
-  /** Runs a script that may change its keys. Resolves when those who listen have been told, or have lost their key. */
+  /**
+   * Runs a script that may modify its keys, and notifies any listening near caches. Time permitting, it resolves only
+   * after publishing the keys or, if that fails, trying to delete the listeners key.
+   */
   async run(script: Script, keys: Command, args: Command, options: SendOptions, run: RunScript): Promise<Answer> {
     this.#lookIfDue()
     if (this.#isHeard && this.#canPublishInScripts) {
@@ -72,7 +84,7 @@ export class Announcer {
     return answer
   }
 
-  /** For keys that have just been changed. Never rejects. */
+  /** Publishes keys that were just changed, unless no near cache can be listening. Never rejects. */
   async announce(keys: Command, options: SendOptions): Promise<void> {
     const { server } = this
     const changedAt = this.#now()
@@ -86,7 +98,8 @@ export class Announcer {
       const { error } = await server.request(command, each)
       if (error !== undefined && this.#isHeard) await this.#dismissListeners(each)
     }
-    // A server that has not said whether anyone listens is not waited for again.
+    // If the listener check went unanswered, publish in the background so that the caller doesn't wait for this server
+    // twice.
     if (this.#isHeard) await publish(options)
     else void publish(this.#inBackground())
   }
@@ -110,7 +123,10 @@ export class Announcer {
     })
   }
 
-  /** Tries it now, and then whenever the server is back. */
+  /**
+   * Deletes the listeners key, which makes near caches empty themselves. After a temporary failure, the deletion is
+   * queued for retry.
+   */
   async #dismissListeners(options: SendOptions): Promise<void> {
     const { server } = this
     const id = listenersKeyOf(server.deps.root)
@@ -119,7 +135,7 @@ export class Announcer {
     server.missedWrites.add({ id, send: async () => (await server.request(['DEL', id], this.#inBackground())).error })
   }
 
-  /** The keys that client tracking would report, as JSON; `undefined` without any. */
+  /** Returns the keys that client tracking would report as a JSON array, or `undefined` if there are none. */
   #messageFor(keys: Command): string | undefined {
     const { root } = this.server.deps
     const tracked = keys.map(textOf).filter((key) => key[root.length] === ':' || key[root.length] === '/')

@@ -1,6 +1,6 @@
 /**
- * Reads the small keys that a cache keeps about itself, such as its format and its list of servers. The reads of one tick share a
- * command as far as the layout allows, because some services bill each command.
+ * Reads the cache's small metadata keys, such as its record format and server list. Reads in the same tick are batched
+ * as far as hash slots allow, because some services bill per command.
  */
 import { wrongReply } from '../transport/errors.js'
 import type { Command } from '../transport/reply.js'
@@ -20,7 +20,10 @@ export class Bookkeeping {
 
   constructor(private readonly server: Server) {}
 
-  /** Answers like a GET, keeps no process alive, and never rejects. The layout must be known. */
+  /**
+   * Reads a key like GET, without keeping the process alive. Never rejects. Call it only after the server's key layout
+   * has been detected.
+   */
   async get(key: string): Promise<Answer> {
     this.#batch ??= { keys: new Set(), answers: Promise.resolve().then(() => this.#send()) }
     this.#batch.keys.add(key)

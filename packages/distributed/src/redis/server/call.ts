@@ -1,17 +1,20 @@
 import type { Quorums } from './quorums.js'
 
-/** The settings of one call. */
+/** The time limits and quorums of one cache operation. */
 export interface Call {
-  /** ms on the monotonic clock. */
+  /** When the call times out, in ms on the monotonic clock. */
   readonly deadline: number
-  /** No attempt is repeated after this time. @defaultValue `deadline` */
+  /** Failed attempts aren't retried after this time. @defaultValue `deadline` */
   readonly sendBy?: number | undefined
   readonly quorums: Quorums
-  /** For how long after all servers have gone down the call still waits for them, ms. Pings find out when they are back. */
+  /**
+   * How long calls keep waiting for a server to recover, in ms, measured from when all servers went down. Background
+   * pings detect the recovery.
+   */
   readonly maxWaitWhileDown: number
 }
 
-/** Calls share a command or a wait if their deadlines are no further apart, ms. */
+/** Calls can be batched into one command, or wait together, if their deadlines differ by at most this many ms. */
 export const SAME_DEADLINE = 10
-/** The pauses before a call is tried again, ms: the first, and the longest. */
+/** The initial and maximum delay before a call is retried, in ms. */
 export const RETRY_PAUSES = { base: 25, cap: 100 }

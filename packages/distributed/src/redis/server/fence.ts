@@ -1,14 +1,16 @@
 /**
- * Keeps a value from being stored if it was invalidated after the read that it follows from.
+ * Prevents the cache-aside race condition: a *fence* stops a value from being stored if it was invalidated after the
+ * read that it's based on.
  *
- * The script refuses a write as soon as one of its markers has changed since the read. This client then decides, as only it knows
- * whether the change matters:
+ * The server-side script rejects a write if any of its tag or namespace markers has changed since the read. Only the
+ * client knows whether that change matters, so it applies these rules:
  *
- * - A marker that the read has seen must be the same, and not invalidated since.
- * - A load may name its tags at its end. Their markers were not read, but the server numbers its invalidations, and the read has seen
- *   the last number. If the read has not (another shard of a Redis Cluster, or another replica), the time of the invalidation decides,
- *   with a margin; and an invalidation that this client knew of before the read is always older.
- * - A `deleteByPrefix` counts only if its prefix matches.
+ * - A marker that the read fetched must have the same stamp and no newer invalidation.
+ * - A loader may supply its tags only when it finishes, so their markers weren't fetched. However, the server numbers
+ *   its invalidations, so they can be compared with the last sequence number that the read saw. If the read saw none
+ *   (on another Redis Cluster shard or another replica), timestamps are compared instead, with a safety margin. An
+ *   invalidation that this client knew about before the read is always treated as older.
+ * - A `deleteByPrefix` matters only if its prefix matches the key.
  */
 
 import { RecentMap } from '@mtaio/core/engine'
@@ -22,15 +24,21 @@ import type { WriteFence } from './format.js'
 import type { RedisLookup } from './found.js'
 import type { RemoteServer } from './remote-server.js'
 
-/** What was invalidated so shortly before a read counts as invalidated since, ms: clients' times differ a little. */
+/**
+ * The allowance for clock skew between clients, in ms. An invalidation this close before a read is treated as coming
+ * after it.
+ */
 export const UNCERTAINTY = 500
-/** Characters of the keys of markers whose last invalidation is remembered, and of prefix logs. */
+/** The size limit of each map in `KnownInvalidations`, measured roughly in key characters. */
 const MAX_KNOWN_WEIGHT = 1_000_000
 const ITEM_WEIGHT = 100
 
-/** What this client remembers of invalidations. Without it a loaded value may be refused once, and never stored wrongly. */
+/**
+ * Remembers the invalidations that this client has seen. Forgetting one can cause a loaded value to be rejected once,
+ * but never lets a stale value be stored.
+ */
 export class KnownInvalidations {
-  /** Counts up with each one. */
+  /** The number of invalidations recorded so far. Reads save it to identify which ones were known at the time. */
   learned = 0
   readonly #markers = new RecentMap<{ readonly instant: Instant; readonly order: number }>(MAX_KNOWN_WEIGHT)
   readonly #logs = new RecentMap<{ readonly latest: number; readonly log: Promise<PrefixLog> }>(MAX_KNOWN_WEIGHT)
@@ -40,13 +48,20 @@ export class KnownInvalidations {
     this.#markers.set(marker, { instant, order: ++this.learned }, marker.length + ITEM_WEIGHT)
   }
 
-  /** @param learned - leaves out what was learned later */
+  /**
+   * Returns the time of the marker's last known invalidation, or 0 if there's none.
+   *
+   * @param learned - an earlier value of `this.learned`; invalidations recorded since then are ignored
+   */
   instantOf(marker: string, learned: number): Instant {
     const known = this.#markers.get(marker)
     return known !== undefined && known.order <= learned ? known.instant : 0
   }
 
-  /** The namespace's log on a server, with at least the item `latest`. A log that cannot be read counts as lost. */
+  /**
+   * Returns a server's log of `deleteByPrefix` calls for the namespace, up to at least sequence number `latest`. An
+   * unreadable log is treated as lost.
+   */
   prefixLogOn(server: RemoteServer, space: KeySpace, latest: number, deadline: number): Promise<PrefixLog> {
     const id = `${server.id} ${space.path}`
     const known = this.#logs.get(id)
@@ -62,7 +77,10 @@ export class KnownInvalidations {
 }
 
 export class Fence implements WriteFence {
-  /** For each server and first marker: up to which number its invalidations are known to be harmless. */
+  /**
+   * The sequence number up to which invalidations are known not to affect this write, keyed by the server and the
+   * marker that holds the sequence counter.
+   */
   #passed: Map<string, number> | undefined
 
   constructor(
@@ -117,9 +135,9 @@ export class Fence implements WriteFence {
   }
 
   /**
-   * Whether a marker, as a server has it now, shows an invalidation since the read.
+   * Whether a marker's current state on a server shows an invalidation since the read.
    *
-   * @param first - the marker that numbers its invalidations
+   * @param first - the key of the marker whose sequence counter numbers the invalidations of `key`
    */
   isBrokenBy(server: RemoteServer, first: string, key: string, marker: Marker | null): boolean {
     const stamp = this.#stampOf(server, key)
@@ -131,23 +149,29 @@ export class Fence implements WriteFence {
     return marker.changed > (counter === undefined ? this.#surelyBefore : (counter?.sequence ?? 0))
   }
 
-  /** The number up to which `deleteByPrefix` calls of the key's namespace came before the read. A marker knows none that are older than it. */
+  /**
+   * Returns the sequence number up to which the namespace's `deleteByPrefix` calls are known to precede the read. A
+   * marker doesn't record calls from before its creation, so the read's timestamp is the fallback.
+   */
   prefixedOn(server: RemoteServer, marker: string): number {
     const seen = this.found.copyOn(server)?.marker(marker)
     if (seen !== undefined) return seen?.prefixed || this.#surelyBefore
     return Math.max(this.#surelyBefore, ...this.found.copies.map((copy) => copy.marker(marker)?.prefixed ?? 0))
   }
 
-  /** A time in µs that was before the read by the clock of every client. */
+  /** A timestamp, in µs, that precedes the read even allowing for clock skew between clients. */
   get #surelyBefore(): number {
     return (this.found.at - UNCERTAINTY) * 1000
   }
 
-  /** The stamp that a marker must still have: if it was lost, so may have been an invalidation. */
+  /**
+   * Returns the random stamp that a marker must still have, or 0 if any will do. A different stamp means that the
+   * marker was lost, possibly along with an invalidation.
+   */
   #stampOf(server: RemoteServer, key: string): number {
     const seen = this.found.copyOn(server)?.marker(key)
     if (!seen) return 0
-    // The marker of a tag ends with its last entry, which may be the one that is being loaded again.
+    // A tag's marker expires with its last entry, which may be the one being reloaded. That shouldn't block the write.
     const hasExpired = seen.keptUntil <= server.deps.time.now() + UNCERTAINTY
     return hasExpired && this.space.isTagMarker(key) ? 0 : seen.stamp
   }

@@ -1,4 +1,7 @@
-/** Record format 2 in a key space that holds no other: records are judged by markers alone (`../format/marker.ts`). */
+/**
+ * Implements record format 2 for a cache that holds no older formats. Invalidation relies only on tag and namespace
+ * markers (`../format/marker.ts`).
+ */
 
 import type { StoredEntry } from '../../store/cache-store.js'
 import {
@@ -30,13 +33,16 @@ import type { Layout, LayoutChoice } from './layout.js'
 import type { RemoteServer } from './remote-server.js'
 import { isLuaRefusal } from './script-runner.js'
 
-/** A key that clients of an older format keep on the servers, and what to call when it is there. */
+/**
+ * Detects clients that use an older record format: `key` is a key that they maintain, and `onFound` is called if it
+ * exists.
+ */
 export interface Watch {
   readonly key: string
   onFound(): void
 }
 
-/** The scripts of earlier releases would add, and leave the expiry as it is. */
+/** Disables the fallback to older versions of the script, which would increment without updating the expiration. */
 const INCREMENT_AND_TOUCH: VersionedScript = { ...INCREMENT, released: [] }
 
 export class Format2 implements RecordFormat {
@@ -65,7 +71,7 @@ export class Format2 implements RecordFormat {
         if (values[i] !== null) this.watch.onFound()
         continue
       }
-      // A spare follows its marker.
+      // If a marker has a backup copy (a spare), it's the next item in `keys`.
       const hasSpare = i + 1 < keys.length && isSpare(keys[i + 1]!, this.root)
       markers.set(key, decodeMarker(values[i]!) ?? (hasSpare ? decodeMarker(values[i + 1]!) : null))
       if (hasSpare) i++
@@ -73,7 +79,7 @@ export class Format2 implements RecordFormat {
     return markers
   }
 
-  /** A record of an older format counts as absent: nothing has kept its invalidations. */
+  /** Treats a record in an older format as missing, because its invalidations are no longer tracked. */
   decode(bytes: Uint8Array, key: string, server: string): StoredRecord {
     if (bytes[0] === FORMAT || !hasVersion(bytes)) return decodeRecord(bytes, key, server)
     const version = copyVersion(bytes, VERSION_AT)
@@ -110,7 +116,7 @@ export class Format2 implements RecordFormat {
   }
 
   apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied> {
-    // Encoded just before the format changed.
+    // These writes were encoded in format 1 just before the switch to format 2, so the caller must encode them again.
     if (writes[0]!.envelope[0] === 1) {
       return Promise.resolve({ outcomes: writes.map(() => ({ kind: 'format-changed' })) })
     }
@@ -141,7 +147,8 @@ export class Format2 implements RecordFormat {
     const args = [...plan.args, String(checksumSeed(key)), mode]
     const answer = await server.runScript(script, plan.keys, args, { deadline, once: true, isSplittable: true })
     if (answer.error !== undefined) {
-      // While its slot is being moved, or where the script is unknown, it is read and replaced like any other value.
+      // If the key's slot is migrating or the server doesn't know the script, fall back to a read and a conditional
+      // write.
       const isMoving = answer.error.code === 'TRYAGAIN' && !answer.mayHaveRun
       return isMoving || (touches && isLuaRefusal(answer.error))
         ? { kind: 'read-and-replace' }

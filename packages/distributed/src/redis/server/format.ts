@@ -1,6 +1,7 @@
 /**
- * What replication needs to know of a record format: which keys are read with a record, and how a write is sent. `format-2.ts` is
- * today's. While a key space still holds records of an older format, `../legacy` puts another one in its place.
+ * The interface between replication and a record format: which keys to read with a record, and how to send a write.
+ * `format-2.ts` implements the current format. While a cache still holds older records, `../legacy` supplies the
+ * implementation instead.
  */
 
 import type { CacheError } from '@mtaio/exceptions'
@@ -14,40 +15,56 @@ import type { SendOptions } from '../transport/transport.js'
 import type { InvalidationFormat } from './invalidation-format.js'
 import type { RemoteServer } from './remote-server.js'
 
-/** Holds a write to what a read saw. */
+/** Makes a write conditional on there being no relevant invalidation since an earlier read. */
 export interface WriteFence {
   /** When the read ended, ms since the epoch. */
   readonly at: number
   /** Whether the read has found a live value. */
   readonly followsValue: boolean
-  /** @param markers - those of one command; the first one counts the invalidations of the others */
+  /**
+   * Returns the conditions that the script must check on this server.
+   *
+   * @param markers - the markers of one command; the first holds the sequence counter for invalidations of the others
+   */
   on(server: RemoteServer, markers: MarkerGroup): StepFence
   /** The newest invalidation of these markers that was known when the read ended. */
   knownOf(keys: readonly string[]): Instant
-  /** Whether the write may go on although the server's markers are now these. If so, `on` lets it pass them. */
+  /**
+   * Whether the write is still valid, given the server's current markers. If so, later calls to `on` return conditions
+   * that accept those markers.
+   */
   allows(server: RemoteServer, markers: Markers): Promise<boolean>
 }
 
-/** A step on its way to servers. */
+/** A step of the `APPLY` script, plus the client-side state needed to send it. */
 export interface Write extends Step {
   readonly fence?: WriteFence | undefined
-  /** Another server has stored it already, so no invalidation may keep it from replacing an older record. */
+  /**
+   * True if another server has already stored this record. It must then replace an older record even if it has been
+   * invalidated.
+   */
   readonly isCopy?: boolean | undefined
 }
 
-/** What has become of a write on one server. */
+/** The result of a write on one server. */
 export type WriteOutcome =
-  /** @param isImmortal - an invalidation has hit records that never expire */
+  /** The write was applied. `isImmortal` means that an invalidation affected records that have no TTL. */
   | { readonly kind: 'done'; readonly isImmortal?: boolean; readonly number?: number; readonly markers?: Markers }
-  /** The key holds a newer record. For an invalidation, which is applied all the same: its marker has stamped one. */
+  /**
+   * The key holds a newer record. For an invalidation, which is applied anyway, it means that a newer record uses the
+   * marker.
+   */
   | { readonly kind: 'newer'; readonly version: Version }
-  /** One of its markers was invalidated after its version, by the client `writer` if that is known. */
+  /**
+   * One of the record's tags or namespaces has an invalidation newer than the write. `writer` identifies the
+   * invalidating client, if known.
+   */
   | { readonly kind: 'older'; readonly version: Version; readonly writer?: number }
-  /** The write's fence has refused it. */
+  /** The value was invalidated after the read that it's based on, so its `WriteFence` rejected it. */
   | { readonly kind: 'invalidated' }
   /** There is no record to patch. */
   | { readonly kind: 'missing' }
-  /** Nothing was done: the format is another one now. */
+  /** Nothing was written, because the cache has switched to another record format. */
   | { readonly kind: 'format-changed' }
 
 export const DONE: WriteOutcome = { kind: 'done' }
@@ -57,7 +74,7 @@ export interface Failure {
   readonly mayHaveRun: boolean
 }
 
-/** An outcome for each write. */
+/** The result of a batch: one outcome per write, or a failure of the whole batch. */
 export type Applied = { readonly outcomes: readonly WriteOutcome[]; readonly error?: undefined } | Failure
 
 export interface ApplyOptions extends SendOptions {
@@ -73,44 +90,60 @@ export interface IncrementRequest {
   readonly by: number
   /** When a new counter expires, ms since the epoch. */
   readonly expiresAt: number
-  /** Only a live number is added to, and it gets that expiry. */
+  /** If true, only an existing live counter is incremented, and its expiration is reset to `expiresAt`. */
   readonly touches?: boolean | undefined
 }
 
 export type Incremented =
   | { readonly kind: 'sum'; readonly record: StoredRecord }
-  /** The server may have lost a number that others have; it must be asked again. */
+  /**
+   * Nothing was incremented. `'missing'` means that this server lacks the counter, though other replicas may have it.
+   * `'again'` asks for a retry.
+   */
   | { readonly kind: 'missing' | 'again' }
-  /** Nothing was changed, because the value is no plain number, or the server cannot add to it now. The caller adds by itself. */
+  /**
+   * Nothing was changed, because the value isn't a plain number or the server can't increment it right now. The caller
+   * must read the value and write the sum.
+   */
   | { readonly kind: 'read-and-replace' }
   | ({ readonly kind: 'failed' } & Failure)
 
 export interface RecordFormat {
-  /** Whether the head of a record can be read and replaced alone. */
+  /** Whether a record's header can be read and replaced without its payload. */
   readonly hasHeads: boolean
   readonly invalidations: InvalidationFormat
   /** Whether `touch` can change the lifetime of this record in place. If not, the whole record is written again. */
   canPatch(record: StoredRecord): boolean
-  /** The markers of namespaces that will stamp a value that is loaded now. */
+  /** Returns the keys of the namespace markers that a value loaded now will depend on. */
   markersForLoad(space: KeySpace, key: string): readonly string[]
   /** The keys that are read with every entry of a namespace. Returns the same array each time, if possible. */
   keysToRead(space: KeySpace, key: string): readonly string[]
   tagKeysToRead(space: KeySpace, tags: readonly string[]): readonly string[]
-  /** @param values - of `keys`, and perhaps more after them */
+  /** @param values - the values of `keys`, in order; any extra values at the end are ignored */
   decodeMarkers(keys: readonly string[], values: readonly (Uint8Array | null)[]): Markers
-  /** @throws CacheSerializationError if the bytes are no record of this key */
+  /** @throws CacheSerializationError if the bytes aren't a valid record for this key */
   decode(bytes: Uint8Array, key: string, server: string): StoredRecord
-  /** The markers that must have stamped a record, in the order of its stamps. */
+  /**
+   * Returns the keys of the markers whose random stamps a valid record must carry, in the order that the record stores
+   * them.
+   */
   stampingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[]
-  /** The markers whose invalidations concern it. */
+  /** Returns the keys of the markers that can invalidate the record. */
   rulingKeys(space: KeySpace, key: string, record: StoredRecord): readonly string[]
   encode(entry: StoredEntry, version: Version, place: RecordPlace): Uint8Array
-  /** @param watched - tags that only fence it; `undefined` unless it is a loaded value */
+  /**
+   * @param watched - extra tags that aren't stored with the entry, but whose invalidation rejects the write; only set
+   *   for loaded values
+   */
   markersForWrite(space: KeySpace, key: string, tags: readonly string[], watched?: readonly string[]): MarkerGroup
-  /** For a record that is sent on as it was read. */
+  /** Like `markersForWrite`, for an existing record that's written again in the format it was read in. */
   markersForCopy(space: KeySpace, key: string, record: StoredRecord): MarkerGroup
-  /** Sends writes that one command may have together. Never rejects. */
+  /** Sends a batch of writes, which must be able to share one command. Never rejects. */
   apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions): Promise<Applied>
-  /** Never rejects. @param mayStart - whether a counter that this server lacks is absent everywhere */
+  /**
+   * Increments a counter on one server. Never rejects.
+   *
+   * @param mayStart - whether to create a missing counter, which is safe only if no other replica has it
+   */
   increment(server: RemoteServer, request: IncrementRequest, deadline: number, mayStart: boolean): Promise<Incremented>
 }

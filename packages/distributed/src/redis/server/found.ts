@@ -1,4 +1,7 @@
-/** What a read has found: the entry for the caller, and what each server returned, for the change that may follow. */
+/**
+ * The result of a read: the entry for the caller, plus each server's response, which a subsequent conditional write
+ * needs.
+ */
 
 import type { CacheSerializationError } from '@mtaio/exceptions'
 import type { Lookup } from '../../store/cache-store.js'
@@ -10,12 +13,12 @@ import { compareVersions, isWithinForcedLoads, isWithinRenewals } from '../forma
 import type { Fetched } from './commands/fetch.js'
 import type { RemoteServer } from './remote-server.js'
 
-/** What one server has under a key, and its markers. */
+/** One server's copy of a record, with the invalidation markers read from that server. */
 export class Copy<Server extends RemoteServer = RemoteServer> implements MarkerSource {
-  /** Those that were read in further steps, the last one first. Other reads of the same tick share each map. */
+  /** Markers fetched in follow-up round trips, newest first. Each map is shared with other reads in the same tick. */
   #later: Markers[] | undefined
 
-  /** @param record - `undefined` if the server has none, or a value of another application */
+  /** @param record - `undefined` if the key is missing or holds another application's data */
   constructor(
     readonly server: Server,
     readonly fetched: Fetched,
@@ -40,28 +43,41 @@ export class RedisLookup implements Lookup {
   entry: StoredRecord | undefined = undefined
   staleSince: number | undefined = undefined
   error: CacheSerializationError | undefined = undefined
-  /** The key of the marker that has invalidated or expired the record, or that does not vouch for it. */
+  /**
+   * The key of the marker that invalidated or expired the record, or that's missing or doesn't match the record's
+   * stamp.
+   */
   by: string | undefined = undefined
-  /** True if the record is `'unvouched'` because the servers that hold it may have missed a change of it. */
+  /**
+   * True if the record is untrusted (`'unvouched'`) because the servers that hold it may have missed a change to the
+   * key.
+   */
   isDoubted = false
-  /** The tags that the caller has named. */
+  /** The tags that the caller passed to the read. */
   tags = NO_TAGS
-  /** For loads: how many invalidations this client had learned of, and the number of the last `deleteByPrefix` of the key. */
+  /**
+   * The value of `KnownInvalidations.learned` at the time of the read, so that a load can tell which invalidations
+   * preceded it.
+   */
   learned = 0
+  /** For loads: the sequence number of the last `deleteByPrefix` that matched the key, per server. */
   prefixDeleted: ReadonlyMap<RemoteServer, number> | undefined = undefined
 
-  /** True if the read has begun a forced load. `version` is then the start of that load. */
+  /** True if this read started a forced load. `version` then marks the start of that load. */
   isForced = false
-  /** Why the servers have refused that start, as when they are full. Without its place in the order, the load must not be stored. */
+  /**
+   * Why the servers rejected the write that starts a forced load, for example because they're out of memory. The load
+   * then can't be ordered relative to others, so its result must not be stored.
+   */
   startError: unknown = undefined
 
-  /** Up to when the key is known to have had no write, ms since the epoch. See `../store/slow-loads.ts`. */
+  /** When the key was last confirmed to be unchanged, in ms since the epoch. See `../store/slow-loads.ts`. */
   checkedAt: number
 
   /**
-   * @param version - the newest of the key: a loaded value is stored only if there is no newer one
-   * @param record - that of this version, valid or not
-   * @param at - ms since the epoch
+   * @param version - the newest version found for the key; a loaded value is stored only if no newer one exists
+   * @param record - the record with that version, even if it's no longer valid
+   * @param at - the time of the read, in ms since the epoch
    */
   constructor(
     readonly state: KeyState,
@@ -77,21 +93,25 @@ export class RedisLookup implements Lookup {
     return this.state === 'live'
   }
 
-  /** True if this read has found the entry of the earlier one, with nothing but another lifetime. */
+  /** True if this read found the same entry as the earlier one, and at most its TTL has changed. */
   isRenewalOf(earlier: RedisLookup): boolean {
     const { record } = this
     if (record === undefined || earlier.entry === undefined || !isWithinRenewals(this.version, earlier.version))
       return false
-    // The version of an earlier release proves nothing. Its other changes replace the payload, or end the TTL and the sliding.
+    // Older clients don't mark TTL renewals in the version, so check the record too. Any other change that they make
+    // either replaces the payload, or expires the entry and removes its sliding TTL.
     return record.payloadSum === earlier.entry.payloadSum && (this.isLive || record.sliding !== undefined)
   }
 
-  /** True if this read shows that the key has got another value, or lost its value to a change, since the earlier read. */
+  /** True if the key was overwritten or deleted between the earlier read and this one. TTL renewals don't count. */
   showsWriteSince(earlier: RedisLookup): boolean {
     return compareVersions(this.version, earlier.version) > 0 && !this.isRenewalOf(earlier)
   }
 
-  /** True if this read has found what the earlier one had: since then only renewals and forced loads have come, and kept the value. */
+  /**
+   * True if the value is the same as in the earlier read, and only TTL renewals or forced loads have changed its
+   * version.
+   */
   showsSameValueAs(earlier: RedisLookup): boolean {
     if (!this.isRenewalOf(earlier) && !isWithinForcedLoads(this.version, earlier.version)) return false
     const [now, before] = [this.entry, earlier.entry]

@@ -1,6 +1,6 @@
 /**
- * The part of a `RecordFormat` that invalidates. The store writes the markers of format 2, and hands that work to these methods, which
- * add whatever the clients and records of an older format need.
+ * The invalidation hooks of a `RecordFormat`. The store passes its format 2 marker writes through these methods, which
+ * add whatever is needed for clients and records that use an older format.
  */
 
 import type { CacheConfigError } from '@mtaio/exceptions'
@@ -11,10 +11,13 @@ import type { Bookkeeping } from './bookkeeping.js'
 import type { Call } from './call.js'
 import { MAX_LEAD } from './clock/cluster-clock.js'
 
-/** What is invalidated in a namespace. */
+/** The target of an invalidation: one tag, or the whole namespace. */
 export type Subject = { readonly kind: 'tag'; readonly tag: string } | { readonly kind: 'clear' }
 
-/** The subject of an invalidation that a read has met. `depth` counts the names of the cleared namespace: 0 is the whole cache. */
+/**
+ * The tag or `clear` that invalidated a record. `depth` is the nesting level of the cleared namespace, where 0 is the
+ * whole cache.
+ */
 export type Cause =
   | { readonly kind: 'tag'; readonly tag: string; readonly remark?: string }
   | { readonly kind: 'clear'; readonly depth: number }
@@ -26,30 +29,39 @@ export interface InvalidationRequest {
   readonly isExpiry: boolean
 }
 
-/** An invalidation that has failed, and that each server gets when it is back. */
+/** A failed invalidation that's queued for delivery to each server when it recovers. */
 export interface DeferredInvalidation {
-  /** The reads that must wait until then: those that fetch the marker, or all. */
+  /**
+   * Describes which reads are blocked until the invalidation is delivered: those that fetch the marker, or all reads.
+   */
   blockedReads(marker: () => string): { readonly marker: string } | { readonly concerns: () => boolean }
-  /** What a server needs after the marker, if anything. */
+  /** Returns a builder for the extra write that an older format needs after the marker update, if any. */
   writeAfterMarker(subject: Subject): (() => Step) | undefined
 }
 
 export interface InvalidationFormat {
   /** How far an invalidation can put versions ahead of the shared time, ms. */
   readonly maxLead: number
-  /** @param writeMarkers - is given the version that the markers must have, if the format prescribes one */
+  /** @param writeMarkers - updates the markers; receives a version if the format requires a specific one */
   invalidate(
     request: InvalidationRequest,
     call: Call,
     writeMarkers: (version?: Version) => Promise<void>,
   ): Promise<void>
-  /** Keeps the loads under way from being stored, for `deleteByPrefix`. */
+  /** Stops in-flight loads from caching their results, as the first step of `deleteByPrefix`. */
   fenceLoads(space: KeySpace, call: Call, logPrefix: () => Promise<void>): Promise<void>
-  /** @param version - of the markers */
+  /** @param version - returns the version that the queued invalidation writes to its markers */
   defer(space: KeySpace, version: () => Version): DeferredInvalidation
-  /** What a ruling key other than a marker stands for; `undefined` for a marker. @param tags - of the record */
+  /**
+   * Maps an older format's invalidation key to its tag or namespace. Returns `undefined` for a format 2 marker.
+   *
+   * @param tags - the record's tags
+   */
   causeOf(rulingKey: string, space: KeySpace, tags: readonly string[]): Cause | undefined
-  /** The path of the namespace that near caches must drop if this key changes, which is neither an entry nor a signal. */
+  /**
+   * If `key` is an older format's invalidation key, returns the path of the namespace that near caches must drop when
+   * it changes.
+   */
   pathInvalidatedBy(key: string): string | undefined
   /** Why near caches cannot rely on the writers to publish their changes; `undefined` if they can. */
   publishingRefusal(bookkeeping: Bookkeeping, deadline: number): Promise<CacheConfigError | undefined>

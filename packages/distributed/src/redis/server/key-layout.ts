@@ -1,4 +1,7 @@
-/** The part of a `Layout` that sends nothing: where the markers of a record are, and which keys one command can have. */
+/**
+ * The I/O-free part of a `Layout`: where a record's invalidation markers are stored, and which keys can share a
+ * command.
+ */
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
 import type { MarkerGroup, PlanRules, Step } from '../format/plan.js'
@@ -6,34 +9,45 @@ import type { Version } from '../format/version.js'
 import type { Command } from '../transport/reply.js'
 
 export interface KeyLayout {
-  /** Only for `../legacy`, which chooses a layout of its own by it. */
+  /** Used only by `../legacy`, to select its own matching layout. */
   readonly kind: 'single' | 'slotted'
   readonly maxWritesPerScript: number
-  /** What `explain` adds if the marker of a namespace is gone, where a `clear` would have that effect. */
+  /**
+   * The remark that `explain` adds when a namespace marker is missing. Set only for layouts in which `clear` deletes
+   * markers.
+   */
   readonly deletedMarkerRemark: string | undefined
 
-  /** The markers of the namespaces of an entry, that of the cache first. One command can have them together with `key`. */
+  /** Returns the marker keys of an entry's namespaces, from the root down. They can share a command with `key`. */
   spaceMarkersOf(space: KeySpace, key: string): readonly string[]
   tagMarkersOf(space: KeySpace, tags: readonly string[]): readonly string[]
-  /** The markers that a write of `key` concerns. @param watched - tags that only fence the write */
+  /**
+   * Returns the invalidation markers involved in writing `key`.
+   *
+   * @param watched - extra tags that aren't stored with the entry, but whose invalidation rejects the write
+   */
   markersOf(space: KeySpace, key: string, tags: readonly string[], watched: readonly string[]): MarkerGroup
   /**
-   * The keys that are read with every entry. Returns the same array each time, if possible.
+   * Returns the keys that are read with every entry, reusing the same array where possible.
    *
-   * @param watchedKey - is included if the same command can read it
+   * @param watchedKey - a key that reveals clients of an older format; included only if the same command can read it
    */
   keysToRead(space: KeySpace, key: string, watchedKey: string | undefined): readonly string[]
   /** The marker whose `sequence` numbers the invalidations of `marker`. */
   counterOf(group: MarkerGroup, marker: string): string
-  /** Returns the keys in groups that one command can have. */
+  /** Splits the keys into groups that can each be sent in one command. */
   groupsOf(keys: readonly string[]): readonly (readonly string[])[]
-  /** @param watchedKey - is watched if the same script can read it */
+  /** @param watchedKey - a key that reveals clients of an older format; checked only if the same script can read it */
   planRules(watchedKey: string | undefined): PlanRules
   /** The step that deletes or expires the entries with a tag. */
   tagInvalidation(space: KeySpace, tag: string, isExpiry: boolean, version: Version): Step
-  /** True if the server is down when this command fails. */
+  /** Whether a failure of this command reflects the health of the whole server, rather than one Redis Cluster shard. */
   speaksForServer(command: Command): boolean
-  /** True if a call's key is out of reach for now, although the server is up. @param round - how often the call was retried */
+  /**
+   * Whether the error means that the key is currently unreachable even though the server is considered up.
+   *
+   * @param round - the number of retries so far
+   */
   meansOutage(error: CacheError, round: number): boolean
   /** @throws CacheConfigError if this layout cannot place the keys of the cache */
   check(cache: KeySpace): void

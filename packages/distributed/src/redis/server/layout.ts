@@ -1,6 +1,6 @@
 /**
- * Everything that depends on whether the keys of one command must share a hash slot. `../layouts` has the two implementations and
- * chooses between them; no other code asks.
+ * Encapsulates everything that depends on whether a command's keys must share a hash slot, so that other code doesn't
+ * need to know. `../layouts` contains both implementations and chooses between them.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
@@ -15,9 +15,12 @@ import type { RemoteServer } from './remote-server.js'
 export interface Layout extends KeyLayout {
   /** Sends the reads of one tick in as few commands as possible. */
   fetch(server: RemoteServer, format: RecordFormat, fetches: readonly Fetch[], deliver: Deliver): void
-  /** Those of a record's markers that the second step of a read has to fetch. */
+  /** Returns which of a record's markers must be fetched in the read's second round trip. */
   markersToComplete(copy: Copy, markers: readonly string[]): readonly string[]
-  /** What still counts of a server's answer if that second step fails; `undefined` if the server has failed altogether. */
+  /**
+   * Returns the part of a response that's still usable after the second round trip, for markers, fails. Returns
+   * `undefined` if the whole read from this server must be treated as failed.
+   */
   afterFailedCompletion(fetched: Fetched, error: CacheError): Fetched | undefined
   /**
    * Sends writes of format 2. Never rejects.
@@ -25,15 +28,15 @@ export interface Layout extends KeyLayout {
    * @param watchedKey - if the script finds this key, nothing is done and each outcome is `'format-changed'`
    */
   apply(server: RemoteServer, writes: readonly Write[], options: ApplyOptions, watchedKey?: string): Promise<Applied>
-  /** Makes sure that a load notices a `clear`. Returns a promise if that takes a command. */
+  /** Ensures that a `clear` during the upcoming load will be detected. Returns a promise if that requires a command. */
   prepareLoad(spaceMarkers: readonly string[], found: RedisLookup, call: Call): Promise<void> | undefined
   /**
-   * Clears a namespace on all servers. Resolves with true if it may have hit records that never expire.
+   * Clears a namespace on all servers. Resolves to true if that may have invalidated records that have no TTL.
    *
-   * @param version - if the record format prescribes one
+   * @param version - the invalidation's version, if the record format requires a specific one
    */
   clear(space: KeySpace, progress: ClearProgress, call: Call, version?: Version): Promise<boolean>
-  /** Finishes a `clear` on a server that has missed it. Resolves with the error that prevents it. */
+  /** Completes a `clear` on a server that missed it. Resolves to an error on failure. */
   clearOn(
     server: RemoteServer,
     space: KeySpace,
@@ -41,31 +44,38 @@ export interface Layout extends KeyLayout {
     version: Version,
   ): Promise<CacheError | undefined>
   /**
-   * Extends the part of a namespace that has to be removed to a key whose deletion was lost.
+   * Extends the scope of a pending namespace cleanup to include a key whose deletion was dropped from the retry queue.
    *
-   * @param key - `undefined` if any key may be concerned
+   * @param key - `undefined` if any key may be affected
    */
   withLostKey(progress: ClearProgress | undefined, key: string | undefined): ClearProgress
-  /** Deletes the markers of a namespace on one server, so that no entry in or below it counts there. Resolves with the error that prevents it. */
+  /**
+   * Deletes a namespace's markers on one server, which invalidates its entries there, including those in nested
+   * namespaces. Resolves to an error on failure.
+   */
   forgetOn(server: RemoteServer, space: KeySpace, progress: ClearProgress): Promise<CacheError | undefined>
   /** Calls `send` with each set of markers that the namespace has on a server. Resolves with the first error. */
   forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined>
-  /** Finds out whether the servers can be read, beyond that they have told their time. @throws CacheError */
+  /**
+   * Checks that the servers can serve reads, which a reply to TIME doesn't prove.
+   *
+   * @throws CacheError
+   */
   probe(cache: KeySpace, call: Call): Promise<void>
 }
 
-/** @param markers - of a namespace and of those above it, that of the cache first */
+/** @param markers - the marker keys of a namespace and its ancestors, from the root down */
 export type SendToMarkers = (markers: readonly string[], call: Call) => Promise<CacheError | undefined>
 
-/** Lets a `clear` that takes many commands go on where it has failed. */
+/** Lets a `clear` that takes many commands resume where it failed. */
 export interface ClearProgress {
-  /** The slots that are still to do, once they are known. */
+  /** The hash slots that remain to be cleared, or `undefined` if they aren't known yet. */
   slotsLeft?: Set<number>
   /** True if the `clear` has reached this key already. */
   hasReached?: (key: string) => boolean
 }
 
 export interface LayoutChoice {
-  /** Final once a server has answered. */
+  /** The layout in use. It can change until the first server responds. */
   readonly current: Layout
 }

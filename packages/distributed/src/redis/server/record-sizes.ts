@@ -1,15 +1,18 @@
 /**
- * Finds out how large the records on one server are, without reading them.
+ * Estimates the sizes of records on one server without reading them.
  *
- * STRLEN would tell, but neither the documented ACL nor the embedded servers have it. So GETRANGE asks for the byte at a few offsets.
- * A script does that for a whole page, which costs the client far less than a command for each key.
+ * STRLEN isn't in the documented ACL, and embedded servers don't support it, so this probes a few offsets with GETRANGE
+ * instead. One script probes a whole page of keys, which costs the client far less than one command per key.
  */
 import { FIND_LONGER } from '../format/size-script.js'
 import { isTransient } from '../transport/errors.js'
 import type { Command } from '../transport/reply.js'
 import type { Answer, RemoteServer } from './remote-server.js'
 
-/** Sizes are rounded up to one of these, in bytes. Each takes a round trip if a record is longer than the one before. */
+/**
+ * Record sizes are rounded up to one of these limits, in bytes. Each further limit costs a round trip, and is tested
+ * only for records that exceed the previous one.
+ */
 const LIMITS = [4, 16, 64, 256, 1024].map((kibibytes) => kibibytes * 1024)
 
 export class RecordSizes {
@@ -18,7 +21,10 @@ export class RecordSizes {
 
   constructor(private readonly server: RemoteServer) {}
 
-  /** Returns the most bytes that each key holds: `Infinity` above 1 MiB, and if the server does not tell. Never rejects. */
+  /**
+   * Returns an upper bound on each record's size in bytes, or `Infinity` if it exceeds 1 MiB or can't be determined.
+   * Never rejects.
+   */
   async of(keys: readonly string[], deadline: number): Promise<number[]> {
     const sizes = keys.map(() => Number.POSITIVE_INFINITY)
     let open = keys.map((_, index) => index)
@@ -47,7 +53,7 @@ export class RecordSizes {
     }
     const commands = keys.map((key) => ['GETRANGE', key, limit, limit])
     const answers = await this.#send(commands, deadline)
-    // A read returns nothing for a value of another type.
+    // WRONGTYPE isn't a failure: reads treat a non-string key as missing, so it counts as small.
     if (answers?.some(({ error }) => error !== undefined && error.code !== 'WRONGTYPE')) return undefined
     return answers?.map(({ reply }) => reply instanceof Uint8Array && reply.length > 0)
   }

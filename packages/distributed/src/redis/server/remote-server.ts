@@ -1,9 +1,9 @@
 /**
- * Sends commands to one server, tracks whether it is up, and holds the writes that it has missed (hinted handoff).
+ * Sends commands to one server, tracks whether it's up, and queues the writes that it has missed (hinted handoff).
  *
- * A server is down when it refuses a connection, or when nothing has come back for a while. It is up again once it
- * answers a command other than TIME or INFO. Commands go to servers that are down only if the others do not suffice, so
- * a wrong guess costs only time.
+ * A server is marked down when it refuses a connection or stops responding. It's marked up again once it responds to a
+ * command other than TIME or INFO. A server that's marked down still receives commands if the others aren't enough, so
+ * a false alarm only costs time.
  */
 
 import type { Clock } from '@mtaio/core'
@@ -28,10 +28,12 @@ import { ScriptRunner } from './script-runner.js'
 export interface ServerDependencies {
   readonly transport: Transport
   readonly clock: Required<Clock>
-  /** `time.clock` is the machine's own, which goes on while the process is frozen. */
+  /**
+   * The servers' time. `time.clock` is the machine's monotonic clock, which keeps running while the process is frozen.
+   */
   readonly time: ClusterClock
   readonly layouts: { readonly current: KeyLayout }
-  /** What all keys of the cache start with. */
+  /** The prefix of all of the cache's keys. */
   readonly root: string
   /** Returns a number in [0, 1). */
   readonly random: () => number
@@ -40,11 +42,11 @@ export interface ServerDependencies {
    * names than the application does. Such a client must not discard entries, or tell other clients to.
    */
   readonly isVisitor?: boolean | undefined
-  /** For how long a server may be silent before it counts as down, ms. @defaultValue 400 */
+  /** How long a server can be unresponsive before it's marked down, in ms. @defaultValue 400 */
   readonly patience?: number | undefined
   readonly onDown: (server: string, cause: unknown) => void
   readonly onUp: (server: string) => void
-  /** The server has missed more writes than its queue holds. The listener has to make room there. */
+  /** Called when a server's retry queue is over its limit. The callback must drop some of the queued writes. */
   readonly onOverflow: (server: string, isRepeated: boolean) => void
 }
 
@@ -84,7 +86,7 @@ export class RemoteServer {
   readonly bookkeeping: Bookkeeping = new Bookkeeping(this)
   readonly timeCheck: TimeCheck = new TimeCheck(this)
   readonly scripts = new ScriptRunner()
-  /** The number of commands that wait for their answer. */
+  /** The number of commands awaiting a response. */
   inFlight = 0
   /** The slow commands in flight, oldest first. Maps the handler of each to the time when it was sent. */
   readonly #late = new Map<ReplyHandler, number>()
@@ -140,7 +142,10 @@ export class RemoteServer {
     return ping.then(({ error }) => (error && isTransient(error) ? { error, mayHaveRun: false } : run()))
   }
 
-  /** The error for a read that has to wait for this server. */
+  /**
+   * Creates the `CATCHING_UP` error, which means that this server can't be used yet and the operation should be
+   * retried.
+   */
   catchingUp(why: string): CacheError {
     return new CacheConnectionError(`${this.id} ${why}: try again in a moment`, { node: this.id, code: 'CATCHING_UP' })
   }
@@ -150,7 +155,7 @@ export class RemoteServer {
     return this.deps.clock.now() + PROBE_TIMEOUT
   }
 
-  /** The same as `send`, with a promise, which never rejects. */
+  /** A promise-based version of `send`. It resolves to the reply or the error, and never rejects. */
   request(command: Command, options: SendOptions, onSlow?: () => void): Promise<Answer> {
     return new Promise((resolve) => {
       const onError = (error: CacheError, mayHaveRun: boolean) => resolve({ error, mayHaveRun })
@@ -186,7 +191,8 @@ export class RemoteServer {
       slowAt: sentAt + this.slowAfter(),
       onReply: (reply) => {
         const answeredAt = clock.now()
-        // The handler throws if the reply was damaged: `onError` follows.
+        // If the reply is malformed, the handler throws and the transport calls `onError`, so `ended` must come after
+        // this call.
         handler.onReply(reply)
         ended()
         this.#idle.answered(command)
@@ -222,8 +228,8 @@ export class RemoteServer {
   }
 
   /**
-   * How long a command must have waited for its timeout to count against the server, ms. On a slow network that is a quarter more
-   * than the median round trip. The median is capped, so that a ping that times out always counts.
+   * Returns how long a command must have waited, in ms, for its timeout to count as a server failure. On a slow
+   * network, that's 1.25 times the median round trip. The median is capped so that a ping timeout always counts.
    */
   #minSilence(): number {
     const roundTrip = Math.min(this.latency.quantile(0.5) ?? 0, PROBE_TIMEOUT / 2)
@@ -244,7 +250,7 @@ export class RemoteServer {
     else this.#pingIfDue()
   }
 
-  /** Finds out soon whether the server is down, even if calls are rare. */
+  /** Sends a rate-limited ping, so that an outage is detected quickly even with little traffic. */
   #pingIfDue(): void {
     if (this.deps.clock.now() - this.#pingedAt >= this.slowAfter()) void this.#ping()
   }
@@ -266,13 +272,14 @@ export class RemoteServer {
     const isTimeout = error instanceof CacheTimeoutError
     this.errors++
     if (isTimeout) this.timeouts++
-    // A server that lacks room for writes still serves reads, so it counts as up. If it cannot save to disk, it refuses
-    // even PING, and would otherwise never count as up again.
+    // A server that's out of memory or disk space still serves reads, so treat it as up. If it can't save to disk, it
+    // rejects even PING, and would otherwise never be marked up again.
     if (lacksRoom(error)) return this.#answered(this.deps.clock.now(), took, true)
     if (!isTransient(error) || isWriteRefusal(error) || error.code === 'CONGESTED') return
-    // A command that had little time, because of its own timeout or a long wait for its turn, says nothing about the server.
+    // A single shard's failure doesn't prove that the server is down, and neither does a timeout after only a brief
+    // wait (due to a short limit or time spent queued). Check with a ping instead.
     if (!isDecisive || (isTimeout && (took < this.#minSilence() || this.#isWithinPatience))) return this.#pingIfDue()
-    // The server is down at once if no connection could be opened, and otherwise after `MAX_UNANSWERED` failures.
+    // Mark the server down immediately if no connection could be opened, and otherwise after `MAX_UNANSWERED` failures.
     if (!mayHaveRun || ++this.#failures >= MAX_UNANSWERED) {
       // A timeout's message describes only its own command, so `#down` builds an error about the server instead.
       this.#down(isTimeout ? undefined : error)
@@ -293,7 +300,8 @@ export class RemoteServer {
       this.isUp = false
       this.missedWrites.failure = undefined
       this.downSince = this.deps.clock.now()
-      // A server that answers pings and no other commands is pinged less and less often.
+      // Reset the ping backoff only if the server stayed up for a while, so that one that responds to nothing but pings
+      // is pinged less and less often.
       if (this.downSince - this.#upSince > PROBES.cap) this.#probes.reset()
       this.deps.onDown(this.id, cause)
       for (const handler of this.#late.keys()) handler.onSlow?.()
@@ -308,7 +316,7 @@ export class RemoteServer {
     else if (!this.isUp || this.missedWrites.size > 0) this.probeAfter(error)
   }
 
-  /** Whether the pings have backed off so far that the server may have stopped refusing long ago. */
+  /** Whether pings have backed off so far that the server may have recovered long ago without being noticed. */
   get isLeftAlone(): boolean {
     return this.#probes.isIdle
   }

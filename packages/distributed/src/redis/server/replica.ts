@@ -18,19 +18,19 @@ import { RecordSizes } from './record-sizes.js'
 import { RemoteServer, type ServerDependencies } from './remote-server.js'
 import { RestartCheck } from './restart-check.js'
 
-/** A write, and what receives its outcome on each server. */
+/** A write, with callbacks that receive its outcome on each server. */
 export interface WriteHandler {
   readonly write: Write
   readonly deadline: number
   readonly isBackground?: boolean
   onOutcome(replica: Replica, outcome: WriteOutcome): void
   onWriteError(replica: Replica, error: CacheError, mayHaveRun: boolean): void
-  /** The server takes unusually long, or has just been found to be down; an answer may still come. */
+  /** Called when the server is unusually slow or has just been marked down. A response may still arrive. */
   onSlow(replica: Replica): void
 }
 
 export interface ReplicaDependencies extends ServerDependencies {
-  /** The format of the key space as it is known now. */
+  /** Provides the record format that the cache is currently known to use. */
   readonly formats: { readonly current: RecordFormat; whenChecked?(replica: Replica): Promise<unknown> }
   readonly layouts: LayoutChoice
   readonly quorums: Quorums
@@ -41,7 +41,7 @@ const BACKGROUND_TIMEOUT = 5000
 export class Replica extends RemoteServer {
   readonly restartCheck: RestartCheck
   readonly recordSizes: RecordSizes = new RecordSizes(this)
-  /** True while the server refuses every command of this client, as for a wrong password. */
+  /** True while the server rejects all of this client's commands, for example because the password is wrong. */
   isUnusable = false
   readonly #batcher = new Batcher<WriteHandler>(this, {
     sendReads: (fetches) => this.#sendReads(fetches),
@@ -60,25 +60,28 @@ export class Replica extends RemoteServer {
     return this.deps.layouts.current
   }
 
-  /** Whether other servers have copies of its entries. False if all addresses lead to one Redis Cluster or master. */
+  /**
+   * Whether this server's entries are replicated to other servers. False if all addresses lead to the same Redis
+   * Cluster or master.
+   */
   get hasCopies(): boolean {
     const { quorums, transport } = this.deps
     return quorums.copies > 1 && transport.distinctNodes?.length !== 1
   }
 
-  /** Whether calls can go to this server, as far as that is known. */
+  /** Whether the server is believed to be up and accepting this client's commands. */
   get isAvailable(): boolean {
     return this.isUp && !this.isUnusable
   }
 
-  /** True if reads are about to be sent to the server, so that one more costs little. */
+  /** True if a batch of reads is waiting to be sent to this server, which makes adding another one cheap. */
   get isGathering(): boolean {
     return this.#batcher.hasReads
   }
 
   /**
-   * Whether the server is up, has had its restart check, and has missed no write of this client that may concern the
-   * key. The server may still lack other clients' changes, or await its refill.
+   * Whether the server is up, has been checked for a restart, and has no queued write that may affect the key. It may
+   * still lack other clients' changes or be waiting for a resync.
    */
   canRead(key: string): boolean {
     const { missedWrites } = this
@@ -87,10 +90,10 @@ export class Replica extends RemoteServer {
   }
 
   /**
-   * Returns the error with which this client refuses a read, if a missed write concerns its key or markers, and starts
-   * to deliver the missed writes. Returns `undefined` if the read may be sent.
+   * Returns an error if a queued write affects the read's key or markers, and triggers delivery of the queue. Returns
+   * `undefined` if the read can be sent.
    *
-   * @param more - further marker keys that the read fetches
+   * @param more - additional marker keys that the read fetches
    */
   refusalOf(key: string | undefined, markers: readonly string[], more = NO_TAGS): CacheError | undefined {
     const { missedWrites } = this
@@ -115,12 +118,15 @@ export class Replica extends RemoteServer {
     this.#batcher.addWrite(handler)
   }
 
-  /** Sends the writes of this tick now, so that the next command finds them. */
+  /** Sends the batched writes immediately, so that they precede the next command. */
   flushWrites(): void {
     this.#batcher.flushWrites()
   }
 
-  /** Sends one write, and resolves with its outcome. A server that hangs is not waited for, once it is found to be down. */
+  /**
+   * Sends one write and resolves to its outcome. If other replicas exist, it stops waiting once this server is marked
+   * down.
+   */
   apply(write: Write, deadline?: number): Promise<WriteOutcome | Failure> {
     return new Promise((resolve) => {
       this.write({
@@ -166,15 +172,16 @@ export class Replica extends RemoteServer {
   }
 
   /**
-   * Delays the delivery of missed writes until a server has told its time; returns `undefined` if one has. Writes that
-   * were queued before then get their versions on delivery, and this machine's date may be wrong.
+   * Delays the delivery of queued writes until a server has reported its time, or returns `undefined` if one already
+   * has. Writes queued before then get their versions on delivery, and this machine's wall clock may be wrong.
    */
   prepareDelivery(): Promise<CacheError | undefined> | undefined {
     if (this.deps.time.isKnown) return undefined
     return this.timeCheck.join().measured.then(async (error) => {
-      // If TIME is forbidden, this machine's date has to do.
+      // Only transient errors postpone delivery. If TIME is forbidden, fall back to this machine's wall clock.
       if (error !== undefined && isTransient(error)) return error
-      // While the format is unknown, an invalidation also writes a key of format 1, which a full server refuses.
+      // Wait for format detection. Until then, an invalidation also writes a format 1 key, which a server rejects when
+      // it's out of memory.
       await this.deps.formats.whenChecked?.(this)
       return undefined
     })
@@ -189,7 +196,8 @@ export class Replica extends RemoteServer {
     this.canMove = true
     this.recordSizes.canUseScript = true
     this.restartCheck.begin()
-    // A server that is down may only accept connections: its first answer starts the delivery.
+    // A server that's marked down may accept connections without responding, so its delivery starts with its first
+    // response instead.
     if (this.isUp) this.missedWrites.deliver()
   }
 
@@ -230,7 +238,7 @@ export class Replica extends RemoteServer {
   }
 }
 
-/** The same replicas, those that are down last. */
+/** Returns the replicas with those that are down moved to the end. */
 export function preferUp(replicas: readonly Replica[]): readonly Replica[] {
   if (replicas.every(({ isUp }) => isUp)) return replicas
   return [...replicas.filter(({ isUp }) => isUp), ...replicas.filter(({ isUp }) => !isUp)]

@@ -1,16 +1,15 @@
 /**
- * Checks on each new connection whether a server has restarted. A server that has loaded a snapshot may hold values
- * that were deleted or replaced since.
+ * Checks on each new connection whether the server has restarted. A server that has loaded a snapshot may hold values
+ * that have since been deleted or replaced.
  *
- * The cache's marker holds the *run* of the server process that wrote it: a hash of the `run_id` in INFO. If the server
- * now has another run, the check deletes the marker, which invalidates all of the cache's records on that server. Reads
- * then ask the other replicas, and copy back the records that are valid there. Any client can detect the restart, even
- * one that starts long afterwards.
+ * The cache's root marker stores the server's *run*: a hash of the `run_id` in INFO. If the run has changed, the check
+ * deletes the marker, which invalidates all of the cache's records on that server. Reads then go to the other replicas
+ * and copy valid records back. Any client can detect the restart, even one that starts long afterward.
  *
- * The first client that connects after a restart also requests a *refill* (`../replicas/notes/refill.ts`): a scan that
- * copies the server's entries back from the other replicas. It does so whether the server is empty or not.
+ * The first client to connect after a restart also requests a resync (`../replicas/notes/refill.ts`), whether or not
+ * the server is empty. That's a scan that copies the server's entries back from the other replicas.
  *
- * A server that holds the only copy of the data is not checked. There is nothing to compare it with, and each restart
+ * A server that holds the only copy of the data isn't checked. There's nothing to compare it with, and each restart
  * would empty the cache.
  */
 
@@ -32,18 +31,18 @@ import type { RemoteServer } from './remote-server.js'
 type CheckedServer = { readonly hasCopies: boolean; readonly layout: Layout } & RemoteServer
 
 /**
- * What suggests a restart.
+ * The evidence that a server has restarted.
  *
- * - `'another run'`: the server's run differs from the one last seen.
- * - `'blank'`: the server lacks what clients leave on it. That is the format key or, if INFO gives no run id, a cached
- *   script. The servers of a new cache are blank too, and so is a server without a run id after `SCRIPT FLUSH`.
+ * - `'another run'`: the server's `run_id` differs from the one last seen.
+ * - `'blank'`: the server lacks the format key that clients write or, if INFO has no `run_id`, a script that they
+ *   cache. This also happens with a new cache, and after `SCRIPT FLUSH` on a server without a `run_id`.
  */
 export type RestartSign = 'another run' | 'blank'
 
-/** What earlier clients have left on a server. */
+/** The state that earlier clients stored on a server, used to detect a restart. */
 interface Traces {
   readonly error?: CacheError | undefined
-  /** The run in the marker of the cache; 0 if there is none. */
+  /** The hashed `run_id` stored in the cache's root marker, or 0 if there's none. */
   readonly run: number
   readonly isBlank: boolean
 }
@@ -53,11 +52,13 @@ export class RestartCheck {
   connection = 0
   /** Whether the latest connection was checked. */
   isDone: boolean
-  /** Called before the check removes the signs of a restart. Resolves with an error if no refill could be requested. */
+  /**
+   * Called before the check erases the evidence of a restart. Resolves to an error if a resync couldn't be requested.
+   */
   onRestart: ((sign: RestartSign) => Promise<CacheError | undefined>) | undefined
   /**
-   * The sign that `onRestart` has yet to handle. It is kept when a check fails, because this client's own writes may
-   * erase the sign from the server before the next attempt.
+   * Evidence of a restart that `onRestart` hasn't handled yet. It's kept when a check fails, because this client's own
+   * writes may erase the evidence from the server before the next attempt.
    */
   #sign: RestartSign | undefined
   #running: Promise<CacheError | undefined> | undefined
@@ -87,7 +88,10 @@ export class RestartCheck {
     }
   }
 
-  /** Resolves when the latest connection is checked, or with the error that prevents it for now. */
+  /**
+   * Resolves once the latest connection has been checked for a restart. Resolves to an error if the check fails
+   * temporarily.
+   */
   async run(): Promise<CacheError | undefined> {
     if (this.isDone) return undefined
     this.#running ??= this.#checkLatest().finally(() => {
@@ -119,7 +123,7 @@ export class RestartCheck {
     ])
     const failure = [error, traces.error].find(isTransient)
     if (failure !== undefined) return failure
-    // The first answer may have shown that all addresses are those of one server.
+    // Check again, because the first response may have revealed that all configured addresses lead to one server.
     if (!server.hasCopies) return undefined
     const info = error === undefined ? textOf(reply) : ''
     const runId = /^run_id:(\w+)/m.exec(info)?.[1]
@@ -128,7 +132,8 @@ export class RestartCheck {
     const unreported = await this.#report()
     if (unreported !== undefined) return unreported
     if (run === 0) {
-      // An embedded server of an earlier release has no run id, and no files either.
+      // Older embedded servers have no `run_id`, but they don't persist data either, so they can't restart with stale
+      // values.
       const isExempt = server.deps.isVisitor || /^server_name:mtaio/m.test(info)
       return isExempt ? undefined : this.#checkScriptCache(markers[0]!, options)
     }
@@ -156,8 +161,8 @@ export class RestartCheck {
   }
 
   /**
-   * Passes the sign of a restart, if there is one, to `onRestart`. Returns only errors that are worth a retry: a server
-   * that refuses to store the restart note is still checked.
+   * Passes any evidence of a restart to `onRestart`. Returns only retryable errors, so that the check continues even if
+   * the server rejects the resync request.
    */
   async #report(): Promise<CacheError | undefined> {
     const error = this.#sign && (await this.onRestart?.(this.#sign))
@@ -183,13 +188,13 @@ export class RestartCheck {
 }
 
 /**
- * Returns the sign of a restart, or `undefined` if there is none. An unknown run is 0.
+ * Returns the evidence of a restart, or `undefined` if there's none.
  *
- * @param run - the server's present run
- * @param before - the run that this client saw last
+ * @param run - the hash of the server's current `run_id`, or 0 if unknown
+ * @param before - the hash that this client last saw, or 0 if unknown
  */
 function restartSignOf(traces: Traces, run: number, before: number): RestartSign | undefined {
-  // Only a client that has made the check writes the present run into the marker.
+  // Prefer the marker's run ID. It's only current if some client has already completed the restart check.
   const last = traces.run || before
   if (run !== 0 && last !== 0) return last === run ? undefined : 'another run'
   return traces.isBlank ? 'blank' : undefined

@@ -24,14 +24,14 @@ export class ScriptRunner {
    */
   #release: number | undefined
 
-  /** Whether the server is known to be of a release that had another text for this script. */
+  /** Whether the server is known to be an older embedded server that has a different version of this script. */
   lacks(script: VersionedScript): boolean {
     return this.#likeliestDigestOf(script) !== script.sha1
   }
 
   /**
-   * Runs a script, with the fallbacks above. The answer is a Lua refusal only if the server knows no release of the
-   * script.
+   * Runs a script by digest, falling back to its text and then to its older digests. An embedded server's "runs no Lua"
+   * error is returned only if it knows no version of the script.
    */
   run(script: Script | VersionedScript, send: SendScript): Promise<Answer> {
     const byDigest = send('EVALSHA', this.#likeliestDigestOf(script))

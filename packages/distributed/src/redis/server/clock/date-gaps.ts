@@ -1,24 +1,28 @@
 /**
- * Notices that this machine's date has jumped ahead of its monotonic clock. Either the date was set, or the machine was suspended,
- * during which the monotonic clock stands still. Only a server's time tells which.
+ * Detects *gaps*: forward jumps of the wall clock relative to the monotonic clock. A gap means that either the wall
+ * clock was set or the machine was suspended, which stops the monotonic clock. Only a server's time can tell the two
+ * apart.
  */
 import type { Clock } from '@mtaio/core'
 
-/** A smaller gap may come from a pause between reading the two clocks, ms. Smaller gaps add up until they count. */
+/**
+ * The smallest wall clock jump that's reported, in ms. A smaller one may just be a pause between reading the two
+ * clocks. Small jumps accumulate until they reach this threshold.
+ */
 export const MIN_GAP = 250
 
 export interface Gap {
-  /** ms */
+  /** How far the wall clock jumped, in ms. */
   readonly length: number
-  /** The gap lies between these two times, ms on the monotonic clock. */
+  /** The jump happened between `after` and `before`, both in ms on the monotonic clock. */
   readonly after: number
   readonly before: number
 }
 
 export class DateGaps {
-  /** The length of all gaps so far, ms. */
+  /** The sum of all forward wall clock jumps so far, in ms. */
   total = 0
-  /** How far the date is ahead of the monotonic clock, ms. */
+  /** How far the wall clock is ahead of the monotonic clock, in ms. */
   #lead: number
   #lookedAt: number
 
@@ -31,13 +35,13 @@ export class DateGaps {
     this.#lead = wallNow() - this.#lookedAt
   }
 
-  /** Compares the two clocks, and returns the time of the monotonic one. */
+  /** Checks for a wall clock jump, and returns the monotonic time. */
   look(): number {
     const after = this.#lookedAt
     const now = this.clock.now()
     const length = this.wallNow() - now - this.#lead
     this.#lookedAt = now
-    // A date that was set back must not hide the next suspend.
+    // Track backward jumps too, or setting the wall clock back would hide the next suspend.
     if (Math.abs(length) >= MIN_GAP) this.#lead += length
     if (length >= MIN_GAP) {
       this.total += length

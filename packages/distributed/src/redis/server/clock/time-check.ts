@@ -1,11 +1,14 @@
-/** Asks a server for its date. The first TIME is also how a client finds out that the server answers, and with which layout. */
+/**
+ * Measures a server's clock with TIME. The first response also means that the server is reachable and its key layout
+ * has been detected.
+ */
 import type { CacheError } from '@mtaio/exceptions'
 import { isTransient } from '../../transport/errors.js'
 import { type Command, textOf } from '../../transport/reply.js'
 import type { Answer, SendOptions } from '../../transport/transport.js'
 import type { ClusterClock } from './cluster-clock.js'
 
-/** An answer to TIME that took longer is not exact, ms. */
+/** A TIME round trip longer than this many ms is too imprecise, so the measurement is repeated. */
 const MAX_EXACT_TRIP = 50
 const MAX_MEASUREMENTS = 3
 
@@ -17,9 +20,9 @@ interface Server {
   request(command: Command, options: SendOptions): Promise<Answer>
 }
 
-/** The two steps of a check. Each resolves with the error that prevents it. */
+/** The two stages of a time check. Each resolves to an error on failure, or `undefined` on success. */
 export interface TimeSteps {
-  /** The server has answered, so the layout is known. */
+  /** Resolves on the server's first response, after which its key layout is known. */
   readonly answered: Promise<CacheError | undefined>
   readonly measured: Promise<CacheError | undefined>
 }
@@ -30,7 +33,7 @@ export class TimeCheck {
   constructor(private readonly server: Server) {}
 
   begin(deadline: number): TimeSteps {
-    // The first answer may include the time that it took to connect, so a second one is measured.
+    // The first round trip may include connection setup, so the measurement uses a second TIME command.
     const answered = this.server.request(['TIME'], { deadline, background: true }).then(({ error }) => error)
     const measured = answered.then(async (refusal) => {
       const error = refusal ?? (await this.#measure(deadline, MAX_MEASUREMENTS))
@@ -45,7 +48,7 @@ export class TimeCheck {
     return steps
   }
 
-  /** Shares the check that is under way, or else begins one. */
+  /** Returns the in-flight time check, or starts one. */
   join(): TimeSteps {
     return this.#running ?? this.begin(this.server.probeDeadline)
   }
@@ -62,7 +65,7 @@ export class TimeCheck {
     const [seconds = 0, microseconds = 0] = Array.isArray(reply) ? reply.map((part) => Number(textOf(part))) : []
     if (seconds > 0) time.measured(server.id, seconds * 1000 + microseconds / 1000, sentAt)
     else time.trustDate()
-    // The event loop may have been busy.
+    // A slow round trip may just mean that the event loop was busy, so try for a more precise measurement.
     if (time.clock.now() - sentAt > MAX_EXACT_TRIP && left > 1) void this.#measure(deadline, left - 1)
     return undefined
   }

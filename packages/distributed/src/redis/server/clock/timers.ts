@@ -5,7 +5,7 @@ import { PROCESS } from '../../../front/keep-alive.js'
 export class Timers {
   constructor(private readonly clock: Required<Clock>) {}
 
-  /** Keeps the process alive during work that mostly pauses. */
+  /** Keeps the process alive until `run` settles, even if it's only waiting on unreferenced timers. */
   async keptAlive<R>(run: () => Promise<R>): Promise<R> {
     PROCESS.hold()
     try {

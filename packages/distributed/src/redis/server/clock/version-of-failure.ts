@@ -2,11 +2,12 @@ import type { Version } from '../../format/version.js'
 import type { ClusterClock } from './cluster-clock.js'
 
 /**
- * Returns a version for a change that has just failed and is sent later. This client's later versions are newer.
+ * Reserves a version for a change that just failed and will be retried. Versions that this client generates later are
+ * newer.
  *
- * The result is a function, because the shared time is unknown until a server has answered.
+ * The result is a function because the servers' time is unknown until one of them responds.
  *
- * @param ahead - how far the version is ahead of the shared time, ms
+ * @param ahead - how far the version is ahead of the servers' time, in ms
  */
 export function versionOfFailure(time: ClusterClock, ahead: number): () => Version {
   if (!time.isKnown) return time.versionAheadOnceKnown(ahead)

@@ -28,16 +28,16 @@ import type { RemoteServer } from '../remote-server.js'
  * Scripts are slow with large arguments, because Lua hashes each byte that it gets.
  */
 export const LARGE_RECORD = 32 * 1024
-/** The TTL of that temporary key, in ms, in case the script never runs. */
+/** The TTL of a large record's temporary key, in ms, in case the script that moves it into place never runs. */
 const WAITING_TTL = 5000
 /**
- * The script refuses a write with a fence if one of its markers has changed since the read. The fence then *reviews*
- * the change, and the write is sent again if the change was harmless. After 5 such retries, the write counts as
- * invalidated.
+ * The retry limit for a fenced write, such as a loaded value. The script rejects the write if one of its tag or
+ * namespace markers has changed since the preceding read. The `Fence` then *reviews* the change, and the write is
+ * retried if the change was harmless. Beyond this limit, the write is treated as invalidated.
  */
 const MAX_REVIEWS = 5
 const ANSWERS: ReadonlySet<number> = new Set(Object.values(Answer))
-/** The script answers a `deleteByPrefix` with its number in the prefix log, as a double of 8 bytes. */
+/** For a `deleteByPrefix`, the script returns the call's sequence number in the prefix log as an 8-byte double. */
 const NUMBER_BYTES = 8
 
 export function planSettingsFor(server: RemoteServer, isAtomic: boolean, rules: PlanRules): PlanSettings {
@@ -48,8 +48,8 @@ export function planSettingsFor(server: RemoteServer, isAtomic: boolean, rules: 
 }
 
 /**
- * Like `applyTogether`, but if all records are large and the call is not atomic, sends them ahead to temporary keys.
- * Use it only if the script may access any key.
+ * Like `applyTogether`, but uploads the records to temporary keys first if they're all large and the call isn't atomic.
+ * Use it only on servers where a script can access keys regardless of hash slot.
  */
 export function applyMovingLarge(
   server: RemoteServer,
@@ -120,7 +120,7 @@ export function markersIn(reply: Reply, answers: number, plan: Plan): Markers | 
   return new Map(plan.markers.map((key, i) => [key, decodeMarker(markers[i]!)]))
 }
 
-/** Whether a script can have given this answer for a step. */
+/** Whether `item` is a valid script result for a single step. */
 function isAnswer(item: Reply): boolean {
   if (item instanceof Uint8Array) return item.length === NUMBER_BYTES || item.length >= VERSION_BYTES
   return ANSWERS.has(Number(item))
@@ -169,7 +169,7 @@ function isLarge({ action, envelope }: Write): boolean {
   return action === Action.store && envelope.length >= LARGE_RECORD
 }
 
-/** Sends a large record to a key of its own, which is returned. */
+/** Uploads a large record to a temporary key, and returns that key. */
 function sendAhead(server: RemoteServer, { key, envelope }: Write, options: ApplyOptions): string {
   const waitingKey = waitingKeyOf(server.deps.root, key, envelope.subarray(2, 2 + VERSION_BYTES))
   void server.request(['SET', waitingKey, envelope, 'PX', String(WAITING_TTL)], options)

@@ -55,8 +55,8 @@ export class Batcher<Handler extends PendingWrite> {
   addWrite(handler: Handler): void {
     this.#writes.push(handler)
     this.#schedule()
-    // Writes with a fence, such as loaded values, are not sent early. Loads that end together have all encoded their
-    // values by now, so that would only add a script call.
+    // Fenced writes, such as loaded values, aren't sent early. Loads that finish together have already encoded their
+    // values, so there's no work left to overlap, and sending early would only add a script call.
     if (this.#writes.length === EARLY_BATCH && handler.write.fence === undefined) this.#sendIfIdle()
   }
 
@@ -83,14 +83,14 @@ export class Batcher<Handler extends PendingWrite> {
     const writes = this.#writes
     if (reads.length > 0) this.#reads = []
     if (writes.length > 0) this.#writes = []
-    // Reads go first: a read that has to follow a write has flushed that write already.
+    // Sending reads first is safe, because a read that must follow a write has already flushed that write.
     for (const batch of inBatches(reads, READS, MAX_KEYS)) this.sender.sendReads(batch)
     for (const batch of inBatches<Handler>(writes, WRITES, this.server.layout.maxWritesPerScript))
       this.sender.sendWrites(batch)
   }
 }
 
-/** What limits a batch. */
+/** Defines which items can share a batch, and how much each one counts toward the size limits. */
 interface Batching<Item> {
   areAlike(a: Item, b: Item): boolean
   bytesOf(item: Item): number
@@ -107,9 +107,10 @@ const WRITES: Batching<PendingWrite> = {
   areAlike: ({ write: a }, { write: b }) =>
     a.envelope[0] === b.envelope[0] &&
     a.envelope.length >= LARGE_RECORD === b.envelope.length >= LARGE_RECORD &&
-    // The actions after `expire` (prefix logs, restart checks and sweeps) are batched apart from the others.
+    // The actions numbered above `expire` (prefix logs, restart checks, and sweeps) are batched separately.
     a.action > Action.expire === b.action > Action.expire &&
-    // Removals are batched apart, because a full server accepts all further writes of a script once it has run a DEL.
+    // Removals are batched separately, because once a script has run a DEL, a server that's out of memory accepts all
+    // of the script's remaining writes.
     (a.action === Action.remove) === (b.action === Action.remove),
   bytesOf: ({ write }) => write.envelope.length,
   markersOf: ({ write }) => write.markers.tags.length + write.markers.watched.length,

@@ -1,4 +1,7 @@
-/** The commands that read records with their markers from one server. The layout chooses among them. Reads of one key share a fetch. */
+/**
+ * Strategies for reading records and their invalidation markers from one server. The `Layout` chooses which one to use.
+ * Reads of the same key share one fetch.
+ */
 import type { CacheError } from '@mtaio/exceptions'
 import type { Markers } from '../../format/marker.js'
 import { wrongReply } from '../../transport/errors.js'
@@ -10,33 +13,36 @@ import type { RemoteServer } from '../remote-server.js'
 export interface Fetched {
   /** The record or its beginning, as a view of a larger buffer; `null` if the server has none. */
   readonly bytes: Uint8Array | null
-  /** Perhaps with those of other reads. */
+  /** The invalidation markers that were fetched, possibly including those of other reads in the batch. */
   readonly markers: Markers
-  /** Whether all of it was read in one step. If not, a marker may have been created just after it was read. */
+  /**
+   * Whether the record and its markers were read atomically. If not, a marker that appears missing may have been
+   * created in between.
+   */
   readonly isAtomic: boolean
-  /** Why markers in another slot are missing. */
+  /** The error that prevented reading markers from another hash slot, if any. */
   readonly failure?: CacheError | undefined
 }
 
 export interface Fetch {
-  /** `undefined` reads only markers. */
+  /** The record's key, or `undefined` to read only markers. */
   readonly key: string | undefined
-  /** How much of the record is read; 0 for all of it. */
+  /** How many leading bytes of the record to read, or 0 for the whole record. */
   readonly headBytes: number
-  /** Those that all entries of its namespace need. */
+  /** The keys of the invalidation markers that apply to every entry in the namespace. */
   readonly markerKeys: readonly string[]
   readonly moreKeys: readonly string[]
   readonly deadline: number
   onFetched(server: RemoteServer, fetched: Fetched): void
   onReadError(server: RemoteServer, error: CacheError): void
-  /** The server takes unusually long; an answer may still come. */
+  /** Called when the server is unusually slow. A response may still arrive. */
   onSlow(server: RemoteServer): void
 }
 
-/** Receives the outcome of each fetch, before its own methods do. */
+/** Receives each fetch's outcome, and is responsible for calling its `onFetched` or `onReadError`. */
 export type Deliver = (fetch: Fetch, outcome: Fetched | CacheError) => void
 
-/** One MGET. */
+/** Reads all records and their markers atomically with one MGET. */
 export function fetchTogether(
   server: RemoteServer,
   format: RecordFormat,
@@ -75,7 +81,7 @@ export function fetchTogether(
   server.send(command, { deadline, isSplittable: true }, { onReply, onError, onSlow, onShortValues })
 }
 
-/** A GETRANGE for each record, and one MGET for the markers. */
+/** Reads only the start of each record, using one GETRANGE per record and one MGET for the markers. */
 export function fetchHeads(
   server: RemoteServer,
   format: RecordFormat,
@@ -106,9 +112,9 @@ export async function requestHead(
   { key, headBytes, deadline }: Pick<Fetch, 'key' | 'headBytes' | 'deadline'>,
 ): Promise<Head> {
   const { reply, error } = await server.request(['GETRANGE', key!, '0', String(headBytes - 1)], { deadline })
-  // MGET, too, returns nothing for a value of another type.
+  // Treat a non-string key as missing, as MGET does.
   if (error !== undefined) return error.code === 'WRONGTYPE' ? null : error
-  // For an absent key Redis returns an empty string, and Kvrocks nil.
+  // For a missing key, Redis returns an empty string, but Kvrocks returns nil.
   if (reply === null) return null
   if (!(reply instanceof Uint8Array)) return wrongReply(server.id)
   return reply.length === 0 ? null : reply
@@ -132,7 +138,7 @@ export function markersInReply(
   return values instanceof Error ? values : format.decodeMarkers(keys, values)
 }
 
-/** The markers of all fetches, each once. Most share one array. */
+/** Returns the distinct marker keys of a batch. The fetches usually share one array, which is then reused. */
 function markerKeysOf(fetches: readonly Fetch[]): readonly string[] {
   const first = fetches[0]!.markerKeys
   if (fetches.every(({ markerKeys, moreKeys }) => markerKeys === first && moreKeys.length === 0)) return first

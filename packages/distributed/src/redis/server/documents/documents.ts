@@ -1,8 +1,9 @@
 /**
- * Small JSON documents that several clients change on one server, by compare and swap.
+ * Small JSON documents that multiple clients update on one server using compare-and-swap.
  *
- * A document is a tombstone with text after it. So `APPLY` compares its version, and stores it on a full server, too. The embedded
- * servers of earlier releases do the same, which a script of its own would not.
+ * A document is encoded as a tombstone followed by JSON. This lets the `APPLY` script compare its version and store it
+ * even when the server is out of memory. It also works on older embedded servers, which couldn't run a dedicated
+ * script.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { DELETION, encodeRecord, hasVersion, STAMPS_AT, VERSION_AT } from '../../format/envelope.js'
@@ -14,14 +15,14 @@ import type { Replica } from '../replica.js'
 
 export interface Document {
   readonly content: unknown
-  /** ms; 0 = forever. */
+  /** The time to live in ms, or 0 for no expiration. */
   readonly ttl: number
 }
 
-/** How often a change is tried again because another client has changed the document first. */
+/** The maximum number of compare-and-swap attempts when other clients keep updating the document first. */
 const MAX_CONFLICTS = 20
 
-/** Returns `undefined` for a key that is absent or damaged. */
+/** Parses a stored document. Returns `undefined` if it's missing or corrupt. */
 export function contentOf(reply: Reply | undefined): unknown {
   if (!(reply instanceof Uint8Array)) return undefined
   try {
@@ -32,9 +33,9 @@ export function contentOf(reply: Reply | undefined): unknown {
 }
 
 /**
- * Changes a document in the background. Resolves with the error that has prevented it.
+ * Updates a document without keeping the process alive. Resolves to an error on failure.
  *
- * @param change - is called again after each conflict, and returns `undefined` to leave the document as it is
+ * @param change - returns the new document, or `undefined` to leave it unchanged; called again after each conflict
  */
 export async function changeDocument(
   server: Replica,

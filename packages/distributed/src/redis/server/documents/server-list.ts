@@ -1,9 +1,9 @@
-/** Clients leave their list of servers on each server, so that a client with another list is noticed. */
+/** Clients store their server list on each server, so that they can detect clients configured with a different list. */
 import { nodeListKeyOf } from '../../format/keys.js'
 import { textOf } from '../../transport/reply.js'
 import type { RemoteServer } from '../remote-server.js'
 
-/** The list goes soon after its last client, which renews it every minute. ms */
+/** The server list's TTL, in ms. Clients renew it every minute, so it expires soon after the last one exits. */
 export const LIST_TTL = 150_000
 
 /** Returns `null` if the server has no list, and `undefined` if it does not answer. */

@@ -1,19 +1,19 @@
 /**
- * Tells whether the connection that a command will take has been idle for so long that a load balancer may have forgotten it. A Redis
- * Cluster has a connection to each master, and an answer on one says nothing about the others.
+ * Detects connections that have been idle for so long that a load balancer may have silently dropped them. In a Redis
+ * Cluster, each master has its own connection, so each is tracked separately.
  */
 import { firstKeyOf } from '../../transport/command-keys.js'
 import type { Command } from '../../transport/reply.js'
 import type { Transport } from '../../transport/transport.js'
 import type { ClusterClock } from '../clock/cluster-clock.js'
 
-/** Balancers may have forgotten a connection without traffic for so long, ms. */
+/** The idle time after which a load balancer may have dropped a connection, in ms. */
 const IDLE = 30_000
 
 export class IdleConnections {
   /** The time of the last answer, by `ClusterClock.elapsed`, for each master of a Redis Cluster. Other servers have the key `undefined`. */
   readonly #answeredAt = new Map<string | undefined, number>()
-  /** Counts for a master that has answered no command with keys yet. */
+  /** The time of the first response, used as the default for masters that aren't in `#answeredAt` yet. */
   #firstAnswerAt: number | undefined
 
   constructor(
@@ -27,12 +27,12 @@ export class IdleConnections {
     this.#answeredAt.set(this.#masterOf(firstKeyOf(command)), now)
   }
 
-  /** Returns a harmless command that tests the connection for the key, or `undefined` if that connection is in use. */
+  /** Returns a harmless command that tests the key's connection, or `undefined` if that connection isn't idle. */
   testFor(key: Command[number] | undefined): Command | undefined {
     const master = this.#masterOf(key)
     const answeredAt = this.#answeredAt.get(master) ?? this.#firstAnswerAt
     if (answeredAt === undefined || this.deps.time.elapsed() - answeredAt <= IDLE) return undefined
-    // A PING would go to any master.
+    // In a Redis Cluster, PING could go to any master, so use a command that's routed by the key.
     return master === undefined ? ['PING'] : ['GETRANGE', key!, '0', '0']
   }
 

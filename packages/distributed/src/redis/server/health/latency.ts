@@ -1,8 +1,9 @@
 /**
- * How long a server takes to answer: a histogram of the last thousand answers or so.
+ * A histogram of a server's response times, covering roughly the last thousand responses.
  *
- * Buckets grow by 15 %, from a tenth of a millisecond to a minute, so a quantile is right to within 15 %. Whenever it has 1,024
- * answers all counts are halved: old answers weigh less and less. O(1) an answer; O(buckets) a quantile.
+ * Buckets grow by 15%, from 0.1 ms to a minute, so quantiles are accurate to within 15%. All counts are halved whenever
+ * the total reaches 1,024, so old samples gradually lose weight. Recording is O(1), and computing a quantile is
+ * O(buckets).
  */
 const BUCKETS = 96
 const FIRST = 0.1
@@ -10,7 +11,7 @@ const GROWTH = 1.15
 const MAX_SAMPLES = 1024
 
 export class Latency {
-  /** How many answers there have ever been. */
+  /** The total number of responses recorded. Unlike the bucket counts, it's never halved. */
   answers = 0
   readonly #counts = new Uint32Array(BUCKETS)
   #total = 0
@@ -24,7 +25,7 @@ export class Latency {
     for (let i = 0; i < BUCKETS; i++) this.#total += this.#counts[i]! >>>= 1
   }
 
-  /** What `part` (0 to 1) of the answers did not take longer than, ms; `undefined` without any. */
+  /** Returns the latency in ms at the quantile `part` (0 to 1), or `undefined` if there are no samples. */
   quantile(part: number): number | undefined {
     if (this.#total === 0) return undefined
     let bucket = 0

@@ -1,8 +1,10 @@
 /**
- * What a server has missed, kept in this client until the server is back: deletions, invalidations, and the news that a value was
- * replaced. Until they are delivered the server is not read for the keys that they concern, so it brings nothing back.
+ * The in-memory retry queue for one server. It holds the deletions and invalidations that the server missed, and
+ * removals of values that were overwritten. Until they're delivered, this client doesn't read the affected keys from
+ * that server, which would return stale data.
  *
- * A missed write holds no value. By the time of delivery the value may have been invalidated, and the marker that said so may be gone.
+ * A queued write never contains a value, because by the time it's delivered, the value may have been invalidated and
+ * the marker that recorded the invalidation may be gone.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { MAX_MISSED_WRITES } from '../../../store/overflow.js'
@@ -11,37 +13,58 @@ import { compareVersions, type Version } from '../../format/version.js'
 import { concernsCommand, isTransient } from '../../transport/errors.js'
 
 /**
- * The writes to a record's key that cannot be compared with the others by a version:
+ * Kinds of queued writes that can't be ordered by version against other writes to the same key, and so are kept
+ * separately:
  *
- * - `'failed'`: a deletion that has reached no server. It gets its version when it is sent, and spares some values that are older
- *   than a later write.
- * - `'conditional'`: it removes only the record of its own version, as when a loaded value is taken back.
+ * - `'failed'`: a deletion that reached no server. It gets its version when it's sent, and may leave some values that
+ *   are older than a later write.
+ * - `'conditional'`: removes the record only if it has a specific version, for example to roll back a loaded value.
  */
 const LANES = ['failed', 'conditional'] as const
 
 export interface MissedWrite {
-  /** `add` says which of two writes with one id is kept. If the id is a record's key, reads of that key wait. */
+  /**
+   * Identifies duplicates; see `add` for which one is kept. If it's a record's key, reads of that key are blocked until
+   * delivery.
+   */
   readonly id: string
-  /** Writes in different lanes never replace each other. Most writes need none. */
+  /** Writes with the same `id` but different lanes never replace each other in the queue. Most writes have no lane. */
   readonly lane?: (typeof LANES)[number] | undefined
   readonly version?: Version | undefined
-  /** For an invalidation that has failed and so has no `version`: it stands for the writes with its id up to this version. */
+  /**
+   * Set on a failed invalidation, which has no `version` yet. It supersedes writes with the same `id` up to the
+   * returned version.
+   */
   readonly coversUpTo?: (() => Version) | undefined
-  /** For a walk, which spares what was stored after its call began: that time, ms on the machine's monotonic clock. */
+  /**
+   * When a scan-based deletion was called, in ms on the machine's monotonic clock. The scan keeps entries that were
+   * stored later.
+   */
   readonly beganAt?: number | undefined
-  /** The namespace whose entries it removes, if the id is not the key of an entry or of a signal. */
+  /**
+   * The namespace that this write removes entries from. Needed if `id` isn't an entry key or an invalidation signal
+   * key, which identify their namespace.
+   */
   readonly space?: KeySpace | undefined
-  /** Reads that need this marker wait for the write. */
+  /** The key of the tag or namespace marker that this write updates. Reads that fetch it are blocked until delivery. */
   readonly marker?: string | undefined
-  /** For the few writes that concern many keys and no one marker. */
+  /**
+   * Tests whether this write affects a key. Used by the few multi-key writes that don't correspond to a single marker.
+   */
   readonly concerns?: ((key: string) => boolean) | undefined
-  /** It removes pages, which would be built from their old parts again. So it counts only if it is sent after the other writes have arrived. */
+  /**
+   * True if this write invalidates parent entries (`inheritTags`). They could be rebuilt from stale child entries, so
+   * the write stays queued until it has been sent after the other writes arrived.
+   */
   readonly isLast?: boolean | undefined
-  /** It covers all that was stored until it is sent. So it stands for a later write with its id, unless that is of this kind, too. */
+  /**
+   * True if this write covers everything stored up to the moment it's sent. It therefore supersedes a later write with
+   * the same `id`, unless that one also has this flag.
+   */
   readonly isDatedWhenSent?: boolean | undefined
-  /** Resolves with the error that kept it from arriving. */
+  /** Attempts to deliver the write. Resolves to an error on failure. */
   send(): Promise<CacheError | undefined>
-  /** True while a write of many steps needs another `send`. */
+  /** True while a multi-step write needs another call to `send`. */
   readonly isUnfinished?: boolean | undefined
   readonly onArrived?: (() => void) | undefined
 }
@@ -50,40 +73,47 @@ export { MAX_MISSED_WRITES }
 
 const AT_ONCE = 256
 
-/** The server that missed them. */
+/** The server that a `MissedWrites` queue delivers to. */
 export interface AbsentServer {
   readonly isUp: boolean
-  /** Checks later whether it is back. */
+  /** Schedules a ping to check whether the server has recovered. */
   probeSoon(): void
-  /** The same after a delivery has failed with this error. */
+  /** Schedules a ping after a delivery failed with `error`. */
   probeAfter(error: CacheError): void
   /** Called when all writes have arrived. */
   onDelivered?(): void
-  /** Returns a promise if something has to be learned before a delivery. It resolves with the error that prevents that. */
+  /**
+   * Returns a promise if delivery must wait for setup, such as fetching the server's time. The promise resolves to an
+   * error on failure.
+   */
   prepareDelivery?(): Promise<CacheError | undefined> | undefined
-  /** There are too many writes, and some have to be removed. @param isRepeated - true from the second call until a delivery succeeds */
+  /**
+   * Called when the queue is over its limit, and some writes must be dropped.
+   *
+   * @param isRepeated - true if the queue has already overflowed since it was last fully delivered
+   */
   onOverflow(isRepeated: boolean): void
 }
 
 export class MissedWrites {
   /** Why the last delivery has failed. */
   failure: CacheError | undefined
-  /** Grows with each step of a delivery in which nothing has failed so far. */
+  /** Increases with each delivered batch until a write fails, so that callers can detect a stalled delivery. */
   progress = 0
-  /** By `placeOf`. */
+  /** The queued writes, keyed by lane and ID (see `placeOf`). */
   readonly #writes = new Map<string, MissedWrite>()
-  /** How many writes each marker has. */
+  /** The number of queued writes per marker key. */
   readonly #markers = new Map<string, number>()
   readonly #wide = new Set<MissedWrite>()
   /** How many writes have `isLast`. */
   #lastCount = 0
-  /** Those of them that have arrived before the other writes. */
+  /** Writes with `isLast` that were delivered before the other writes, and so must be sent again afterward. */
   readonly #arrivedEarly = new WeakSet<MissedWrite>()
-  /** The number of each write's latest attempt, counted over all writes. */
+  /** The value of `#attempts` when each write was last sent, used to find the least recently tried write. */
   readonly #lastAttempts = new WeakMap<MissedWrite, number>()
   #attempts = 0
   #delivering: Promise<void> | undefined
-  /** Since all writes were last delivered. */
+  /** Whether the queue has overflowed since it was last fully delivered. */
   #hasLostWrites = false
 
   constructor(private readonly server: AbsentServer) {}
@@ -92,7 +122,7 @@ export class MissedWrites {
     return this.#writes.size
   }
 
-  /** Whether there are invalidations among them, which may concern any entry. */
+  /** Whether the queue contains invalidations, which may affect any entry. */
   get hasInvalidations(): boolean {
     return this.#markers.size > 0 || this.#wide.size > 0
   }
@@ -106,12 +136,12 @@ export class MissedWrites {
     return this.#delivering !== undefined
   }
 
-  /** Whether there are writes that one with `isLast` has to follow. */
+  /** Whether the queue contains writes that must be delivered before those marked `isLast`. */
   get hasEarlierWrites(): boolean {
     return this.#writes.size > this.#lastCount
   }
 
-  /** Whether a read of the key and these markers must wait. */
+  /** Whether a queued write affects the key or any of these markers, in which case a read must wait. */
   concern(key: string | undefined, markers: readonly string[]): boolean {
     if (this.#markers.size > 0 && markers.some((marker) => this.#markers.has(marker))) return true
     if (key === undefined) return false
@@ -120,17 +150,20 @@ export class MissedWrites {
   }
 
   /**
-   * Queues a write. It may replace a queued one only if it removes all that the other would. The order of arrival does not show that,
-   * because a write is queued when its error arrives, which may be after that of a newer write. So of two writes with one id:
+   * Queues a write. It may replace a queued write only if it removes everything that the queued one would. Call order
+   * doesn't establish that, because writes are queued when they fail, and an older write can fail after a newer one.
+   * For two writes with the same `id`:
    *
-   * 1. Both stay if their lanes differ.
-   * 2. The queued one stays if it is newer by `version`, `coversUpTo` or `beganAt`, or if only it is dated when sent.
-   * 3. Otherwise the new one stays. So a write that has neither `version` nor `beganAt` must cover all until the moment of this call.
+   * 1. Both are kept if their lanes differ.
+   * 2. The queued one wins if it's newer by `version`, `coversUpTo`, or `beganAt`, or if it's the only one with
+   *    `isDatedWhenSent`.
+   * 3. Otherwise, the new one wins. A write with neither `version` nor `beganAt` must therefore cover everything stored
+   *    before this call.
    */
   add(write: MissedWrite): void {
     const present = this.#writes.get(placeOf(write))
     if (present !== undefined && isNewer(present, write)) return
-    // The copy counts as a new write, so it is sent again if the present one is under way already.
+    // Queue a copy of the existing write, so that it's sent again even if it's already in flight.
     if (present?.isDatedWhenSent && !write.isDatedWhenSent) return this.add({ ...present })
     if (present !== undefined) this.remove(present)
     this.#writes.set(placeOf(write), write)
@@ -145,7 +178,7 @@ export class MissedWrites {
     return [...this.#writes.values()]
   }
 
-  /** Gives all writes to another address of the same server. */
+  /** Moves all writes to the queue for another address of the same server. */
   moveTo(other: MissedWrites): void {
     for (const write of this.list()) {
       this.remove(write)
@@ -154,12 +187,12 @@ export class MissedWrites {
     other.deliver()
   }
 
-  /** Sends them in the background. If that fails, the server's next reply to a ping starts it again. */
+  /** Sends the queued writes in the background. If that fails, the next successful ping triggers a retry. */
   deliver(): void {
     if (this.#writes.size > 0) this.#delivering ??= this.#deliverAll()
   }
 
-  /** The same, and resolves when that attempt has ended. */
+  /** Like `deliver`, but resolves when the attempt finishes, whether or not it succeeded. */
   async flush(): Promise<void> {
     this.deliver()
     await this.#delivering
@@ -169,7 +202,7 @@ export class MissedWrites {
     const isRepeated = this.#hasLostWrites
     this.#hasLostWrites = true
     this.server.onOverflow(isRepeated)
-    // Nobody makes room for a server that the cache no longer uses.
+    // `onOverflow` doesn't free any space if the cache no longer uses this server, so drop the oldest write.
     if (this.#writes.size > MAX_MISSED_WRITES) this.remove(this.#writes.values().next().value!)
   }
 
@@ -178,7 +211,8 @@ export class MissedWrites {
     let failure = preparing && (await preparing)
     if (failure === undefined && this.isRefused) failure = await this.#tryOne()
     while (failure === undefined && this.#writes.size > 0) {
-      // Invalidations first: they concern more reads. A shard that is down must not hold back the writes of the others.
+      // Send invalidations first, because they block more reads. Continue after a failure while the server is up, so
+      // that one unavailable shard doesn't hold back writes to the others.
       const all = this.list().sort((a, b) => Number(isOfOneKey(a)) - Number(isOfOneKey(b)))
       for (const writes of [all.filter(({ isLast }) => !isLast), all.filter(({ isLast }) => isLast)]) {
         for (let from = 0; from < writes.length && (failure === undefined || this.server.isUp); from += AT_ONCE) {
@@ -196,8 +230,8 @@ export class MissedWrites {
   }
 
   /**
-   * Finds out with a single write whether the refusals have ended, because hosted services bill commands. The writes take turns, so
-   * one that is always refused does not block the others.
+   * Checks whether the server accepts writes again by sending just one, because hosted services bill per command. The
+   * writes take turns, so one that's always rejected doesn't block the others.
    */
   async #tryOne(): Promise<CacheError | undefined> {
     const lastAttemptOf = (write: MissedWrite): number => this.#lastAttempts.get(write) ?? 0
@@ -211,7 +245,8 @@ export class MissedWrites {
 
   async #send(write: MissedWrite): Promise<CacheError | undefined> {
     if (this.#writes.get(placeOf(write)) !== write) return undefined
-    // A write that comes too early is sent all the same, for the parts that are gone. It stays, and is sent again at the end.
+    // Send an `isLast` write even if other writes are pending, to invalidate the parents of child entries that are
+    // already gone. It stays queued and is sent again at the end.
     const isEarly = write.isLast && this.hasEarlierWrites
     if (isEarly && this.#arrivedEarly.has(write)) return undefined
     this.#lastAttempts.set(write, ++this.#attempts)
@@ -224,7 +259,7 @@ export class MissedWrites {
     return undefined
   }
 
-  /** @param write - one that is in the queue */
+  /** @param write - must currently be in the queue */
   remove(write: MissedWrite): void {
     this.#writes.delete(placeOf(write))
     this.#wide.delete(write)
@@ -236,7 +271,7 @@ export class MissedWrites {
   }
 }
 
-/** The queue holds one write in each place. */
+/** Returns a write's key in the queue, which holds at most one write per lane and ID. */
 function placeOf({ id, lane }: Pick<MissedWrite, 'id' | 'lane'>): string {
   return lane === undefined ? id : `${lane} ${id}`
 }

@@ -2,20 +2,20 @@
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { backoffDelay } from '../../transport/backoff.js'
 
-/** The first and the longest pause between pings, ms. */
+/** The initial and maximum delay between pings, in ms. */
 export const PROBES = { base: 50, cap: 1000 }
 /**
- * Hosted services bill commands. So while no call needs a server that keeps refusing, the pauses grow to a tenth of the time that
- * the refusals have lasted, and to 30 seconds at most.
+ * Extra backoff for a server that keeps rejecting commands, because hosted services bill per command. While no call
+ * needs the server, the ping interval grows to 10% of the time since the rejections began, up to 30 seconds.
  */
 const IDLE_PROBES = { share: 0.1, cap: 30_000 }
 
 export class ProbeTimer {
   #cancel: CancelTimer | undefined
   #count = 0
-  /** Whether the running pause is longer than a call that needs the server should wait. */
+  /** Whether the pending ping uses the extended backoff (`IDLE_PROBES`), which is too long for a call to wait for. */
   #isIdle = false
-  /** Since when the server refuses pings or missed writes, ms on the monotonic clock. */
+  /** When the server started rejecting pings or queued writes, in ms on the monotonic clock. */
   #refusedSince: number | undefined
   #isClosed = false
 
@@ -34,7 +34,7 @@ export class ProbeTimer {
     this.#schedule(PROBES.cap)
   }
 
-  /** Makes sure that a ping follows, after the server has refused one, or has refused a missed write. */
+  /** Schedules a ping, with extended backoff, after the server rejected a ping or a queued write. */
   afterRefusal(): void {
     const now = this.deps.clock.now()
     this.#refusedSince ??= now
@@ -42,12 +42,12 @@ export class ProbeTimer {
     this.#schedule(Math.max(PROBES.cap, idlePause))
   }
 
-  /** Called when the server has taken all its missed writes. */
+  /** Called when the server has accepted all of its queued writes. */
   refusalsEnded(): void {
     if (this.#refusedSince !== undefined) this.reset()
   }
 
-  /** Begins again with the shortest pause. */
+  /** Resets the backoff to the shortest delay. */
   reset(): void {
     this.#count = 0
     this.#refusedSince = undefined
