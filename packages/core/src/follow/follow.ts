@@ -1,19 +1,19 @@
 /**
- * Starts a follower: checks its options, wires up its parts, and returns the application's `Follower`.
+ * Starts a follower: validates the options, wires up the components, and returns the public `Follower` object.
  *
- * A *follower* polls a database's log of changes, and invalidates the cache entries that were made of the changed rows
- * (change data capture). `poller.ts` decides when to poll, and `invalidator.ts` does the work. Terms of this folder:
+ * A *follower* polls a database's change log and invalidates the cache entries that depend on the changed rows (change
+ * data capture). `poller.ts` decides when to poll, and `invalidator.ts` does the work. This folder uses these terms:
  *
- * - *source*: the access to one database. As a string, `source` identifies the server and its log.
- * - *snapshot*: a position in that log, as text.
+ * - *source*: the adapter for one database. A string named `source` identifies the server and its log.
+ * - *snapshot*: a position in that log, as a string.
  * - *cursor*: the snapshot up to which the cache has been invalidated.
- * - *step*: one poll, its invalidations, and the move of the cursor.
- * - *reset*: the invalidation of all followed entries, because no cursor is usable.
- * - *lag*: how far the cache may be behind the database. All commits older than the lag have been invalidated.
+ * - *step*: one cycle of polling, invalidating, and advancing the cursor.
+ * - *reset*: invalidating all followed entries because there's no usable cursor.
+ * - *lag*: how far the cache may be behind the database. All commits older than the lag have been processed.
  * - *catalog*: the definitions of the followed tables, as the database reports them.
- * - *key*: a column with a value, such as `author_id=7`. It is part of a tag, and is not a cache key.
- * - *spelling*: the text of a value in a key. The application and the log must arrive at the same text.
- * - *followed entry*, *followed load*: an entry or load with a tag of a followed table.
+ * - *key*, *row key*: a column and a value, such as `author_id=7`. It's part of a tag, not a cache key.
+ * - *spelling*: how a value is normalized in a row key. The application and the log must produce the same string.
+ * - *followed entry*, *followed load*: an entry or load that's tagged with a followed table or its rows.
  */
 import { CacheClosedError, CacheConfigError, CacheKeyError } from '@mtaio/exceptions'
 import { systemClock, withTimeout } from '../async/clock.js'
@@ -32,7 +32,7 @@ import { checkTables, type FollowedTables, type Table } from './tables.js'
 import { rowTags, tableTag } from './tags.js'
 import type { ColumnValue } from './values.js'
 
-/** The options that all followers have. Each database documents them in its own type. */
+/** The options common to all followers. See `PostgresOptions` and `MysqlOptions` for details. */
 interface FollowOptions<Tables extends FollowedTables = FollowedTables> {
   tables: Tables
   interval?: Duration | undefined
@@ -42,47 +42,72 @@ interface FollowOptions<Tables extends FollowedTables = FollowedTables> {
 /** The settings from which a database's module creates its `Source`. */
 export interface SourceSettings extends Timing {
   readonly tables: readonly Table[]
-  /** How long an answer of the database is waited for, ms. */
+  /** The timeout for each database response, in milliseconds. */
   readonly timeout: number
   readonly loadLimit: LoadLimit
-  /** Whether the cache may hold entries of other processes. */
+  /** Whether the cache may contain entries written by other processes. */
   readonly isShared: boolean
 }
 
-/** Columns, each with a value or a list of values. */
+/**
+ * Selects rows for `follower.rows` by mapping each column to a value or an array of values, such as `{ id: [7, 8] }`. A
+ * row matches if it has any of the values in the corresponding column.
+ */
 export type RowFilter<Column extends string = string> = {
   readonly [Name in Column]?: ColumnValue | readonly ColumnValue[]
 }
 
-/** A follower of a database. Its functions need no `this`. */
+/**
+ * Polls a database for changes and invalidates the cache entries that depend on them. Tag your entries with `rows` or
+ * `table`. The methods don't use `this`, so you can destructure them.
+ */
 export interface Follower<Tables extends FollowedTables = FollowedTables> extends AsyncDisposable {
   /**
-   * Returns the tags for an entry that is made of the rows with this value in a column. A row that gets the value later
-   * invalidates the entry too. With several values or columns, a change of a row that has any of them counts. More than
-   * 500 distinct values count as the whole table.
+   * Returns the tags for an entry that depends on the rows with a given column value. The entry is invalidated when a
+   * matching row changes, including a row that gets the value later.
    *
-   * @throws CacheConfigError for a table or column that is not followed; CacheKeyError for a value that does not suit
-   *   its column
+   * Multiple values and columns are combined with OR. With more than 500 distinct values (slightly fewer for MySQL),
+   * any change to the table invalidates the entry.
+   *
+   * @throws `CacheConfigError` if the table or column isn't listed in the `tables` option.
+   * @throws `CacheKeyError` if `where` is empty, or a value is invalid for its column's type.
+   * @throws `CacheClosedError` if the follower is closed.
    * @example
-   * await cache.getOrSet('posts-of:7', findPosts, { tags: follower.rows('posts', { author_id: 7 }) })
+   * declare const follower: PostgresFollower
+   * const tags = follower.rows('users', { id: 7 })
+   * const user = await cache.getOrSet('user:7', () => db.findUser(7), { tags })
    */
   rows<Name extends keyof Tables & string>(table: Name, where: RowFilter<Tables[Name][number]>): string[]
-  /** Returns the tags for an entry that any change of the table invalidates. @throws CacheConfigError if it is not followed */
+  /**
+   * Returns the tags for an entry that depends on a whole table. Any change to the table invalidates the entry.
+   *
+   * @throws `CacheConfigError` if the table isn't listed in the `tables` option.
+   * @throws `CacheClosedError` if the follower is closed.
+   */
   table(table: keyof Tables & string): string[]
   /**
-   * Resolves when all that was committed before the call has been invalidated, in the near cache of this process, too. Concurrent
-   * calls share a poll.
+   * Polls the database, and resolves once the entries affected by all earlier commits have been invalidated, including
+   * in this process's near cache. Call it when you need to read your own writes. Concurrent calls share a poll.
    *
-   * @throws CacheConnectionError if the database or the cache cannot be reached. Catch it after a write: the write is committed, and
-   *   a later poll invalidates its entries.
+   * @throws `CacheConnectionError` if the database or the cache is unavailable. Catch this error after a write: the
+   *   write has already committed, and a later poll will invalidate the affected entries.
+   * @throws `CacheClosedError` if the follower is closed.
+   * @example
+   * declare const follower: PostgresFollower
+   * await db.rename(7, 'Ada')
+   * await follower.sync().catch(console.error)
    */
   sync(): Promise<void>
+  /** Returns the follower's current lag, in seconds, and its poll, invalidation, and reset counters. */
   getStats(): FollowerStats
-  /** Stops polling, and removes the followed entries of a local cache. Closing the cache also closes the follower. */
+  /**
+   * Stops polling. In an in-memory cache, this also deletes the entries tagged with the followed tables. Closing the
+   * cache closes the follower automatically.
+   */
   close(): Promise<void>
 }
 
-/** A running follower, with the internal parts that the module of its database may need for further features. */
+/** A running follower, plus the internals needed by database-specific features such as query caching. */
 export interface Started<Tables extends FollowedTables, S> {
   readonly follower: Follower<Tables>
   readonly source: S
@@ -93,20 +118,20 @@ export interface Started<Tables extends FollowedTables, S> {
 const DEFAULT_INTERVAL = 100
 const DEFAULT_MAX_LAG = 5000
 /**
- * The least `maxLag`, in intervals. If the process that polls for a shared cache stops, another one takes over only
- * after two intervals.
+ * The minimum `maxLag`, in polling intervals. If the process that polls for a shared cache stops, it takes two
+ * intervals for another process to take over.
  */
 const MIN_LAG_INTERVALS = 3
-/** The least timeout of a query, ms. The timeout is otherwise `maxLag`, which may be too short for a busy server. */
+/** The minimum query timeout, in milliseconds. Using `maxLag` alone could be too short for a busy server. */
 const MIN_QUERY_TIMEOUT = 5000
 /**
- * How long a poll may wait for its answer before `LoadLimit` limits the concurrent followed loads, ms. A fifth of
- * `maxLag` applies if that is shorter.
+ * How long a poll can be delayed before `LoadLimit` starts limiting concurrent loads, in milliseconds. A fifth of
+ * `maxLag` is used instead if that's shorter.
  */
 const MAX_POLL_WAIT = 500
 /**
- * With more distinct keys (a column with a value) than this, `rows` returns the tag of the whole table. The limit is
- * half of the tags that an entry can have.
+ * Above this many distinct column-value pairs, `rows` falls back to the whole table's tag. This is half the maximum
+ * number of tags per entry.
  */
 const MAX_VALUES = 500
 
@@ -191,7 +216,8 @@ function tagsOfRows(dialect: Dialect, { name, columns }: Table, state: TableStat
   if (unknown !== undefined) {
     throw new CacheConfigError(`${name} is not followed by the column ${quoted(unknown)}: add it to the option tables`)
   }
-  // A table with a problem may spell its keys differently. Its table tag is safe, and lets the application go on.
+  // If the table is misconfigured, its row tags may not match what the database logs. The whole table's tag is always
+  // safe, and keeps the application working.
   if (state.problem !== undefined) return [tableTag(dialect.tagPrefix, name)]
   const cells = conditions.flatMap(([column, given]) => {
     const values: readonly unknown[] = Array.isArray(given) ? given : [given]

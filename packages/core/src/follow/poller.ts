@@ -1,11 +1,13 @@
 /**
- * Decides when to poll, and knows the lag.
+ * Schedules polls and tracks the lag, which is how far the cache may be behind the database.
  *
- * While the lag is above `maxLag`, this process treats the followed entries as stale. It removes nothing, and goes on storing loads:
- * the poll that catches up invalidates exactly what has changed meanwhile, and the other entries are served again.
+ * While the lag exceeds `maxLag`, this process treats entries from the followed tables as stale. It doesn't delete
+ * them, and it keeps caching loaded values. The poll that catches up invalidates only the entries that changed in the
+ * meantime, and the rest are served again.
  *
- * Of the processes that share a cache, the one that stored the cursor last goes on polling. The others only read the cursor, and take
- * over when it has not moved for two intervals. Two that poll at once repeat work and do no harm, so there is no lock.
+ * When processes share a cache, the last one to store the cursor keeps polling. The others only read the cursor, and
+ * take over if it hasn't been updated for two intervals. No lock is needed, because concurrent polls only duplicate
+ * work.
  */
 import { CacheClosedError, CacheError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
@@ -19,27 +21,39 @@ import type { LoadLimit } from './load-limit.js'
 import { Pruner } from './pruner.js'
 import type { Dialect } from './source.js'
 
-/** Counters since the start, and the lag. */
+/** A follower's current lag, and its counters since it started. */
 export interface FollowerStats {
-  /** Seconds. All that was committed longer ago has been invalidated. `Infinity` before the first poll has succeeded. */
+  /**
+   * How far the cache may be behind the database, in seconds. Entries affected by older commits have been invalidated.
+   * It's `Infinity` until the first poll succeeds.
+   */
   readonly lag: number
-  /** Polls by this process. It makes none while another process polls for a shared cache. */
+  /**
+   * The number of polls run by this process. With a shared cache, background polls are skipped while another process is
+   * polling.
+   */
   readonly polls: number
-  /** Tags that this process has invalidated. */
+  /** The number of tags that this process has invalidated. */
   readonly invalidations: number
-  /** How often the follower has lost its place in the log, and invalidated all followed entries. */
+  /**
+   * The number of times the follower had no usable position in the change log, and so invalidated all entries tagged
+   * with its tables.
+   */
   readonly resets: number
 }
 
-/** The options `interval` and `maxLag`, in ms. */
+/** The `interval` and `maxLag` options, in milliseconds. */
 export interface Timing {
   readonly interval: number
   readonly maxLag: number
 }
 
-/** How often a background poll checks the catalog for changed tables, ms. The check costs more than the poll itself. */
+/** How often background polls check for schema changes, in milliseconds. The check costs more than the poll itself. */
 const CATALOG_INTERVAL = 1000
-/** A `sync` that has waited this long checks whether the cache answers, ms. Most calls end sooner, and cost no extra read. */
+/**
+ * How long `sync` waits before checking that the cache is responding, in milliseconds. Most calls finish sooner and
+ * avoid the extra read.
+ */
 const SYNC_PROBE_DELAY = 100
 const PRUNE_INTERVAL = 10_000
 /**
@@ -51,22 +65,24 @@ const SHARED_EXPIRY_LAGS = 6
 
 export class Poller implements Guarded {
   isClosed = false
-  /** All that was committed before this time has been invalidated. */
+  /** The entries affected by all commits before this time have been invalidated. */
   #currentAsOf = -FOREVER
-  /** When the followed entries of a shared cache are expired, if the lag lasts until then. */
+  /** When to expire the followed tables' entries in a shared cache, if the follower is still lagging by then. */
   #sharedExpiryAt = FOREVER
   #catalogDueAt = 0
   readonly #pruner: Pruner
   /**
-   * The error of the latest failed poll at the start or on the timer, until a poll succeeds. A `sync()` of the
-   * application only rejects, and does not set this.
+   * The error from the latest failed startup or background poll, cleared when a poll succeeds. If the application's own
+   * `sync()` call fails, it rejects without setting this field.
    */
   #failure: unknown
-  /** Whether the followed entries count as stale. */
+  /** Whether the lag exceeds `maxLag`, so that entries from the followed tables are treated as stale. */
   #isLagging = false
   /** Resolves when the last queued task has ended, and never rejects. Tasks run one after another. */
   #queue: Promise<unknown> = Promise.resolve()
-  /** The step of `sync` that has not begun yet. Later callers share it. */
+  /**
+   * The queued `sync` poll that hasn't started yet. Later callers can share it, because it will see their commits too.
+   */
   #nextSync: Promise<void> | undefined
   #isPolling = false
   #isReadingCursor = false
@@ -102,7 +118,7 @@ export class Poller implements Guarded {
       await this.#step(true)
       await this.dependencies.cursors.catchUp()
     })
-    // Unlike the timed polls, a caller who waits keeps the process alive.
+    // Keep the process alive while the caller is waiting, which background polls don't do.
     return withTimeout(systemClock, this.#unlessCacheFails(this.#nextSync), FOREVER, () => undefined)
   }
 
@@ -115,8 +131,9 @@ export class Poller implements Guarded {
   }
 
   /**
-   * Tells the guard when the lag has crossed `maxLag`, and reports the start of such a lag. The guard calls this before
-   * each lookup that may load, because a process that was blocked or frozen may get a request before its timers run.
+   * Notifies the tag guard when the lag crosses `maxLag`, and reports an error when it rises above it. The guard calls
+   * this before every lookup that may load, because a process that was blocked or frozen can receive a request before
+   * its timers fire.
    */
   checkLag(): void {
     const isLagging = this.excessLag() > 0
@@ -135,15 +152,15 @@ export class Poller implements Guarded {
     return Object.freeze({ lag: this.#lag() / 1000, ...this.invalidator.counts })
   }
 
-  /** Stops polling, and waits for the step under way. */
+  /** Stops polling and waits for any in-flight poll to finish. */
   async close(): Promise<void> {
     if (!this.isClosed) {
       this.isClosed = true
       this.#cancelTick?.()
       this.#guard?.unregister()
       this.loadLimit.lift()
-      // End the lag only after `invalidator.close()` has removed a local cache's entries. The step under way may hang,
-      // and entries that count as stale must stay so until then.
+      // Clear the lagging flag only after `invalidator.close()` has deleted a local cache's entries. An in-flight poll
+      // may hang, and stale entries must not be served as fresh in the meantime.
       void this.#enqueue(() => this.invalidator.close().finally(() => this.#guard?.setLagging(false)))
     }
     await withTimeout(systemClock, this.#queue, FOREVER, () => undefined)
@@ -164,12 +181,13 @@ export class Poller implements Guarded {
       })
   }
 
-  /** Does the work of one tick: runs a step, unless another process is polling for the shared cache. */
+  /** Runs one background poll, unless another process is already polling for the shared cache. */
   async #poll(): Promise<void> {
     const began = systemClock.now()
     if (await this.#isPolledByOther()) return this.loadLimit.endPoll()
     await this.#step(began >= this.#catalogDueAt, true)
-    // If the lag is still too high, the answer came late. Poll again at once, because stale entries cause loads.
+    // If the lag is still too high, the response was slow. Poll again immediately, because stale entries cause extra
+    // loads.
     if (this.#isLagging) await this.#step(false)
     this.#pruner.pruneIfDue()
   }
@@ -204,8 +222,8 @@ export class Poller implements Guarded {
   }
 
   /**
-   * Waits for the step of `sync`, but rejects if a probing read of the cache fails meanwhile. If the cache hangs, the
-   * caller would otherwise wait for two timeouts: first in the step under way, and then in the caller's own step.
+   * Waits for a `sync` poll, but rejects early if a test read from the cache fails. Otherwise, an unresponsive cache
+   * would make the caller wait for two timeouts: one for the in-flight poll, and one for its own.
    */
   #unlessCacheFails(step: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
@@ -214,9 +232,7 @@ export class Poller implements Guarded {
     })
   }
 
-  /**
-   * Runs `Invalidator.step`, which explains the parameters. If it succeeds, the lag counts from the start of the step.
-   */
+  /** Runs `Invalidator.step` with the same arguments. On success, the lag is measured from when the step started. */
   async #step(comparesCatalog: boolean, hasReadCursor = false): Promise<void> {
     const began = systemClock.now()
     try {
@@ -229,11 +245,14 @@ export class Poller implements Guarded {
     }
   }
 
-  /** Expires the followed entries for all processes. This is repeated while the lag lasts, because loads go on storing entries. */
+  /**
+   * Expires the followed tables' entries for all processes. This repeats for as long as the follower lags, because
+   * loads keep caching new entries.
+   */
   #expireShared(): void {
     this.#sharedExpiryAt = this.#nextSharedExpiry()
-    // A failure is ignored: an unreachable cache serves no entries, and once it is back, the cursor says what to
-    // invalidate.
+    // It's safe to ignore a failure: an unreachable cache can't serve entries, and once it recovers, invalidation
+    // resumes from the stored cursor.
     this.invalidator.expireUnpolled(SHARED_EXPIRY_LAGS * this.timing.maxLag).catch(() => undefined)
   }
 
@@ -253,8 +272,8 @@ export class Poller implements Guarded {
   }
 
   /**
-   * Records a failed poll, and reports the first of consecutive failures. A refusal by the server is also reported if
-   * it follows an outage, because only the refusal's error says what to correct.
+   * Records a failed poll, and reports only the first in a series of failures. If the server rejects the follower after
+   * an outage, that's reported too, because only that error explains what to fix.
    */
   #failed(error: unknown): void {
     if (this.isClosed || error instanceof CacheClosedError) return

@@ -1,16 +1,18 @@
-/** The tables that an application follows: their names as it writes them, and as SQL spells them. */
+/** Validates the `tables` option and converts its table names to SQL identifiers. */
 import { invalid, isRecord, isText, quoted, valid } from '../input/checks.js'
 
 /**
- * Tables by name, each with the columns by which `rows` may select. Names are spelled as in the catalog, so case counts: `'User'`,
- * `'billing.plans'`. A name that has a dot in it takes double quotes: `'"v1.users"'`.
+ * Maps each table name to the columns that `follower.rows` can filter by, such as `{ users: ['id'] }`.
+ *
+ * Write names exactly as they appear in the database catalog, including case: `'User'` or `'billing.plans'`. If a name
+ * itself contains a dot, wrap it in double quotes: `'"v1.users"'`.
  */
 export type FollowedTables = { readonly [table: string]: readonly string[] }
 
 export interface Table {
   /** The table's name as the application writes it. */
   readonly name: string
-  /** The table's name as `regclass` reads it, with quotes if they are needed. */
+  /** The table's name in PostgreSQL's `regclass` syntax, quoted if necessary. */
   readonly identifier: string
   readonly columns: readonly string[]
 }
@@ -18,7 +20,7 @@ export interface Table {
 const NAME_PART = '("(?:[^"\\0]|"")+"|[^".\\0]+)'
 const TABLE_NAME = new RegExp(`^(?:${NAME_PART}\\.)?${NAME_PART}$`)
 
-/** @throws CacheConfigError unless it is a record of at least one table, each with a list of columns */
+/** @throws `CacheConfigError` unless `tables` maps at least one table name to an array of column names. */
 export function checkTables(tables: FollowedTables): Table[] {
   const entries = isRecord(tables) ? Object.entries(tables) : []
   valid(entries.length > 0, 'tables', "an object of tables and their columns, such as { users: ['id'] }", tables)
@@ -29,7 +31,7 @@ export function checkTables(tables: FollowedTables): Table[] {
   })
 }
 
-/** Returns the schema, if a checked name has one, and the table, both without quotes. */
+/** Splits a validated table name into `[schema, table]` or `[table]`, and removes any quotes. */
 export function partsOf(name: string): string[] {
   const parts = TABLE_NAME.exec(name)!.slice(1).filter(isText)
   return parts.map((part) => part.replace(/^"|"$/g, '').replaceAll('""', '"'))

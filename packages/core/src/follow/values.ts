@@ -1,15 +1,15 @@
-/** The spellings of readers' values that all databases share. */
+/** Normalizes the values passed to `follower.rows` for use in tags. Shared by PostgreSQL and MySQL. */
 
-/** A value that a column is compared with. `null` selects the rows in which the column is null. */
+/** A column value to match in `follower.rows`. `null` matches the rows where the column is `NULL`. */
 export type ColumnValue = string | number | bigint | boolean | Uint8Array | null
 
 export function textOf(value: unknown): string | undefined {
-  // Drivers send half of a surrogate pair as the replacement character.
+  // Drivers send a lone surrogate as the replacement character, so that's what the database stores.
   if (typeof value === 'string') return value.replace(/\p{Surrogate}/gu, '\uFFFD')
   return typeof value === 'bigint' || Number.isSafeInteger(value) ? String(value) : undefined
 }
 
-/** Leaves out a plus sign and the zeros at both ends. */
+/** Normalizes a decimal number by removing any plus sign, leading zeros, and trailing fractional zeros. */
 export function decimalOf(value: unknown): string | undefined {
   const isExact = typeof value === 'number' && Math.abs(value) <= Number.MAX_SAFE_INTEGER
   const text = (isExact ? String(value) : textOf(value))?.trim() ?? ''
@@ -21,7 +21,7 @@ export function decimalOf(value: unknown): string | undefined {
   return sign === '-' && digits !== '0' ? `-${digits}` : digits
 }
 
-/** PostgreSQL also reads capitals, braces, and hyphens in other places. */
+/** Normalizes a UUID, because PostgreSQL also accepts uppercase digits, braces, and nonstandard hyphenation. */
 export function uuidOf(value: unknown): string | undefined {
   const digits = matching(textOf(value)?.replace(/[{}-]/g, ''), /^[0-9a-f]{32}$/i)
   return digits?.toLowerCase().replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')

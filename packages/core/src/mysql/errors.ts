@@ -1,10 +1,14 @@
 import { CacheConfigError } from '@mtaio/exceptions'
 
-/** The server lacks something that following needs: a setting, a table or a right. Its code is `'MYSQL_SETUP'`. */
+/**
+ * Thrown when the server is missing a setting, table, or privilege that `followMysql` needs. Its `code` is
+ * `'MYSQL_SETUP'`.
+ */
 export class MysqlSetupError extends CacheConfigError {
-  /** The SQL that adds what is missing, for an administrator to run. It is empty if no SQL can. */
+  /** The SQL that an administrator can run to fix the problem, or an empty string if there is none. */
   readonly sql: string
 
+  /** Creates a setup error. If you pass `sql`, it's also appended to the message. */
   constructor(message: string, sql = '') {
     super(sql === '' ? message : `${message}. Run: ${sql}`, { code: 'MYSQL_SETUP' })
     this.name = 'MysqlSetupError'
@@ -12,7 +16,7 @@ export class MysqlSetupError extends CacheConfigError {
   }
 }
 
-/** The numbers of errors, by their names in the servers' error references. */
+/** Server error numbers, named as in the MySQL and MariaDB error references. */
 const SERVER_ERRORS = {
   ER_DBACCESS_DENIED_ERROR: 1044,
   ER_ACCESS_DENIED_ERROR: 1045,
@@ -29,32 +33,40 @@ const SERVER_ERRORS = {
   ER_USER_LIMIT_REACHED: 1226,
 } as const
 
-/** Whether the server has answered with one of these errors. */
+/** Whether `error` is one of the named server errors. */
 export function isServerError(error: unknown, ...names: (keyof typeof SERVER_ERRORS)[]): boolean {
   return names.some((name) => Object(error).errno === SERVER_ERRORS[name])
 }
 
-/** The codes of a lost connection: the system's, such as `ECONNREFUSED`, those of Node's streams, and the driver's. */
+/** Matches the lost-connection error codes from the OS (such as `ECONNREFUSED`), Node.js streams, and the driver. */
 const LOST_CONNECTION = /^(E[A-Z]+$|ERR_STREAM_|ERR_SOCKET_|PROTOCOL_)/
-/** If a connection ends while TLS is negotiated, the driver overwrites the error's code, and only Node's message is left. */
+/**
+ * If a connection drops during the TLS handshake, the driver overwrites the error code, so only this Node.js message
+ * identifies the cause.
+ */
 const LOST_BEFORE_TLS = /socket disconnected before secure TLS/
 
 /**
- * Whether `mysql2` has reached a server, and has itself broken off the login, as it does for an unknown certificate or plugin.
+ * Whether `mysql2` reached a server but aborted the login itself, for example because of an untrusted certificate or an
+ * unknown authentication plugin.
  *
- * A rejected `createConnection` does not tell how far it got, and new releases add reasons to give up. So this holds for each error
- * of the driver that neither the server nor the network has caused. The errors of those two have a number, or a known code.
+ * `createConnection` errors don't say how far the login got, and new driver versions add reasons to abort. This
+ * therefore matches every driver error except server and network errors, which have an `errno` or a known code.
  *
  * @see `lib/commands/client_handshake.js` and `createConnection` in `promise.js`
  */
 export function isAbandonedLogin(error: unknown): boolean {
   const { code, errno, fatal, message } = Object(error)
-  // `connect` may also fail in the application's own code. Older drivers reject with a copy that has `sqlState`, but not `fatal`.
+  // Exclude errors from the application's own code in `connect`. Older drivers reject with a copy of the error that has
+  // `sqlState` but not `fatal`.
   const isOfDriver = typeof code === 'string' && (fatal === true || 'sqlState' in Object(error))
   return isOfDriver && errno === undefined && !LOST_CONNECTION.test(code) && !LOST_BEFORE_TLS.test(message)
 }
 
-/** Whether a server was reached, and has said no or does not suit. Errors of the network have a negative number, or none. */
+/**
+ * Whether the failure is a rejection or a configuration problem rather than an outage. Server errors have a positive
+ * `errno`, while network errors have a negative one or none.
+ */
 export function isRefusal(error: unknown): boolean {
   return error instanceof CacheConfigError || Object(error).errno > 0 || isAbandonedLogin(error)
 }

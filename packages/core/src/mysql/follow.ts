@@ -1,4 +1,4 @@
-/** `followMysql`: the follower over the binary log. */
+/** Implements `followMysql`, which invalidates cache entries by reading the binary log. */
 import type { Cache, Duration } from '../cache.js'
 import { type Follower, follow } from '../follow/follow.js'
 import type { Dialect } from '../follow/source.js'
@@ -10,17 +10,29 @@ import type { MysqlTable } from './layout.js'
 import { BinlogSource } from './source.js'
 import { keysOfValue } from './spelling.js'
 
+/** Options for {@link followMysql}. */
 export interface MysqlOptions<Tables extends MysqlTables = MysqlTables> {
-  /** The tables, each with the columns by which `rows` may select. A table outside of the connection's database is named `'database.table'`. */
+  /**
+   * Maps each table to the columns that `rows` can filter by. For a table outside the connection's default database,
+   * use `'database.table'`.
+   */
   tables: Tables
   /**
-   * Opens a new connection of `mysql2` to the server that loads read from: `() => mysql.createConnection({ uri, ssl })`. The follower
-   * keeps two connections, opens a third for a moment once per `maxLag`, and ends them all itself.
+   * Opens a new `mysql2` connection to the server that your loaders read from:
+   * `() => mysql.createConnection({ uri, ssl })`. The follower keeps two connections open, briefly opens a third once
+   * per `maxLag`, and closes them all itself.
    */
   connect: () => object | PromiseLike<object>
-  /** Time between polls. A change is invalidated about this long after its commit at the latest. @defaultValue '100ms' */
+  /**
+   * The time between polls, in seconds or as a duration string. Entries are normally invalidated within about this long
+   * after a commit. @defaultValue '100ms'
+   */
   interval?: Duration | undefined
-  /** When no poll has succeeded for this long, followed entries count as stale in this process. At least three intervals. @defaultValue 5 seconds, or three intervals if that is longer */
+  /**
+   * If no poll succeeds for this long (in seconds or as a duration string), this process treats entries tagged with the
+   * followed tables as stale. It must be at least three times `interval`. @defaultValue 5 seconds, or three intervals
+   * if that is longer
+   */
   maxLag?: Duration | undefined
 }
 
@@ -37,15 +49,22 @@ const MYSQL: Dialect<MysqlTable> = {
 }
 
 /**
- * Invalidates entries of `cache` when rows change in MySQL or MariaDB, whoever writes them. It reads the binary log, and writes nothing
- * to the database. Resolves after the first poll. Later failures are `'error'` events of the cache. The follower keeps no process alive.
+ * Invalidates cache entries when rows change in MySQL or MariaDB, even if another program changes them (change data
+ * capture). It reads the binary log and never writes to the database.
  *
- * @param cache - any cache or namespace. Tags do not reach into its namespaces: each needs a follower of its own.
- * @throws MysqlSetupError with the setting, table or right that the server lacks; CacheConfigError for invalid options;
- *   CacheConnectionError if the database cannot be reached
+ * After the first poll, it resolves to a *follower*, whose `rows` and `table` methods return the tags for your entries.
+ * Later failures are emitted as `'error'` events on the cache. The follower doesn't keep the process alive.
+ *
+ * @param cache - Any cache or namespace. Tags don't apply to nested namespaces, so each one needs its own follower.
+ * @throws `MysqlSetupError` if the server is missing a required setting, table, or privilege.
+ * @throws `CacheConfigError` if an option is invalid.
+ * @throws `CacheConnectionError` if the database is unreachable.
  * @example
- * const follower = await followMysql(cache, { tables: { users: ['id'] }, connect: () => mysql.createConnection(url) })
- * await cache.getOrSet('user:7', findUser, { tags: follower.rows('users', { id: 7 }) })
+ * import { createConnection } from 'mysql2/promise'
+ * const connect = () => createConnection(url)
+ * const follower = await followMysql(cache, { tables: { users: ['id'] }, connect })
+ * const tags = follower.rows('users', { id: 7 })
+ * const user = await cache.getOrSet('user:7', () => db.findUser(7), { tags })
  */
 export async function followMysql<const Tables extends MysqlTables>(
   cache: Cache,

@@ -1,4 +1,4 @@
-/** `@mtaio/core/mysql`: invalidates entries when rows change in MySQL or MariaDB, whoever writes them. */
+/** `@mtaio/core/mysql` invalidates cache entries when rows change in MySQL or MariaDB, by reading the binary log. */
 
 export type { Follower as MysqlFollower, RowFilter } from '../follow/follow.js'
 export type { FollowerStats as MysqlStats } from '../follow/poller.js'

@@ -1,4 +1,4 @@
-/** `followPostgres`: the follower over triggers. */
+/** Implements `followPostgres`, which invalidates cache entries by polling a change log that triggers write to. */
 import type { Cache, Duration } from '../cache.js'
 import { type Follower, follow } from '../follow/follow.js'
 import type { Dialect } from '../follow/source.js'
@@ -10,18 +10,30 @@ import { type PostgresQuery, Queries } from './queries.js'
 import { TriggerSource } from './source.js'
 import { keyOf } from './spelling.js'
 
+/** Options for {@link followPostgres}. */
 export interface PostgresOptions<Tables extends PostgresTables = PostgresTables> {
-  /** The tables, each with the columns by which `rows` may select: what `postgresSetup` was given, or a part of it. */
+  /**
+   * Maps each table to the columns that `rows` can filter by. Use the tables and columns that you passed to
+   * `postgresSetup`, or a subset of them.
+   */
   tables: Tables
   /**
-   * Runs a query on the server that loads read from: `(text, values) => polls.query(text, values)`. Let its connection end after a few
-   * seconds, with `maxLifetimeSeconds` of `pg` or `max_lifetime` of Postgres.js. Otherwise the polls stay on the former primary when
-   * the database's address moves, and old rows are served without an error.
+   * Runs a query on the server that your loaders read from: `(text, values) => polls.query(text, values)`. Limit the
+   * connection's lifetime to a few seconds, using `maxLifetimeSeconds` in `pg` or `max_lifetime` in Postgres.js.
+   * Otherwise, if the database's address moves to another server, the follower keeps polling the old primary and the
+   * cache silently serves stale data.
    */
   query: PostgresQuery
-  /** Time between polls. A change is invalidated about this long after its commit at the latest. @defaultValue '100ms' */
+  /**
+   * The time between polls, in seconds or as a duration string. Entries are normally invalidated within about this long
+   * after a commit. @defaultValue '100ms'
+   */
   interval?: Duration | undefined
-  /** When no poll has succeeded for this long, followed entries count as stale in this process. At least three intervals. @defaultValue 5 seconds, or three intervals if that is longer */
+  /**
+   * If no poll succeeds for this long (in seconds or as a duration string), this process treats entries tagged with the
+   * followed tables as stale. It must be at least three times `interval`. @defaultValue 5 seconds, or three intervals
+   * if that is longer
+   */
   maxLag?: Duration | undefined
 }
 
@@ -35,22 +47,30 @@ export const POSTGRES: Dialect<TableState> = {
   snapshotPattern: /^\d+:\d+:[\d,]*$/,
   keysOf(table, { spellings, labels }, column, value) {
     const key = keyOf(table, column, spellings.get(column)!, value)
-    // No trigger records an ORM's own name for the value of an enum. It is no error, because the value may be new.
+    // An unknown enum value may be an ORM's alias, which triggers never record, so fall back to the whole table's tag.
+    // Don't throw, because it could also be a newly added value.
     return value !== null && labels.get(column)?.includes(String(value)) === false ? null : [key]
   },
 }
 
 /**
- * Invalidates entries of `cache` when rows change in PostgreSQL, whoever writes them. Resolves after the first poll. Later failures
- * are `'error'` events of the cache. The follower keeps no process alive.
+ * Invalidates cache entries when rows change in PostgreSQL, even if another program changes them (change data capture).
+ * It polls a change log written by triggers, so first run the SQL from `postgresSetup` in a migration.
  *
- * @param cache - any cache or namespace. Tags do not reach into its namespaces: each needs a follower of its own.
- * @throws PostgresSetupError with the SQL that the database lacks; CacheConfigError for invalid options; CacheConnectionError if the
- *   database cannot be reached
+ * After the first poll, it resolves to a *follower*, whose `rows` and `table` methods return the tags for your entries.
+ * Later failures are emitted as `'error'` events on the cache. The follower doesn't keep the process alive.
+ *
+ * @param cache - Any cache or namespace. Tags don't apply to nested namespaces, so each one needs its own follower.
+ * @throws `PostgresSetupError` if the database isn't set up. The error's `sql` property contains the SQL to run.
+ * @throws `CacheConfigError` if an option is invalid.
+ * @throws `CacheConnectionError` if the database is unreachable.
  * @example
- * const polls = new Pool({ maxLifetimeSeconds: 5 }).on('error', console.error)
- * const follower = await followPostgres(cache, { tables: { users: ['id'] }, query: (text, values) => polls.query(text, values) })
- * await cache.getOrSet('user:7', findUser, { tags: follower.rows('users', { id: 7 }) })
+ * import { Pool } from 'pg'
+ * const polls = new Pool({ max: 1, maxLifetimeSeconds: 5 }).on('error', console.error)
+ * const query = (text: string, values: string[]) => polls.query(text, values)
+ * const follower = await followPostgres(cache, { tables: { users: ['id'] }, query })
+ * const tags = follower.rows('users', { id: 7 })
+ * const user = await cache.getOrSet('user:7', () => db.findUser(7), { tags })
  */
 export async function followPostgres<const Tables extends PostgresTables>(
   cache: Cache,

@@ -1,4 +1,4 @@
-/** `@mtaio/core/postgres`: invalidates entries when rows change in PostgreSQL, whoever writes them. */
+/** `@mtaio/core/postgres` invalidates cache entries when rows change in PostgreSQL, using triggers and polling. */
 
 export type { Follower as PostgresFollower, RowFilter } from '../follow/follow.js'
 export type { FollowerStats as PostgresStats } from '../follow/poller.js'

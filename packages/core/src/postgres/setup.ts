@@ -1,16 +1,21 @@
-/** The SQL for a migration: the schema `mtaio`, and a call for each table. */
+/** Builds the migration SQL, which creates the `mtaio` schema and calls `mtaio.follow` for each table. */
 
 import { checkTables, type FollowedTables as PostgresTables, type Table } from '../follow/tables.js'
 import { SCHEMA } from './schema.js'
 
 /**
- * Returns the SQL that makes PostgreSQL 14 or later record the changes of these tables, for a migration.
+ * Returns the migration SQL that installs the triggers and change log for `followPostgres`. Requires PostgreSQL 14 or
+ * later.
  *
- * It is one statement, and safe to run again. It needs the owner of the tables, and no superuser. It only adds: tables and columns
- * of earlier runs stay followed. Its first lines say how to remove it.
+ * The SQL is a single statement that's safe to run repeatedly. Run it as the owner of the tables; you don't need a
+ * superuser. It's additive, so tables and columns from earlier runs are still tracked. Its opening comment explains how
+ * to uninstall it.
  *
- * @throws CacheConfigError for an invalid name
+ * @param tables - Maps each table to the columns that `follower.rows` can filter by.
+ * @throws `CacheConfigError` if `tables` is empty or contains an invalid name.
  * @example
+ * import { Pool } from 'pg'
+ * const pool = new Pool()
  * await pool.query(postgresSetup({ users: ['id'], posts: ['id', 'author_id'] }))
  */
 export function postgresSetup(tables: PostgresTables): string {
@@ -30,15 +35,16 @@ $mtaio$;
 `
 }
 
-/** Returns the call that gives a table its triggers. */
+/** Returns the SQL function call that installs a table's triggers. */
 export function followCall({ identifier, columns }: Table): string {
   const list = columns.length === 0 ? '' : `, array[${columns.map(literal).join(', ')}]`
   return `mtaio.follow(${literal(identifier)}${list})`
 }
 
 /**
- * Returns a string constant that reads the same under all settings, and cannot end the dollar quotes around it. It also hides what
- * migration tools take for placeholders and separators: `?`, `:name`, `{name}` and `--> statement-breakpoint`.
+ * Returns a SQL string literal that parses the same under all server settings and can't terminate the enclosing dollar
+ * quotes. It also escapes text that migration tools treat as placeholders or separators: `?`, `:name`, `{name}`, and
+ * `--> statement-breakpoint`.
  */
 function literal(text: string): string {
   const doubled = text.replaceAll("'", "''")
