@@ -1,25 +1,31 @@
 /**
- * Payload gives each joined table a new UUID as its alias, so no two of its texts would share a shape or a result. Such
- * an alias gets a number instead. Only the shape, the key and the analysis use the number: the database gets the text
- * as it is.
+ * Replaces UUID table aliases with numbers. Payload CMS generates a new alias for every join, so its queries would
+ * otherwise never share an analysis or a cached result. The numbers are only used for the query shape, the cache key,
+ * and the analysis. The query itself runs unchanged.
  *
- * An alias is renamed only if it cannot become the name of a result's column. If the name was also that of a schema,
- * the analysis of the renamed text fails, and nothing is cached.
+ * An alias is only renamed if it can't become a column name in the result. If a schema has the same name, analyzing the
+ * renamed query fails and nothing is cached.
  */
 import type { Tokens } from './tokens.js'
 
 const UUID = /[0-9a-f]{8}(?:[_-][0-9a-f]{4}){3}[_-][0-9a-f]{12}/i
-/** The end of a quoted UUID. Most texts have none, and this pattern finds that out faster. */
+/** Matches the end of a quoted UUID. It rules out most queries faster than the full pattern does. */
 const END_OF_ALIAS = /[_-][0-9a-f]{12}"/
 const ALIAS = new RegExp(`^"${UUID.source}"$`)
 const QUOTED_NAME = /(?:"[^"]*")+/g
-/** Matches at the alias in `join "table" "alias"`. After `is distinct from "a"`, a name would be that of a column. */
+/**
+ * Matches at the alias in `join "table" "alias"`. It excludes `is distinct from "a" "b"`, where `"b"` is a column
+ * alias.
+ */
 const AT_DEFINITION = /(?<=\b(?:(?<!distinct\s+)from|join)\s+(?:"[^"]*"\.)?"[^"]*"\s+(?:as\s+)?)/iy
 /** Matches at the alias in `"alias"."column"`. */
 const AT_QUALIFIER = /(?<!\.\s*)"[^"]*"\."/y
 const NUMBERED = 'mtaio alias '
 
-/** Returns the same tokens unless each UUID in their code is a table's alias, and only qualifies columns. */
+/**
+ * Replaces UUID aliases with numbered ones. Returns `tokens` unchanged unless every UUID is a table alias that's only
+ * used to qualify columns.
+ */
 export function withNumberedAliases(tokens: Tokens): Tokens {
   if (!tokens.code.some((code) => END_OF_ALIAS.test(code))) return tokens
   if (tokens.code.some((code) => code.includes(NUMBERED))) return tokens
@@ -33,7 +39,8 @@ export function withNumberedAliases(tokens: Tokens): Tokens {
     return `"${NUMBERED}${numbers.get(name)}"`
   }
   const code = tokens.code.map((each) => each.replace(QUOTED_NAME, rename))
-  // A UUID that is left has another use, perhaps without quotes. One that is never defined names a schema or a table.
+  // Any remaining UUID is used in some other way, possibly unquoted. A UUID that's never defined as an alias is a
+  // schema or table name.
   const areAllAliases = defined.size === numbers.size && !code.some((each) => UUID.test(each))
   return areAllAliases ? { values: tokens.values, code } : tokens
 }

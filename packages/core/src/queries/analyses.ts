@@ -1,8 +1,9 @@
 /**
- * Remembers the verdict on each shape, and has new shapes analysed in the background. No query waits for an analysis.
+ * Remembers whether each query shape (the SQL without its values) is cacheable, and has PostgreSQL analyze new shapes
+ * in the background. Queries never wait for an analysis.
  *
- * Analyses use the follower's connection, so they run one at a time, and a poll waits for one at most. Each leaves a
- * few dead rows in the catalog, so their rate is limited, too.
+ * Analyses share the polling connection, so they run one at a time and a poll waits for at most one. They're also rate
+ * limited, because each leaves a few dead rows in the catalog.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
@@ -17,27 +18,39 @@ import { analyse, INSUFFICIENT_PRIVILEGE } from './setup-checks.js'
 import type { Statement } from './shape.js'
 import { always, type ShapeVerdict, unknown, type VerdictByRole, verdictsOn } from './verdict.js'
 
-/** Beyond this number, the shapes that were not used lately are forgotten, and analysed again when they return. */
+/**
+ * The number of query shapes to remember. Those that weren't used recently are evicted, and analyzed again if they
+ * reappear.
+ */
 const MAX_VERDICTS = 10_000
 const MAX_WAITING = 100
-/** A token bucket limits the rate. Its size lets an application have all its queries analysed when it starts. */
+/**
+ * The size of the token bucket that rate limits analyses. It's large enough to analyze an application's queries at
+ * startup.
+ */
 const MAX_BURST = 500
 const ANALYSES_PER_SECOND = 5
 /**
- * After this many analyses, a shape is analysed only when it comes again. An analysis costs several queries, and some
- * programs never send the same shape twice.
+ * After this many analyses, a query shape is only analyzed once it repeats. An analysis costs as much as several
+ * queries, and some applications never send the same shape twice.
  */
 const ANALYSES_AT_FIRST_SIGHT = 200
-/** An analysis can fail for a lock, or for one bad value in the sample. It is repeated after this time, ms. */
+/**
+ * Milliseconds before a failed analysis is retried. The failure may be temporary, such as a lock or one bad value in
+ * the sample query.
+ */
 const RETRY_AFTER = 10_000
-/** An analysis that has seen another catalog than the known one is repeated after the next check of the catalog, ms. */
+/**
+ * Milliseconds before retrying an analysis that saw a different catalog version, which leaves time for the next catalog
+ * check.
+ */
 const RETRY_AFTER_CHANGE = 1000
 
 const NOT_ANALYSED = unknown('it is not analysed yet')
 
-/** The parts of a session that decide the verdict on a shape. */
+/** The session properties that affect whether a query is cacheable. */
 export interface Reader {
-  /** The schemas in which names are looked up, as the text of an array. */
+  /** The effective search path, as a PostgreSQL array literal. */
   readonly path: string
   readonly role: string
 }
@@ -49,7 +62,7 @@ interface Remembered {
 
 export class Analyses {
   readonly #byCatalog = new WeakMap<CatalogSnapshot, RecentMap<Remembered>>()
-  /** The end of the last analysis. It never rejects. */
+  /** Resolves when the last queued analysis finishes. It never rejects. */
   #queue: Promise<void> = Promise.resolve()
   #waiting = 0
   #started = 0
@@ -61,11 +74,11 @@ export class Analyses {
     private readonly problems: Problems,
   ) {}
 
-  /** Returns the verdict on a shape, or `undefined` if `request` would start an analysis. */
+  /** Returns whether a statement is known to be cacheable, or `undefined` if `request` would start an analysis. */
   known(catalog: CatalogSnapshot, { shape, isRepeated }: Statement, { path, role }: Reader): ShapeVerdict | undefined {
     const [verdicts, key] = [this.#verdictsOf(catalog), shape + path]
     const remembered = verdicts.get(key)
-    // Setting a verdict again keeps it among the recent ones.
+    // Set the entry again to mark it as recently used.
     if (remembered !== undefined) verdicts.set(key, remembered, 1)
     const expiresAt = remembered?.expiresAt ?? LONG_AGO
     if (expiresAt === FOREVER || expiresAt > systemClock.now()) return remembered!.verdictFor(role)
@@ -74,7 +87,7 @@ export class Analyses {
     return remembered?.verdictFor(role) ?? NOT_ANALYSED
   }
 
-  /** Returns the verdict on a shape as far as it is known, and starts its analysis if that is due. */
+  /** Returns the current caching verdict for a statement, and starts a background analysis if one is due. */
   request(catalog: CatalogSnapshot, statement: Statement, reader: Reader): ShapeVerdict {
     const known = this.known(catalog, statement, reader)
     if (known !== undefined) return known
@@ -88,18 +101,20 @@ export class Analyses {
       Object.assign(remembered, await this.#analyse(catalog, statement, path))
       this.#waiting--
     }
-    // An ORM behind the follower's `query` could otherwise use the transaction of the caller.
+    // Leave the caller's async context. Otherwise, an ORM behind the follower's `query` function could use the caller's
+    // transaction.
     this.#queue = runDetached(() => this.#queue.then(work))
     return NOT_ANALYSED
   }
 
   async #analyse(catalog: CatalogSnapshot, { sample }: Statement, path: string): Promise<Remembered> {
     if (this.follower.current() !== catalog) return { verdictFor: always(NOT_ANALYSED), expiresAt: LONG_AGO }
-    // The follower reports a database that does not answer.
+    // Ignore errors here, because the follower already reports an unreachable database.
     const answer = await analyse(this.queries, sample, path).catch(() => undefined)
     if (answer !== undefined && !('failure' in answer)) {
       if (answer.definitions && answer.definitions !== catalog.hash) {
-        // A SELECT outside of a scope asks for no check of the catalog, so its analysis would be repeated for good.
+        // Request a catalog check. SELECTs outside `cached` don't trigger one, so this analysis would otherwise be
+        // retried forever.
         this.follower.noteSelect()
         return { verdictFor: always(NOT_ANALYSED), expiresAt: systemClock.now() + RETRY_AFTER_CHANGE }
       }
@@ -118,7 +133,7 @@ export class Analyses {
 
   #tokens(): number {
     const { tokens, at } = this.#bucket
-    // The clock goes back when a test ends its fake timers.
+    // The clock can move backward when a test restores real timers.
     const seconds = Math.max(0, systemClock.now() - at) / 1000
     return Math.min(MAX_BURST, tokens + seconds * ANALYSES_PER_SECOND)
   }

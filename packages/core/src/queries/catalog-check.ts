@@ -1,6 +1,6 @@
 /**
- * Notices DDL and changed rights, which can change what a statement means or who may run it, by a hash of PostgreSQL's
- * catalog. Verdicts and results hold only for the version that they were made with. The follower decides when to check.
+ * Detects DDL and permission changes by hashing PostgreSQL's catalog. They can change what a statement means or who can
+ * run it, so analyses and cached results are only valid for one catalog version. The follower decides when to check.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Cache } from '../cache.js'
@@ -11,15 +11,15 @@ import type { Problems } from './problems.js'
 import { SERVER_SQL, SETTINGS_SQL } from './settings.js'
 import { checkAnalysis, checkFunctions } from './setup-checks.js'
 
-/** One version of the catalog. A new version is a new object. */
+/** One version of PostgreSQL's catalog. Each version is a new object, so versions can be compared by identity. */
 export interface CatalogSnapshot {
   /** The tag of all results that were read with this version. */
   readonly tag: string
-  /** What `mtaio.definitions` has returned. */
+  /** The catalog hash that `mtaio.definitions()` returned. */
   readonly hash: string
-  /** The follower's server and database. */
+  /** Identifies the server and database that the follower is connected to. */
   readonly server: string
-  /** The follower's role, under which statements are analysed. */
+  /** The database role of the polling connection, which also analyzes statements. */
   readonly role: string
   /** The tags of each followed table, by its oid. */
   readonly tagsByOid: ReadonlyMap<string, readonly string[]>
@@ -29,20 +29,27 @@ export interface CheckAnswer {
   readonly server: string
   readonly role: string
   /**
-   * A connection that has only hits does not hear that the server has reloaded its settings, so the follower's count.
+   * The polling connection's settings. They reveal configuration reloads, which a connection that only serves cache
+   * hits wouldn't notice.
    */
   readonly settings: string
-  /** Which transactions have ended. Without a commit the catalog cannot change. */
+  /** The transaction snapshot. If it's unchanged, nothing has committed, so the catalog can't have changed. */
   readonly snapshot: string
   readonly hash: string
 }
 
-/** Returns SQL that is `null` if the server and the snapshot are those of the previous check. */
+/**
+ * Wraps a SQL expression so that it's skipped, yielding `null`, if the server and snapshot haven't changed since the
+ * previous check.
+ */
 export function ifCommitted(expression: string): string {
   return `case when server <> $1::text or snapshot <> $2::text then ${expression} end`
 }
 
-/** Returns the query of a check. @param more - further members of its answer, as SQL whose parameters begin at `$3` */
+/**
+ * Builds the catalog check query. @param more - Additional result fields, as SQL expressions whose parameters start at
+ * `$3`.
+ */
 export function checkQuery(more: Readonly<Record<string, string>>): string {
   const members = Object.entries({
     server: 'server',
@@ -57,14 +64,17 @@ export function checkQuery(more: Readonly<Record<string, string>>): string {
 }
 
 export class CatalogCheck {
-  /** The latest version of the catalog, however old it is. It outlasts a failure, and so do its verdicts. */
+  /**
+   * The last known catalog version, regardless of age. It survives a failed check, so queries don't need to be analyzed
+   * again.
+   */
   latest: CatalogSnapshot | undefined
-  /** Whether the database may have all that cached queries need. */
+  /** `false` if the last check found that the database isn't set up for query caching. */
   isSetUp = true
-  /** The answer that was accepted last, unless a check has failed since. */
+  /** The last accepted check result, or `undefined` if a check has failed since. */
   #previous: CheckAnswer | undefined
 
-  /** @param tables - for the SQL in an error about the setup */
+  /** @param tables - The followed tables, used to generate the SQL that setup errors include. */
   constructor(
     private readonly queries: FollowerAccess['queries'],
     private readonly cache: Cache,
@@ -72,7 +82,7 @@ export class CatalogCheck {
     private readonly problems: Problems,
   ) {}
 
-  /** Runs a query of `checkQuery`. @throws CacheConfigError if the database lacks the functions */
+  /** Runs a query built by `checkQuery`. @throws `CacheConfigError` if mtaio's SQL functions are missing. */
   async ask<More>(query: string, values: readonly string[]): Promise<CheckAnswer & More> {
     const previous = this.#previous
     if (previous === undefined) await checkFunctions(this.queries, this.tables)
@@ -81,15 +91,15 @@ export class CatalogCheck {
     return { ...answer, hash: answer.hash ?? previous!.hash } as CheckAnswer & More
   }
 
-  /** Brings `latest` up to an answer. @throws CacheConfigError if the database cannot analyse statements */
+  /** Updates `latest` from a check result. @throws `CacheConfigError` if the database can't analyze statements. */
   async accept(answer: CheckAnswer, tagsByOid: CatalogSnapshot['tagsByOid']): Promise<void> {
     const { server, role, hash, settings } = answer
     const tag = `sql:${digestOf(JSON.stringify([server, hash, settings, [...tagsByOid]])).slice(0, 16)}`
     const isNew = tag !== this.latest?.tag
     if (isNew || this.#previous === undefined) await checkAnalysis(this.queries)
     if (isNew) {
-      // The old version comes back if a new table is dropped again, and its latest results may have been read from that
-      // table. The cache reports a failure, and repeats the deletion.
+      // Delete the previous version's results, because that version can return if a new table is dropped again, and its
+      // last results may have come from that table. If the delete fails, the cache reports and retries it.
       if (this.latest !== undefined) this.cache.deleteByTag(this.latest.tag).catch(() => undefined)
       this.latest = { tag, hash, server, role, tagsByOid }
     }
@@ -97,7 +107,7 @@ export class CatalogCheck {
     this.isSetUp = true
   }
 
-  /** Reports why a check has failed. The next one looks at the setup again. */
+  /** Reports a failed catalog check, and makes the next check verify the database setup again. */
   fail(error: unknown): void {
     this.#previous = undefined
     this.isSetUp = !(error instanceof CacheConfigError)

@@ -1,7 +1,7 @@
 import crypto from 'node:crypto'
 
-/** Returns a hash for a key. Users choose the values of queries, so nobody may be able to make two texts collide. */
+/** Hashes text for a cache key. The hash must be collision resistant, because end users control query values. */
 export function digestOf(text: string): string {
-  // `hash` makes no object, and so is faster. Node has it from 20.12 on.
+  // `crypto.hash` (Node.js 20.12 and later) is faster because it doesn't allocate a `Hash` object.
   return crypto.hash?.('sha256', text, 'base64url') ?? crypto.createHash('sha256').update(text).digest('base64url')
 }

@@ -1,20 +1,22 @@
 /**
- * All that cached queries know of the inside of pg. It was checked against 8.16.0 and 8.23.1, and the tests run on
- * both.
+ * Isolates the query cache's dependencies on pg internals. The tests run against pg 8.16.0 and 8.23.1.
  *
- * @see `lib/client.js`, `lib/query.js`, `lib/result.js` and `lib/utils.js` of pg, and `messages.ts` of pg-protocol
+ * @see pg's `lib/client.js`, `lib/query.js`, `lib/result.js`, and `lib/utils.js`, and pg-protocol's `messages.ts`
  */
 import { Buffer } from 'node:buffer'
 import process from 'node:process'
 import { CacheConfigError } from '@mtaio/exceptions'
 import { firstWordOf } from './tokens.js'
 
-/** The module `pg`, however it was imported. */
+/** The `pg` module, from a default import, a namespace import, or `require`. */
 export interface PgModule {
-  readonly Client: new (...args: never[]) => object
+  /** pg's JavaScript `Client` class. */
+  readonly Client: new (
+    ...args: never[]
+  ) => object
 }
 
-/** The members of the module that are used. `lib/index.js` exports them. */
+/** The exports of pg's `lib/index.js` that the query cache uses. */
 export interface Driver {
   readonly Client: ClientClass
   readonly Pool: new (options?: { readonly Client?: unknown }) => PgPool
@@ -30,9 +32,9 @@ interface PgPool {
   connect(callback?: (...args: unknown[]) => unknown): unknown
 }
 
-/** What a connection for polls needs of a client. */
+/** The subset of pg's `Client` that the polling connection needs. */
 export interface PlainClient {
-  /** Only `destroy` ends a wait for a server that does not answer. */
+  /** Exposes the socket, because destroying it is the only way to stop waiting for an unresponsive server. */
   readonly connection: { readonly stream: { destroy(error?: Error): void } }
   connect(...args: readonly unknown[]): unknown
   query(...args: readonly unknown[]): unknown
@@ -48,16 +50,19 @@ interface PgClient extends PlainClient {
     off<Message>(event: string, listener: (message: Message) => void): unknown
     readonly parsedStatements: Readonly<Record<string, string>>
   }
-  /** Whether no query runs. `_pulseQueryQueue` starts a waiting query in the same turn in which this becomes true. */
+  /**
+   * Whether the client is idle. If a query is queued, pg's `_pulseQueryQueue` starts it in the same tick in which this
+   * becomes true.
+   */
   readonly readyForQuery?: boolean
-  /** `query` rejects if the connection has failed, or `end` was called. */
+  /** pg rejects queries after a connection failure (`_queryable` is false) or a call to `end` (`_ending` is true). */
   readonly _queryable: boolean
   readonly _ending: boolean
-  /** The type parsers of queries that bring none. */
+  /** The default type parsers, for queries that don't specify their own. */
   readonly _types: unknown
-  /** Has the `query_timeout` of queries that bring none. */
+  /** Holds the default `query_timeout`, for queries that don't specify their own. */
   readonly connectionParameters: { readonly query_timeout?: unknown }
-  /** `false`, `true` or the options of TLS, from the config, its `connectionString` or the environment. */
+  /** A boolean or TLS options, resolved from the config, the connection string, or the environment. */
   readonly ssl: unknown
   readonly user: string
   readonly binary?: boolean
@@ -65,7 +70,7 @@ interface PgClient extends PlainClient {
   listenerCount(event: string): number
 }
 
-/** `Query` fills its result by these calls, in this order. */
+/** pg's `Result` class. pg's `Query` populates it by calling these methods in order. */
 interface PgResult {
   readonly fields: readonly Record<(typeof FIELD_MEMBERS)[number], string | number>[]
   readonly rows: TextResult['rows']
@@ -78,7 +83,9 @@ interface PgResult {
 type Parameter = string | Buffer | null
 type Callback = (error: unknown, result?: unknown) => void
 
-/** What the constructor of `Query` reads, and `query_timeout`. A cursor or a stream is an object with `submit`. */
+/**
+ * The options that pg's `Query` constructor reads, plus `query_timeout`. Cursors and streams have a `submit` method.
+ */
 interface QueryConfig {
   readonly text?: unknown
   readonly values?: unknown
@@ -95,39 +102,39 @@ interface QueryConfig {
   handleError?(error: Error, connection: unknown): void
 }
 
-/** A SELECT as pg takes it. Its values are what the server gets, so the caller can no longer change them. */
+/** A pg query config for a SELECT. Its values are already serialized, so the caller can no longer mutate them. */
 export interface Select extends Pick<QueryConfig, 'name' | 'rowMode' | 'types' | 'queryMode'> {
   readonly text: string
-  /** How long pg waits for the answer, ms. */
+  /** How long pg waits for the response, in milliseconds. */
   readonly query_timeout: number | undefined
   readonly values: readonly Parameter[]
 }
 
-/** A result before it is parsed. Each field is a list of its `FIELD_MEMBERS`. */
+/** An unparsed query result. Each field description is an array of values in the order of `FIELD_MEMBERS`. */
 export interface TextResult {
   readonly fields: readonly (readonly (string | number)[])[]
   readonly rows: readonly (readonly (string | null)[])[]
 }
 
-/** The answer of a query that the server has completed. */
+/** The outcome of a completed query, with a raw copy of its result for the cache. */
 export interface Recorded {
-  /** It has settled: with pg's `Result`, or with the error of a type parser. */
+  /** An already settled promise that holds pg's `Result` or a type parser's error. */
   readonly answer: Promise<unknown>
-  /** `undefined` if the result is too large. */
+  /** The unparsed result, or `undefined` if it's too large to cache. */
   readonly text: TextResult | undefined
   /** Whether `text` includes the rows of another statement, which a patch on pg's `query` method sent. */
   readonly isMixed: boolean
 }
 
-/** Gets the calls of one client. */
+/** Handles the `query` calls of one pg client. */
 export interface Handler {
   query(args: readonly unknown[]): unknown
-  /** Hands pg the queries that it has not got yet. */
+  /** Immediately passes pg any queries that are still waiting for the cache. */
   sendWaiting(): void
 }
 
 const LEAST_VERSION = '8.16'
-/** The parameters of the constructor of pg-protocol's `Field`. */
+/** The constructor parameters of pg-protocol's `Field` class, in order. */
 const FIELD_MEMBERS = [
   'name',
   'tableID',
@@ -137,13 +144,15 @@ const FIELD_MEMBERS = [
   'dataTypeModifier',
   'format',
 ] as const
-/** Whether such a statement only reads is left to its analysis. */
+/** The first tokens of statements that may be SELECTs. The analysis determines whether they're actually read-only. */
 const SELECTS = new Set<string | undefined>(['SELECT', 'WITH', '('])
 const AS_TEXT = { rowMode: 'array', types: { getTypeParser: () => (text: string) => text } }
 
 /**
- * @param argument - what the error calls `pg`
- * @throws CacheConfigError unless it is pg's JavaScript client, in a version that has all these members
+ * Checks that the `pg` module has the internals that the query cache needs.
+ *
+ * @param argument - How to refer to the `pg` argument in the error message.
+ * @throws `CacheConfigError` unless `pg` is a supported version of the JavaScript client.
  */
 export function checkDriver(pg: PgModule, argument: string): Driver {
   // With `import * as pg`, `utils` is only in the default export.
@@ -162,7 +171,8 @@ export function clientClassOf(driver: Driver, handlerOf: (connection: Connection
 
     constructor(config?: unknown) {
       super(config)
-      // 'drain' says that pg has no query left, so pg must get those that were called before the listener came.
+      // `'drain'` means that pg's queue is empty. Pass pg the waiting queries when a listener is added, so that the
+      // event accounts for them.
       this.on('newListener', (event) => event === 'drain' && this.#handler.sendWaiting())
     }
 
@@ -177,13 +187,13 @@ export function clientClassOf(driver: Driver, handlerOf: (connection: Connection
   }
 }
 
-/** The arguments of `query`, read as `normalizeQueryConfig` reads them. */
+/** The arguments of a `query` call, parsed the same way as in pg's `normalizeQueryConfig`. */
 export class QueryCall {
   readonly config: QueryConfig
   readonly text: string | undefined
   readonly values: unknown
   readonly callback: unknown
-  /** In upper case. */
+  /** The statement's first keyword, in uppercase. */
   readonly firstWord: string | undefined
 
   constructor(readonly args: readonly unknown[]) {
@@ -200,11 +210,11 @@ export class QueryCall {
     return SELECTS.has(this.firstWord)
   }
 
-  /** Returns what `query` returns, and calls the callback if there is one. */
+  /** Delivers a result the way pg's `query` does: through the callback if there is one, and otherwise as a promise. */
   answerWith(answer: Promise<unknown>): Promise<unknown> | undefined {
     if (typeof this.callback !== 'function') {
       return answer.catch((error: unknown) => {
-        // As in pg, the stack leads to the application that awaits the query.
+        // Like pg, recapture the stack so that it points to the application code that awaits the query.
         Error.captureStackTrace(Object(error))
         throw error
       })
@@ -212,7 +222,7 @@ export class QueryCall {
     const callback = this.callback as Callback
     answer
       .then((result) => callback(null, result), callback)
-      // As in pg, an error of the callback is an uncaught exception.
+      // Like pg, surface an error thrown by the callback as an uncaught exception.
       .catch((error: unknown) =>
         process.nextTick(() => {
           throw error
@@ -222,13 +232,13 @@ export class QueryCall {
   }
 }
 
-/** One client of pg, without the cache. */
+/** Provides direct, uncached access to one pg client. */
 export class Connection {
   /** The transaction status of the server's latest ReadyForQuery: `I` outside of a transaction. */
   #status: string | undefined
   /**
-   * pg does not export the class of its fields, so it is taken from a result. A connection always asks for its session
-   * first.
+   * pg's `Field` class, which isn't exported and has to be taken from a result. It's set before the first hit, because
+   * each connection queries its session state first.
    */
   #Field: (new (...members: readonly (string | number)[]) => object) | undefined
 
@@ -252,18 +262,20 @@ export class Connection {
     return this.#status !== undefined && this.#status !== 'I'
   }
 
-  /** Whether a query would be sent at once, and outside of a transaction. */
+  /** Whether a new query would be sent immediately and run outside a transaction. */
   get isIdle(): boolean {
     const { readyForQuery, _queryable, _ending } = this.client
     return this.#status === 'I' && readyForQuery === true && _queryable && !_ending
   }
 
-  /** The value for the option `ssl` of a client like this one, or `undefined` if this one does not use TLS. */
+  /** This client's `ssl` option, or `undefined` if it doesn't use TLS. */
   get ssl(): unknown {
     return this.client.ssl || undefined
   }
 
-  /** Calls the listener when a statement has ended outside of a transaction, before its caller learns of that. */
+  /**
+   * Calls the listener whenever a statement finishes with no transaction open, before the caller receives the result.
+   */
   onTransactionEnd(listener: () => void): void {
     this.client.connection.on('readyForQuery', () => this.#status === 'I' && listener())
   }
@@ -275,28 +287,29 @@ export class Connection {
     })
   }
 
-  /** Returns the text of a call, which may give only the name of a prepared statement. */
+  /** Returns a call's SQL, looking it up if the call only names a prepared statement. */
   textOf({ text, config }: QueryCall): string | undefined {
     const known = text ?? this.client.connection.parsedStatements[config.name ?? '']
     return typeof known === 'string' ? known : undefined
   }
 
   /**
-   * Whether the server knows a named statement. Until it does, the statement must reach it: later calls may give only
-   * the name.
+   * Whether the statement is unnamed or already prepared. A named statement must bypass the cache until it's prepared,
+   * because later calls may pass only its name.
    */
   isPrepared({ name, text }: Select): boolean {
     return !name || this.client.connection.parsedStatements[name] === text
   }
 
   /**
-   * Returns `undefined` for a call that needs more of pg than one result in text form, and for one that pg will refuse.
+   * Converts a call to a `Select`. Returns `undefined` if pg would reject the call, or if it needs more than a single
+   * text-format result, as a cursor does.
    */
   selectOf({ config, text, values, callback }: QueryCall): Select | undefined {
     const { client } = this
-    // A hit emits no 'drain'.
+    // Clients with a `'drain'` listener bypass the cache, because a hit wouldn't emit that event.
     if (client.binary || client.pipeline || client.listenerCount('drain') > 0) return undefined
-    // An array as `types` gives the types of the parameters.
+    // If `types` is an array, it specifies parameter types instead of type parsers.
     if (config.submit || config.binary || config.rows || config.portal || config.types?.length) return undefined
     if (!Array.isArray(values) || (callback && typeof callback !== 'function')) return undefined
     const { name, rowMode, types, queryMode } = config
@@ -309,7 +322,7 @@ export class Connection {
     }
   }
 
-  /** Runs a query, and returns its rows as the server has sent them. */
+  /** Runs a query and returns its rows as unparsed text. */
   async sendAsText(select: Select): Promise<TextResult['rows']> {
     const { fields, rows } = (await this.send([{ ...select, ...AS_TEXT }])) as PgResult
     this.#Field ??= fields[0]?.constructor as never
@@ -317,13 +330,13 @@ export class Connection {
   }
 
   /**
-   * Lets pg answer a query, and keeps the text of the rows beside that, up to `maxSize` characters. So a large result
-   * is never held twice. The connection must be idle.
+   * Runs a query through pg and records the raw rows for the cache. Recording stops at `maxSize` characters, so a large
+   * result is never held in memory twice. The connection must be idle.
    *
-   * The query loses its name, because a prepared statement keeps the meaning that its values had under the settings of
-   * its first call.
+   * The query is sent unnamed, because a prepared statement keeps interpreting its literals under the settings of its
+   * first call.
    *
-   * @throws the error of the server or of the connection
+   * @throws Any server or connection error.
    */
   async sendAndRecord(select: Select, maxSize: number): Promise<Recorded> {
     let fields: TextResult['fields'] = []
@@ -367,7 +380,7 @@ export class Connection {
     }
   }
 
-  /** Returns the `Result` that pg would have made for this caller. @throws what a type parser throws */
+  /** Builds the `Result` that pg would have returned to this caller. @throws Any error from a type parser. */
   parse({ fields, rows }: TextResult, { rowMode, types }: Select): unknown {
     const result = new this.driver.Result(rowMode, types || this.client._types)
     result.addFields(fields.map((members) => new this.#Field!(...members)))
@@ -376,7 +389,7 @@ export class Connection {
     return result
   }
 
-  /** Fails a call as pg fails one on a closed client. Nothing is sent, so an open transaction goes on. */
+  /** Rejects a call the way pg does on a closed client. Nothing is sent, so an open transaction isn't aborted. */
   refuse(call: QueryCall, error: Error): unknown {
     const { config, callback } = call
     if (typeof config.submit !== 'function') return call.answerWith(Promise.reject(error))
@@ -387,8 +400,8 @@ export class Connection {
 }
 
 /**
- * Whether an error is about the connection, and not about its query: a timeout of pg, a lost socket, or a server that
- * ends the session.
+ * Whether an error comes from the connection rather than the query: a pg timeout, a lost socket, or a session that the
+ * server terminated.
  */
 export function isConnectionFailure(error: unknown): boolean {
   const { severity, code } = Object(error)

@@ -1,6 +1,4 @@
-/**
- * Reports the causes that keep queries from being cached. Queries go on working, so each cause is an event only once.
- */
+/** Reports problems that prevent query caching. Queries still work, so each kind of problem is only reported once. */
 
 type Cause = 'setup' | 'catalog' | 'schema' | 'server' | 'role' | 'cache' | 'prune'
 
@@ -13,7 +11,7 @@ export class Problems {
     return this.#reported.has(cause)
   }
 
-  /** Lets these causes be reported again, after they have ended. */
+  /** Marks these problems as resolved, so they're reported again if they recur. */
   forget(...causes: Cause[]): void {
     for (const cause of causes) this.#reported.delete(cause)
   }

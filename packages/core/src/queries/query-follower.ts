@@ -1,27 +1,33 @@
-/** What the way of a query needs of a follower. One polls on a timer, and the other when reads come. */
+/**
+ * The query cache's interface to change polling. `TimedFollower` polls on a timer, and `OnDemandFollower` polls when
+ * reads arrive.
+ */
 import type { CatalogSnapshot } from './catalog-check.js'
 
 export interface QueryFollower {
-  /** The latest catalog, however old it is. It may send a query to the database, but never to the cache. */
+  /** The last known catalog version. It may be outdated, so it can justify bypassing the cache but never a hit. */
   readonly latest: CatalogSnapshot | undefined
-  /** Returns the catalog that holds now, or why nothing may be cached. */
+  /** Returns the current catalog version, or the reason that caching is disabled. */
   current(): CatalogSnapshot | string
-  /** Hears of each SELECT that might be cached. That keeps the catalog up to date, also if all SELECTs are refused. */
+  /**
+   * Called for each SELECT that's considered for caching, so that the catalog stays current even if they all bypass the
+   * cache.
+   */
   noteSelect(): void
   /**
-   * Returns `undefined` if the cache is current enough for a read of these tables, and otherwise why it is not. A
-   * promise means that the read should wait for a poll, and never rejects.
+   * Returns the reason that a read of these tables must bypass the cache, or `undefined` if the cache is fresh enough.
+   * If the read should wait for a poll, returns a promise that never rejects.
    *
-   * @param calledAt - when the query was called, by `systemClock`
+   * @param calledAt - When the query was made, according to `systemClock`.
    */
   whyNotRead(tags: readonly string[], calledAt: number): Promise<string | undefined> | string | undefined
-  /** Returns why a result of these tables must not be stored, if that is so. */
+  /** Returns the reason that a result from these tables can't be cached, or `undefined` if it can. */
   whyNotStored(tags: readonly string[]): string | undefined
-  /** Hears that a reader has reached another server or database than that of the catalog. Never rejects. */
+  /** Called when a pool connection reaches a different server or database than the follower does. Never rejects. */
   noteOtherServer(server: string): Promise<void>
 }
 
-/** The least time between two checks of the catalog, unless `sync()` asks for one, ms. */
+/** The minimum time between catalog checks, in milliseconds, unless `sync()` requests one. */
 export const CHECK_INTERVAL = 1000
 
 export const FOLLOWER_IS_CLOSED = 'the follower is closed'

@@ -1,4 +1,6 @@
-/** The client of a second pool, which behaves like a read replica: it refuses writes, and each SELECT may be cached. */
+/**
+ * Handles queries for a second pool that behaves like a read replica: it rejects writes, and any SELECT may be cached.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type Connection, type Handler, QueryCall } from './driver.js'
 import type { Caller, QueryCacheState } from './read.js'
@@ -9,7 +11,7 @@ const WRITES = new Set<string | undefined>(['INSERT', 'UPDATE', 'DELETE', 'MERGE
 export class ReadHandler implements Handler {
   readonly #router: Router
 
-  /** @param name - what errors call the client */
+  /** @param name - The client's name in error messages. */
   constructor(
     private readonly connection: Connection,
     queryCache: QueryCacheState,

@@ -1,10 +1,9 @@
 /**
- * One SELECT, from its call to its answer. It ends in one of three ways: as a hit, as a miss, or by going to the
- * database as it is.
+ * Handles one SELECT, which ends as a cache hit, a miss, or a bypass.
  *
- * Until then it is *unsent*, and a later statement on its connection can make it go to the database at once (`bypass`).
- * So after each `await` it checks whether it is still unsent. That way it never uses a connection after its caller has
- * given that back to the pool.
+ * Until that's decided, the read is *unsent*, and a later statement on its connection can force it to go to the
+ * database immediately (`bypass`). The read therefore checks that it's still unsent after each `await`, so it never
+ * uses a connection that its caller has released to the pool.
  */
 import { AsyncResource } from 'node:async_hooks'
 import { scheduler } from 'node:timers/promises'
@@ -18,34 +17,31 @@ import { MAX_TEXT_LENGTH, namesPresent, type Shapes, type Statement } from './sh
 import type { Stats } from './stats.js'
 import { type Refusal, type ShapeVerdict, unknown } from './verdict.js'
 
-/** What all connections of one `cacheQueries` or `cachedDriver` share. */
+/** State shared by all connections of one `cacheQueries` or `cachedDriver` instance. */
 export interface QueryCacheState extends DatabaseState {
   readonly shapes: Shapes
   readonly results: Results
   readonly stats: Stats
 }
 
-/** What the reads of one connection share. */
+/** State shared by all reads on one connection. */
 export interface ConnectionState {
   readonly connection: Connection
   readonly session: Session
-  /** The reads that pg has not got yet, in the order of their calls. */
+  /** Reads that haven't been served or passed to pg yet, in call order. */
   readonly unsent: Set<Read>
   /**
-   * How long its reads have waited for the cache altogether, ms. A read's `timeout` includes the waits of those before
-   * it.
+   * The total milliseconds that this connection's reads have waited for the cache. Waits by reads ahead in the queue
+   * count toward a read's `timeout`.
    */
   waitedForCache: number
 }
 
-/** Whoever has sent a statement. */
+/** The application code that sent a statement, such as a `cached` scope. */
 export interface Caller {
-  /**
-   * Returns why the caller must get the database's own answer, if that is so. It is called in the caller's async
-   * context.
-   */
+  /** Returns the reason that this caller must bypass the cache, if any. It runs in the caller's async context. */
   whyNoHit(): string | undefined
-  /** Hears that pg gets a statement of the caller that is not known to only read. */
+  /** Called when this caller sends a statement that isn't known to be read-only. */
   noteWrite(): void
 }
 
@@ -58,7 +54,7 @@ export class Read {
   #isReadOnly = false
   readonly #calledAt = systemClock.now()
   readonly #waitedBefore: number
-  /** Tracers look for the parent of a query in the async context of its caller. */
+  /** The caller's async context, which tracers use to find the query's parent span. */
   readonly #context = new AsyncResource('mtaio')
 
   constructor(
@@ -75,7 +71,7 @@ export class Read {
     connectionState.unsent.add(this)
   }
 
-  /** Answers the query after the earlier reads of its connection have ended. Never rejects. */
+  /** Serves the query after earlier reads on its connection have finished (`turn`). Never rejects. */
   async run(turn: Promise<unknown> | undefined): Promise<void> {
     await turn
     const reason = await this.#tryCache().catch((error: unknown) => {
@@ -96,7 +92,7 @@ export class Read {
     this.#context.runInAsyncScope(() => this.#resolve(this.connectionState.connection.send([this.#selectNow()])))
   }
 
-  /** Answers the query as a hit or a miss, or returns why it cannot. */
+  /** Serves the query as a hit or a miss, or returns the reason that it must bypass the cache. */
   async #tryCache(): Promise<string | undefined> {
     const { connection, session } = this.connectionState
     if (!this.#mayUseConnection()) return CONNECTION_IS_BUSY
@@ -115,7 +111,8 @@ export class Read {
     if (verdict.takesTime && this.#namesPresent()) return "a value may name the present, such as 'now'"
     if (!connection.isPrepared(select)) return 'it is not prepared on its connection yet'
 
-    // These come last, so that the shapes of a caller without hits are analysed too, and so that it causes no poll.
+    // Check the caller late, so that its queries are analyzed even if it can't get hits. Check the follower last, so
+    // that such a caller doesn't trigger a poll.
     const wait = this.caller.whyNoHit() ?? follower.whyNotRead(verdict.tags, this.#calledAt)
     const reason = typeof wait === 'object' ? await this.#awaitPoll(wait, catalog) : wait
     return reason ?? this.#readCacheable(catalog, [catalog.tag, ...verdict.tags])
@@ -130,7 +127,7 @@ export class Read {
     return verdict.kind === 'cacheable' ? { kind: 'read-only', reason } : verdict
   }
 
-  /** Returns why the cache must not be read after the poll, if that is so. */
+  /** Waits for a poll, and returns the reason that the query must still bypass the cache, if any. */
   async #awaitPoll(poll: Promise<string | undefined>, catalog: CatalogSnapshot): Promise<string | undefined> {
     const reason = await this.#waitFor(poll, () => FOLLOWER_IS_LATE)
     return reason ?? (this.queryCache.follower.current() === catalog ? undefined : 'the catalog has just changed')
@@ -141,7 +138,10 @@ export class Read {
     return statement.namesPresent || select.values.some((value) => typeof value === 'string' && namesPresent(value))
   }
 
-  /** If the connection fails while the session is asked for, the caller gets that error, as it would from pg. */
+  /**
+   * Determines whether the statement is cacheable. If the connection fails while fetching the session state, the caller
+   * gets that error, as it would from pg.
+   */
   async #verdict(catalog: CatalogSnapshot): Promise<ShapeVerdict> {
     try {
       return await this.connectionState.session.verdictOn(catalog, this.statement, this.#selectNow().query_timeout)
@@ -162,8 +162,8 @@ export class Read {
     const key = results.keyOf(session.digest, this.statement.digest, this.select.values, tags)
     const lookup = await this.#waitFor(results.lookUp(key, tags), () => results.timedOut(key))
     if (lookup.kind === 'bypass') return lookup.reason
-    // Like an answer of the database, a hit lets the event loop turn. Otherwise a loop of hits would hold up the
-    // follower's polls. Fake timers replace `setImmediate`, but not this function.
+    // Yield to the event loop as a real query would, or a loop of hits would starve the polls. Unlike `setImmediate`,
+    // `scheduler.yield` isn't replaced by fake timers.
     if (lookup.kind === 'hit') await scheduler.yield()
     if (!this.#mayUseConnection()) {
       if (lookup.kind === 'miss') lookup.fill(undefined)
@@ -196,7 +196,7 @@ export class Read {
     return result
   }
 
-  /** Asks the database after a miss. The caller does not wait for the cache to store the result. */
+  /** Queries the database after a miss. The caller doesn't wait for the result to be cached. */
   async #load(miss: Lookup & { kind: 'miss' }, catalog: CatalogSnapshot, tags: readonly string[]): Promise<unknown> {
     const { stats, results } = this.queryCache
     const { connection, session } = this.connectionState
@@ -206,8 +206,8 @@ export class Read {
       stats.countBypass(QUERY_HAS_FAILED)
       throw error
     })
-    // The server applies reloaded settings just before a query, so the result may not be that of the session in the
-    // key.
+    // Check the session again. The server applies reloaded settings just before a query, so the result may not match
+    // the session state in the cache key.
     const refusal =
       session.isUnchanged(catalog) && !isMixed ? this.queryCache.follower.whyNotStored(tags) : CONNECTION_IS_BUSY
     if (miss.fill(refusal === undefined ? text : undefined)) stats.misses++
@@ -216,8 +216,8 @@ export class Read {
   }
 
   /**
-   * pg counts its `query_timeout` from the call, so the query gets what is left of that. A late cache must not use it
-   * up.
+   * Returns the query with its remaining `query_timeout`, since pg measures that from the original call. Time spent
+   * waiting for the cache is excluded, so a slow cache can't make the query time out.
    */
   #selectNow(): Select {
     const { select } = this

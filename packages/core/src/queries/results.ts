@@ -1,8 +1,8 @@
 /**
- * Keeps results in the cache, and keeps the cache's troubles away from queries.
+ * Caches query results and shields queries from cache failures.
  *
- * A result is stored as the JSON of its fields and of the text that the server has sent for its rows. So it suits every
- * codec, each caller parses it with its own parsers, and nobody can change it.
+ * A result is stored as a JSON string of its field descriptions and unparsed rows. That format works with every codec,
+ * lets each caller apply its own type parsers, and can't be mutated.
  */
 import { Buffer } from 'node:buffer'
 import { CacheClosedError } from '@mtaio/exceptions'
@@ -16,15 +16,16 @@ import type { Problems } from './problems.js'
 
 export interface ResultOptions {
   readonly ttl: Duration | undefined
-  /** Bytes. */
+  /** The largest result to cache, in bytes. */
   readonly maxResultSize: number
-  /** Ms. */
+  /** How long a query waits for the cache, in milliseconds. */
   readonly timeout: number
 }
 
 /**
- * After a miss the caller asks the database, and must then call `fill`, also if it has no result. Other callers with
- * the same key wait for that. `fill` returns whether the result is small enough to be stored.
+ * The outcome of a cache lookup. After a miss, the caller must query the database and call `fill`, even without a
+ * result, because other callers with the same key are waiting. `fill` returns whether the result is small enough to
+ * cache.
  */
 export type Lookup =
   | { readonly kind: 'hit'; readonly result: TextResult }
@@ -32,7 +33,7 @@ export type Lookup =
   | { readonly kind: 'bypass'; readonly reason: string }
 
 /**
- * The load needs its caller's connection, so it must never run in the background, whatever the cache's defaults are.
+ * Overrides any cache defaults that would run the loader in the background, because it needs its caller's connection.
  */
 const FOREGROUND = {
   staleWhileRevalidate: 0,
@@ -42,13 +43,13 @@ const FOREGROUND = {
   singleFlight: 'process',
 } as const
 /**
- * Stands for the form of stored results in their keys. With another number, releases that share a cache miss each
- * other's results.
+ * The storage format version, which is part of each key. Changing it stops releases that share a cache from reading
+ * each other's results.
  */
 const RESULT_FORM = 1
-/** What a load returns that has nothing to store. */
+/** The loader's return value when there's nothing to cache. */
 const NO_RESULT = ''
-/** The pause between two checks of a cache that is late, ms. */
+/** Milliseconds between health checks of a slow cache. */
 const CHECK_INTERVAL = 1000
 
 export const CACHE_HAS_FAILED = 'the cache has failed'
@@ -56,7 +57,7 @@ export const CACHE_IS_LATE = 'the cache is late'
 const SHARED_LOAD_FAILED = 'the same query has not filled the cache in time'
 
 export class Results {
-  /** How many callers are asking the database for each key. */
+  /** The number of in-flight database queries for each key. */
   readonly #loading = new Map<string, number>()
   readonly #loadingOptions: GetOrSetOptions
   #isLate = false
@@ -71,30 +72,31 @@ export class Results {
     this.#loadingOptions = { ...FOREGROUND, ttl: options.ttl, timeout: `${Math.ceil(options.timeout)}ms` }
   }
 
-  /** With the tags in the key, no process reads an entry that its own follower would not invalidate. */
+  /**
+   * Builds a result's cache key. It includes the tags, so a process never reads an entry that its own follower wouldn't
+   * invalidate.
+   */
   keyOf(session: string, statement: string, values: readonly unknown[], tags: readonly string[]): string {
-    // JSON would make a number of each byte. The array keeps bytes apart from a text with the same digits.
+    // Encode buffers as hex, which is shorter than their JSON form. The array distinguishes them from strings with the
+    // same digits.
     const texts = values.map((value) => (Buffer.isBuffer(value) ? [value.toString('hex')] : value))
     return `sql:${digestOf(JSON.stringify([RESULT_FORM, session, statement, texts, tags]))}`
   }
 
-  /**
-   * Whether a query may wait for the cache. Once one has waited in vain, none does until the cache has answered a check
-   * in time.
-   */
+  /** Whether queries should try the cache. After a lookup times out, they bypass it until it passes a health check. */
   isAvailable(): boolean {
     if (this.#isLate && systemClock.now() >= this.#nextCheckAt) void runDetached(() => this.#check())
     return !this.#isLate
   }
 
-  /** Notes that a lookup has not ended in time, and returns the reason. */
+  /** Records a lookup timeout and returns the bypass reason. */
   timedOut(key: string): string {
     if (this.#loading.has(key)) return SHARED_LOAD_FAILED
     this.#isLate = true
     return CACHE_IS_LATE
   }
 
-  /** Never rejects. */
+  /** Looks up a cached result. It never rejects, because cache errors become bypasses. */
   lookUp(key: string, tags: readonly string[]): Promise<Lookup> {
     return new Promise((resolve) => {
       let isDecided = false
@@ -102,14 +104,15 @@ export class Results {
         isDecided = true
         resolve(lookup)
       }
-      // `verifyHits` calls the load again after a hit, when no caller is left to ask the database.
+      // `verifyHits` calls the loader after a hit, when there's no caller left to run the query, so `isDecided` skips
+      // that call.
       const load = async (context: LoadContext<string>): Promise<string> => {
         const stored = isDecided ? undefined : await this.#awaitFill(key, decide)
         if (stored === undefined) context.noStore()
         return stored ?? NO_RESULT
       }
-      // Outside of the caller's scopes, no load around the query inherits its tags, and `aroundTransaction` does not
-      // apply.
+      // Leave the caller's async context, so that an enclosing loader doesn't inherit the query's tags and
+      // `aroundTransaction` doesn't apply.
       runDetached(() => this.cache.getOrSet(key, load, { ...this.#loadingOptions, tags }))
         .then((stored: string) => isDecided || decide(lookupOf(stored)))
         .catch((error: unknown) => {
@@ -120,7 +123,7 @@ export class Results {
     })
   }
 
-  /** Tells the caller of its miss, and resolves with the text to store once the caller has asked the database. */
+  /** Reports a miss to the caller, and resolves to the text to cache once the caller has queried the database. */
   #awaitFill(key: string, decide: (lookup: Lookup) => void): Promise<string | undefined> {
     this.#loading.set(key, (this.#loading.get(key) ?? 0) + 1)
     return new Promise((resolve) => {
@@ -154,7 +157,10 @@ function lookupOf(stored: string): Lookup {
   return { kind: 'hit', result: { fields, rows } }
 }
 
-/** Returns `undefined` for a result that is too large. A huge one never gets here, so it is not copied into JSON. */
+/**
+ * Serializes a result, or returns `undefined` if it's too large. `sendAndRecord` drops huge results before they're
+ * serialized here.
+ */
 function textOf({ fields, rows }: TextResult, maxSize: number): string | undefined {
   const text = JSON.stringify([fields, rows])
   return Buffer.byteLength(text) > maxSize ? undefined : text

@@ -1,8 +1,8 @@
 /**
- * Takes the calls of `query` on one connection, and leaves each to pg, or makes it a `Read`.
+ * Routes each `query` call on a connection either directly to pg or through the cache as a `Read`.
  *
- * Statements keep their order. SELECTs take turns, because TypeORM starts several on one connection. Before any other
- * statement is left to pg, the SELECTs that still wait are sent, too.
+ * Statement order is preserved. SELECTs are queued, because TypeORM starts several concurrently on one connection. Any
+ * waiting SELECTs are sent to pg before another kind of statement is.
  */
 import type { Connection, QueryCall } from './driver.js'
 import { type Caller, type ConnectionState, type QueryCacheState, Read } from './read.js'
@@ -15,7 +15,7 @@ const SETTING_OR_NOTHING = /^\s*((set|reset|show)\s|$)/i
 
 export class Router {
   readonly #connectionState: ConnectionState
-  /** The end of the latest read. It never rejects. */
+  /** Resolves when the last queued read finishes. It never rejects. */
   #turn: Promise<unknown> | undefined
 
   constructor(
@@ -49,13 +49,13 @@ export class Router {
   }
 
   /**
-   * Gives pg a call as it is. A SELECT that is known to only read keeps the session's state, so that the next hit needs
-   * no round trip.
+   * Passes a call directly to pg. The known session state stays valid after a read-only SELECT, so the next hit doesn't
+   * need a round trip.
    */
   pass(call: QueryCall, caller: Caller): unknown {
     this.sendWaiting()
     const answer = this.#connectionState.connection.send(call.args)
-    // The text is read while the database works on it, so the caller does not wait for that.
+    // Inspect the SQL after sending it, so that this work overlaps with the database's.
     if (!this.#isKnownToOnlyRead(call)) this.#noteUnknown(call, caller)
     return answer
   }
@@ -64,7 +64,7 @@ export class Router {
     for (const read of this.#connectionState.unsent) read.bypass(CONNECTION_IS_BUSY)
   }
 
-  /** Returns the read of a SELECT, or why pg gets the call as it is. */
+  /** Creates a `Read` for a SELECT, or returns the reason that it must bypass the cache. */
   #readOf(call: QueryCall, caller: Caller): Read | Refusal {
     const { connection } = this.#connectionState
     const text = call.text!
@@ -81,8 +81,8 @@ export class Router {
   }
 
   /**
-   * A statement that is known to be refused needs no `Read`, unless it has to wait for its turn. So it costs hardly
-   * more than in pg.
+   * The fast path for statements that are known to be uncacheable. On an idle connection, they don't need a `Read`, so
+   * they add almost no overhead to pg.
    */
   #refusalAtOnce(statement: Statement): Refusal | undefined {
     const { latest } = this.queryCache.follower
@@ -94,7 +94,7 @@ export class Router {
   #isKnownToOnlyRead(call: QueryCall): boolean {
     const { connection, session } = this.#connectionState
     const { latest } = this.queryCache.follower
-    // A connection that has never served the cache pays for none of this.
+    // Skip the analysis on connections that have never used the cache, to avoid slowing them down.
     if (latest === undefined || !session.wasAsked || connection.isInTransaction) return false
     if (!call.isSelect || call.text!.length > MAX_TEXT_LENGTH) return false
     const statement = this.queryCache.shapes.of(call.text!)
@@ -117,7 +117,10 @@ export class Router {
   }
 }
 
-/** Whether a text changes no row, but at most its session. Sequelize sends such a text on each new connection. */
+/**
+ * Whether the SQL contains only SET, RESET, or SHOW statements, which don't change rows. Sequelize sends such SQL on
+ * each new connection.
+ */
 function onlySets(text: string): boolean {
   return SETTING_OR_NOTHING.test(text) && text.split(';').every((statement) => SETTING_OR_NOTHING.test(statement))
 }

@@ -1,5 +1,6 @@
 /**
- * The client of the application's only pool: SELECTs inside of a scope may be cached, and pg gets all else as it is.
+ * Handles queries for the application's main pool. SELECTs inside `cached` may use the cache, and everything else goes
+ * directly to pg.
  */
 import { type Connection, type Handler, QueryCall } from './driver.js'
 import { ConnectionWrites, type OwnWrites } from './on-demand/own-writes.js'
@@ -24,12 +25,14 @@ export class ScopedHandler implements Handler {
 
   query(args: readonly unknown[]): unknown {
     const scope = this.scopes.current
-    // pg calls back in the context of its socket. A callback has to stay in its scope, which so learns of its writes.
+    // pg runs callbacks in its socket's async context. Bind them to the caller's context, so that the scope sees any
+    // writes they make.
     const call = new QueryCall(scope === undefined ? args : args.map(withContext))
     if (this.#router.isIdle) this.#writes.clear()
     this.#writes.add(this.connection.textOf(call))
     if (scope?.state === 'cached') return this.#router.route(call, scope.caller)
-    // That happens after `cached(() => next())` in Express, whose `next` returns before the request is answered.
+    // Queries can outlive their scope, as with `cached(() => next())` in Express, where `next` returns before the
+    // request is handled.
     if (scope?.state === 'ended' && call.isSelect) this.queryCache.stats.countBypass('its scope has ended')
     return this.#router.pass(call, scope?.caller ?? UNSCOPED_CALLER)
   }

@@ -1,6 +1,6 @@
 /**
- * The stand-in for the module `pg`. pg runs callbacks in the async context of whoever has caused them, so its two
- * classes are changed to let no caller into the scope of another.
+ * Builds the replacement for the `pg` module. pg runs callbacks in the async context of whichever caller triggered
+ * them, so `Client` and `Pool` are subclassed to keep one caller's `cached` scope from leaking to another.
  */
 import type { ClientClass, Driver } from './driver.js'
 import { inThisContext, type Scopes } from './scopes.js'
@@ -9,13 +9,14 @@ type Callback = (...args: unknown[]) => unknown
 
 export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes): Driver {
   class Client extends Base {
-    /** All events of a client come in the context in which its socket was opened. */
+    /** Connects outside any scope, because all of a client's events run in the async context that opened its socket. */
     override connect(...args: readonly unknown[]): unknown {
       return scopes.outside(() => super.connect(...args))
     }
   }
 
-  // The option `stream` may open the socket in the constructor already, as Google's Cloud SQL connector does.
+  // Construct clients outside any scope too, because the `stream` option can open the socket in the constructor, as
+  // Google's Cloud SQL connector does.
   const ScopedClient = new Proxy(Client, {
     construct: (...args) => scopes.outside(() => Reflect.construct(...args)),
   })
@@ -26,7 +27,10 @@ export function scopedModuleOf(driver: Driver, Base: ClientClass, scopes: Scopes
       this.Client = options?.Client ?? ScopedClient
     }
 
-    /** The pool calls a waiting caller back in the context of whoever frees a connection. `query` is such a caller. */
+    /**
+     * Binds the callback to its caller's async context. Otherwise, it would run in the context of whoever releases a
+     * connection. `pool.query` also uses this method.
+     */
     override connect(callback?: Callback): unknown {
       return super.connect(callback && inThisContext(callback))
     }

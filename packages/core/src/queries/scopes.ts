@@ -1,18 +1,20 @@
 /**
- * With `cachedDriver`, one pool serves the whole application, and only the SELECTs inside of `cached(…)` may be cached.
+ * Tracks `cached` and `uncached` scopes. With `cachedDriver`, one pool serves the whole application, and only SELECTs
+ * inside `cached(…)` can use the cache.
  */
 import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks'
 import { scopes as loads } from '../async/scope.js'
 import type { Caller } from './read.js'
 
-/** A caller that is in no scope. */
+/** Represents code that runs outside any `cached` or `uncached` scope. */
 export const UNSCOPED_CALLER: Caller = {
-  // The loader's entry would keep a result that is a moment old for all of its TTL.
+  // Queries in a cache loader can't get hits, because the loaded entry would keep a slightly stale result for its whole
+  // TTL.
   whyNoHit: () => (loads.load === undefined ? undefined : 'it is in the loader of another entry'),
   noteWrite() {},
 }
 
-/** A scope and all scopes inside of it are one caller, so a write in any of them ends caching in all. */
+/** State shared by a scope and its nested scopes, so that a write in any of them disables caching in all of them. */
 class ScopedCaller implements Caller {
   openScopes = 0
   #mayHaveWritten = false
@@ -29,7 +31,10 @@ class ScopedCaller implements Caller {
 }
 
 export interface Scope {
-  /** Timers keep the async context in which they were set, so calls can come after a scope's work has ended. */
+  /**
+   * The `'ended'` state is needed because timers keep their async context, so queries can arrive after a scope has
+   * finished.
+   */
   state: 'cached' | 'uncached' | 'ended'
   readonly caller: ScopedCaller
 }
@@ -37,7 +42,7 @@ export interface Scope {
 export class Scopes {
   readonly #storage = new AsyncLocalStorage<Scope | undefined>()
 
-  /** The caller of `ReadClient` needs no scope, but one that it is in can still forbid a hit. */
+  /** `ReadClient` queries don't need a scope, but an enclosing scope can still make them bypass the cache. */
   readonly callerOfReadClient: Caller = {
     whyNoHit: () => {
       const scope = this.current
@@ -48,7 +53,7 @@ export class Scopes {
   }
 
   constructor() {
-    // Before Node 24, a load is otherwise known only until its first `await`.
+    // Enable async tracking of loaders. Before Node.js 24, a loader is otherwise only detected until its first `await`.
     loads.follow?.()
   }
 
@@ -68,7 +73,7 @@ export class Scopes {
     }
   }
 
-  /** The scope around still learns of the writes in `work`. */
+  /** Runs `work` without the cache. Its writes still disable caching in the enclosing scope. */
   uncached<T>(work: () => T): Promise<Awaited<T>> {
     return this.#run({ state: 'uncached', caller: this.current?.caller ?? new ScopedCaller() }, work)
   }
@@ -79,12 +84,12 @@ export class Scopes {
   }
 
   #run<T>(scope: Scope, work: () => T): Promise<Awaited<T>> {
-    // Drizzle, Knex and Prisma start a query when it is awaited, so that has to happen inside.
+    // Await inside the scope, because Drizzle, Knex, and Prisma don't start a query until it's awaited.
     return this.#storage.run(scope, async (): Promise<Awaited<T>> => await work())
   }
 }
 
-/** Returns a callback that runs in the present async context. `AsyncResource.bind` costs several times as much. */
+/** Binds a callback to the current async context. `AsyncResource.bind` is several times slower. */
 export function inThisContext(callback: (...args: unknown[]) => unknown): (...args: unknown[]) => unknown {
   const context = new AsyncResource('mtaio')
   return function (this: unknown, ...args) {

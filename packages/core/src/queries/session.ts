@@ -1,9 +1,10 @@
 /**
- * The state of one connection on the server: its role, its schemas and its settings. Two sessions that differ in these
- * share no result.
+ * Tracks a connection's server-side state: its role, search path, and settings. Sessions that differ in any of these
+ * don't share cached results.
  *
- * The state is asked for, and not read from statements, because any function may call `set_config`. So it is forgotten
- * after each statement that is not known to be read-only, and asked for again when a query needs it.
+ * The state is fetched from the server instead of inferred from statements, because any function can call `set_config`.
+ * It's marked as outdated after each statement that isn't known to be read-only, and fetched again when a query needs
+ * it.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { systemClock } from '../async/clock.js'
@@ -17,7 +18,7 @@ import { SERVER_SQL, SETTINGS_SQL } from './settings.js'
 import type { Statement } from './shape.js'
 import { type Refusal, type ShapeVerdict, unknown } from './verdict.js'
 
-/** What is known of the follower's database. All its connections share that. */
+/** State shared by all connections to the followed database. */
 export interface DatabaseState {
   readonly problems: Problems
   readonly follower: QueryFollower
@@ -26,23 +27,23 @@ export interface DatabaseState {
 
 interface SessionState extends Reader {
   readonly digest: string
-  /** Why nothing is cached on this connection, if that is so. */
+  /** The reason that this connection can't use the cache, if any. */
   readonly refusal: Refusal | undefined
 }
 
 interface Asked extends SessionState {
   readonly catalog: CatalogSnapshot
   readonly askedAt: number
-  /** How many changes the session had had by then. */
+  /** The session's change counter when this state was fetched. */
   readonly changes: number
-  /** The role that was expected at the time. */
+  /** The role that `expectRole` had predicted when this state was fetched. */
   readonly expectedRole: string | undefined
 }
 
 /**
- * The third column says whether the role may create objects, but cannot act as the follower's role, which is `$1`.
- * Parsing a statement can run code of such objects, such as the check of a domain, and the analysis would run it with
- * the follower's rights.
+ * Fetches the session state. The third column detects a privilege escalation risk: a role that can create objects but
+ * isn't a member of the follower's role (`$1`). Parsing a statement can run code from such objects, such as a domain's
+ * check, and the analysis would run it with the follower's permissions.
  */
 const ASK = `select ${SERVER_SQL}, pg_catalog.current_schemas(true),
   not exists (select from pg_catalog.pg_roles where rolname operator(pg_catalog.=) $1 and pg_catalog.pg_has_role(oid, 'member'))
@@ -51,11 +52,14 @@ const ASK = `select ${SERVER_SQL}, pg_catalog.current_schemas(true),
   current_user, ${SETTINGS_SQL}`
 
 /**
- * A connection that has only hits is busy for its pool, but the server and firewalls would close it as idle. So it asks
- * again, ms.
+ * Milliseconds before the session state is fetched again, which acts as a keepalive. A connection that only serves hits
+ * looks busy to its pool, but the server or a firewall could close it as idle.
  */
 const MAX_AGE = 10_000
-/** For this long after asking, a session does not ask again for the sake of a query that it would refuse, ms. */
+/**
+ * For this many milliseconds after the session state is fetched, a query that's probably uncacheable doesn't trigger
+ * another fetch.
+ */
 const PAUSE_AFTER_ASKING = 1000
 
 export const CONNECTION_IS_BUSY = 'its connection is busy'
@@ -71,7 +75,10 @@ export class Session {
     private readonly database: DatabaseState,
   ) {}
 
-  /** A hash of all that can change an answer. It holds once `verdictOn` has found a statement cacheable. */
+  /**
+   * A hash of the session state that can affect query results. It's only valid after `verdictOn` has found a statement
+   * cacheable.
+   */
   get digest(): string {
     return this.#latest!.digest
   }
@@ -90,16 +97,17 @@ export class Session {
   }
 
   /**
-   * Whether nothing can have changed the session since it was asked. After DDL, a statement that was read-only may
-   * write.
+   * Whether the fetched session state is still valid. The catalog must also be the same, because DDL can give a
+   * read-only statement side effects.
    */
   isUnchanged(catalog: CatalogSnapshot): boolean {
     return this.#latest?.changes === this.#changes && this.#latest.catalog === catalog
   }
 
   /**
-   * Whether a statement changes neither rows nor the session. That starts its analysis if need be, and never asks for
-   * the session's state. A forgotten state will do, because another path would hardly make a statement write.
+   * Whether a statement is known not to change rows or the session. This may start an analysis, but never fetches the
+   * session state. Outdated state is good enough, because a different search path is unlikely to make a statement
+   * write.
    */
   isKnownToOnlyRead(catalog: CatalogSnapshot, statement: Statement): boolean {
     const latest = this.#latest!
@@ -108,8 +116,8 @@ export class Session {
   }
 
   /**
-   * Returns a refusal that is not worth a round trip for the session's state. It may rest on a state that is forgotten,
-   * because an outdated refusal only costs a hit.
+   * Returns a reason to bypass the cache that doesn't require fetching the session state. It may be based on outdated
+   * state, which is safe because a wrong bypass only costs a hit.
    */
   knownRefusal(catalog: CatalogSnapshot, statement: Statement): Refusal | undefined {
     const verdict = this.lastVerdictOn(catalog, statement)
@@ -117,7 +125,8 @@ export class Session {
     if (verdict.kind === 'cacheable') return undefined
     if (this.isUnchanged(catalog)) return verdict
     if (this.#isCacheableForNewRole(catalog, statement)) return undefined
-    // Another path could lead to a followed table, but only another role is likely to change a `may-write` verdict.
+    // A different search path could make the query cacheable, but only a different role is likely to change a
+    // `may-write` verdict.
     const { role } = this.#latest!
     const mayDiffer = verdict.kind !== 'may-write' || (this.#expectedRole ?? role) !== role
     return mayDiffer && this.#age() >= PAUSE_AFTER_ASKING ? undefined : verdict
@@ -133,7 +142,10 @@ export class Session {
     return verdict?.kind === 'may-write' ? verdict : undefined
   }
 
-  /** An expected role that the server has already disproved isn't new, or it would cost a statement on every request. */
+  /**
+   * Whether the statement is cacheable for the role that the session seems to have switched to. A guess that the server
+   * has already disproved is ignored, or it would cost an extra query on every request.
+   */
   #isCacheableForNewRole(catalog: CatalogSnapshot, statement: Statement): boolean {
     const { path, expectedRole, refusal } = this.#latest!
     const role = this.#expectedRole
@@ -148,11 +160,11 @@ export class Session {
   }
 
   /**
-   * Returns the verdict on a statement in this session, and asks for the session's state first if need be. The
+   * Determines whether a statement is cacheable in this session, fetching the session state first if needed. The
    * connection must be idle.
    *
-   * @param timeout - how long pg waits for that state, ms
-   * @throws the error of the connection, which the statement would have met instead
+   * @param timeout - How long pg waits for the session state, in milliseconds.
+   * @throws Any connection error, which the statement itself would otherwise have hit.
    */
   async verdictOn(catalog: CatalogSnapshot, statement: Statement, timeout: number | undefined): Promise<ShapeVerdict> {
     if (!this.isUnchanged(catalog) || this.#age() > MAX_AGE) await this.#ask(catalog, timeout)

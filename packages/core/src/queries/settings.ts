@@ -1,9 +1,11 @@
 /**
- * SQL that the follower's connection and the readers' connections both ask. It names its schema, so it suits any
- * `search_path`.
+ * SQL expressions used by both the polling connection and the pool's connections. Names are schema-qualified, so they
+ * work with any `search_path`.
  */
 
-/** Names the server and the database. A restart, a failover and a database that was made anew all change it. */
+/**
+ * Identifies the server and database. The value changes after a restart or failover, or if the database is recreated.
+ */
 export const SERVER_SQL = `pg_catalog.concat_ws(' ', extract(epoch from pg_catalog.pg_postmaster_start_time()),
   (select oid from pg_catalog.pg_database where datname operator(pg_catalog.=) pg_catalog.current_database()))`
 
@@ -13,7 +15,8 @@ const NAMES =
   quote_all_identifiers gin_fuzzy_search_limit search_path`.split(/\s+/)
 
 /**
- * With these, users steer a search to or from an approximate index, such as those of pgvector, or let it go further.
+ * Planner settings that can change results, because they affect whether an approximate index, such as pgvector's, is
+ * used and how far it's searched.
  */
 const PLANNER_NAMES = [
   'enable_indexscan',
@@ -25,11 +28,11 @@ const PLANNER_NAMES = [
 ]
 
 /**
- * The settings that a server may lack, with their defaults. Those of an extension exist only once the connection has
- * loaded it, and the default keeps the text the same before and after that.
+ * Settings that a server may not have, with their defaults. An extension's settings only exist after the connection
+ * loads it, so the default keeps the session hash stable.
  *
- * The functions of these extensions are marked as immutable all the same. Those of pg_trgm that read its thresholds are
- * not, so they are never cached.
+ * These extensions mark their functions as immutable even though they depend on settings. pg_trgm isn't listed, because
+ * the functions that read its thresholds aren't immutable and are never cached.
  */
 const OPTIONAL = {
   'hnsw.ef_search': '40',
@@ -51,5 +54,5 @@ const VALUES = [
   ),
 ]
 
-/** The values of the settings that can change the answer to a cacheable statement, as one text. */
+/** A SQL expression that returns, as one string, the settings that can affect a cacheable statement's result. */
 export const SETTINGS_SQL = `array[${VALUES.join(', ')}]::pg_catalog.text`

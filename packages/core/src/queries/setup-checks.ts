@@ -1,4 +1,4 @@
-/** Finds out whether the follower's database can analyse statements at all, and names the cure if it cannot. */
+/** Checks that the database can analyze statements, and explains how to fix the setup if it can't. */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Table } from '../follow/tables.js'
 import type { FollowerAccess } from '../postgres/access.js'
@@ -9,8 +9,8 @@ import type { Analysis } from './verdict.js'
 type Queries = FollowerAccess['queries']
 
 /**
- * What `mtaio.reads` returns for a statement that it cannot parse. `code` is the SQLSTATE, and `message` may hold a
- * value.
+ * The result of `mtaio.reads` for a statement that it can't parse. `code` is the SQLSTATE, and `message` may contain a
+ * query value.
  */
 export interface Failure {
   readonly failure: { readonly code: string; readonly message: string }
@@ -19,22 +19,25 @@ export interface Failure {
 export const INSUFFICIENT_PRIVILEGE = '42501'
 const READ_ONLY_TRANSACTION = '25006'
 
-/** Reads the catalog only, so older SQL causes no error in the server's log. */
+/**
+ * Looks up mtaio's functions in the catalog instead of calling them, so an outdated setup doesn't cause errors in the
+ * server log.
+ */
 const FUNCTIONS = `select json_build_object('count', count(*), 'mayCall', bool_and(has_function_privilege(oid, 'execute')))::text as answer
   from pg_proc where pronamespace = to_regnamespace('mtaio') and proname in ('parse_tree', 'reads', 'definitions')`
 
 const GRANT_TEMPORARY = `select to_json(format('grant temporary on database %I to %I;', current_database(), current_user))::text as answer`
 
 /**
- * Has PostgreSQL analyse a statement.
+ * Asks PostgreSQL which tables and functions a statement uses.
  *
- * @param path - the schemas in which its names are looked up, as the text of an array
+ * @param path - The search path, as a PostgreSQL array literal.
  */
 export function analyse(queries: Queries, text: string, path: string): Promise<Analysis | Failure> {
   return queries.ask('select mtaio.reads($1::text, $2::text::name[])::text as answer', [text, path])
 }
 
-/** @throws PostgresSetupError if the SQL in the database is older than cached queries */
+/** @throws `PostgresSetupError` if the SQL functions for query caching are missing or can't be executed. */
 export async function checkFunctions(queries: Queries, tables: readonly Table[]): Promise<void> {
   const { count, mayCall } = await queries.ask<{ count: number; mayCall: boolean }>(FUNCTIONS, [])
   if (count >= 3 && mayCall) return
@@ -43,7 +46,7 @@ export async function checkFunctions(queries: Queries, tables: readonly Table[])
   throw new PostgresSetupError(`${text}. ${cure}`, setupOf(tables))
 }
 
-/** @throws CacheConfigError if the follower cannot create the temporary function of an analysis */
+/** @throws `CacheConfigError` if the follower's role can't create the temporary function that query analysis needs. */
 export async function checkAnalysis(queries: Queries): Promise<void> {
   const answer = await analyse(queries, 'select 1', '{pg_catalog}')
   if (!('failure' in answer)) return

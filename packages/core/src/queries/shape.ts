@@ -1,7 +1,7 @@
 /**
- * The shape of a statement is its text without its values. Statements of one shape read the same tables and call the
- * same functions, so one analysis serves them all. TypeORM and Sequelize write values into the text, and all ORMs make
- * IN lists of any length.
+ * A statement's _shape_ is its SQL without the values. Statements with the same shape read the same tables and call the
+ * same functions, so they can share one analysis. The raw SQL varies too much for that: TypeORM and Sequelize inline
+ * values, and all ORMs generate IN lists of varying lengths.
  */
 
 import { RecentMap } from '../collections/recent-map.js'
@@ -10,13 +10,17 @@ import { digestOf } from './digest.js'
 import { type Tokens, tokensOf, type Value } from './tokens.js'
 
 export const MAX_TEXT_LENGTH = 100_000
-/** How many characters of recent texts are remembered. Each text counts `ENTRY_LENGTH` more, for its hashes. */
+/**
+ * The capacity of the parsed statement cache, in characters of SQL. Each entry is charged an extra `ENTRY_LENGTH` for
+ * its hashes.
+ */
 const MAX_REMEMBERED_LENGTH = 4_000_000
 const ENTRY_LENGTH = 300
 const MAX_SEEN_SHAPES = 10_000
 
 /**
- * Next to a hyphen, as in the slug `buy-now`, PostgreSQL reads such a word as a part of a date or of a zone's name.
+ * Matches words that PostgreSQL interprets relative to the current time. Words next to a hyphen, as in the slug
+ * `buy-now`, are excluded because PostgreSQL treats them as part of a date or time zone name.
  *
  * @see "Special Date/Time Inputs" in PostgreSQL's manual, and `ParseDateTime` in `src/backend/utils/adt/datetime.c`
  */
@@ -25,21 +29,24 @@ const PRESENT = /(?<![a-z-])(now|today|tomorrow|yesterday)(?![a-z-])/i
 const OPENS_LIST = /in(?<![\w$\x80-\uffff]in)(?<!\.[ \t\n\r]*in)[ \t\n\r]*\([ \t\n\r]*$/i
 const SEPARATES_ITEMS = /^[ \t\n\r]*,[ \t\n\r]*$/
 const CLOSES_LIST = /^[ \t\n\r]*\)/
-/** PostgreSQL reads a list of one item as `=`, and all longer lists alike. */
+/**
+ * IN lists are shortened to two items, because PostgreSQL parses a one-item list as `=` but treats all longer lists the
+ * same.
+ */
 const KEPT_ITEMS = 2
-/** The number in `float(24)` chooses between two types. */
+/** Detects the precision in `float(24)`, which can't be masked like other numbers because it determines the type. */
 const OPENS_PRECISION = /float[ \t\n\r]*\([ \t\n\r]*$/i
 
-/** Remembers the statements of recent texts. */
+/** Caches the parsed `Statement` for recently seen SQL strings. */
 export class Shapes {
-  /** `false` stands for a text that is refused. */
+  /** Parsed statements by SQL string, with `false` for SQL that can't be tokenized. */
   readonly #known = new RecentMap<Statement | false>(MAX_REMEMBERED_LENGTH)
   readonly #seenShapes = new RecentMap<true>(MAX_SEEN_SHAPES)
 
-  /** Call this once per query, because a second call counts as a repetition. */
+  /** Returns the parsed statement. Call this only once per query, because a second call sets `isRepeated`. */
   of(text: string): Statement | undefined {
     const statement = this.#known.get(text) ?? statementOf(text) ?? false
-    // Setting a known text again keeps it among the recent ones.
+    // Set the entry even if it exists, to mark it as recently used.
     this.#known.set(text, statement, text.length + ENTRY_LENGTH)
     if (statement === false) return undefined
     if (!statement.isRepeated) {
@@ -50,7 +57,7 @@ export class Shapes {
   }
 }
 
-/** Returns `undefined` for a text that `tokensOf` refuses. */
+/** Parses SQL into a `Statement`, or returns `undefined` if it can't be tokenized. */
 export function statementOf(text: string): Statement | undefined {
   const tokens = tokensOf(text)
   if (tokens === undefined) return undefined
@@ -59,11 +66,11 @@ export function statementOf(text: string): Statement | undefined {
 }
 
 /**
- * A statement that is refused needs only its shape, so the rest is found when it is asked for. Tokens take too much
- * memory to keep.
+ * A parsed SQL statement. Everything except `shape` is computed lazily, because uncacheable statements need nothing
+ * else. The tokens would take too much memory to keep.
  */
 export class Statement {
-  /** A hash of the shape. */
+  /** A hash of the SQL with its values masked. */
   readonly shape: string
   /** Whether an earlier query had this shape. */
   isRepeated = false
@@ -77,17 +84,20 @@ export class Statement {
     this.#text = text
   }
 
-  /** A text of this shape, for the analysis. That takes no semicolon, so that it can never be given two statements. */
+  /**
+   * Representative SQL for PostgreSQL to analyze. Semicolons in values are replaced, because the analysis rejects them
+   * to rule out multiple statements.
+   */
   get sample(): string {
     return joined(shortened(tokensOf(this.#text)!), (value) => value.text.replaceAll(';', ','))
   }
 
-  /** A hash of the text with its values, but without its comments, into which tracers put an id. */
+  /** A hash of the SQL, including its values. Comments are excluded because tracers put unique IDs in them. */
   get digest(): string {
     return this.#readContent().digest
   }
 
-  /** Whether a string in the text may stand for the present. */
+  /** Whether a string literal may refer to the current time, as `'now'` does. */
   get namesPresent(): boolean {
     return this.#readContent().namesPresent
   }
@@ -104,20 +114,23 @@ export class Statement {
 }
 
 /**
- * Whether PostgreSQL may read a text as a time that moves, such as `'now'`. Within an array or a range, quotes can
- * split that word.
+ * Whether PostgreSQL may interpret a value as a relative time, such as `'now'`. It's also tested without quotes and
+ * backslashes, which can split the word in an array or range literal.
  */
 export function namesPresent(value: string): boolean {
   return PRESENT.test(value) || PRESENT.test(value.replace(/["\\]/g, ''))
 }
 
-/** Values of one class have one type, and so choose the same functions and operators. */
+/**
+ * Returns the placeholder for a value. Values with the same placeholder have the same SQL type, so they resolve to the
+ * same functions and operators.
+ */
 function classOf({ kind, text }: Value): string {
   if (kind !== 'number') return kind === 'parameter' ? text : kind
   if (!/^\d+$/.test(text)) return 'numeric'
   const number = Number(text)
   if (number < 2 ** 31) return 'integer'
-  // At the limits of a type, a minus before the number changes its type. Such a number is a class of its own.
+  // Keep numbers at the limits of a type as they are, because a leading minus sign can change their type.
   return number > 2 ** 31 && number < 2 ** 62 ? 'bigint' : text
 }
 
@@ -131,7 +144,7 @@ function withShortLists({ values, code }: Tokens): Tokens {
   for (const value of values) {
     if (value.kind === 'parameter') uses.set(numberOf(value), (uses.get(numberOf(value)) ?? 0) + 1)
   }
-  // A parameter that is used twice takes its type from the list to its other place, so it has to stay.
+  // Keep parameters that are used more than once, because the list can determine their type elsewhere in the query.
   const itemClasses = values.map((value) =>
     value.kind === 'parameter' && uses.get(numberOf(value)) === 1 ? value.kind : classOf(value),
   )
@@ -161,7 +174,10 @@ function numberOf(parameter: Value): number {
   return Number(parameter.text.slice(1))
 }
 
-/** `join` makes one flat string. A string that is built with `+` keeps all its pieces in memory. */
+/**
+ * Reassembles tokens into SQL. It uses `join` to get a flat string, because a string built with `+` keeps all its
+ * pieces in memory.
+ */
 function joined({ values, code }: Tokens, spell: (value: Value, codeBefore: string) => string): string {
   const pieces = [code[0]]
   for (const [index, value] of values.entries()) pieces.push(spell(value, code[index]!), code[index + 1])

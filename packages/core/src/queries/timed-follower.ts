@@ -1,6 +1,6 @@
 /**
- * The follower of `cacheQueries`: that of `followPostgres`, and a check of the catalog once a second and in each
- * `sync()`.
+ * Adapts a `followPostgres` follower for `cacheQueries`. It adds a catalog check, which runs up to once a second and on
+ * every `sync()`.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
@@ -23,11 +23,11 @@ const CHECK = checkQuery({ oids: 'array(select to_regclass(unnest($3::text::text
 
 export class TimedFollower implements QueryFollower {
   readonly #check: CatalogCheck
-  /** When the latest check that succeeded began. */
+  /** The start time of the last successful catalog check. */
   #checkedAt = LONG_AGO
-  /** Checks run one after another. This is the end of the last one. */
+  /** Serializes catalog checks. It resolves when the last queued check finishes. */
   #queue: Promise<void> = Promise.resolve()
-  /** The check that has not begun yet. Later callers share it. */
+  /** The catalog check that's queued but hasn't started, which later callers share. */
   #nextCheck: Promise<void> | undefined
   readonly #interval: number
 
@@ -41,7 +41,7 @@ export class TimedFollower implements QueryFollower {
   }
 
   start(): void {
-    // Unlike the timed checks, a caller who waits keeps the process alive.
+    // `withTimeout` keeps the process alive while a caller waits for `sync()`. Background checks don't.
     this.follower.onSync.push(() => withTimeout(systemClock, this.#enqueueCheck(), FOREVER, () => undefined))
     this.#tick()
   }
@@ -59,14 +59,18 @@ export class TimedFollower implements QueryFollower {
     return isRecent ? this.#check.latest! : 'the catalog is not known'
   }
 
-  /** The timer runs whether or not queries come. */
+  /** Does nothing, because catalog checks run on a timer regardless of traffic. */
   noteSelect(): void {}
 
-  /** `current` has compared the lag with `maxLag`, and no read waits for a poll. */
+  /**
+   * Always allows the read, because `current` has already checked `maxLag` and reads never wait for this follower's
+   * polls.
+   */
   whyNotRead(): undefined {}
 
   /**
-   * The follower lets the cache store nothing of a table whose changes are not recorded. It reports the cure itself.
+   * Results can't be cached for a table whose changes aren't being recorded. The underlying follower reports how to fix
+   * that.
    */
   whyNotStored(tags: readonly string[]): string | undefined {
     const { poller, settings, tagsOf } = this.follower
@@ -75,7 +79,7 @@ export class TimedFollower implements QueryFollower {
     return table && `${table.name} lacks its triggers`
   }
 
-  /** Checks again before it reports the other server, because that one may only have restarted. */
+  /** Reports a server mismatch, after checking the catalog again in case the server has only restarted. */
   async noteOtherServer(server: string): Promise<void> {
     if (this.problems.hasReported('server')) return
     await this.#enqueueCheck()
@@ -91,9 +95,13 @@ export class TimedFollower implements QueryFollower {
     void this.#enqueueCheck()
   }
 
-  /** Never rejects: after a failure all queries go to the database, so `sync()` has kept its promise. */
+  /**
+   * Queues a catalog check. It never rejects, because a failure makes all queries bypass the cache, which still meets
+   * the guarantee of `sync()`.
+   */
   #enqueueCheck(): Promise<void> {
-    // An ORM behind the follower's `query` could otherwise use the transaction of the caller.
+    // Leave the caller's async context. Otherwise, an ORM behind the follower's `query` function could use the caller's
+    // transaction.
     this.#nextCheck ??= runDetached(() =>
       this.#queue.then(() => {
         this.#nextCheck = undefined

@@ -1,12 +1,12 @@
 /**
- * Splits the text of a statement into its values and the code around them, in linear time. What the code means is left
- * to PostgreSQL.
+ * Splits a SQL statement into its values and the code around them, in linear time. Interpreting the code is left to
+ * PostgreSQL.
  *
- * A text is refused if PostgreSQL might see the end of a token elsewhere. That is so for a backslash in a string, whose
- * meaning depends on a setting, and for dollar quotes, Unicode escapes, numbers such as `0x1F`, and a string that goes
- * on in the next line.
+ * SQL is rejected if PostgreSQL might tokenize it differently. That applies to backslashes in strings (whose meaning
+ * depends on a setting), dollar quotes, Unicode escapes, numbers such as `0x1F`, and strings that are continued on the
+ * next line.
  *
- * @see `src/backend/parser/scan.l` of PostgreSQL
+ * @see PostgreSQL's `src/backend/parser/scan.l`
  */
 
 export interface Value {
@@ -17,7 +17,8 @@ export interface Value {
 export interface Tokens {
   readonly values: readonly Value[]
   /**
-   * The code before each value, and after the last one. Each comment has become a space, and a final semicolon is gone.
+   * The SQL before each value and after the last one. Comments are replaced with spaces, and a trailing semicolon is
+   * removed.
    */
   readonly code: readonly string[]
 }
@@ -26,21 +27,24 @@ export interface Tokens {
 const CODE = /(?:[ \t\n\r+*<>=~!@#%^&|?()[\],:]|"[^"]*"|[a-z_\x80-\uffff][\w$\x80-\uffff]*|-(?!-)|\/(?!\*)|\.(?!\d))+/iy
 const VALUES = [
   ['string', /(?:'[^'\\]*')+/y],
-  // No statement has more than 65,535 parameters. PostgreSQL 15 lets a longer number overflow, and reads `$4294967297`
-  // as `$1`.
+  // Five digits cover the maximum of 65,535 parameters. Longer numbers can overflow in PostgreSQL 15, which reads
+  // `$4294967297` as `$1`.
   ['parameter', /\$\d{1,5}/y],
   ['number', /(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?/iy],
 ] as const
-/** Directly after a value, these characters can be a part of it. */
+/** Characters that PostgreSQL might treat as part of the value that they directly follow. */
 const VALUE_GOES_ON = /[\w$.'\x80-\uffff]/y
-/** A NUL ends the text for the server. A vertical tab is a space for some versions, and an error for others. */
+/**
+ * Matches Unicode escapes, NUL (which terminates the SQL on the server), and vertical tabs (which only some PostgreSQL
+ * versions accept as whitespace).
+ */
 const REFUSED_ANYWHERE = /u&['"]|[\0\v]/i
 const LINE_COMMENT = /--[^\n\r]*/y
 const COMMENT_MARK = /\/\*|\*\//g
 const SPACES_AND_SEMICOLONS = /[ \t\n\r\f\v;]+/y
 const WORD = /\(|[a-z]+\b/iy
 
-/** Returns `undefined` for several statements, and for a text that is refused. */
+/** Tokenizes SQL. Returns `undefined` if it contains multiple statements or unsupported syntax. */
 export function tokensOf(text: string): Tokens | undefined {
   if (REFUSED_ANYWHERE.test(text)) return undefined
   const values: Value[] = []
@@ -89,7 +93,10 @@ function endOfFiller(text: string, start: number): number {
   }
 }
 
-/** Returns `at` if no comment begins there, or if it does not end. Block comments can be nested. */
+/**
+ * Returns the position after the comment that starts at `at`, or `at` itself if there's no complete comment. Block
+ * comments can be nested.
+ */
 function endOfComment(text: string, at: number): number {
   if (!text.startsWith('/*', at)) return at + (matchAt(LINE_COMMENT, text, at)?.length ?? 0)
   let depth = 0

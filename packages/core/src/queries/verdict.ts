@@ -1,7 +1,7 @@
 /**
- * Decides from PostgreSQL's analysis of a shape whether its results may be cached. Pure.
+ * Pure functions that decide from PostgreSQL's analysis of a query whether its results can be cached.
  *
- * The lists name what is allowed, so whatever a later PostgreSQL adds is refused.
+ * The rules use allowlists, so features added in later PostgreSQL versions bypass the cache by default.
  */
 
 /** What `mtaio.reads` returns for a statement that it can parse. */
@@ -13,22 +13,22 @@ export interface Analysis {
   readonly hasSystemColumn: boolean
   /** `root` is the oid of the table itself, or of the table that it is a partition of. */
   readonly relations: readonly { readonly name: string; readonly root: string; readonly hasRowSecurity: boolean }[]
-  /** If a relation has row security, the roles to which no policy applies. The SQL of release 1.6 does not say. */
+  /** The roles that are exempt from row security, if a relation uses it. Older setup SQL omits this field. */
   readonly exemptRoles?: readonly string[]
-  /** With `exemptRoles`, the hash of the catalog for which they hold. */
+  /** The hash of the catalog version that `exemptRoles` is valid for. */
   readonly definitions?: string | null
   /** The built-in types of all values. */
   readonly types: readonly string[]
-  /** The types that text is turned into while the statement runs. */
+  /** The types that the statement casts text to at runtime. */
   readonly casts: readonly Type[]
-  /** The types of its constants and parameters, or of their elements. The SQL of release 1.6 does not say. */
+  /** The types of the statement's constants and parameters, or of their elements. Older setup SQL omits this field. */
   readonly inputs?: readonly Type[]
   readonly calls: readonly FunctionCall[]
 }
 
 interface Type {
   readonly name: string
-  /** `pg_type.typcategory` */
+  /** The type's category code from `pg_type.typcategory`, such as `S` for strings. */
   readonly category: string
 }
 
@@ -37,15 +37,17 @@ interface FunctionCall {
   /** Immutable, stable or volatile. */
   readonly volatility: 'i' | 's' | 'v'
   readonly isBuiltIn: boolean
-  /** Whether it is written in C, as the functions of extensions are. */
+  /** Whether the function is written in C, as extension functions typically are. */
   readonly isCompiled: boolean
 }
 
 /**
- * - `cacheable`: the result depends only on the tables with these tags, the values and the session.
- * - `read-only`: the statement is not cached, but leaves rows and its session as they are.
- * - `may-write`: the statement may change rows or its session.
- * - `unknown`: the statement is treated as `may-write` for now.
+ * The caching decision for a query shape (the SQL without its values).
+ *
+ * - `cacheable`: The result depends only on the tagged tables, the query's values, and the session.
+ * - `read-only`: The statement isn't cached, but doesn't change rows or the session.
+ * - `may-write`: The statement may change rows or the session.
+ * - `unknown`: The statement is treated as `may-write` for now.
  */
 export type ShapeVerdict = Cacheable | Refusal
 export type Refusal = { readonly kind: 'read-only' | 'may-write' | 'unknown'; readonly reason: string }
@@ -53,15 +55,18 @@ export type Refusal = { readonly kind: 'read-only' | 'may-write' | 'unknown'; re
 interface Cacheable {
   readonly kind: 'cacheable'
   readonly tags: readonly string[]
-  /** Whether PostgreSQL may read one of the statement's values as a time, and so `'now'` as the present. */
+  /**
+   * Whether PostgreSQL may parse one of the statement's values as a date or time, in which case `'now'` would mean the
+   * current time.
+   */
   readonly takesTime: boolean
 }
 
-/** Returns the verdict on one shape for a session's role. */
+/** Returns the caching decision for a query when it runs as the given database role. */
 export type VerdictByRole = (role: string) => ShapeVerdict
 
 /**
- * The nodes that only compute. PostgreSQL 14 has shorter names for some of them.
+ * Parse tree nodes without side effects. PostgreSQL 14 has shorter names for some of them.
  *
  * @see `src/include/nodes/primnodes.h`
  */
@@ -72,7 +77,7 @@ const NODES = new Set(
   COALESCEEXPR COALESCE MINMAXEXPR MINMAX ARRAYEXPR ARRAY ROWEXPR ROW ROWCOMPAREEXPR ROWCOMPARE FIELDSELECT SUBSCRIPTINGREF
   RELABELTYPE COERCEVIAIO ARRAYCOERCEEXPR COLLATEEXPR COLLATE`.split(/\s+/),
 )
-/** The node of `current_date`, `current_user` and the like. */
+/** The parse tree node for expressions such as `current_date` and `current_user`. */
 const SQL_VALUE = 'SQLVALUEFUNCTION'
 
 /** The stable built-in functions that depend only on their arguments, the catalog and the settings in `settings.ts`. */
@@ -85,21 +90,27 @@ const STEADY_FUNCTIONS = [
   // The casts between money and numbers depend on `lc_monetary`. Prisma reads each money column through one.
   /^(numeric|money)$/,
 ]
-/** The same for the extensions that PostgreSQL ships. `unaccent` depends on a dictionary of text search. */
+/**
+ * Stable functions from PostgreSQL's bundled extensions that are safe to cache. `unaccent` depends on a text search
+ * dictionary.
+ */
 const STEADY_EXTENSION_FUNCTIONS = ['unaccent']
 /**
- * The functions of those extensions that are marked as immutable, but are not. `isn_weak` reads and changes the session
- * before PostgreSQL 18, and hstore's `populate_record` turns stored text into any type.
+ * Functions in bundled extensions that are incorrectly marked as immutable. `isn_weak` reads and changes session state
+ * before PostgreSQL 18, and hstore's `populate_record` casts stored text to any type.
  */
 const MISLABELLED_FUNCTIONS = ['isn_weak', 'populate_record']
 
 /**
- * Types such as `regclass` look up names of objects that `mtaio.definitions` does not cover. It covers those of text
- * search.
+ * Matches types such as `regclass`, which look up objects that the catalog hash doesn't cover. Text search types are
+ * exempt because the hash does cover them.
  */
 const NAMES_OBJECT = /^_?(reg(?!config|dictionary)|aclitem)/
 
-/** Text may become a string, a number, a boolean or an enum. As a time, it may be `'now'`. */
+/**
+ * Type categories that text can safely be cast to: string, numeric, boolean, and enum. Dates and times are excluded
+ * because the text could be `'now'`.
+ */
 const STEADY_CATEGORIES = ['S', 'N', 'B', 'E']
 const STEADY_TYPES = ['uuid', 'json', 'jsonb', 'interval', 'inet', 'unknown']
 
@@ -107,12 +118,13 @@ export function unknown(reason: string): Refusal {
   return { kind: 'unknown', reason }
 }
 
-/** @param tagsByOid - the tags of each followed table */
+/** Decides whether an analyzed query is cacheable for each role. @param tagsByOid - The tags of each followed table. */
 export function verdictsOn(analysis: Analysis, tagsByOid: ReadonlyMap<string, readonly string[]>): VerdictByRole {
   const verdict = verdictWithoutPolicies(analysis, tagsByOid)
   const secured = analysis.relations.find(({ hasRowSecurity }) => hasRowSecurity)
   if (secured === undefined || verdict.kind === 'may-write') return always(verdict)
-  // The parse tree does not show what a policy reads and calls.
+  // Assume side effects for roles that are subject to row security, because the parse tree doesn't show what a policy
+  // reads or calls.
   return onlyFor(analysis.exemptRoles ?? [], verdict, { kind: 'may-write', reason: `${secured.name} has row security` })
 }
 
@@ -130,7 +142,7 @@ function verdictWithoutPolicies(analysis: Analysis, tagsByOid: ReadonlyMap<strin
   const hiddenInput = hiddenInputOf(analysis)
   if (hiddenInput !== undefined) return { kind: 'read-only', reason: hiddenInput }
   const { relations, inputs } = analysis
-  // With all names at once, one run of the application shows which tables to follow.
+  // List every unfollowed table in the reason, so that one run of the application shows which tables to add.
   const unfollowed = relations.filter(({ root }) => !tagsByOid.has(root)).map(({ name }) => name)
   if (unfollowed.length > 0) {
     return {
@@ -138,13 +150,13 @@ function verdictWithoutPolicies(analysis: Analysis, tagsByOid: ReadonlyMap<strin
       reason: `${unfollowed.join(', ')} ${unfollowed.length > 1 ? 'are' : 'is'} not followed`,
     }
   }
-  // A health check such as `select 1` asks whether the server is there.
+  // Don't cache queries without tables, because health checks such as `select 1` must reach the server.
   if (relations.length === 0) return { kind: 'read-only', reason: 'it reads no table' }
   const tags = [...new Set(relations.flatMap(({ root }) => tagsByOid.get(root)!))]
   return { kind: 'cacheable', tags, takesTime: inputs?.every(isSteadyType) !== true }
 }
 
-/** Returns why the statement may do more than read, if it may. */
+/** Describes a possible side effect of the statement, or returns `undefined` if it's read-only. */
 function possibleSideEffectOf({ writes, calls, nodes }: Analysis): string | undefined {
   if (writes) return 'it writes or locks rows'
   const call = calls.find((each) => !onlyReads(each))
@@ -157,7 +169,7 @@ function onlyReads(call: FunctionCall): boolean {
   return call.isBuiltIn ? call.volatility !== 'v' || call.name === 'random' : isSteadyCall(call)
 }
 
-/** Returns why the result may change although no table does, if it may. */
+/** Returns the reason that the result could change without any table changing, if there is one. */
 function hiddenInputOf({ calls, nodes, hasSystemColumn, types, casts }: Analysis): string | undefined {
   const call = calls.find((each) => !isSteadyCall(each))
   if (call !== undefined) return `it calls ${call.name}()`
@@ -171,7 +183,8 @@ function hiddenInputOf({ calls, nodes, hasSystemColumn, types, casts }: Analysis
 
 function isSteadyCall({ name, volatility, isBuiltIn, isCompiled }: FunctionCall): boolean {
   if (isBuiltIn) return volatility === 'i' || STEADY_FUNCTIONS.some((each) => each.test(name))
-  // Users mark functions as immutable that are not, so that an index accepts them. So only compiled code is believed.
+  // Only trust the volatility of C functions, because users often mislabel their own functions as immutable to use them
+  // in an index.
   if (!isCompiled || MISLABELLED_FUNCTIONS.includes(name)) return false
   return volatility === 'i' || (volatility === 's' && STEADY_EXTENSION_FUNCTIONS.includes(name))
 }

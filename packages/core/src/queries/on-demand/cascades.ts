@@ -73,7 +73,7 @@ export class Cascades {
     for (const { references, change } of pending) {
       for (const reference of references) {
         for (const effect of effectsOf(change, reference)) {
-          // Foreign keys can form cycles.
+          // Skip changes that were already visited, because foreign keys can form cycles.
           if (reached.get(reference.child)?.includes(effect)) continue
           append(reached, reference.child, effect)
           pending.push({ references: this.#byParentOid.get(reference.child) ?? [], change: effect })

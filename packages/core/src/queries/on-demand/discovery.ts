@@ -1,6 +1,6 @@
 /**
- * PostgreSQL as the source of `cachedDriver`. It follows the tables whose triggers are in order, and lists them again
- * when the catalog changes. A check of the catalog shares the round trip of a poll.
+ * The source of changes for `cachedDriver`. It discovers the tables that have working triggers, and lists them again
+ * when the catalog changes. Catalog checks share a round trip with a poll.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { systemClock } from '../../async/clock.js'
@@ -13,25 +13,25 @@ import { type CatalogCheck, type CheckAnswer, checkQuery, ifCommitted } from '..
 import { FOREIGN_KEYS, FOREIGN_KEYS_VERSION, type ForeignKey } from './cascades.js'
 
 interface ListedTable extends Table {
-  /** `null` for a table of the option `tables` that does not exist. */
+  /** `null` if the table is listed in the `tables` option but doesn't exist. */
   readonly oid: string | null
 }
 
 interface Answer extends CheckAnswer {
   /** A hash of the listed tables and their triggers, or `null` if nothing was committed since the previous check. */
   readonly digest: string | null
-  /** `null` if nothing was committed since the previous check. */
+  /** Changes when a foreign key is added or dropped. It's `null` if nothing has committed since the previous check. */
   readonly foreignKeysVersion: string | null
   readonly poll: Poll
 }
 
-/** What the latest check has found. */
+/** The tables and foreign keys found by the latest catalog check. */
 export interface Found {
   readonly answer: Answer
   readonly digest: string
-  /** Also those with a problem, so that the digest notices their cure. */
+  /** All listed tables, including misconfigured ones, so that the digest changes when they're fixed. */
   readonly tables: readonly ListedTable[]
-  /** Only the tables without a problem. */
+  /** The tables that are set up correctly. */
   readonly catalog: Catalog
   readonly foreignKeys: readonly ForeignKey[]
   readonly foreignKeysVersion: string
@@ -51,7 +51,10 @@ const IS_UNCHANGED = `select (${isUnchangedSql('$1')})::text as answer`
  */
 const FAST_CHECK_FRACTION = 0.25
 
-/** A materialized view has no triggers, so `mtaio.followed_tables` would miss it. */
+/**
+ * Lists the relations whose changes are recorded. `mtaio.followed_tables` would miss materialized views, which have no
+ * triggers.
+ */
 const RECORDED_TABLES = `select coalesce(json_agg(json_build_object(
     'oid', pg_class.oid::text, 'name', name, 'identifier', name, 'columns', '[]'::json) order by name), '[]')::text as answer
   from pg_class join pg_namespace on pg_namespace.oid = relnamespace, format('%I.%I', nspname, relname) name
@@ -64,9 +67,9 @@ export class DiscoveringSource implements Source<TableState> {
   found: Found | undefined
   /** Makes the next poll check the catalog. */
   isCheckDue = true
-  /** The check that came with the latest poll. */
+  /** The catalog check result from the latest poll, if that poll included a check. */
   #answer: Answer | undefined
-  /** The messages of the problems that the tables have now, which have been reported. */
+  /** The messages of current table problems, kept so that each is only reported once. */
   #problems = new Set<string>()
   readonly #backoff = new SnapshotBackoff()
   #wasCheckFast = false
@@ -86,7 +89,7 @@ export class DiscoveringSource implements Source<TableState> {
   async poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll> {
     this.#answer = this.isCheckDue ? await this.#checkIfChanged(since, relations) : undefined
     const poll = this.#answer?.poll ?? (await this.queries.poll(since, relations))
-    // Results have only the tags of whole tables, so the keys that triggers record for others need no invalidation.
+    // Drop the row keys that triggers record for other followers, because query results are only tagged by table.
     const changes = poll.changes && Object.fromEntries(Object.keys(poll.changes).map((relation) => [relation, []]))
     return { ...poll, changes }
   }
@@ -94,7 +97,8 @@ export class DiscoveringSource implements Source<TableState> {
   async catalogAt({ source }: Poll): Promise<Catalog> {
     const { found } = this
     if (this.#answer === undefined && source === found?.answer.poll.source) return found.catalog
-    // A `CatalogSnapshot` names the server whose readers are served, so it must not outlast a move of the connection.
+    // Check the catalog again if the connection moved to another server, because `CatalogSnapshot` determines which
+    // server's connections can use the cache.
     const answer = this.#answer ?? (await this.#pollAndCheck(undefined, []))
     if (answer.poll.source !== source) {
       throw new CacheConnectionError('PostgreSQL cannot be polled: its server has changed', { code: 'POSTGRES_QUERY' })
@@ -140,7 +144,7 @@ export class DiscoveringSource implements Source<TableState> {
 
   async #findTables(): Promise<Omit<Found, 'answer' | 'foreignKeysVersion'>> {
     const tables = await this.#listTables()
-    // The hashes are taken first, so a change while the tables are described shows in the next check.
+    // Compute the digest first, so that the next check detects any change made while the tables are being described.
     const digest = await this.queries.catalogDigest(tables)
     const states = [...catalogOf(tables, tables.length > 0 ? await this.queries.describe(tables) : [])]
     const problems = states.flatMap(([, { problem }]) => problem ?? [])

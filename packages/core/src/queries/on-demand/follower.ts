@@ -1,7 +1,7 @@
 /**
- * The follower of `cachedDriver`. It has no timer: reads ask for polls, so a process without traffic sends nothing, and
- * a frozen one is right when it wakes. `schedule.ts` decides when to poll, and the `Invalidator` of all followers does
- * the work.
+ * Polls for database changes on behalf of `cachedDriver`. Reads trigger the polls instead of a timer, so an idle
+ * process sends nothing and a suspended process doesn't serve stale results when it resumes. `schedule.ts` decides when
+ * to poll, and `Invalidator` applies the changes.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { runDetached } from '#runtime'
@@ -25,21 +25,28 @@ import { type OwnConnection, QUERY_TIMEOUT } from './own-connection.js'
 import { OwnWrites } from './own-writes.js'
 import { type Attempt, Schedule } from './schedule.js'
 
-/** With tags and cursors of its own, it neither relies on a `followPostgres` in the same cache, nor disturbs one. */
+/**
+ * `cachedDriver` uses its own tags and cursors, so it's independent of any `followPostgres` follower on the same cache.
+ */
 const DIALECT = { ...POSTGRES, serverOption: 'cachedDriver', tagPrefix: 'pq:', cursorNamespace: 'mtaio-cached-driver' }
 
-/** How long `sync` waits for its poll, ms. */
+/** How long `sync` waits for its poll, in milliseconds. */
 const SYNC_TIMEOUT = 3000
-/** The least time between two new connections for the sake of a reader's other server, ms. */
+/**
+ * The minimum time, in milliseconds, between reconnects caused by a pool connection that reaches a different server.
+ */
 const RECONNECT_PAUSE = 5000
-/** Writers prune too, so that is rarer than with polls on a timer, ms. */
+/**
+ * Milliseconds between prunes of the change log. Writers also prune it, so this is longer than for timer-based
+ * followers.
+ */
 const PRUNE_INTERVAL = 60_000
 
 interface Settings {
   readonly tables: readonly Table[] | undefined
-  /** Ms. */
+  /** The polling interval, in milliseconds. */
   readonly interval: number
-  /** How long a read may wait, ms. */
+  /** How long a read can wait for the cache, in milliseconds. */
   readonly timeout: number
 }
 
@@ -52,11 +59,11 @@ export class OnDemandFollower implements QueryFollower {
   readonly #pruner: Pruner
   readonly #dependencies: InvalidatorDependencies
   #invalidator: Invalidator | undefined
-  /** Why nothing may be cached, until a poll succeeds. */
+  /** The reason that caching is currently disabled. A successful poll clears it. */
   #obstacle: string | undefined = 'the follower is starting'
-  /** Polls run one at a time. `ended` never rejects. */
+  /** The poll in flight, if any. Only one runs at a time, and `ended` never rejects. */
   #running: { readonly attempt: Attempt; readonly ended: Promise<void> } | undefined
-  /** What the latest `CatalogSnapshot` was made of. */
+  /** The catalog check result that the latest `CatalogSnapshot` was built from. */
   #accepted: Found | undefined
   /** The servers that polls have reached. */
   readonly #servers = new Set<string>()
@@ -70,7 +77,7 @@ export class OnDemandFollower implements QueryFollower {
   ) {
     const { tables = [], interval, timeout } = settings
     const namespace = namespaceOf(cache, 'cachedDriver')
-    // A query that fails is followed by one that asks why.
+    // The timeout is doubled because a failed query is followed by a diagnostic query.
     this.queries = new Queries(connection.query, tables, 2 * QUERY_TIMEOUT, { measure: (query) => query() })
     this.#schedule = new Schedule(interval, timeout)
     this.#check = new CatalogCheck(this.queries, cache, tables, problems)
@@ -116,20 +123,27 @@ export class OnDemandFollower implements QueryFollower {
     return this.#obstacle
   }
 
-  /** The address may have moved while the former primary stays up, and only a new connection finds that out. */
+  /**
+   * Reconnects when a pool connection reaches a different server. After a failover, the address may point to a new
+   * primary while the old one stays up, which only a new connection can detect.
+   */
   async noteOtherServer(server: string): Promise<void> {
     const now = this.#schedule.now()
     if (Math.abs(now - this.#reconnectedAt) < RECONNECT_PAUSE) return
     this.#reconnectedAt = now
     this.connection.renew()
     await this.#pollAnew()
-    // After a move, the pool's older connections are still on the former server.
+    // A previously polled server isn't a configuration error: after a failover, the pool's older connections still use
+    // it.
     if (this.#obstacle !== undefined || this.#servers.has(server)) return
     const text = 'a connection of the pool does not reach the server and database of cachedDriver, so it caches nothing'
     this.problems.report('server', new CacheConfigError(`${text}: give both the same address`))
   }
 
-  /** Never rejects: whatever becomes of the poll, no later read of this process uses the cache without a new one. */
+  /**
+   * Makes later cache hits in this process depend on a new poll. That holds even if the poll here fails, so this never
+   * rejects.
+   */
   async sync(): Promise<void> {
     if (!this.#dependencies.cursors.isShared) return this.#schedule.outdate()
     await withTimeout(systemClock, this.#pollAnew(), SYNC_TIMEOUT, () => undefined).catch(() => undefined)
@@ -137,7 +151,7 @@ export class OnDemandFollower implements QueryFollower {
 
   async close(): Promise<void> {
     this.#obstacle = FOLLOWER_IS_CLOSED
-    // The cache may be closed already.
+    // Ignore errors, because the cache may already be closed.
     const closing = (this.#invalidator ?? this.#dependencies.cursors).close().catch(() => undefined)
     await Promise.all([closing, this.connection.close()])
   }
@@ -146,7 +160,7 @@ export class OnDemandFollower implements QueryFollower {
     return this.#obstacle === FOLLOWER_IS_CLOSED
   }
 
-  /** Outdates all polls so far, and resolves after the next one. Concurrent callers share that. */
+  /** Marks all previous polls as outdated and waits for a new one, which concurrent callers share. */
   async #pollAnew(): Promise<void> {
     this.#schedule.outdate()
     await this.#running?.ended
@@ -154,12 +168,13 @@ export class OnDemandFollower implements QueryFollower {
     await this.#running?.ended
   }
 
-  /** Does nothing while a poll runs. */
+  /** Starts a poll, unless one is already in flight. */
   #startPoll(): void {
     if (this.#running !== undefined || this.#isClosed) return
     if (describeCache(this.cache)!.isClosed) return void this.close()
     const attempt = this.#schedule.begin(this.connection.isOpen && this.#obstacle === undefined)
-    // Inside of `aroundTransaction`, the invalidations would wait for the caller's transaction.
+    // Leave the caller's async context, or `aroundTransaction` would defer the invalidations until the caller's
+    // transaction ends.
     const ended = runDetached(async () => {
       await this.#poll(attempt).catch((error: unknown) => this.#failed(attempt, error))
       this.#running = undefined
@@ -176,7 +191,8 @@ export class OnDemandFollower implements QueryFollower {
     const ageOfOther = mayRely ? await this.#ageOfOtherPoll(this.#invalidator) : undefined
     if (ageOfOther === undefined) await this.#invalidator.step(checksCatalog, mayRely)
     await this.#dependencies.cursors.catchUp()
-    // The step comes first, so that the cursor covers each table before a result of it is stored.
+    // Accept new tables only after `step`, so that the change log cursor covers each table before its results are
+    // cached.
     await this.#accept(this.#source.found!)
     if (this.#isClosed) return
     if (this.#obstacle !== undefined) this.problems.forget('setup', 'catalog')
@@ -187,7 +203,8 @@ export class OnDemandFollower implements QueryFollower {
   }
 
   /**
-   * Of the processes that share a cache, only one has to poll. Returns `undefined` unless another one has just done so.
+   * Returns the age of another process's poll in milliseconds, or `undefined` if there's no recent one. When processes
+   * share a cache, only one of them needs to poll.
    */
   async #ageOfOtherPoll(invalidator: Invalidator): Promise<number | undefined> {
     const cursor = await invalidator.cursorOfOther()

@@ -1,25 +1,26 @@
 /**
- * The connection for the polls and analyses of `cachedDriver`. It opens with its first query, and keeps no process
- * alive.
+ * The dedicated connection that `cachedDriver` uses for polls and query analysis. It opens on first use and doesn't
+ * keep the process alive.
  */
 import { CacheClosedError, CacheConnectionError, CacheTimeoutError } from '@mtaio/exceptions'
 import { type CancelTimer, setBackgroundTimer, systemClock, withTimeout } from '../../async/clock.js'
 import type { PostgresQuery } from '../../postgres/queries.js'
 import { isConnectionFailure, type PlainClient } from '../driver.js'
 
-/** How long a query may take, with the opening of its connection, ms. */
+/** The query timeout in milliseconds, including the time to connect. */
 export const QUERY_TIMEOUT = 5000
 /**
- * Firewalls forget an idle connection after some minutes, and the next poll would wait in vain. So it ends before, ms.
+ * Milliseconds before an idle connection is closed. Firewalls silently drop idle connections after a few minutes, which
+ * would make the next poll time out.
  */
 const MAX_IDLE = 60_000
-/** How long the server has to close its side, ms. */
+/** How long to wait for the server to close its side of the connection, in milliseconds. */
 const END_TIMEOUT = 1000
 
 export class OwnConnection {
   #client: PlainClient | undefined
   #isClosed = false
-  /** Queries run one after another. This is the end of the last one, and never rejects. */
+  /** Serializes queries. It resolves when the last queued query finishes, and never rejects. */
   #queue: Promise<unknown> = Promise.resolve()
   #cancelIdleTimer: CancelTimer | undefined
 
@@ -35,12 +36,14 @@ export class OwnConnection {
     return answer
   }
 
-  /** Makes the next query open a new connection, and so look the address up again. */
+  /** Makes the next query open a new connection, which resolves the hostname again. */
   renew(): void {
     this.#queue = this.#queue.then(() => void this.#end())
   }
 
-  /** Resolves when the connection has ended. The caller's wait keeps the process alive, which the socket does not. */
+  /**
+   * Closes the connection. The socket is unreferenced, so the timeout keeps the process alive while the caller waits.
+   */
   async close(): Promise<void> {
     this.#isClosed = true
     await withTimeout(systemClock, this.#end(), END_TIMEOUT, () => undefined).catch(() => undefined)
@@ -70,14 +73,14 @@ export class OwnConnection {
   }
 
   #open(client: PlainClient): unknown {
-    // The server may end an idle connection. That is no failure, because the next query opens another one.
+    // The server may close an idle connection. That isn't reported, because the next query reconnects.
     client.on('error', () => client === this.#client && this.#end())
     const opened = client.connect()
     client.unref()
     return opened
   }
 
-  /** Never rejects. */
+  /** Closes the current client, destroying its socket if the server doesn't respond. Never rejects. */
   async #end(): Promise<void> {
     const client = this.#client
     if (client === undefined) return
@@ -89,7 +92,10 @@ export class OwnConnection {
   }
 }
 
-/** The application's pool may work meanwhile, so the error says whose address is meant. */
+/**
+ * Builds the error for a failed connection attempt. It mentions `cachedDriver` because the application's pool may be
+ * connecting without problems.
+ */
 function notOpened(cause: unknown): CacheConnectionError {
   // If a host has several addresses and all refuse the connection, Node's error has a code but no message.
   const { message, code } = Object(cause)

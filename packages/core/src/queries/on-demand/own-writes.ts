@@ -1,14 +1,16 @@
 /**
- * Lets a process see its own writes, as after POST, redirect and GET. After a commit, reads of the followed tables that
- * its statements named or cascaded to go to the database until the next poll.
+ * Lets a process read its own writes, as in a POST/redirect/GET flow. After a commit, queries bypass the cache until
+ * the next poll if they read a table that the transaction named or cascaded to.
  *
- * This is a best effort based on each statement's text. Only polls detect what functions and triggers write.
+ * This is a best effort based on each statement's text. Only polls detect writes made by functions and triggers.
  */
 import { MAX_TEXT_LENGTH } from '../shape.js'
 import { Cascades, type ForeignKey } from './cascades.js'
 import { lastWordOf, mayWrite, wordsOf } from './write-text.js'
 
-/** These fire no trigger, so only a check of the catalog notices them. A statement may begin after a comment. */
+/**
+ * Matches statements that don't fire triggers, so only a catalog check detects them. It allows for a leading comment.
+ */
 const MAY_CHANGE_CATALOG = /(^|;|\*\/)[ \t]*(refresh|alter|drop)\b/im
 
 interface FollowedTable {
@@ -17,17 +19,17 @@ interface FollowedTable {
   readonly tag: string
 }
 
-/** The writes of the process that no poll has seen yet. */
+/** Tracks this process's committed writes until a poll has seen them. */
 export class OwnWrites {
   /** The tags of the followed tables, by the last word of their names. */
   #tagsByWord = new Map<string, string[]>()
   #tagByOid = new Map<string, string>()
   #cascades = new Cascades([])
-  /** For the tag of each written table, the number of its latest commit. */
+  /** Maps each written table's tag to the sequence number of its latest commit. */
   readonly #unpolled = new Map<string, number>()
   #commits = 0
 
-  /** @param outdatePoll - makes the next hit wait for a new poll and a check of the catalog */
+  /** @param outdatePoll - Makes the next cache hit depend on a new poll and catalog check. */
   constructor(private readonly outdatePoll: () => void) {}
 
   get isEmpty(): boolean {
@@ -66,7 +68,10 @@ export class OwnWrites {
     return tags.some((tag) => this.#unpolled.has(tag))
   }
 
-  /** Call this before a poll, and the function that it returns once the poll's changes are invalidated. */
+  /**
+   * Call this before a poll. It returns a function that forgets the writes so far, to be called after the poll's
+   * invalidations finish.
+   */
   beforePoll(): () => void {
     const seen = this.#commits
     return () => {
@@ -75,7 +80,7 @@ export class OwnWrites {
   }
 }
 
-/** The writes that one connection has been given since it was last idle. */
+/** Tracks the writes sent on one connection since it was last idle. */
 export class ConnectionWrites {
   readonly #tags = new Set<string>()
   #changesCatalog = false
@@ -93,10 +98,13 @@ export class ConnectionWrites {
     this.#changesCatalog ||= tags.length > 0 && MAY_CHANGE_CATALOG.test(start)
   }
 
-  /** The writes stay until `clear`, because pg may have queued some of them behind the transaction that has ended. */
+  /**
+   * Reports the writes as committed. They're kept until `clear`, because pg may have queued some of them behind the
+   * transaction that just ended.
+   */
   commit(): void {
-    // Nobody knows which tables an early write has named, so it outdates the latest poll, as a change of the catalog
-    // does.
+    // A write sent before the tables were discovered could affect any of them, so it forces a new poll, just as a
+    // catalog change does.
     const outdatesPoll = this.#changesCatalog || (this.#hasEarlyWrite && this.ownWrites.followsTables)
     if (this.#tags.size > 0 || outdatesPoll) this.ownWrites.commit(this.#tags, outdatesPoll)
   }

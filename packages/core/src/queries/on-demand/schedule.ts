@@ -1,8 +1,10 @@
 /**
- * Decides when a read starts a poll, waits for one, or may use the cache at once. It sets no timer and sends nothing.
+ * Decides whether a read starts a poll, waits for one, or can use the cache immediately. It has no timers and does no
+ * I/O.
  *
- * A hit needs a poll that *began* at most 1.5 intervals before its read was called, because such a poll has seen all
- * earlier commits. A read after one interval starts the next poll, so under steady traffic no read has to wait.
+ * A hit requires a poll that *started* at most 1.5 intervals before the read, because a poll sees everything that
+ * committed before it started. The first read after one interval starts the next poll, so reads don't wait under steady
+ * traffic.
  */
 import { systemClock } from '../../async/clock.js'
 import { FOREVER, LONG_AGO } from '../../input/duration.js'
@@ -10,46 +12,53 @@ import { CHECK_INTERVAL } from '../query-follower.js'
 
 const MAX_AGE_IN_INTERVALS = 1.5
 /**
- * A process that relies on the polls of another looks a little later than that one polls, or both would poll at once.
+ * A process that relies on another process's polls waits slightly longer than one interval, so that they don't both
+ * poll at the same time.
  */
 const OTHERS_TURN_IN_INTERVALS = 1.25
-/** The shortest and the longest pause after a poll has failed, ms. */
+/** The minimum and maximum delay after a failed poll, in milliseconds. */
 const RETRY_PAUSE = { least: 1000, most: 60_000 }
-/** Between two readings, the date and the monotonic time may move apart by this many ms. */
+/**
+ * How many milliseconds the wall clock can drift from the monotonic clock between readings before it counts as a clock
+ * jump.
+ */
 const MAX_CLOCK_STEP = 20
 
 /** A poll that has begun. */
 export interface Attempt {
   readonly began: number
-  /** Whether it has to check the catalog, too. */
+  /** Whether this poll must also check the catalog. */
   readonly checksCatalog: boolean
-  /** When it will probably end. */
+  /** When the poll is expected to finish, based on the previous poll's duration. */
   readonly expectedEnd: number
-  /** How often `outdate` had been called by then. Times could not tell that, because a test's clock may stand still. */
+  /**
+   * The number of `outdate` calls before this poll started. Timestamps can't order these events, because tests may
+   * freeze the clock.
+   */
   readonly epoch: number
 }
 
 export class Schedule {
   #epoch = 0
-  /** All that was committed before this time has been invalidated. */
+  /** The cache reflects every write that committed before this time. */
   #currentAsOf = LONG_AGO
   #pollDueAt = LONG_AGO
   #checkDueAt = LONG_AGO
-  /** How long the latest poll took, ms. */
+  /** How long the latest poll took, in milliseconds. */
   #duration = 0
   /** How many polls have failed in a row. */
   #failures = 0
   #lastReading = { now: LONG_AGO, offset: 0 }
 
-  /** @param timeout - how long a read may wait, ms */
+  /** @param timeout - How long a read can wait for a poll, in milliseconds. */
   constructor(
     private readonly interval: number,
     private readonly timeout: number,
   ) {}
 
   /**
-   * Returns the monotonic time, and outdates all polls if that time cannot be trusted. It stands still while a machine
-   * is suspended, and goes back when a test ends its fake timers.
+   * Returns the monotonic time, and marks all polls as outdated if the clock jumped. The monotonic clock stops while a
+   * machine is suspended, and moves backward when a test restores real timers.
    */
   now(): number {
     const now = systemClock.now()
@@ -60,7 +69,7 @@ export class Schedule {
     return now
   }
 
-  /** Makes the next hit need a poll that begins after this call, and that checks the catalog. */
+  /** Prevents cache hits until a poll that starts after this call has finished and checked the catalog. */
   outdate(): void {
     this.#epoch++
     this.#currentAsOf = this.#pollDueAt = this.#checkDueAt = LONG_AGO
@@ -74,26 +83,33 @@ export class Schedule {
     return this.now() >= this.#checkDueAt
   }
 
-  /** Whether a read that was called at this time may use the cache. */
+  /** Whether the last successful poll is recent enough for a read made at `calledAt` to use the cache. */
   covers(calledAt: number): boolean {
     return this.#currentAsOf >= this.#oldestFor(calledAt)
   }
 
   /**
-   * A poll that began too early is of no use to a read, and may hang. One that will end too late only costs it time.
+   * Whether a read should wait for an in-flight poll. The poll must have started recently enough to cover the read, and
+   * be expected to finish before the read times out.
    */
   isWorthWaiting({ began, expectedEnd, epoch }: Attempt, calledAt: number): boolean {
     return epoch === this.#epoch && began >= this.#oldestFor(calledAt) && expectedEnd <= calledAt + this.timeout
   }
 
-  /** @param isConnected - opening a connection takes several round trips, so nobody waits for that */
+  /**
+   * Records the start of a poll. @param isConnected - If `false`, reads don't wait for the poll, because connecting
+   * takes several round trips.
+   */
   begin(isConnected: boolean): Attempt {
     const began = this.now()
     const expectedEnd = isConnected ? began + this.#duration : FOREVER
     return { began, checksCatalog: began >= this.#checkDueAt, expectedEnd, epoch: this.#epoch }
   }
 
-  /** @param ageOfOther - if the attempt has relied on another process, how long before it that one's poll began, ms */
+  /**
+   * Records a successful poll. @param ageOfOther - If the attempt relied on another process's poll, how many
+   * milliseconds earlier that poll started.
+   */
   succeed({ began, checksCatalog, expectedEnd, epoch }: Attempt, ageOfOther: number | undefined): void {
     const now = this.now()
     this.#failures = 0
@@ -106,10 +122,10 @@ export class Schedule {
 
   fail({ began, epoch }: Attempt): void {
     const now = this.now()
-    // A poll that keeps running into its timeout keeps the database busy, so the pauses after such polls grow.
+    // Back off in proportion to the poll's duration, because polls that keep timing out put load on the database.
     const pause = Math.min(Math.max(this.#failures++ * (now - began), RETRY_PAUSE.least), RETRY_PAUSE.most)
     this.#currentAsOf = LONG_AGO
-    // After `sync()` the next try comes at once, because its caller may just have run the migration.
+    // Skip the delay if `sync()` was called during the poll, because its caller may have just run the migration.
     if (epoch === this.#epoch) this.#pollDueAt = this.#checkDueAt = now + pause
   }
 

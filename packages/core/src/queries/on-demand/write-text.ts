@@ -22,7 +22,10 @@ export interface RowChange {
   readonly assigns: readonly string[]
 }
 
-/** A query that was mistaken for a write would never hit, so keywords in its names, strings, and comments don't count. */
+/**
+ * Whether a statement may write. Keywords in a SELECT's names, strings, and comments are ignored, because a query
+ * that's mistaken for a write would never get a hit.
+ */
 export function mayWrite(text: string): boolean {
   if (!WRITE_KEYWORD.test(text)) return false
   const firstWord = firstWordOf(text)
