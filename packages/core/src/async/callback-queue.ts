@@ -16,7 +16,10 @@ import { isFake, isWorker, setBackgroundTimer, setWaitingTimer, systemClock, wit
 import { callSafely } from './events.js'
 
 const CALLBACKS_PER_TURN = 100_000
-/** This budget is smaller, so that a loop through two caches spends it before the other cache defers its callbacks. */
+/**
+ * The callback budget while checking for an endless loop. It's below `CALLBACKS_PER_TURN`, so that a loop spanning two
+ * caches exhausts it before the other cache defers its callbacks.
+ */
 const CALLBACKS_PER_ISOLATED_TURN = 90_000
 /**
  * The backlog at which async operations pause. If they paused for any backlog, an endless loop could be paused during

@@ -1,24 +1,28 @@
-/** Typed events, and how users' callbacks are called. */
+/** A typed event emitter, and error handling for user callbacks. */
 import { isPromise, neededFunction, warn } from '../input/checks.js'
 import { scopes } from './scope.js'
 
 type Listener = (...args: any[]) => unknown
 
 /**
- * Listeners by event. One that throws or rejects causes an `'error'` event; without a listener for that, a process warning.
+ * An event emitter. If a listener throws or rejects, it emits an `'error'` event, or a process warning if nothing
+ * listens for errors.
  */
 export class Emitter<Events extends { [name: string]: unknown[] }> {
   readonly #listeners = new Map<keyof Events, Set<Listener>>()
 
-  /** @param outer - gets the errors for which there is no listener here: that of the cache around a namespace */
+  /**
+   * @param outer - The parent cache's emitter, which receives a namespace's errors if the namespace has no `'error'`
+   *   listener.
+   */
   constructor(private readonly outer?: Emitter<any>) {}
 
-  /** Calls `listener` at each event, in order of registration; returns a function that removes it. */
+  /** Adds a listener, and returns a function that removes it. Listeners run in the order they were added. */
   on<E extends keyof Events>(event: E, listener: (...args: Events[E]) => unknown): () => void {
     neededFunction(listener, 'a listener')
     const listeners = this.#listeners.get(event) ?? new Set()
     this.#listeners.set(event, listeners)
-    // A function of its own, so that one listener given twice is removed once.
+    // Wrap the listener, so that adding the same function twice creates two independent subscriptions.
     const call: Listener = (...args: any) => listener(...args)
     listeners.add(call)
     return () => {
@@ -42,7 +46,7 @@ export class Emitter<Events extends { [name: string]: unknown[] }> {
       if (this.outer) this.outer.emit(event, ...args)
       else reportFailure(args[0], 'a callback or background task')
     }
-    // Those that are added on the way get the next event, and those that are removed get none.
+    // Iterate over a copy, so that listeners added during this event don't receive it. Removed listeners are skipped.
     for (const listener of [...(listeners ?? [])]) {
       if (!listeners?.has(listener)) continue
       callSafely(
@@ -56,7 +60,7 @@ export class Emitter<Events extends { [name: string]: unknown[] }> {
   }
 }
 
-/** Reports a failure that has no other way out as a process warning, the first of each kind. Never throws. */
+/** Reports an unhandled error as a process warning, once for each value of `what`. Never throws. */
 function reportFailure(error: unknown, what: string): void {
   const textOf = (thrown: any): string => {
     const text = `${thrown?.stack ?? thrown}`
@@ -65,11 +69,13 @@ function reportFailure(error: unknown, what: string): void {
   try {
     warn(what, `${what} failed: ${textOf(error)}`)
   } catch {
-    // An error that cannot be rendered, such as one whose `message` throws.
+    // Ignore errors that can't be formatted, such as one whose `message` getter throws.
   }
 }
 
-/** Calls a user's function; returns its promise if it is asynchronous, which then never rejects. */
+/**
+ * Calls a user callback, and passes any error to `failed`. For an async callback, returns a promise that never rejects.
+ */
 export function callSafely(call: () => unknown, failed: (error: unknown) => void): Promise<unknown> | undefined {
   try {
     // A load doesn't wait for the callbacks that it causes, so a callback that requests the load's key isn't a cycle.

@@ -1,12 +1,12 @@
 /**
- * One holder's use of a namespace. Each call of `cache.namespace(name)` makes a handle. Closing it ends the listeners and waits
- * that were made through it, and nothing of other holders.
+ * Each `cache.namespace(name)` call creates a handle to the namespace. Closing a handle removes the listeners and
+ * cancels the waiting calls that were created through it, without affecting other handles.
  */
 import { CacheClosedError } from '@mtaio/exceptions'
 
 /**
- * Up to so many namespaces, a handle that is never closed keeps its namespace, and so its statistics. Beyond that the garbage
- * collector closes such handles, as names are then likely to be made per request.
+ * Up to this many namespaces, an unclosed handle keeps its namespace and statistics alive. Above the limit, the
+ * application is probably creating names per request, so new handles are closed when they're garbage-collected.
  */
 const MAX_KEPT_NAMESPACES = 1000
 
@@ -19,10 +19,15 @@ export class Handle {
   #isDropped = false
   #undos: Set<() => void> | undefined
 
-  /** @param release - called once, when it closes. Must not refer to the object that users hold, or that is never collected. */
+  /**
+   * @param release - Called once when the handle closes. It must not reference the user-facing namespace object, or
+   *   that object could never be garbage-collected.
+   */
   constructor(private release: (() => void) | undefined) {}
 
-  /** Calls `undo` when the handle closes. Returns a function that calls it sooner instead. */
+  /**
+   * Registers a cleanup function to run when the handle closes. Returns a function that runs the cleanup early instead.
+   */
   keep(undo: () => void): () => void {
     this.#undos = (this.#undos ?? new Set()).add(undo)
     return () => {
@@ -38,24 +43,30 @@ export class Handle {
     for (const undo of this.#undos ?? []) undo()
     this.#undos = undefined
     this.release?.()
-    // The collector may hold it for a while yet.
+    // Drop the reference, because the `FinalizationRegistry` may keep this handle alive for a while.
     this.release = undefined
   }
 
-  /** Closes it once its listeners and waits are over, because its holder is gone. */
+  /**
+   * Closes the handle once it has no listeners or waiting calls. Called when its user-facing object is
+   * garbage-collected.
+   */
   drop(): void {
     this.#isDropped = true
     if (!this.#undos?.size) this.close()
   }
 }
 
-/** Closes the handles of one cache that users have let go of without closing them. */
+/** Closes namespace handles that the application discarded without calling `close`. */
 export class HandleCollector {
-  // Some Workers lack it.
+  // Some Cloudflare Workers don't have `FinalizationRegistry`.
   readonly #registry =
     typeof FinalizationRegistry === 'function' ? new FinalizationRegistry((handle: Handle) => handle.drop()) : undefined
 
-  /** @param holder - the object that users hold. @param namespaces - how many the cache has now */
+  /**
+   * @param holder - The user-facing object whose garbage collection should close the handle.
+   * @param namespaces - The cache's current number of namespaces.
+   */
   watch(holder: object, handle: Handle, namespaces: number): void {
     if (namespaces > MAX_KEPT_NAMESPACES) this.#registry?.register(holder, handle)
   }

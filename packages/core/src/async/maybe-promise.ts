@@ -1,19 +1,22 @@
-/** Steps that wait only where they have to: synchronous hooks, validators and backends keep a call in its turn. */
+/**
+ * Helpers that await only when necessary, so that an operation stays synchronous if its hooks, validators, and backend
+ * are.
+ */
 import { isPromise } from '../input/checks.js'
 
 export type MaybePromise<V> = V | Promise<V>
 
-/** Calls `next` with the value: at once, or when its promise is fulfilled. */
+/** Calls `next` with the value: synchronously for a plain value, or after it resolves for a promise. */
 export function andThen<V, R>(value: MaybePromise<V>, next: (value: V) => MaybePromise<R>): MaybePromise<R> {
   return isPromise(value) ? Promise.resolve(value).then(next) : next(value)
 }
 
-/** Returns the values, or a promise of them if one is a promise. */
+/** Like `Promise.all`, but returns synchronously if none of the values is a promise. */
 export function allOf<V>(values: MaybePromise<V>[]): MaybePromise<V[]> {
   return values.some(isPromise) ? Promise.all(values) : (values as V[])
 }
 
-/** Calls `step` for one item after the other, and returns the results. Stops at the first failure. */
+/** Calls `step` for each item sequentially, and returns the results. Stops at the first failure. */
 export function inSequence<I, R>(items: readonly I[], step: (item: I) => MaybePromise<R>): MaybePromise<R[]> {
   const results: R[] = []
   const finish = async (first: Promise<R>): Promise<R[]> => {
@@ -29,7 +32,10 @@ export function inSequence<I, R>(items: readonly I[], step: (item: I) => MaybePr
   return results
 }
 
-/** Returns a value, or a real promise for any thenable. The query builders of ORMs begin only then, and in the caller's scope. */
+/**
+ * Converts a thenable to a native promise, and returns other values unchanged. ORM query builders are lazy thenables,
+ * so this starts their query in the caller's async context.
+ */
 export function started<V>(value: MaybePromise<V>): MaybePromise<V> {
   return isPromise(value) ? Promise.resolve(value) : value
 }

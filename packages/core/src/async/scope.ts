@@ -1,6 +1,7 @@
 /**
- * Tells a call which load and which database transaction it is made in. Cycle detection, `inheritTags`, `aroundTransaction`
- * and `verifyHits` all use this one scope. The runtime chooses one of the two implementations in `scopes/`.
+ * A scope is the async context that records which load and database transaction a cache call is running in. Cycle
+ * detection, `inheritTags`, `aroundTransaction`, and `verifyHits` all use it. Each runtime picks an implementation from
+ * `runtime/scopes/`.
  */
 import * as runtime from '#runtime'
 import { checkBoolean, valid } from '../input/checks.js'
@@ -8,19 +9,26 @@ import type { Scopes } from '../runtime/scopes/types.js'
 
 export type * from '../runtime/scopes/types.js'
 
-/** With a type of its own: older settings of TypeScript do not resolve `#runtime`. */
+/** The explicit type is needed because older TypeScript module resolution settings can't resolve `#runtime`. */
 export const scopes: Scopes = runtime.scopes
 
-/** An option of `deleteMany` for callers that ignore its result. Within a transaction a shared cache then reads nothing. */
+/**
+ * An internal `deleteMany` option for callers that ignore the result. Inside `aroundTransaction`, it lets a shared
+ * cache skip reading the keys.
+ */
 export const IGNORES_RESULT: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/ignores-result')
 
-/** For what a call does after an `await`: returns a function that runs it in the scope that the call is made in now. */
+/** Captures the current scope. Returns a function that runs a callback in that scope, for use after an `await`. */
 export function withinThisLoad(): <R>(run: () => R) => R {
   const { current } = scopes
   return (run) => scopes.run(current, run)
 }
 
-/** Checks the option `inheritTags`, and prepares the process for it. @throws CacheConfigError if the runtime cannot offer it */
+/**
+ * Validates the `inheritTags` option, and enables async context tracking if it's set.
+ *
+ * @throws CacheConfigError if the runtime doesn't support `AsyncLocalStorage`
+ */
 export function checkInheritTags(value: boolean | string, name: string): boolean {
   if (!checkBoolean(value, name)) return false
   valid(scopes.follow?.() === true, name, 'false without AsyncLocalStorage', value)

@@ -1,19 +1,19 @@
-/** Takes the free text out of JavaScript source, so that a search for code finds nothing in comments and literals. */
+/** Strips comments and literals from JavaScript source, so that searching it only matches actual code. */
 
 const COMMENT = /\/\/.*|\/\*[\s\S]*?\*\//y
 const STRING = /'(?:[^'\\]|\\[\s\S])*'|"(?:[^"\\]|\\[\s\S])*"/y
 const REGEXP = /\/(?:[^/[\\\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//y
-/** From the start of a template or the end of a substitution, to the next substitution or the end of the template. */
+/** Matches one run of text in a template literal, including the backticks or substitution delimiters around it. */
 const TEMPLATE_TEXT = /[`}](?:[^`\\$]|\\[\s\S]|\$(?!\{))*(?:`|\$\{)/y
-/** The name of a property includes its dot, so that `counts.in` is not taken for a keyword. */
+/** Property names include their dot, so that the `in` of `counts.in` isn't mistaken for a keyword. */
 const OTHER_TOKEN = /\s+|\.{3}|\+\+|--|[.#]?[\p{ID_Continue}$]+|[\s\S]/uy
 
-/** After these tokens a slash begins a regular expression. After the others it divides. */
+/** After these tokens, a slash starts a regular expression. After any other token, it's the division operator. */
 const BEFORE_VALUE = /^(?:[-+*/%&|^~!<>=?:;,([{}]|""\+|\.{3}|await|case|do|else|in|of|return|throw|typeof|void|yield)$/
 /** A statement follows the parentheses of these keywords, and may begin with a regular expression. */
 const BEFORE_CONDITION = /^(?:if|for|while)$/
 
-/** Returns the source without comments, and with `""` for each string, regular expression and text of a template. */
+/** Removes comments, and replaces each string, regular expression, and run of template text with `""`. */
 export function bareCodeOf(source: string): string {
   const open: ('substitution' | 'condition' | 'other')[] = []
   let code = ''
@@ -43,7 +43,7 @@ export function bareCodeOf(source: string): string {
     if (token.trim() === '') continue
     if (token === '(' || token === '{') open.push(BEFORE_CONDITION.test(previous) ? 'condition' : 'other')
     const closed = token === ')' || token === '}' ? open.pop() : undefined
-    // A condition ends as a statement does, as far as the next slash is concerned.
+    // Treat the `)` of a condition like a semicolon, because a slash after it starts a regular expression.
     previous = closed === 'condition' ? ';' : token
   }
   return code

@@ -1,23 +1,26 @@
 /**
- * Whether instances of a class keep state outside of their properties. Reflection does not show such state, so the answer comes from
- * the source of the class.
+ * Detects whether a class has private state, such as `#fields`. Reflection can't see that state, so this inspects the
+ * class's source.
  *
- * A compiler turns `#field` into a `WeakMap`, and passes `this` to that map or to a helper. Once a minifier has renamed the helper,
- * its call looks like any other that gets `this`. Such a class is only `'possible'`, and each caller decides what a mistake would cost.
+ * Compilers turn `#field` into a `WeakMap`, and pass `this` to that map or to a helper. After minification, the helper
+ * looks like any other function that takes `this`. The result is then `'possible'`, and each caller decides which
+ * assumption is safer.
  */
 import { bareCodeOf } from './bare-code.js'
 
 const NATIVE_CODE = /\{\s*\[native code\]\s*\}\s*$/
-/** `this.#field`, and what compilers and people write in its place: a `WeakMap` or `WeakSet` that `this` is put into. */
+/** Matches `this.#field`, and its compiled or handwritten equivalent: adding `this` to a `WeakMap` or `WeakSet`. */
 const PRIVATE_ACCESS = /\.#|(\.set|\.add|[pP]rivate\w*)\(\s*this\s*[,)]/
 const THIS_AS_ARGUMENT = /[(,]\s*this\s*[,)]/
 const ALIAS_OF_THIS = /(?<![\w$.])([\w$]+)\s*=\s*this\s*[,;)]/g
 const BRACE_OR_MAP_KEY = /[{}]|\.set\(\s*([\w$]+)\s*,/g
-/** Calls that only define, lock or read properties, as users and compilers name them. */
+/**
+ * Matches calls that take `this` but only define, freeze, or read public properties, so they don't imply private state.
+ */
 const CALLS_ON_PROPERTIES =
   /(assign|define_?property|publicfield|freeze|JSON\.stringify|Object\.(seal|preventExtensions|isFrozen|keys|values|entries))\(\s*this\s*[,)]/gi
 
-/** Judges one class, without those that it extends. A built-in class counts as `'certain'`. */
+/** Checks one class for private state, ignoring its base classes. Built-in classes count as `'certain'`. */
 export function privateStateOf(type: object): 'none' | 'possible' | 'certain' {
   const code = bareCodeOf(Function.prototype.toString.call(type))
   if (NATIVE_CODE.test(code) || PRIVATE_ACCESS.test(code)) return 'certain'
@@ -26,8 +29,8 @@ export function privateStateOf(type: object): 'none' | 'possible' | 'certain' {
 }
 
 /**
- * Finds what a minifier leaves of a helper that it inlines: `e = this`, and then `fields.set(e, …)`. The search ends with the block,
- * because other methods use the same short name for other things.
+ * Detects a private-field helper that a minifier has inlined: `e = this`, followed by `fields.set(e, …)`. The search
+ * stops at the end of the block, because other methods reuse the same short name.
  */
 function usesAliasAsKey(code: string): boolean {
   for (const { 1: alias, index } of code.matchAll(ALIAS_OF_THIS)) {

@@ -1,60 +1,75 @@
 /**
- * Finds the slot of a key: a hash table for strings, with linear probing over one `Int32Array`.
+ * A hash table that maps each string key to its slot (the entry's index in the store), using linear probing over one
+ * `Int32Array`.
  *
- * Hashing is what a look-up costs. The keys of an application look alike (`user:1000017`, `user:1000018`), so only four of
- * their characters are hashed, or six where there are many keys: those in which the present keys of the same length differ,
- * counted from the end. They are learned from 64 keys on, and again as the table grows or when searches get long. Where they
- * do not tell the keys apart, all characters are hashed: for keys that were chosen to collide, for example.
+ * Hashing dominates the cost of a lookup. An application's keys tend to be similar (`user:1000017`, `user:1000018`), so
+ * only four characters are hashed, or six in large tables. The index *learns* which positions, counted from the end,
+ * vary most among keys of the same length. It first learns at 64 keys, and again as the table grows or probe sequences
+ * get long. If those positions don't distinguish the keys, as in a hash-flooding attack, it hashes every character.
  *
- * A position of the table holds 0, or 26 bits of a slot above 6 bits of its key's hash.
+ * Each bucket holds 0 if empty, or a 26-bit slot number above 6 bits of the key's hash.
  *
- * Reference for hashing what differs: Hentschel, Sirin, Idreos, "Entropy-Learned Hashing", SIGMOD 2022.
+ * See Hentschel, Sirin, and Idreos, "Entropy-Learned Hashing," SIGMOD 2022.
  */
 import { FOREVER } from '../input/duration.js'
 
-/** What an index reads of its store. */
+/** The store's arrays that the index uses. */
 export interface KeyColumns {
-  /** Key and value of slot n at 2n and 2n + 1. */
+  /** Slot n has its key at index 2n and its value at index 2n + 1. */
   readonly pairs: unknown[]
-  /** The hash of each key: removing and growing do not compute it again. */
+  /** Each key's hash, saved so that removing a key or resizing the table doesn't have to recompute it. */
   hashes: Int32Array
 }
 
-/** The highest slot. */
+/** The highest slot number that fits in a bucket's 26 bits. */
 export const MAX_SLOT = 2 ** 26 - 1
-/** Tables up to this length are kept an eighth full at most, so that few searches take a second step; longer ones half. */
+/**
+ * Tables up to this length have a maximum load factor of 1/8, so most lookups take one probe. Larger tables allow 1/2.
+ */
 const ROOMY = 2 ** 15
 const FIRST_LENGTH = 32
-/** Steps from a key's home at which its characters are learned anew; on average, and for one key. */
+/**
+ * Limits on the average and single-key probe distance. Exceeding either makes the index reselect which characters it
+ * hashes.
+ */
 const MAX_AVERAGE_STEPS = 4
 const MAX_STEPS = 128
-/** After how many new keys the average is looked at. */
+/** The number of insertions between checks of the average probe distance. */
 const WINDOW = 256
-/** Keys at which characters are learned first. */
+/** The number of keys at which the index first selects which characters to hash. */
 const FIRST_LEARNED = 64
-/** Keys from which on six characters are hashed, and learned anew only when searches get long. */
+/** With at least this many keys, six characters are hashed, and they're reselected only if probe sequences get long. */
 const MANY = 4096
-/** How far from the end of keys a learned character may be: what 10 bits hold. Longer keys count as having this length. */
+/**
+ * The maximum distance of a hashed character from the end of its key, limited by a 10-bit field. Longer keys are
+ * treated as this length.
+ */
 const REACH = 1023
 
-/** No places: keys are hashed whole. Shared by all small indexes, as there may be a namespace for each tenant. */
+/**
+ * The `#places` value that hashes every character. Small indexes share it to save memory, since each tenant may have a
+ * namespace.
+ */
 const ALL_CHARACTERS: Int32Array = /* @__PURE__ */ new Int32Array(2)
 
 export class KeyIndex {
   size = 0
-  /** The hash of the key that `find` did not find last: `add` goes by it. */
+  /** The key's hash from the last unsuccessful `find`. `add` reuses it to avoid hashing the key twice. */
   lastHash = 0
   readonly #columns: KeyColumns
   readonly #pairs: unknown[]
   #table = new Int32Array(FIRST_LENGTH)
-  /** The home of a key is its hash shifted right by this. */
+  /** Shifting a hash right by this many bits gives the first bucket to probe. */
   #shift = 32 - Math.log2(FIRST_LENGTH)
   #seed = 0
-  /** Two numbers for each length, the last pair for all longer keys, too: see `learnPlaces`. 0 where all characters are hashed. */
+  /**
+   * The character positions to hash, packed into two numbers per key length (see `learnPlaces`). The last pair also
+   * covers longer keys, and 0 means every character.
+   */
   #places = ALL_CHARACTERS
   #learnedSize = 0
   #steps = 0
-  /** Keys added since characters were learned. */
+  /** The number of keys added since the hashed characters were last selected. */
   #added = 0
   #nextCheck = limitOf(FIRST_LENGTH)
 
@@ -63,7 +78,7 @@ export class KeyIndex {
     this.#pairs = columns.pairs
   }
 
-  /** Returns the slot of a key, 0 if it is absent. */
+  /** Returns a key's slot, or 0 if the key is missing. */
   find(key: string): number {
     const hash = this.#hash(key)
     const table = this.#table
@@ -78,7 +93,9 @@ export class KeyIndex {
     return 0
   }
 
-  /** Adds the key of a slot, which `find` has just looked for and not found. */
+  /**
+   * Indexes a slot. This must directly follow an unsuccessful `find` for the slot's key, because it reuses that hash.
+   */
   add(slot: number): void {
     this.size++
     const hash = this.lastHash
@@ -88,7 +105,6 @@ export class KeyIndex {
     if (++this.#added >= this.#nextCheck || steps > MAX_STEPS) this.#check(steps)
   }
 
-  /** Removes a slot. */
   remove(slot: number): void {
     this.size--
     const table = this.#table
@@ -97,7 +113,7 @@ export class KeyIndex {
     const mask = table.length - 1
     let hole = hashes[slot]! >>> shift
     while (table[hole]! >>> 6 !== slot) hole = (hole + 1) & mask
-    // Later keys of the run move up, so that no search ends too early.
+    // Shift later keys back into the gap, because an empty bucket would end their probe sequences too early.
     for (let at = (hole + 1) & mask; table[at] !== 0; at = (at + 1) & mask) {
       const home = hashes[table[at]! >>> 6]! >>> shift
       if (((at - home) & mask) >= ((at - hole) & mask)) {
@@ -116,7 +132,7 @@ export class KeyIndex {
       .sort()
   }
 
-  /** Forgets all keys, and what was learned of them. */
+  /** Removes all keys, and goes back to hashing every character. */
   reset(): void {
     this.size = this.#learnedSize = this.#steps = this.#added = 0
     this.#nextCheck = limitOf(FIRST_LENGTH)
@@ -131,7 +147,7 @@ export class KeyIndex {
     const learned = this.#places
     const at = Math.min(2 * n, learned.length - 2)
     const places = learned[at]!
-    // With `| 0`, V8 knows that all hashes are integers of 32 bits.
+    // `| 0` tells V8 that every hash is a 32-bit integer.
     if (places === 0) return hashString(key, seed) | 0
     const more = learned[at + 1]!
     let bits =
@@ -146,7 +162,7 @@ export class KeyIndex {
     return Math.imul(bits, 0x9e3779b1)
   }
 
-  /** Writes a slot into the first free position from its home on; returns how many steps that was. */
+  /** Writes a slot into the first free bucket for its hash, and returns the probe distance. */
   #place(hash: number, slot: number): number {
     const table = this.#table
     const mask = table.length - 1
@@ -157,11 +173,14 @@ export class KeyIndex {
     return (at - home) & mask
   }
 
-  /** Grows the table; learns from the keys when there are eight times as many, or when searches have become long. */
+  /**
+   * Grows the table if needed. Reselects the hashed characters if the key count has grown eightfold or probe sequences
+   * are long.
+   */
   #check(steps: number): void {
     const isLong = steps > MAX_STEPS || this.#steps > MAX_AVERAGE_STEPS * WINDOW
     const isLarger = this.size >= Math.max(FIRST_LEARNED, 8 * this.#learnedSize) && this.#learnedSize < MANY
-    // Learning takes time in proportion to the size, so new keys have to pay for it.
+    // Selecting characters is O(size), so require enough insertions since the last time to amortize it.
     const mayLearn = 2 * this.#added >= this.size
     let { length } = this.#table
     while (this.size >= limitOf(length)) length *= 2
@@ -171,7 +190,7 @@ export class KeyIndex {
     this.#nextCheck = this.#added + Math.min(WINDOW, limitOf(length) - this.size)
   }
 
-  /** Writes the slots of the old table into a new one. Gives up and returns `false` after more than `maxSteps` steps. */
+  /** Copies the slots into a new table. Gives up and returns `false` if the total probe distance exceeds `maxSteps`. */
   #rebuild(length: number, old = this.#table, maxSteps = FOREVER): boolean {
     const { hashes } = this.#columns
     this.#table = new Int32Array(length)
@@ -184,7 +203,10 @@ export class KeyIndex {
     return true
   }
 
-  /** Chooses the characters that are hashed: all of them if others were chosen lately, or do not tell the keys apart. */
+  /**
+   * Selects which characters to hash, and rehashes all keys. Uses every character if `mayChoose` is false or the
+   * selection collides too often.
+   */
   #learn(length: number, mayChoose: boolean): void {
     const { hashes } = this.#columns
     const old = this.#table
@@ -206,7 +228,10 @@ export class KeyIndex {
   }
 }
 
-/** 32 bits of all characters. The seed is also the factor: under a known one, keys could be chosen that collide with any seed. */
+/**
+ * Returns a 32-bit hash of the whole string. The multiplier also depends on the seed, because a known multiplier would
+ * let an attacker craft keys that collide for every seed.
+ */
 export function hashString(key: string, seed: number): number {
   const factor = (seed ^ 0x5bd1e995) | 1
   let hash = seed ^ key.length
@@ -217,10 +242,10 @@ export function hashString(key: string, seed: number): number {
   return Math.imul(hash, 0x9e3779b1)
 }
 
-/** After so many deletions a small map is copied. */
+/** A small `KeyMap` replaces its `Map` with a copy after this many deletions, so that V8 can free the old tables. */
 const RENEW_AFTER = 1000
 
-/** A `Map` that stays fast with keys that were chosen to collide, and while entries come and go. */
+/** A `Map` that stays fast under hash flooding and frequent insertions and deletions. */
 export class KeyMap<V> {
   #map = new Map<string, V>()
   #deleted = 0
@@ -240,7 +265,8 @@ export class KeyMap<V> {
   delete(key: string): void {
     this.#map.delete(mapKey(key))
     if (++this.#deleted < RENEW_AFTER || this.size > RENEW_AFTER) return
-    // A map that changes all the time keeps what was in it from being collected: V8 links its old tables to the new ones.
+    // V8 links a map's old tables to its new ones, which keeps deleted values from being collected. Copying breaks the
+    // chain.
     this.#map = new Map(this.#map)
     this.#deleted = 0
   }
@@ -251,11 +277,11 @@ export class KeyMap<V> {
 }
 
 /**
- * V8 derives the hash of a string of digits from its number alone, so such keys could be chosen to collide in a `Map`.
- * They get a `#`, and so do those that would then look the same.
+ * Prefixes numeric keys with `#`. V8 hashes a string of digits by its numeric value alone, so an attacker could make
+ * such keys collide. Keys like `#1` get another `#` to stay distinct.
  */
 function mapKey(key: string): string {
-  // Most keys need no regular expression: they begin or end with a letter.
+  // Most keys start or end with a letter, so they can skip the regular expression.
   const mayBeDigits = key.charCodeAt(0) <= 57 && key.charCodeAt(key.length - 1) <= 57
   return mayBeDigits && /^#*\d+$/.test(key) ? `#${key}` : key
 }
@@ -265,11 +291,11 @@ function limitOf(length: number): number {
 }
 
 /**
- * Finds the places in which keys of each length differ most, counted from the end. Each length has two numbers of three
- * places, 10 bits each; the last two places are 0 unless there are many keys.
+ * Finds the character positions, counted from the end, that vary most among keys of each length. Returns two numbers
+ * per length, each packing three 10-bit positions. The last two positions are 0 with fewer than `MANY` keys.
  */
 function learnPlaces(all: readonly string[]): Int32Array {
-  // Stretches of neighbours: keys that were added together often differ in the last digit only.
+  // Sample runs of 16 consecutive keys, because keys that were added together often differ only in their last digit.
   const stride = Math.max(16, all.length >> 5)
   const byLength: string[][] = []
   for (const key of all.filter((_, index) => index % stride < 16)) {
@@ -281,7 +307,8 @@ function learnPlaces(all: readonly string[]): Int32Array {
   let first = 0
   let more = 0
   for (const [length, keys = []] of byLength.entries()) {
-    // A length that is hardly known has the places of the next shorter one, as numbers grow.
+    // A length with too few samples reuses the positions of the next shorter length, since it's probably the same
+    // pattern with a longer ID.
     if (keys.length >= 4) {
       const [a, b, c, d, e, f] = differingPlaces(keys, length)
       first = a! | (b! << 10) | (c! << 20)
@@ -293,10 +320,11 @@ function learnPlaces(all: readonly string[]): Int32Array {
   return places
 }
 
-/** Returns six places up to `reach`, the most telling first. */
+/** Returns six character positions within `reach` of the end of the keys, the most varied first. */
 function differingPlaces(keys: readonly string[], reach: number): number[] {
   const places: { back: number; kinds: number; apart: number }[] = []
-  // Counts from the last place where keys differ: the next digit of a growing number comes just before its others.
+  // The distance from the last position that varies. Ties favor nearby positions, because a growing ID changes those
+  // digits next.
   let apart = REACH
   for (let back = 1; back <= reach; back++) {
     const kinds = new Set(keys.map((key) => key.charCodeAt(key.length - back))).size
@@ -304,13 +332,13 @@ function differingPlaces(keys: readonly string[], reach: number): number[] {
     places.push({ back, kinds, apart })
   }
   places.sort((a, b) => b.kinds - a.kinds || a.apart - b.apart)
-  // Of many good places some from each part of the key, as neighbours may say the same.
+  // If many positions are good, spread the selection across them, because adjacent characters may be correlated.
   const good = places.filter(({ kinds }) => 4 * kinds >= 3 * places[0]!.kinds).length
   const step = Math.max(1, good / 6)
   return Array.from({ length: 6 }, (_, index) => places[Math.floor(index * step) % reach]!.back)
 }
 
-/** Cloudflare Workers refuse random numbers outside of requests. */
+/** Returns a random hash seed, or 0 if `Math.random` throws, as it can outside a request in Cloudflare Workers. */
 export function randomSeed(): number {
   try {
     return (Math.random() * 2 ** 32) | 0

@@ -1,13 +1,13 @@
 /**
- * A map that forgets what was not used for longest, in bounded memory and at the cost of a plain `Map`: when the young half is full,
- * the old half is dropped. Only for what saves work; no result may depend on what it still holds.
+ * A bounded map that keeps recently written entries, and is about as fast as a plain `Map`. It has two generations:
+ * when the young one fills up, the old one is dropped. Entries can disappear, so use it only for optimizations.
  */
 export class RecentMap<Value> {
   #young = new Map<string, Value>()
   #old = new Map<string, Value>()
   #weight = 0
 
-  /** @param maxWeight - of both halves, in the unit of `set` */
+  /** @param maxWeight - The combined limit for both generations, in the same unit as the `weight` passed to `set`. */
   constructor(private readonly maxWeight: number) {}
 
   get isEmpty(): boolean {

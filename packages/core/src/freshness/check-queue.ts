@@ -1,4 +1,4 @@
-/** Limits how many checks of `verifyHits` run, so that they do not overload the source. */
+/** Rate-limits `verifyHits` checks, so that they don't overload the data source. */
 import type { Clock } from '../async/clock.js'
 import { FOREVER } from '../input/duration.js'
 
@@ -6,7 +6,10 @@ import { FOREVER } from '../input/duration.js'
 const MAX_CHECKS = 100
 
 export class CheckQueue {
-  /** While this is above 0, only the limit on concurrent checks holds: somebody waits for the queue to drain. */
+  /**
+   * The number of active `drain` calls. While there are any, the per-second limit is lifted, but the concurrency limit
+   * still applies.
+   */
   #drains = 0
   #running = 0
   #second = { began: -FOREVER, checks: 0 }
@@ -15,7 +18,7 @@ export class CheckQueue {
 
   constructor(private readonly clock: Required<Clock>) {}
 
-  /** How many checks wait for their turn. */
+  /** The number of queued checks that haven't started. */
   get length(): number {
     return this.#waiting.length
   }
@@ -27,7 +30,7 @@ export class CheckQueue {
     return this.#running < MAX_CHECKS && (this.#second.checks < MAX_CHECKS || this.#drains > 0)
   }
 
-  /** Runs a check in its turn, in the order of the calls. The check keeps the caller's `AsyncLocalStorage`. */
+  /** Queues a check. Checks start in FIFO order, in their caller's `AsyncLocalStorage` context. */
   async run<R>(check: () => Promise<R>): Promise<R> {
     await new Promise<void>((begin) => {
       this.#waiting.push(begin)

@@ -1,13 +1,13 @@
-/** Says where two values differ, without showing them. */
+/** Finds the property paths where two values differ, without exposing the values themselves. */
 
-/** Values that differ in more places are told by the first ones. */
+/** The comparison stops after finding this many differences. */
 const MAX_PATHS = 1000
 
 type Path = readonly string[]
 
 /**
- * Returns the paths at which two values differ, such as `['items', '0', 'price']`; `[]` stands for the values themselves. A `Map`
- * or a `Set` is one place, because its keys are data.
+ * Returns the paths where two values differ, such as `['items', '0', 'price']`, or `[]` for the root. Paths don't
+ * descend into a `Map` or `Set`, because its keys are user data.
  */
 export function differences(one: unknown, other: unknown): Path[] {
   const paths: Path[] = []
@@ -15,7 +15,7 @@ export function differences(one: unknown, other: unknown): Path[] {
   const compare = (left: unknown, right: unknown, path: Path, isOnePlace: boolean): void => {
     if (Object.is(left, right) || paths.length === MAX_PATHS) return
     if (!isObject(left) || !isObject(right) || kindOf(left) !== kindOf(right)) return void paths.push(path)
-    // Values may refer to themselves.
+    // Track the pairs already compared, because values may contain circular references.
     const partners = seen.get(left) ?? new Set<object>()
     if (partners.has(right)) return
     seen.set(left, partners.add(right))
@@ -29,12 +29,15 @@ export function differences(one: unknown, other: unknown): Path[] {
   return [...new Set(paths)]
 }
 
-/** Whether one path is the other, or leads through it. */
+/** Whether the paths are equal, or one is a prefix of the other. */
 export function overlap(one: Path, other: Path): boolean {
   return one.every((name, index) => index >= other.length || name === other[index])
 }
 
-/** Returns what an object holds outside of its properties; `undefined` for an ordinary one. */
+/**
+ * Returns an object's internal state, such as a date's timestamp, in a comparable form. Returns `undefined` for an
+ * ordinary object.
+ */
 function contentOf(value: object): unknown {
   if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength).join()
   switch (kindOf(value)) {
@@ -47,10 +50,10 @@ function contentOf(value: object): unknown {
       return contentOf(new Uint8Array(value as ArrayBuffer))
     case 'Array':
     case 'Object':
-      // A class that keeps its state in private fields shows it, if at all, by `toJSON`.
+      // If an object has only private fields, `toJSON` is the only way to see its state.
       return Object.keys(value).length === 0 ? (value as { toJSON?(): unknown }).toJSON?.() : undefined
     default:
-      // A `URL`, `RegExp`, `Error`, `Decimal` or the like.
+      // Compare types such as `URL`, `RegExp`, `Error`, and `Decimal` as strings if they have no enumerable properties.
       return Object.keys(value).length === 0 ? String(value) : undefined
   }
 }

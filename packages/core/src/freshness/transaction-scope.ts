@@ -1,12 +1,14 @@
 /**
- * The scope of one `aroundTransaction`. It collects invalidations while it is open, and applies them when it ends.
+ * The async context (scope) of one `aroundTransaction` call. It collects invalidations, and applies them when the
+ * transaction ends.
  *
- * A scope outlives its transaction, because timers, connections and the other branches of a `Promise.all` stay in it:
+ * A scope outlives its transaction, because timers, connections, and unfinished `Promise.all` branches inherit it. This
+ * has two consequences:
  *
- * - After a rollback such a branch may hold rows that no longer exist. So the scope of a failed transaction goes on turning
- *   writes into deletions for a while, and applies them at once.
- * - A worker may start each transaction from within the last. So a scope links only to transactions that were open when it
- *   began or ended, and no chain of ended scopes builds up.
+ * - After a rollback, such a branch may hold rows that no longer exist. A failed transaction's scope therefore keeps
+ *   turning writes into deletions for a while, and applies them immediately.
+ * - A worker may start each transaction from inside the previous one's scope. To avoid a growing chain of finished
+ *   scopes, a scope links only to transactions that were open when it began or ended.
  */
 
 import { allOf, andThen, type MaybePromise } from '../async/maybe-promise.js'
@@ -26,12 +28,13 @@ import type { LocalEntries } from '../local/local-entries.js'
 import { isPartTag } from '../runtime/scopes/part-tags.js'
 
 /**
- * How long the scope of a failed transaction keeps values out of the cache, ms. It needs an end: a timer or a connection that the
- * transaction has created stays in the scope for good, and before Node 24 an open scope slows down every `await`.
+ * How long a failed transaction's scope keeps turning writes into deletions, in ms. A limit is needed because timers
+ * and connections created in the transaction keep its scope forever, and before Node.js 24, an open scope slows down
+ * every `await`.
  */
 const FAILED_SCOPE_LIFETIME = 60_000
 
-/** The invalidations of one namespace that wait: the keys, tags or prefixes of each call, without repetition. */
+/** The deferred invalidations for one namespace: a set of keys, tags, or prefixes for each method. */
 interface Waiting {
   readonly handle: Invalidator
   readonly calls: Map<DeferredCall, Set<string>>
@@ -41,7 +44,10 @@ export class TransactionScope implements ScopedTransaction {
   readonly #waiting = new Map<ScopedNamespace, Waiting>()
   #outer = scopes.current?.transaction?.innermostOpen
   #isOpen = true
-  /** `undefined` once the scope has no effect any more: connections that stay in the scope must not keep the cache alive. */
+  /**
+   * The namespace that the transaction covers. It's cleared on close, so that connections that inherited the scope
+   * don't keep the cache in memory.
+   */
   #namespace: CacheNamespace<unknown> | undefined
 
   /** Opens the scope. The caller must call `end`. */
@@ -95,14 +101,14 @@ export class TransactionScope implements ScopedTransaction {
     scopes.close?.()
   }
 
-  /** Applies the waiting invalidations, or hands them to an open transaction around this one. */
+  /** Applies the deferred invalidations, or passes them to the enclosing transaction if one is open. */
   #flush(): MaybePromise<unknown> {
     const outer = this.#outer?.innermostOpen
     const waiting = [...this.#waiting]
     this.#waiting.clear()
     const flushed = waiting.map(([namespace, each]) => {
       if (outer) return handOver(outer, namespace, each)
-      // Within a failed scope the invalidations would come back to that scope.
+      // Leave the scope first, because a failed transaction's scope would intercept its own invalidations again.
       const applied = runIn(undefined, () => apply(namespace, each))
       return andThen(applied, () => each.handle.close())
     })
@@ -110,7 +116,10 @@ export class TransactionScope implements ScopedTransaction {
   }
 }
 
-/** Calls a function in a transaction, or outside of all transactions. The rest of the caller's scope stays. */
+/**
+ * Runs `call` in the given transaction, or outside any transaction for `undefined`. The rest of the caller's scope is
+ * preserved.
+ */
 function runIn<R>(transaction: ScopedTransaction | undefined, call: () => R): R {
   return scopes.run({ ...scopes.current, transaction }, call)
 }
@@ -126,8 +135,8 @@ function handOver(outer: ScopedTransaction, namespace: ScopedNamespace, { handle
 }
 
 /**
- * Begins all calls at once, so that in an outage each of them is queued. Only the internal tags of parts come afterwards, because
- * a page that is rebuilt must not find the old part.
+ * Starts all invalidations concurrently, so that each reaches the retry queue during an outage. The internal tags that
+ * link parent entries to their children go last, so that a parent can't be rebuilt from a stale child.
  */
 function apply(namespace: ScopedNamespace, { handle, calls }: Waiting): MaybePromise<unknown> {
   const report = (error: unknown): void => namespace.reportError(error)

@@ -1,14 +1,17 @@
-/** Durations and instants as users write them, in milliseconds. */
+/** Converts user-supplied durations and timestamps to milliseconds. */
 import { explainSeconds } from '#runtime'
 import type { Duration } from '../cache.js'
 import { invalid, isKind, numberOf, warn } from './checks.js'
 
-/** A time that never ends. */
+/** An unlimited duration, or a deadline that never arrives. */
 export const FOREVER: number = Infinity
-/** The time of what has never happened. */
+/** The timestamp for an event that hasn't happened yet. It compares as earlier than any real time. */
 export const LONG_AGO: number = -Infinity
 
-/** The spellings of each unit, and its milliseconds. A capital `M` is none: some libraries mean months by it. */
+/**
+ * Each unit's spellings and length in milliseconds. A capital `M` isn't accepted, because some libraries use it for
+ * months.
+ */
 const UNITS: readonly (readonly [RegExp, number])[] = [
   [/^(ms|msecs?|milliseconds?)$/i, 1],
   [/^(s|secs?|seconds?)$/i, 1e3],
@@ -20,19 +23,22 @@ const UNITS: readonly (readonly [RegExp, number])[] = [
   [/^(y|yrs?|years?)$/i, 31536e6],
 ]
 const YEAR = 31_536_000 // seconds
-/** The span of a `Date`, ms. An instant so far from now is still an exact integer. */
+/**
+ * The longest duration in ms, equal to the maximum `Date`. Adding it to the current time still gives a safe integer.
+ */
 const LONGEST = 8.64e15
 
-/** Text with units that was read lately. A program gives the same few durations again and again. */
+/** Memoizes parsed strings such as `'5m'`, because applications reuse the same few durations. */
 const knownTexts = new Map<string, number>()
 const MAX_KNOWN_TEXTS = 100
 
 /**
- * Returns a duration in milliseconds; `Infinity` stays `Infinity`. Text without a unit is seconds, as a number is.
+ * Converts a duration to milliseconds, preserving `Infinity`. Numbers and strings without a unit are in seconds.
  *
- * @param name - what is being set, for the message
- * @param isWait - see `parseWait`
- * @throws CacheConfigError for zero, negative, malformed, ambiguous, and for numbers above a year
+ * @param name - The option name to use in messages.
+ * @param isWait - See `parseWait`.
+ * @throws CacheConfigError if the duration is zero, negative, malformed, ambiguous, or a number of seconds greater than
+ *   a year
  */
 export function parseDuration(value: Duration, name: string, isWait?: boolean): number {
   const ms = parseDurationOrZero(value, name, isWait)
@@ -40,21 +46,25 @@ export function parseDuration(value: Duration, name: string, isWait?: boolean): 
   throw invalid(name, 'above 0, or Infinity for no limit', value)
 }
 
-/** The same for timeouts and other waits. They are short, so a number as small as 100 already looks like milliseconds. */
+/**
+ * Like `parseDuration`, but for timeouts. They're usually short, so round numbers as low as 100 trigger the warning
+ * about milliseconds.
+ */
 export function parseWait(value: Duration, name: string): number {
   return parseDuration(value, name, true)
 }
 
-/** The same for options that 0 turns off. */
+/** Like `parseDuration`, but accepts 0, for options that can be turned off. */
 export function parseDurationOrZero(value: Duration, name: string, isWait?: boolean): number {
   const known = typeof value === 'string' ? knownTexts.get(value) : undefined
   if (known !== undefined) return known
   const seconds = numberOf(value)
   if (seconds === FOREVER) return seconds
-  // Numbers above a year are milliseconds by mistake.
+  // A number of seconds greater than a year was probably meant as milliseconds, so it's rejected below.
   if (seconds >= 0 && seconds <= YEAR) {
     const isRound = isWait ? seconds >= 100 && seconds % 50 === 0 : seconds >= 10_000 && seconds % 1000 === 0
-    // A large round number looks like milliseconds, except for whole hours below 100,000 and whole days.
+    // Warn that a large round number may be meant as milliseconds, unless it's a whole number of days, or of hours
+    // below 100,000 seconds.
     if (isRound && seconds % (seconds < 100_000 ? 3600 : 86_400) !== 0) {
       warn(name, `${name}: ${explainSeconds(seconds)}. For milliseconds write '${seconds}ms'.`)
     }
@@ -67,7 +77,7 @@ export function parseDurationOrZero(value: Duration, name: string, isWait?: bool
   return ms
 }
 
-/** Returns the milliseconds of text such as `'5 minutes'` or `'1h30m'`, `NaN` for other text. */
+/** Converts text such as `'5 minutes'` or `'1h30m'` to milliseconds. Returns `NaN` if it's invalid. */
 function sumOfParts(text: string, name: string): number {
   let ms = Number.NaN
   let previousUnit = FOREVER
@@ -75,7 +85,8 @@ function sumOfParts(text: string, name: string): number {
     if (/^(M|[Mm]o(nths?)?)$/.test(spelling))
       throw invalid(name, "in minutes ('5m') or days ('30d'): months vary", text)
     const unit = UNITS.find(([spellings]) => spellings.test(spelling))?.[1] ?? FOREVER
-    // Units go from large to small. An unknown or repeated one stays in the rest.
+    // Units must go from largest to smallest. An unknown, repeated, or misplaced unit stays in `rest`, making the text
+    // invalid.
     if (unit >= previousUnit) return spelling
     previousUnit = unit
     ms = (ms || 0) + Number(count) * unit
@@ -85,9 +96,10 @@ function sumOfParts(text: string, name: string): number {
 }
 
 /**
- * Returns the milliseconds from now until an instant, 0 or less if it has passed.
+ * Returns the number of milliseconds until a timestamp, or 0 or less if it has passed.
  *
- * @throws CacheConfigError for an invalid date, and for a number below 10^12, which is seconds since the epoch
+ * @throws CacheConfigError for an invalid date, or a number below 10^12, which is probably in seconds instead of
+ *   milliseconds
  */
 export function untilInstant(instant: number | Date, now: () => number = Date.now): number {
   const isDate = isKind(instant, 'Date')

@@ -1,32 +1,43 @@
 /**
- * Catches calls in plain JavaScript that are written as for a Redis client, and would silently do something else here. A working
- * program may make them too, so each causes one warning and no error.
+ * Detects Redis-style calls from plain JavaScript that would silently behave differently in mtaio. A correct program
+ * can make the same calls, so each triggers a one-time warning instead of an error.
  */
 import { warn } from './checks.js'
 
-/** For `expire(key, seconds)`. `Array.from` and p-map pass an index in the same place. @param extra - the arguments after the key */
+/**
+ * Warns about `expire(key, seconds)`. It can't throw, because `Array.from` and p-map pass an index in the same
+ * position.
+ *
+ * @param extra - The arguments after the key.
+ */
 export function warnOfTtl(extra: readonly unknown[]): void {
   if (!looksLikeTtl(extra[0]) || isFromIteration(extra)) return
   warn('expire', 'expire(key) ends an entry now, and ignores a second argument: to set a TTL, use touch(key, ttl)')
 }
 
-/** For `delete(a, b)`. As a listener, `delete` also gets a second string, which is the value. */
+/**
+ * Warns about `delete(a, b)`. It can't throw, because `delete` may be used as a listener that receives a key and a
+ * string value.
+ */
 export function warnOfSecondKey(extra: readonly unknown[]): void {
   if (typeof extra[0] !== 'string' || isFromIteration(extra)) return
   warn('delete', 'delete(a, b) removes only the first key: use deleteMany([a, b])')
 }
 
-/** For `deleteByPrefix('user:*')`. A key may contain `*`. */
+/** Warns about `deleteByPrefix('user:*')`. It can't throw, because keys may contain a literal `*`. */
 export function warnOfPattern(prefix: string): void {
   if (prefix.endsWith('*')) warn('prefix', "deleteByPrefix takes no pattern: leave out the '*'")
 }
 
-/** `map` and `forEach` call their callback with an index or key, and then the collection. */
+/** Whether the extra arguments came from `map` or `forEach`, which pass an index or key followed by the collection. */
 function isFromIteration([, collection]: readonly unknown[]): boolean {
   return typeof collection === 'object' && Symbol.iterator in Object(collection)
 }
 
-/** As a listener or the callback of a stream, `expire` gets other things, such as the name of a channel or `{ signal }`. */
+/**
+ * Distinguishes a TTL from the arguments that `expire` gets as a listener or stream callback, such as a channel name or
+ * `{ signal }`.
+ */
 function looksLikeTtl(value: unknown): boolean {
   if (typeof value === 'string') return /^\d/.test(value)
   return typeof value === 'number' || 'ttl' in Object(value) || 'expiresAt' in Object(value)

@@ -1,4 +1,4 @@
-/** Lets the weigher of `memoryLimit` count tags, which the public signature of a weigher does not include. */
+/** Lets the `memoryLimit` weigher count tags, which aren't part of the public weigher signature. */
 
 /** The ESM and the CommonJS build share this symbol, because a process may load both. */
 export const WEIGH_TAGS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/weigh-tags')
@@ -6,9 +6,9 @@ export const WEIGH_TAGS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/weig
 export interface Weigher<T> {
   (value: T, key: string): number
   /**
-   * Returns the weight that its tags add to an entry. A function that wraps a weigher has to copy this property.
+   * Returns the weight that tags add to an entry. A function that wraps a weigher must copy this property.
    *
-   * @param countOthers - returns how many other entries of the namespace have a tag
+   * @param countOthers - Returns how many other entries in the namespace have the given tag.
    */
   readonly [WEIGH_TAGS]?: (tags: readonly string[], countOthers: (tag: string) => number) => number
 }

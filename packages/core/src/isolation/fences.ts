@@ -16,14 +16,19 @@ import { TagLog } from './tag-log.js'
 export class Fence {
   /** Whether a transaction, a load or a forced load (one with `force`) has opened this fence. */
   kind: 'transaction' | 'load' | 'forced-load' = 'transaction'
-  /** Whether new callers must start their own load. Unlike `isBroken`, this still lets a forced load be stored. */
+  /**
+   * Whether new callers must start their own load. Unlike `isBroken`, this still lets a forced load store its result.
+   */
   isSuperseded = false
-  /** Whether its key has changed, or one of its `tags` was invalidated. */
+  /**
+   * Whether the key changed or one of `tags` was invalidated after the fence opened. If so, the result must not be
+   * stored.
+   */
   isBroken = false
   /**
-   * Whether the key's entry may be newer than the one that the load found, so that the load must not remove it. That is
-   * so if the fence broke because the key was written or deleted, or because a forced load took precedence. The
-   * invalidation of a tag sets only `isBroken`, and `isSuperseded` only stops new callers from joining.
+   * Whether the key's entry may be newer than the one that the load originally read, in which case the load must not
+   * remove it. This is set when the key is written or deleted, or when a forced load takes precedence. Invalidating a
+   * tag sets only `isBroken`.
    */
   isOvertaken = false
   /**
@@ -31,7 +36,7 @@ export class Fence {
    * is never changed.
    */
   tags: readonly string[] | undefined
-  /** A position in the log of invalidated tags (`Fences.log`), not a time: its end when the fence was opened. */
+  /** The end position of the tag invalidation log (`Fences.log`) when the fence was opened. This isn't a timestamp. */
   readonly openedAt: number
 
   constructor(
@@ -62,7 +67,10 @@ export class Fence {
   }
 }
 
-/** The open fences of one namespace. While there are none, they add only one comparison to a write. */
+/**
+ * Tracks the in-flight loads and transactions of one namespace by their fences. If there are none, a write pays for
+ * only one comparison.
+ */
 export class Fences {
   readonly log: TagLog = new TagLog(() =>
     this.all().reduce((oldest, { openedAt }) => Math.min(oldest, openedAt), FOREVER),
@@ -96,8 +104,8 @@ export class Fences {
   }
 
   /**
-   * Registers tags whose invalidation breaks an open fence. If one of them was invalidated since the fence was opened,
-   * the fence breaks at once.
+   * Registers tags whose invalidation breaks an open fence. If one has already been invalidated since the fence was
+   * opened, the fence breaks immediately.
    */
   watch(fence: Fence, tags: readonly string[] | undefined): void {
     if (!fence.holds(tags)) fence.isBroken = true
@@ -133,9 +141,9 @@ export class Fences {
   }
 
   /**
-   * Breaks the fences of the key's ordinary loads, because a forced load begins. Earlier forced loads are only
-   * superseded, and may be stored until a later one has answered. Otherwise nothing would be stored for as long as
-   * forced loads overlap.
+   * Called when a forced load starts, to keep the key's ordinary loads from storing their results. Earlier forced loads
+   * accept no new callers, but can still store a result until a later one finishes. Otherwise, continuously overlapping
+   * forced loads would never store anything.
    */
   beginForcedLoad(key: string): void {
     for (const fence of this.of(key)) {
@@ -145,7 +153,8 @@ export class Fences {
   }
 
   /**
-   * If `fence` belongs to a forced load, which has just answered, keeps all earlier loads of the key from being stored.
+   * Called when a load returns. If it was a forced load, this keeps earlier loads of the key from storing their
+   * results.
    */
   overtakeEarlier(fence: Fence): void {
     if (fence.kind !== 'forced-load') return
@@ -155,7 +164,10 @@ export class Fences {
     }
   }
 
-  /** Calls `change`, which writes or removes a key for a load. The result of a forced load breaks no load that began after it. */
+  /**
+   * Runs `change`, which writes or removes a key on behalf of a load. For a forced load, the change doesn't invalidate
+   * loads that started later.
+   */
   changeFor(fence: Fence, change: () => unknown): void {
     this.#writingForcedLoad = fence.kind === 'forced-load' ? fence : undefined
     try {

@@ -1,27 +1,31 @@
 /**
- * The tags that were invalidated while loads ran, in order: for loads that name their tags only at their end.
+ * An ordered log of the tags that were invalidated while loads were in flight. It's needed because a loader may not set
+ * its tags until it finishes.
  *
- * A tag is kept as 32 bits of its hash, and only as long as a load that began before it runs. Where the log is not sure, a
- * tag counts as invalidated, which costs a load and never returns an old value: if hashes collide (1 in 40,000 after 100,000
- * invalidations), and for a load that has outlived `MAX_LENGTH` invalidations.
+ * Each tag is stored as a 32-bit hash, and is only needed while an earlier load is still running. When in doubt, the
+ * log reports a tag as invalidated, which costs an extra load but never serves stale data. That happens on a hash
+ * collision (1 in 40,000 after 100,000 invalidations), or if a load outlasts `MAX_LENGTH` invalidations.
  */
 
 import { hashString, randomSeed } from '../collections/key-index.js'
 import { FOREVER } from '../input/duration.js'
 
-/** Tags that are kept for sure: 4 MB. The log grows by another half before it drops older ones. */
+/**
+ * The number of recent invalidations that running loads can rely on (4 MB). The log grows 50% beyond this before
+ * dropping older ones.
+ */
 const MAX_LENGTH = 2 ** 20
 const MIN_ROOM = 256
 
 export class TagLog {
-  /** The position of the next tag: how many there have been. */
+  /** The position of the next tag, which equals the total number of tags ever logged. */
   end = 0
-  /** The position of the first tag that is kept. */
+  /** The position of the oldest tag still in the log. */
   #start = 0
   #hashes: Int32Array | undefined
   #seed = 0
 
-  /** @param oldestNeeded - returns the position before which nothing will be looked up any more */
+  /** @param oldestNeeded - Returns the oldest log position that may still be looked up. */
   constructor(private readonly oldestNeeded: () => number) {}
 
   add(tag: string): void {
@@ -29,7 +33,7 @@ export class TagLog {
     this.#hashes![this.end++ - this.#start] = hashString(tag, this.#seed)
   }
 
-  /** Returns the first position of a tag from `since` on, else `Infinity`. O(tags logged since) */
+  /** Returns the tag's first position at or after `since`, or `Infinity` if there's none. This is a linear scan. */
   find(tag: string, since: number): number {
     if (since < this.#start) return since
     const index = this.#from(since).indexOf(hashString(tag, this.#seed))
@@ -46,7 +50,7 @@ export class TagLog {
   }
 
   #makeRoom(): void {
-    // Tags may come from users, who must not be able to choose ones that collide.
+    // Use a random seed, because tags may come from untrusted input that's crafted to collide.
     if (!this.#hashes) this.#seed = randomSeed()
     const start = Math.max(this.#start, this.oldestNeeded(), this.end - MAX_LENGTH)
     const kept = this.#from(start)

@@ -1,9 +1,9 @@
 /**
- * The staging of transactions, for every cache: writes are kept back, reads see them, and the first read of each key is
- * remembered. A `TransactionBackend` reads and commits.
+ * Transaction logic shared by all caches. Writes are buffered until the commit, reads see the buffered writes, and the
+ * first read of each key is recorded. A `TransactionBackend` performs the actual reads and the commit.
  *
- * Calls for one key take effect in their order, also if they are not awaited. With a synchronous backend every call takes
- * effect in its own turn.
+ * Operations on the same key take effect in call order, even if they aren't awaited. With a synchronous backend, they
+ * take effect synchronously.
  */
 import { CacheTransactionError } from '@mtaio/exceptions'
 import { allOf, andThen, inSequence, type MaybePromise } from '../async/maybe-promise.js'
@@ -11,51 +11,57 @@ import type { Duration, Entries, Expiry, SetOptions, Transaction, TransactionOpt
 import { checkInteger, checkKey, checkOptions, isPromise, keysOf, neededFunction, quoted } from '../input/checks.js'
 import { type CheckedSetOptions, checkEntries, checkExpiry } from '../options/options.js'
 
-/** What a key held when a transaction first read it. */
+/** The result of a transaction's first read of a key. */
 export interface TransactionRead<T, Token> {
   readonly value: T | undefined
-  /** What the backend needs to tell at the commit whether the key has changed. */
+  /** Lets the backend detect at commit time whether the key has changed. */
   readonly token: Token
 }
 
 /** A value that is ready to be committed. */
 export interface PreparedValue<T, Payload> {
-  /** What later reads of the transaction see. */
+  /** The value that later reads in the transaction return. */
   readonly value: T
-  /** What else the backend needs to store it, such as its bytes or its weight. */
+  /** Extra data that the backend needs to store the value, such as its serialized bytes or weight. */
   readonly payload: Payload
 }
 
-/** What a commit does with a key. TTLs are above 0. A key that is touched was read, and had a value; it stops sliding. */
+/**
+ * A buffered write to one key. TTLs are always positive. A `touch` implies that the key was read and had a value, and
+ * it turns off sliding expiration.
+ */
 export type TransactionWrite<T, Payload> =
   | ({ readonly kind: 'set'; readonly options: CheckedSetOptions } & PreparedValue<T, Payload>)
   | { readonly kind: 'touch'; readonly ttlMs: number }
   | { readonly kind: 'delete' }
 
-/** All that a transaction has done. */
+/** The reads and writes that a transaction passes to the backend on commit. */
 export interface TransactionChanges<T, Token, Payload> {
   readonly reads: ReadonlyMap<string, TransactionRead<T, Token>>
-  /** One per key, in the order in which the keys were last written. */
+  /** The final write for each key, ordered by when each key was last written. */
   readonly writes: ReadonlyMap<string, TransactionWrite<T, Payload>>
-  /** The key of each `get` that the cache answered. They count as uses, and in the statistics, once the commit succeeds. */
+  /**
+   * The key of each `get` that wasn't served from a buffered write. These count toward eviction order and statistics
+   * once the commit succeeds.
+   */
   readonly uses: readonly string[]
 }
 
-/** What transactions need of their cache. */
+/** The operations that a cache implements to support transactions. */
 export interface TransactionBackend<T, Token, Payload> {
-  /** Milliseconds. */
+  /** The cache's default TTL, in milliseconds. */
   readonly defaultTtl: number
   /** Milliseconds since the epoch, for `expiresAt`. @defaultValue `Date.now` */
   readonly now?: (() => number) | undefined
-  /** @throws CacheClosedError */
+  /** @throws CacheClosedError if the cache is closed */
   checkOpen(): void
-  /** Reads a valid key without counting a use. Called once per key, unless it fails. */
+  /** Reads an already validated key without counting it as an access. Called once per key, unless the read fails. */
   read(key: string): MaybePromise<TransactionRead<T, Token>>
-  /** Checks or encodes a value when it is set. Throws to refuse it. */
+  /** Validates or serializes a value when `set` is called. Throws if the value can't be stored. */
   prepare(key: string, value: T, options: CheckedSetOptions): MaybePromise<PreparedValue<T, Payload>>
-  /** Returns what `get` makes of a value, as hooks and schemas say. @defaultValue the value */
+  /** Applies hooks and schemas to a value before `get` returns it. @defaultValue returns the value unchanged */
   present?(key: string, value: T | undefined): MaybePromise<T | undefined>
-  /** Applies all writes or none. @throws CacheTransactionError, see `conflictError` */
+  /** Applies all writes or none. @throws CacheTransactionError on a conflict (see `conflictError`) */
   commit(changes: TransactionChanges<T, Token, Payload>): MaybePromise<void>
   /** Called for each read when the transaction is over, however it ended. */
   release?(token: Token): void
@@ -66,12 +72,12 @@ const DELETION = { kind: 'delete' } as const
 export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
   /** Whether `commit` or `rollback` was called. */
   isEnded = false
-  // Private at run time, too: a logged transaction shows no values, connections or credentials.
+  // These fields use `#` so that logging a transaction doesn't expose values, connections, or credentials.
   readonly #backend: TransactionBackend<T, Token, Payload>
   readonly #reads = new Map<string, TransactionRead<T, Token>>()
   readonly #writes = new Map<string, TransactionWrite<T, Payload>>()
   readonly #uses: string[] = []
-  /** The latest call of each key that has not taken effect yet. */
+  /** The most recent unfinished operation on each key. */
   readonly #pending = new Map<string, Promise<unknown>>()
 
   constructor(backend: TransactionBackend<T, Token, Payload>) {
@@ -105,9 +111,9 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
       this.#checkOpen()
       const backend = this.#backend
       const checked = checkEntries(entries, ttl, backend.defaultTtl, backend.now)
-      // Prepared now, because the caller may change the values afterwards. If one is refused, none is staged.
+      // Prepare the values now, because the caller may mutate them later. If any is rejected, none are staged.
       const prepared = inSequence(checked, ({ key, value, options }) => backend.prepare(key, value, options))
-      // It may fail while earlier calls are still waited for.
+      // Avoid an unhandled rejection if preparation fails while earlier operations are still pending.
       if (isPromise(prepared)) prepared.catch(() => undefined)
       const stage = (values: PreparedValue<T, Payload>[]): void => {
         for (const [index, { key, options }] of checked.entries()) {
@@ -146,7 +152,7 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
   commit(): Promise<void> {
     return this.call(() => {
       this.#checkNotEnded()
-      // If a call that is still under way fails, so does the commit.
+      // Wait for operations that are still in flight. If one fails, so does the commit.
       return this.#end(() =>
         andThen(allOf([...this.#pending.values()]), () => {
           this.#backend.checkOpen()
@@ -156,7 +162,7 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
     })
   }
 
-  /** Does nothing once the commit has begun: `await using` disposes of a transaction whose commit was returned. */
+  /** Does nothing once the commit has started, because `await using` calls this even after `return txn.commit()`. */
   rollback(): Promise<void> {
     return this.call(() => (this.isEnded ? undefined : this.#end(() => undefined)))
   }
@@ -165,7 +171,7 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
     return this.rollback()
   }
 
-  /** Runs a call. An exception becomes a rejection. */
+  /** Runs an operation, converting synchronous exceptions to rejections. */
   protected async call<R>(run: () => MaybePromise<R>): Promise<R> {
     return run()
   }
@@ -180,7 +186,10 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
     })
   }
 
-  /** Calls `use` with what the transaction sees: its own write, else what the cache held when the key was first read. */
+  /**
+   * Calls `use` with the key's buffered value if there is one, or otherwise with the value from the transaction's first
+   * read.
+   */
   #withValue<R>(key: string, use: (value: T | undefined) => MaybePromise<R>): MaybePromise<R> {
     this.#checkOpen()
     checkKey(key)
@@ -195,7 +204,7 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
     })
   }
 
-  /** Runs `step` once the earlier calls for these keys are over. */
+  /** Runs `step` after all earlier operations on these keys have settled. */
   #inOrder<R>(keys: readonly string[], step: () => MaybePromise<R>): MaybePromise<R> {
     const pending = this.#pending
     const earlier = keys.flatMap((key) => pending.get(key) ?? [])
@@ -213,7 +222,10 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
     this.#writes.set(key, write)
   }
 
-  /** Refuses further calls, runs `last`, and releases the reads, including those that are still under way. */
+  /**
+   * Closes the transaction to further operations, runs `last`, and releases all read tokens, including those of
+   * in-flight reads.
+   */
   #end(last: () => MaybePromise<void>): MaybePromise<void> {
     this.isEnded = true
     const release = (): void => {
@@ -240,7 +252,7 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
   }
 }
 
-/** Returns the error of a commit that found these keys changed. The list is empty where the backend cannot tell which. */
+/** Creates the error for a commit conflict. `changed` is empty if the backend can't tell which keys changed. */
 export function conflictError(changed: readonly string[]): CacheTransactionError {
   const keys = [...new Set(changed)]
   const what = keys.length === 0 ? 'a key' : quoted(keys[0])
@@ -248,7 +260,7 @@ export function conflictError(changed: readonly string[]): CacheTransactionError
   return new CacheTransactionError(text, { code: 'CONFLICT', keys })
 }
 
-/** Returns how often a transaction runs again after a conflict. @throws CacheConfigError for invalid options */
+/** Returns the maximum number of retries after a conflict. @throws CacheConfigError if an option is invalid */
 export function checkRetries(options: TransactionOptions = {}): number {
   const checks = { retries: (value: number, name: string) => checkInteger(value, name, 0) }
   return checkOptions(options, { retries: 0 }, checks, 'transaction').retries
@@ -258,10 +270,7 @@ export function isConflict(error: unknown): boolean {
   return error instanceof CacheTransactionError && error.code === 'CONFLICT'
 }
 
-/**
- * Runs `body`, commits, and runs it again after a conflict as often as `retries` says. `pause` is awaited before each
- * further attempt.
- */
+/** Runs `body` and commits. After a conflict, it awaits `pause` and tries again, up to `retries` times. */
 export async function runTransaction<
   Txn extends Pick<Transaction<any>, 'commit' | 'rollback'> & { isEnded: boolean },
   R,

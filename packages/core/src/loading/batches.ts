@@ -1,4 +1,7 @@
-/** Many keys in one call of the source. Each key stays a load of its own, which is shared and fenced like any other. */
+/**
+ * Batches many keys into one `loadMany` call. Each key is still a separate load, with its own request coalescing and
+ * invalidation checks.
+ */
 import { CacheKeyError } from '@mtaio/exceptions'
 import { onAbort } from '../async/clock.js'
 import { type Scope, scopes } from '../async/scope.js'
@@ -8,15 +11,15 @@ import { FOREVER } from '../input/duration.js'
 import { isNotFound } from './rules.js'
 import type { Context } from './run.js'
 
-/** The keys of one call of `loadMany`. */
+/** The keys collected for one `loadMany` call. */
 interface Batch<T> {
   readonly contexts: Map<string, LoadContext<T>>
   readonly values: Promise<Map<string, T>>
-  /** The scope of its first load, in which `loadMany` runs. */
+  /** The async context in which `loadMany` runs, taken from the batch's first load. */
   readonly scope: Scope | undefined
 }
 
-/** Returns a function that loads one key. Loads that begin in the same turn share calls of `loadMany`. */
+/** Adapts `loadMany` to a single-key loader. Loads that start in the same tick are batched together. */
 export function batched<T>(loadMany: LoadMany<T>, maxBatchSize = FOREVER): Load<T> {
   let open: Batch<T> | undefined
   const openBatch = (scope: Scope | undefined): Batch<T> => {
@@ -31,19 +34,20 @@ export function batched<T>(loadMany: LoadMany<T>, maxBatchSize = FOREVER): Load<
   return async (context) => {
     const { key } = context
     const scope = scopes.current
-    // A transaction shares no call with other callers: it sees rows that they must not. A check must not see cached parts.
+    // Don't batch across transactions, which see uncommitted rows, or across `verifyHits` checks, whose nested calls
+    // bypass the cache.
     if (open?.scope?.transaction !== scope?.transaction || open?.scope?.check !== scope?.check) open = undefined
-    // A second load of a key needs a call of its own, or one of both would not get the TTL and tags of its entry.
+    // A duplicate key starts a new batch. Otherwise, only one of its two loads would receive the entry's TTL and tags.
     if (!open || open.contexts.has(key) || open.contexts.size >= maxBatchSize) open = openBatch(scope)
     const [run, first] = [scope?.load?.run, open.scope?.load?.run]
-    // Nothing tells for which of its keys `loadMany` makes a cached call.
+    // All keys in the batch share their nested cache calls, because there's no way to tell which key each call was for.
     if (run && first) run.parts = first.parts
     open.contexts.set(key, context)
     return checkFound(key, (await open.values).get(key))
   }
 }
 
-/** Waits for the values of many keys. Keys without a value are missing in the answer. */
+/** Waits for the values of many keys. Keys without a value are omitted from the result. */
 export async function valuesOf<T>(
   keys: readonly string[],
   getValue: (key: string, index: number) => T | Promise<T>,
@@ -58,14 +62,14 @@ export async function valuesOf<T>(
     }
   })
   const found = await Promise.all(entries).catch(async (error) => {
-    // The others time out a moment later: until then the next call would share their loads.
+    // Wait for the other keys to time out too, so that an immediate retry doesn't join their hung loads.
     if (error?.code === 'TIMEOUT') await Promise.allSettled(entries)
     throw error
   })
   return new Map(found.flat())
 }
 
-/** Calls the source once. Entries of its answer may have options of their own. */
+/** Calls `loadMany` once, and applies any per-entry options in its result. */
 async function loadBatch<T>(loadMany: LoadMany<T>, contexts: Batch<T>['contexts']): Promise<Map<string, T>> {
   let signal: AbortSignal | undefined
   const answer = await loadMany([...contexts.keys()], {

@@ -4,8 +4,11 @@ import { scopes } from '../async/scope.js'
 import { quoted } from '../input/checks.js'
 
 /**
- * Returns an error if a load requests its own key. Synchronous and other loads do not wait for each other. After the load's
- * first `await` this may be a mistake: many queues run the next function within the load whose turn came before.
+ * Returns an error if the caller is inside a load of the same key. Sync and async loads never wait for each other, so
+ * they can't form a cycle.
+ *
+ * After the loader's first `await`, this can be a false positive, because many task queues run each task in the
+ * previous task's async context.
  */
 export function cycleOf(target: object, key: string, isSync: boolean): CacheLoadError | undefined {
   for (let run = scopes.load; run; run = run.outer?.run) {

@@ -55,13 +55,13 @@ export class DefaultLoading<T> {
   }
 
   /**
-   * Whether a call may try a fast hit, which reads the key before the call's options are built.
+   * Whether a call can use the fast path for hits, which reads the key without building the full options object.
    *
    * @throws CacheConfigError if an option is invalid
    */
   suitsHit(load: unknown, more: GetOrSetOptions | undefined): boolean {
     const given = givenOptions(load, more)
-    // Whether a refresh is due can depend on the call's `ttl`.
+    // `refreshAhead` rules out the fast path, because the call's `ttl` can affect whether a refresh is due.
     return this.defaults.refreshAhead === 0 && (given === undefined || isForMissOnly(given))
   }
 }

@@ -1,4 +1,4 @@
-/** Loads for `cache.sync`, which neither wait nor share. */
+/** Handles misses for `cache.sync.getOrSet`. Synchronous loads never wait for other loads or share their results. */
 
 import type { MaybePromise } from '../async/maybe-promise.js'
 import { scopes } from '../async/scope.js'
@@ -10,7 +10,7 @@ import { isAbsence } from './rules.js'
 import { Run } from './run.js'
 import type { LoadTarget } from './target.js'
 
-/** Loads a value at once, fenced against changes that `load` itself makes. */
+/** Loads and caches a value synchronously. The value isn't cached if `load` itself changes or invalidates the key. */
 export function loadSync<T>(
   target: LoadTarget<T>,
   key: string,

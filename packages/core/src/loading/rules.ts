@@ -1,14 +1,17 @@
-/** What the options of a call that loads say about an entry or an outcome. Pure. */
+/** Pure functions that apply `getOrSet` options to cached entries and classify load errors. */
 import { CacheKeyError, CacheValueError } from '@mtaio/exceptions'
 import { quoted } from '../input/checks.js'
 import type { CheckedLoading } from './options.js'
 
-/** In a fingerprint of `withCache`, begins the part that names the function. Release 1.0 and `cachePut` store results without it. */
+/**
+ * Precedes the origin, the part of a `withCache` fingerprint that identifies the function. Entries written by
+ * `cachePut` or by mtaio 1.0 have no origin.
+ */
 export const ORIGIN_MARK = '\x1f'
 
 /**
- * Whether a call may take an entry with this fingerprint. A call that names none takes any. A call that names an origin also
- * takes an entry that names no origin.
+ * Whether a call can use an entry with the `stored` fingerprint. A call without a fingerprint accepts any entry. A call
+ * whose fingerprint has an origin (see `ORIGIN_MARK`) also accepts the same fingerprint without one.
  */
 export function matchesFingerprint(
   { fingerprint }: Pick<CheckedLoading, 'fingerprint'>,
@@ -18,11 +21,11 @@ export function matchesFingerprint(
 }
 
 /**
- * Whether a hit starts a load in the background. A `refreshAhead` that is not shorter than the TTL would make every hit do
- * so: it counts as half of the TTL.
+ * Whether a hit should trigger a background refresh. If `refreshAhead` is at least the TTL, every hit would trigger
+ * one, so half the TTL is used instead.
  *
- * @param timeLeft - until the entry expires, ms; for a sliding entry, until its absolute limit
- * @param ttl - the TTL that the entry was loaded with, ms; where that is not known, the one that this call would give it
+ * @param timeLeft - Milliseconds until the entry expires, or until a sliding entry reaches its absolute limit.
+ * @param ttl - The TTL that the entry was loaded with, in milliseconds, or this call's TTL if that's unknown.
  */
 export function isRefreshDue({ refreshAhead }: CheckedLoading, timeLeft: number, ttl: number): boolean {
   return timeLeft < (refreshAhead < ttl ? refreshAhead : ttl / 2)
@@ -35,12 +38,15 @@ export class NoValueError extends CacheValueError {
   }
 }
 
-/** Whether `loadMany` has left the key out. */
+/** Whether the error means that `loadMany` omitted this key from its result. */
 export function isNotFound(error: unknown, key: string): boolean {
   return error instanceof CacheKeyError && error.code === 'KEY_NOT_FOUND' && error.key === key
 }
 
-/** Whether an error means that the source does not have the key. That is an answer, so no stale value stands in for it. */
+/**
+ * Whether the error means that the key doesn't exist in the data source. That's a definitive result, so `staleIfError`
+ * doesn't apply.
+ */
 export function isAbsence(error: unknown, key: string): boolean {
   return isNotFound(error, key) || (error instanceof NoValueError && error.key === key)
 }

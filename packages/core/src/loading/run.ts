@@ -1,4 +1,6 @@
-/** One call of a load function: the context that it gets, and how its value is stored. */
+/**
+ * A run is one invocation of a loader. It provides the loader's context argument, and decides how the result is stored.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { currentHeartbeat } from '#runtime'
 import type { MaybePromise } from '../async/maybe-promise.js'
@@ -24,16 +26,16 @@ export class LoadRequest<T, Found> {
     readonly key: string,
     readonly options: CheckedLoading,
     readonly found: Found,
-    /** The old value that the load replaces, if callers may still get that value. */
+    /** The stale value that the load will replace, if it can still be served. */
     readonly stale: T | undefined,
   ) {}
 }
 
 export class Run<T, Found> implements Storing, ScopedRun {
   readonly key: string
-  /** The requested TTL, ms: the one that the call's options or the load function have set, if any. */
+  /** The TTL requested by the call's options or by the loader, in milliseconds. */
   ttlMs: number | undefined
-  /** The TTL that the value is stored with, ms. `accept` computes it. */
+  /** The final TTL for the stored value, in milliseconds, as computed by `accept`. */
   ttl = 0
   slidingMs: number | undefined
   tags: readonly string[] | undefined
@@ -45,17 +47,19 @@ export class Run<T, Found> implements Storing, ScopedRun {
   wasInvalidated: boolean | undefined
   /** Whether the load's result shows that the old value is outdated, even if no new value is stored. */
   outdatesOld = false
-  /** Whether the run is a background refresh, or a caller has left it with the stale value after `softTimeout`. */
+  /**
+   * Whether this is a background refresh, or a load that continues after `softTimeout` gave its caller a stale value.
+   */
   isBackground = false
   isSync = false
   readonly scope: LoadScope = { run: undefined }
   /** The load whose function made this call and waits for its value. */
   outer: LoadScope | undefined
-  /** The keys that the same call of `loadMany` loads. */
+  /** All keys in this load's `loadMany` batch. */
   together: ReadonlyMap<string, unknown> | undefined
   /** What the cache calls inside the load function have reported: their tags, and whether any value was stale. */
   parts: Parts = {}
-  /** In a Worker: the heartbeat of the request that runs this load. */
+  /** In Cloudflare Workers, shows whether the HTTP request that's running this load is still alive. */
   readonly heartbeat = currentHeartbeat()
   readonly #startedAt: number
   #controller: AbortController | undefined
@@ -63,7 +67,10 @@ export class Run<T, Found> implements Storing, ScopedRun {
   constructor(
     readonly target: Pick<LoadTarget<T>, 'clock' | 'defaultTtl' | 'shared' | 'path' | 'reportError'>,
     readonly request: LoadRequest<T, Found>,
-    /** How many callers had arrived at the flight when this run started. Later callers are joiners. */
+    /**
+     * The number of callers that arrived before this run started. Later callers may have to reload if the run was
+     * invalidated.
+     */
     readonly callersBefore = 0,
   ) {
     const { key, options } = request
@@ -101,17 +108,18 @@ export class Run<T, Found> implements Storing, ScopedRun {
     try {
       this.controller.abort(reason)
     } catch {
-      // Older versions of workerd let only the request that made a signal abort it. The load's value is ignored all the same.
+      // Older workerd versions only let the request that created a signal abort it. The load's result is discarded
+      // either way.
     }
   }
 
-  /** Calls the load function in a scope of its own, which lasts until `leaveScope`. */
+  /** Calls the loader in a new async context, which stays active until `leaveScope`. */
   call<R>(load: (context: LoadContext<T>) => MaybePromise<R>): MaybePromise<R> {
     const context = new Context<T>(this)
     return scopes.run(this.#openScope(), () => {
       const loading = load(context)
-      // This repeats `started`. V8 needs 40 kB of stack to compile a function at its first call, and an overflow at this
-      // point would leave the promise of the load function unhandled.
+      // This inlines `started()`. V8 needs 40 kB of stack to compile a function on its first call, and a stack overflow
+      // here would leave the loader's promise unhandled.
       return isPromise(loading) ? Promise.resolve(loading) : loading
     })
   }
@@ -119,7 +127,8 @@ export class Run<T, Found> implements Storing, ScopedRun {
   #openScope(): Scope {
     const { current } = scopes
     if (!this.isBackground) this.outer = current?.load
-    // If the stack overflows in `open`, `leaveScope` must find no scope to close.
+    // Call `open` before setting `scope.run`, so that a stack overflow in `open` doesn't make `leaveScope` close an
+    // unopened scope.
     scopes.open?.(this)
     this.scope.run = this
     return { load: this.scope, transaction: current?.transaction, check: current?.check }
@@ -135,7 +144,7 @@ export class Run<T, Found> implements Storing, ScopedRun {
     scopes.inherit?.(this, from, tags)
   }
 
-  /** @throws CacheValueError if the call's schema refuses what the load returned */
+  /** @throws CacheValueError if the loaded value fails the call's schema */
   validate(value: unknown): MaybePromise<unknown> {
     const { schema } = this.request.options
     return schema && value !== undefined ? parseValue(schema, this.key, value) : undefined
@@ -152,7 +161,8 @@ export class Run<T, Found> implements Storing, ScopedRun {
     if (this.ttl <= 0) this.isStored = false
     if (this.isStored && value === undefined) throw new NoValueError(this.key)
     const { parts } = this
-    // A value that was built from a stale part is no newer than the cached value, so only a forced load outdates that.
+    // A result built from a stale child entry is no fresher than the cached value, so keep that value unless the load
+    // was forced.
     this.outdatesOld = !parts.isStale || this.request.options.force
     if (scopes.tagGuard?.admits(this.target, this.tags) === false || parts.isStale) this.isStored = false
     if (this.isStored && scopes.hasTooManyTags?.(this)) this.isStored = false
@@ -162,9 +172,9 @@ export class Run<T, Found> implements Storing, ScopedRun {
   }
 
   /**
-   * Whether the load leaves no new value, so that `mustRemoveOld` has to decide about the old one. That is so if the
-   * value should not be stored, as after `noStore()`, or if a forced load was invalidated. It is `false` for an
-   * ordinary load that only the fence refuses, because such a load leaves the key alone.
+   * Whether the load ends without storing a value, so that `mustRemoveOld` must decide what happens to the previous
+   * one. This is true if storing was turned off, as with `noStore()`, or if a forced load was invalidated. It's false
+   * for an ordinary load that was only invalidated, because that load doesn't touch the key.
    */
   leavesNoValue(fence: Fence): boolean {
     return !this.isStored || (this.request.options.force && (this.wasInvalidated ?? !fence.holds(this.tags)))

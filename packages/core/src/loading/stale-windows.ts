@@ -1,6 +1,7 @@
 /**
- * How `cachePut` keeps a result beyond its TTL, as a load would. `set` has no public option for that, so the windows travel
- * under a symbol, which a cache of the user's own ignores.
+ * Lets `cachePut` keep a result past its TTL for `staleWhileRevalidate` and `staleIfError`, as `getOrSet` does. `set`
+ * has no public option for this, so these stale windows are passed under a symbol, which custom `Cache` implementations
+ * ignore.
  */
 import type { CacheEntry, Duration, LoadingOptions, SetOptions } from '../cache.js'
 import type { CheckedSetOptions } from '../options/options.js'
@@ -8,12 +9,12 @@ import { type CheckedLoading, checkLoading } from './options.js'
 
 export const STALE_WINDOWS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/stale-windows')
 
-/** On the options of `set` and on what `getEntry` returns. The longest window counts. */
+/** Carries stale windows on `set` options and `getEntry` results. The entry is kept for the longest window. */
 export interface WithStaleWindows {
   readonly [STALE_WINDOWS]?: readonly Pick<LoadingOptions, 'staleWhileRevalidate' | 'staleIfError'>[]
 }
 
-/** Adds the windows of the given options to the checked ones. What a window leaves out comes from the cache's `loading`. */
+/** Sets `staleFor` to the longest stale window in `given`. Omitted settings default to the cache's `loading` option. */
 export function withStaleWindows(
   checked: CheckedSetOptions,
   given: Duration | SetOptions | undefined,
@@ -27,7 +28,7 @@ export function withStaleWindows(
   }
 }
 
-/** Returns the entry with the window that it was stored with, in a property that is not enumerable. */
+/** Attaches the entry's stale window to it as a non-enumerable property. */
 export function showingStaleWindow<T>(entry: CacheEntry<T>, staleFor = 0): CacheEntry<T> {
   return staleFor > 0
     ? Object.defineProperty(entry, STALE_WINDOWS, { value: [{ staleIfError: staleFor / 1000 }] })

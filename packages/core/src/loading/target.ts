@@ -1,4 +1,4 @@
-/** What loads need from their cache. Local and shared caches each implement `LoadTarget`. */
+/** The interface between the loading logic and a cache. Local and shared caches each implement `LoadTarget`. */
 
 import type { Clock } from '../async/clock.js'
 import type { MaybePromise } from '../async/maybe-promise.js'
@@ -8,27 +8,30 @@ import type { Fence, Fences } from '../isolation/fences.js'
 import type { CheckedLoading } from './options.js'
 import type { Answer, LoadOutcome } from './outcome.js'
 
-/** How a loaded value is stored. Times in milliseconds. */
+/** Settings for storing a loaded value. Durations are in milliseconds unless noted. */
 export interface Storing {
   /** The TTL. With `slidingMs`, reads cannot extend the entry's life beyond this time. */
   ttl: number
   readonly slidingMs: number | undefined
   tags: readonly string[] | undefined
-  /** `undefined`: the cache's weigher decides. */
+  /** The entry's weight. If it's `undefined`, the cache's weigher computes it. */
   readonly weight?: number | undefined
   readonly fingerprint: string | undefined
   /** How long the value is kept after its TTL, for callers that accept stale values. */
   readonly staleFor: number
-  /** The call's `refreshAhead`. Where it is above 0, later hits need to know `ttl`: see `isRefreshDue`. */
+  /**
+   * The call's `refreshAhead` option. If it's positive, the cache must remember `ttl` so that later hits can call
+   * `isRefreshDue`.
+   */
   readonly refreshAhead: number
   /**
    * Whether the value should be stored. It is `false` after `noStore()`, and in the cases that `Run.accept` lists, such
    * as a TTL of 0. It stays `true` if the fence or the store then refuses the value.
    */
   isStored: boolean
-  /** `true` within a check of `verifyHits`: statistics and events leave the load out. */
+  /** Whether the load is part of a `verifyHits` check, which excludes it from statistics and events. */
   readonly isInCheck?: boolean | undefined
-  /** How long the load has taken, s. */
+  /** How long the load has taken, in seconds. */
   readonly seconds: number
   /**
    * Whether another process invalidated the value during its load. `fill` sets this if it finds out. It decides what
@@ -38,7 +41,7 @@ export interface Storing {
   wasInvalidated: boolean | undefined
 }
 
-/** A value whose TTL is over. `age` is the time since it expired, ms. */
+/** An expired value. `age` is the number of milliseconds since it expired. */
 export interface Stale<T> {
   readonly value: T
   readonly age: number
@@ -49,25 +52,25 @@ export interface Stale<T> {
 /** Called on a hit of a call that could have loaded the value, such as `getOrSet`. */
 export type HitListener = <T>(namespace: CacheNamespace<T>, key: string, load: Load<T>, options: CheckedLoading) => void
 
-/** Reads that learn of other clients' changes a moment later. */
+/** A read layer, such as a near cache, that sees other clients' changes after a short delay. */
 interface LaggingReads {
   /**
-   * Begins to fetch the changes that are complete now. After a call of the returned function, every read sees those changes.
-   * Returns `undefined` if every read does so already.
+   * Starts fetching all changes completed so far. Once the returned function is called, every read reflects those
+   * changes. Returns `undefined` if reads are already up to date.
    */
   catchUp(): (() => void) | undefined
 }
 
-/** What the namespaces of one cache share. */
+/** State shared by all namespaces of one cache. */
 export interface SharedByNamespaces {
   readonly inheritsTags: boolean
   /** The listeners that `verifyHits` has registered; `undefined` while there are none. */
   hitListeners: readonly HitListener[] | undefined
   /** The near cache of a shared cache. */
   readonly near?: LaggingReads | undefined
-  /** The releases of locks that go on in the background, for which `close` of a shared cache waits. None of them rejects. */
+  /** Background lock releases, which a shared cache waits for in `close`. These promises never reject. */
   readonly releases?: Set<Promise<void>> | undefined
-  /** The `operationTimeout` option of a shared cache, ms. */
+  /** A shared cache's `operationTimeout` option, in milliseconds. */
   readonly operationTimeout?: number | undefined
   /** Returns a number in [0, 1). @defaultValue `Math.random` */
   readonly random?: (() => number) | undefined
@@ -82,9 +85,12 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
   readonly clock: Required<Clock>
   readonly defaultTtl: number
   readonly fences: Fences
-  /** With `enabled: false`: each caller loads. */
+  /** Whether the cache has `enabled: false`, in which case every caller runs its own load. */
   readonly isDisabled?: boolean
-  /** Stores a loaded value if `storing.isStored` and `fence.holds(storing.tags)`; returns it as callers get it. */
+  /**
+   * Stores a loaded value if `storing.isStored` and `fence.holds(storing.tags)` are both true. Returns the value to
+   * give to callers.
+   */
   fill(key: string, value: T, storing: Storing, fence: Fence, found: Found): MaybePromise<T>
   /**
    * Returns the key's expired value, if that is still kept.
@@ -94,7 +100,10 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
   stale(key: string, found: Found, isForced?: boolean): Stale<T> | undefined
   /** Like `stale`, but reads the key again. Called after a failed load or a `softTimeout`. @defaultValue `stale` */
   staleNow?(key: string, found: Found): Promise<Stale<T> | undefined>
-  /** Returns what a call with this schema would get of a stale value, `undefined` if nothing. @defaultValue `parseStored` */
+  /**
+   * Applies hooks and the schema to a stale value. Returns `undefined` if the value is unusable. @defaultValue
+   * `parseStored`
+   */
   present?(key: string, value: T, schema: StandardSchema | undefined): MaybePromise<T | undefined>
   /** Returns the key's live value as it is stored, if it was written after the read and has a matching fingerprint. */
   newerValue?(key: string, found: Found, options: CheckedLoading): T | undefined
@@ -108,8 +117,10 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
    */
   hasChanged?(begun: Found, found: Found): boolean
   /**
-   * Reads the key again for callers that have to load again. Called once for all of them, with what the first one had found.
-   * If it rejects, so do their calls. @defaultValue each caller keeps what it had found
+   * Rereads the key for callers that have to reload. It's called once for all of them, with the first caller's lookup
+   * result. If it rejects, all of their calls reject.
+   *
+   * @defaultValue each caller keeps its original lookup result
    */
   findAgain?(key: string, found: Found): MaybePromise<Found>
   /**
@@ -120,7 +131,7 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
    * @defaultValue the answer
    */
   forJoiners?(answer: Answer<T>, begun: Found): LoadOutcome<T, Found>
-  /** Returns the function to call for a load that starts now: `load` under a lease, for example. @defaultValue `load` */
+  /** Wraps the loader just before it starts, for example to acquire a distributed lease first. @defaultValue `load` */
   wrapLoad?(load: Load<T>, options: CheckedLoading, found: Found): Load<T>
   /**
    * Called once for each load that has started, after it has stored its value, failed or been aborted.
@@ -130,17 +141,19 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
    */
   loadEnded?(found: Found, hasGivenWay: boolean): void
   servedStale(key: string): void
-  /** Removes a value that a load has outdated and does not replace, unless it has changed since. */
+  /**
+   * Removes a value that a load found to be out of date but didn't replace, unless the key has changed in the meantime.
+   */
   delete(key: string, found?: Found): unknown
   loadFailed(key: string, error: unknown, seconds: number, isBackground: boolean): void
 }
 
-/** A live entry with its value as it is stored. */
+/** An unexpired entry, with its value in stored form, before read hooks and schemas apply. */
 export interface LiveEntry<T> {
   readonly value: T
   readonly tags: readonly string[]
   readonly fingerprint: string | undefined
-  /** When it expires at the latest, which reads do not change. */
+  /** The entry's absolute expiration time, which sliding expiration can't extend. */
   readonly endsAt: number
 }
 
@@ -151,8 +164,10 @@ export type CacheNamespace<T> = Pick<LoadTarget<T>, keyof ScopedNamespace | 'clo
 export interface Probe<T> {
   /** The namespace's statistics. */
   readonly counts: { mismatches?: number }
-  /** Reads a key without counting a use, and past any near cache. */
+  /** Reads a key, bypassing any near cache, without counting it as an access. */
   liveEntry(key: string): MaybePromise<LiveEntry<T> | undefined>
-  /** Returns what `liveEntry` would return of a value once it was stored. Throws if it cannot be stored. */
+  /**
+   * Returns the value as it would look after being stored and read back with `liveEntry`. Throws if it can't be stored.
+   */
   asStored(key: string, value: T): MaybePromise<T>
 }

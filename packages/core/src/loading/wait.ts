@@ -1,4 +1,4 @@
-/** One call that waits for a load. The head of `loader.ts` lists its steps. */
+/** The state of one call that's waiting for a load. See the top of `loader.ts` for its lifecycle. */
 
 import type { Handle } from '../async/handle.js'
 import type { LoadScope } from '../async/scope.js'
@@ -14,17 +14,17 @@ export class Wait<T, Found> implements Caller<T, Found> {
   joinedAt = 0
   /** Resolves the promise that the call awaits now. Only the first outcome counts. */
   settle!: (outcome: LoadOutcome<T, Found>) => void
-  /** What the call gets instead of the outcome of its load. Set once the caller has left. */
+  /** The result for a caller that stopped waiting early, for example on a timeout. It overrides the load's outcome. */
   earlyAnswer: Answer<T> | undefined
-  /** When the wait began, ms. The clock is read only for a call with a signal. */
+  /** When the wait began, in milliseconds. To save a clock read, it's only set for calls with a signal. */
   beganAt = 0
   /** Removes the wait's timers and listeners. Most waits have none. */
   end: (() => void) | undefined
 
   /**
-   * @param request - like `flight`, it is replaced if the caller has to load again
-   * @param handle - of the caller's namespace
-   * @param outer - the load that the call was made in
+   * @param request - The key and options. Both this and `flight` are replaced if the caller has to reload.
+   * @param handle - The caller's namespace handle.
+   * @param outer - The enclosing load, if the call was made inside a loader.
    */
   constructor(
     readonly load: Load<T>,
@@ -57,7 +57,7 @@ export class Wait<T, Found> implements Caller<T, Found> {
   onEnd(undo: () => void): void {
     const earlier = this.end
     this.end = () => {
-      // The `setTimer` of a stub in a JavaScript test may return nothing.
+      // `undo` can be missing, because a stubbed `setTimer` in a JavaScript test may not return a cancel function.
       undo?.()
       earlier?.()
     }

@@ -1,8 +1,8 @@
-/** What the errors of a shared cache mean for a lock. */
+/** Classifies shared cache errors, so that locks know when to retry or clean up. */
 import { CacheConnectionError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
 import { isConflict } from '../isolation/transaction.js'
 
-/** The mark that a store puts on the error of a call which has changed nothing. */
+/** Stores set this property on an error to indicate that the failed operation didn't change anything. */
 const REFUSED: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/refused')
 
 /** Whether a later attempt may succeed. */
@@ -15,7 +15,10 @@ export function isRefusal(error: unknown): boolean {
   return isConflict(error) || (error instanceof CacheConnectionError && REFUSED in error)
 }
 
-/** Makes the error of a commit speak of the lock, because the caller has made no transaction. Its class and fields stay. */
+/**
+ * Rewrites a commit error's message in terms of the lock, because `withLock` callers don't know that it uses
+ * transactions. The error's class and fields don't change.
+ */
 export function rewordForLock(error: unknown): void {
   if (error instanceof CacheQuorumError) {
     const facts = `a lock needs ${error.required} of its servers, and ${error.acknowledged} can be reached`

@@ -1,4 +1,7 @@
-/** How a cache stores a lock. Each caller has an object of its own, which renews and frees only what it has acquired itself. */
+/**
+ * Stores locks in local and shared caches. Each caller gets its own `Lock` object, which can't renew or release another
+ * caller's lock.
+ */
 
 import type { MaybePromise } from '../async/maybe-promise.js'
 import type { Cache, Transaction } from '../cache.js'
@@ -9,26 +12,29 @@ import { isRefusal, rewordForLock } from './failures.js'
 
 export interface Lock {
   readonly key: string
-  /** In ms. */
+  /** How long the lock lasts without renewal, in milliseconds. */
   readonly ttl: number
-  /** The token that the latest call has found in a shared cache. */
+  /** The token of the lock's holder as of the last read. Only set for shared caches. */
   readonly holder?: string | undefined
   /** Tries once. Returns `false` if another caller holds the lock. */
   acquire(): MaybePromise<boolean>
-  /** Starts the TTL again. Returns `false` if this caller no longer holds the lock. */
+  /** Resets the TTL. Returns `false` if this caller no longer holds the lock. */
   renew(): MaybePromise<boolean>
   /**
-   * Returns `false` if this caller did not hold the lock. It may be called again after a failure.
+   * Releases the lock, or returns `false` if this caller didn't hold it. It's safe to retry after a failure.
    *
-   * @param timeout - replaces the timeout of a shared cache, ms
+   * @param timeout - Overrides a shared cache's operation timeout, in milliseconds.
    */
   release(timeout?: number): MaybePromise<boolean>
 }
 
-/** The namespace that holds the locks. A cache of the user's own may have no views. */
+/** The namespace that stores the locks. `with` is optional because a custom `Cache` implementation may not have it. */
 type Locks = Cache<string> & { with?(options: { signal?: AbortSignal; timeout?: string }): Locks }
 
-/** A conflict means another holder, or this holder's own renewal. The next read tells which, so few attempts are needed. */
+/**
+ * A commit conflict comes from either another holder or this holder's own renewal. The next read shows which, so a few
+ * attempts are enough.
+ */
 const MAX_ATTEMPTS = 3
 
 export function randomToken(): string {
@@ -36,8 +42,9 @@ export function randomToken(): string {
 }
 
 /**
- * An entry whose value is its holder's random token. Transactions read past a near cache, and need a majority of the copies on
- * independent servers. `add` is content with one copy, so it would give the lock to both sides of a network partition.
+ * A lock that's stored as a cache entry containing its holder's random token. It uses transactions because they bypass
+ * the near cache and, on standalone servers, require a majority of replicas. `add` needs only one replica, so it would
+ * grant the lock to both sides of a network partition.
  */
 export class SharedLock implements Lock {
   holder: string | undefined
@@ -45,7 +52,10 @@ export class SharedLock implements Lock {
   readonly #locks: Cache<string>
   readonly #unabortable: Locks
   readonly #duration: string
-  /** Set once a commit has succeeded or got no answer. One without an answer may have been applied, or may still arrive. */
+  /**
+   * Whether this caller's token may be in the cache. A commit that got no response counts, because it may have been
+   * applied or may still arrive.
+   */
   #mayBeStored = false
 
   constructor(
@@ -57,7 +67,8 @@ export class SharedLock implements Lock {
   ) {
     this.#token = `${clientId}:${randomToken()}`
     this.#locks = locks
-    // The signal of a `cache.with` view may abort while the function runs, and the lock must still be renewed and freed.
+    // Override the signal of a `cache.with` view, because the lock must still be renewed and released after that signal
+    // aborts.
     this.#unabortable = locks.with?.({ signal: new AbortController().signal }) ?? locks
     this.#duration = `${Math.ceil(ttl)}ms`
   }
@@ -66,7 +77,8 @@ export class SharedLock implements Lock {
     let requireCaughtUp: (() => void) | undefined
     try {
       const isAcquired = await this.#changeIf(this.#locks, [undefined], (txn) => {
-        // The lock is free, so the writes of its last holder are complete. The near cache learns of them during the commit.
+        // The lock is free, so the previous holder's writes are complete. Fetch their near cache invalidations in
+        // parallel with the commit.
         requireCaughtUp = this.near?.catchUp()
         return txn.set(this.key, this.#token, this.#duration)
       })
@@ -88,7 +100,8 @@ export class SharedLock implements Lock {
     if (!this.#mayBeStored) return false
     const limited = timeout ? this.#unabortable.with?.({ timeout: `${timeout}ms` }) : undefined
     let wasHeld = false
-    // Deleting an absent lock gives its key a new version, so that a commit which arrives later is in conflict.
+    // Delete the key even if it's missing. That changes its version, so a delayed commit that would acquire the lock
+    // fails with a conflict.
     await this.#changeIf(limited ?? this.#unabortable, [this.#token, undefined], (txn) => {
       wasHeld ||= this.holder === this.#token
       return txn.delete(this.key)
@@ -96,7 +109,10 @@ export class SharedLock implements Lock {
     return wasHeld
   }
 
-  /** Does without the option `retries`, whose pauses would never end while the clock of a test stands still. */
+  /**
+   * Commits `change` if the lock's current token is in `expected`. It retries conflicts itself, because the `retries`
+   * option's backoff would hang under a frozen test clock.
+   */
   async #changeIf(
     locks: Cache<string>,
     expected: readonly (string | undefined)[],
@@ -109,8 +125,8 @@ export class SharedLock implements Lock {
           this.holder = await txn.get(this.key)
           isChanging = expected.includes(this.holder)
           if (isChanging) await change(txn)
-          // A commit without writes costs a round trip. Only a holder needs that check: the read may have reached a server that
-          // has missed its lock.
+          // Roll back to save the round trip of a read-only commit. A possible holder still commits to validate the
+          // read, which may have come from a replica that never received the lock.
           else if (!this.#mayBeStored) await txn.rollback()
           return isChanging
         })
@@ -123,12 +139,12 @@ export class SharedLock implements Lock {
   }
 }
 
-/** Registered, because the ESM and the CommonJS build may lock in one cache. */
+/** Uses `Symbol.for` because the ESM and CommonJS builds may both take locks in the same cache. */
 const HOLDERS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/locks')
 
 /**
- * A lock beside the entries of a local cache. As an entry it would meet hooks, weighers and callbacks that expect the user's
- * values, and a full cache with LFU would evict it at the next write.
+ * A lock in a local cache, stored separately from the entries. As an entry, it would be passed to hooks, weighers, and
+ * callbacks that expect application values, and a full LFU cache would evict it on the next write.
  */
 export class LocalLock implements Lock {
   expiresAt = 0
@@ -158,7 +174,10 @@ export class LocalLock implements Lock {
     return this.#holders.get(this.key) === this && this.#holders.delete(this.key)
   }
 
-  /** The holders are kept on the mark of the namespace, so that `clear()`, which replaces the mark, removes them. */
+  /**
+   * The current holder of each lock. The map is attached to the namespace's `mark` object, which `clear()` replaces, so
+   * clearing also removes locks.
+   */
   get #holders(): Map<string, LocalLock> {
     const mark = this.view.space.mark as { [HOLDERS]?: Map<string, LocalLock> }
     mark[HOLDERS] ??= new Map()

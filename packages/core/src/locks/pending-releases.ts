@@ -1,38 +1,47 @@
 /**
- * Repeats the releases that have failed, so that a blip does not block a lock for its whole TTL.
+ * Retries failed lock releases, so that a brief outage doesn't block a lock for its whole TTL.
  *
- * The releases of one cache are repeated together, in batches, so an outage costs the same however many are pending. With a timer
- * each, their calls could also overlap without a gap, and a script would never exit during an outage.
+ * Each cache retries its releases together in batches, so the load during an outage doesn't grow with their number.
+ * With a timer per release, attempts could also overlap continuously and keep a script from ever exiting.
  *
- * A command to a server that hangs keeps the process alive until its deadline, even if its call has failed before that. So in a long
- * outage an attempt with the full timeout follows only when all earlier commands have ended. A long timeout would leave the lock
- * taken for as long after the outage, so brief attempts fill that time. They do not replace the full ones, which a slow server needs.
+ * A command sent to an unresponsive server keeps the process alive until its deadline, even if the operation has
+ * already failed. In a long outage, an attempt with the full timeout therefore starts only after all earlier commands
+ * have ended. Attempts with a brief timeout fill the gaps, so that the lock is released soon after recovery. The full
+ * timeout is still needed for slow servers.
  */
 import { type Clock, hasSystemTimers, isFake, setWaitingTimer, withTimeout } from '../async/clock.js'
 import { LONG_AGO } from '../input/duration.js'
 import { isTransient } from './failures.js'
 import type { Lock } from './lock.js'
 
-/** The shortest and the longest pause between two batches in a blip, ms. */
+/** The minimum and maximum delay between retry batches early in an outage, in milliseconds. */
 const MIN_PAUSE = 125
 const MAX_PAUSE = 250
-/** The timeout of a brief attempt, unless the cache has a shorter one, ms. */
+/**
+ * The timeout in ms for the quick retries between full-length attempts. A shorter `operationTimeout` takes precedence.
+ */
 const BRIEF_TIMEOUT = 2000
 const BATCH_SIZE = 50
-/** For so long a failed release keeps its process alive, and `close()` waits for it, so that a job outlasts a blip, ms. */
+/**
+ * How long a failed release keeps the process alive and delays `close()`, in ms. This lets a job release its lock after
+ * a brief outage.
+ */
 const RELEASE_GRACE = 5000
 
 interface PendingRelease {
   readonly lock: Lock
   readonly expiresAt: number
-  /** The full timeout of the lock's calls, ms. */
+  /** The normal timeout for this lock's cache operations, in milliseconds. */
   readonly timeout: number
   readonly onEnd: () => void
 }
 
 const byCache = /* @__PURE__ */ new WeakMap<object, PendingReleases>()
 
-/** Waits a while for the locks that are still being freed. The time of a test may stand still, so there is no wait in a test. */
+/**
+ * Waits up to `RELEASE_GRACE` for background lock releases. Skips the wait with fake timers or a test clock, which may
+ * never advance.
+ */
 export async function awaitReleases(releases: Iterable<Promise<void>>, clock: Required<Clock>): Promise<void> {
   if (isFake() || !hasSystemTimers(clock)) return
   await withTimeout(clock, Promise.all(releases), RELEASE_GRACE, () => undefined).catch(() => undefined)
@@ -42,7 +51,10 @@ export class PendingReleases {
   readonly #pending: PendingRelease[] = []
   #isRepeating = false
   #keepsAliveUntil = LONG_AGO
-  /** By this time the commands of all full attempts have ended, and a script has had a moment to exit. */
+  /**
+   * The earliest time for another attempt with the full timeout. By then, earlier commands have ended and the process
+   * has had a chance to exit.
+   */
   #nextFullAttemptAt = LONG_AGO
 
   private constructor(
@@ -57,9 +69,9 @@ export class PendingReleases {
   }
 
   /**
-   * Resolves when the lock is free or has expired, or the cache is closed.
+   * Queues a release for retry. Resolves when the lock is released or expires, or when the cache closes.
    *
-   * @param timeout - that of the `cache.with` view through which the lock was acquired, ms
+   * @param timeout - The timeout of the `cache.with` view that acquired the lock, in milliseconds.
    */
   add(lock: Lock, timeout = this.operationTimeout): Promise<void> {
     return new Promise((onEnd) => {
@@ -108,7 +120,10 @@ export class PendingReleases {
     })
   }
 
-  /** Returns whether the release has ended. Otherwise it goes behind the others, whose servers may be up. */
+  /**
+   * Attempts a release, and returns whether it's finished. After a transient failure, it moves to the back of the
+   * queue, because other locks may be on healthy servers.
+   */
   async #tryOnce(release: PendingRelease, isBrief: boolean): Promise<boolean> {
     try {
       if (this.clock.now() < release.expiresAt) await release.lock.release(isBrief ? this.#briefTimeout : undefined)

@@ -1,18 +1,28 @@
-/** Keeps a lock while its function runs, and tells the holder when it can no longer count on the lock. */
+/** Renews a lock while the `withLock` callback runs, and notifies the holder if the lock may be lost. */
 import { CacheLockError } from '@mtaio/exceptions'
 import type { CancelTimer, Clock } from '../async/clock.js'
 import { isPromise } from '../input/checks.js'
 import type { Lock } from './lock.js'
 
-/** A holder counts on this fraction of the TTL, so that it learns of the end before another caller can acquire the lock. */
+/**
+ * A holder trusts its lock for only this fraction of the TTL, so that it's notified before another caller can acquire
+ * the lock.
+ */
 const VALID_FRACTION = 0.9
 /** A renewal after a third of the TTL leaves time for several more attempts. */
 const RENEWAL_FRACTION = 1 / 3
 const RETRY_FRACTION = 0.1
-/** Only a renewal notices that a lock was removed, so one with a long TTL is renewed this often, ms. */
+/**
+ * The maximum time between renewals, in ms. Even long TTLs need frequent renewals, because that's how a removed lock is
+ * detected.
+ */
 const MAX_RENEWAL_INTERVAL = 10_000
 
-/** Returns until when a holder counts on its lock. @param sentAt - when the call began that has acquired or renewed the lock */
+/**
+ * Returns the time until which the holder can rely on the lock.
+ *
+ * @param sentAt - When the request that acquired or renewed the lock started.
+ */
 export function validUntil(lock: Lock, sentAt: number): number {
   return sentAt + lock.ttl * VALID_FRACTION
 }
@@ -20,7 +30,7 @@ export function validUntil(lock: Lock, sentAt: number): number {
 export class Renewal {
   #validUntil = 0
   #isStopped = false
-  /** Why the latest renewal has failed. */
+  /** The error from the last renewal, if it failed. */
   #failure: unknown
   #cancelRenewal: CancelTimer | undefined
   #cancelExpiry: CancelTimer | undefined
@@ -44,7 +54,7 @@ export class Renewal {
     this.#failure = undefined
     this.#validUntil = validUntil(this.lock, sentAt)
     this.#cancelExpiry?.()
-    // The end has a timer of its own, because a renewal may wait for its answer beyond it.
+    // Expiration needs its own timer, because a renewal may still be waiting for a response when the lock expires.
     this.#cancelExpiry = this.#at(this.#validUntil, () => this.#expire())
     this.#renewAfter(sentAt, RENEWAL_FRACTION)
   }
@@ -59,7 +69,7 @@ export class Renewal {
     if (sentAt >= this.#validUntil) return this.#expire()
     try {
       const renewing = this.lock.renew()
-      // A local lock is renewed within the timer's turn, so it lasts while a test advances its clock by many TTLs at once.
+      // Renew local locks synchronously, so that they survive when a test advances its clock by many TTLs in one step.
       const isHeld = isPromise(renewing) ? await renewing : renewing
       if (this.#isStopped) return
       if (isHeld) this.#heldSince(sentAt)

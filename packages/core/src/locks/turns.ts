@@ -1,12 +1,12 @@
 /**
- * Gives every client its turn at a shared lock.
+ * Keeps one client from starving the others of a shared lock.
  *
- * A client passes a lock to its own next caller at once, so the polls of other clients hardly ever find the lock free. A caller that
- * waits for another client therefore stores a request. A client that keeps a lock busy looks for a request twice a second, and if it
- * finds one, leaves the lock alone until every waiter has polled. Without a request nobody pauses, so a lone client keeps its
- * speed, and passes the lock on while the clock of a test stands still.
+ * A client hands a released lock directly to its own next caller, so other clients rarely find it free when they poll.
+ * A caller that's waiting for another client therefore writes a *turn request* to the cache. A client that keeps a lock
+ * busy checks for requests twice a second. If it finds one, it backs off long enough for every waiter to poll. Without
+ * a request, there's no pause, so a single client runs at full speed and works with a frozen test clock.
  *
- * A request is only a hint. No caller waits for it to be read or written, and a failure only puts off a turn.
+ * Requests are only hints. Callers never wait for one to be read or written, and a failure only delays a turn.
  */
 
 import type { Clock } from '../async/clock.js'
@@ -16,20 +16,31 @@ import { openOriginals } from '../interop/originals.js'
 import { randomToken } from './lock.js'
 import { MAX_PAUSE } from './waiter.js'
 
-/** A busy client looks for a request this often, and a waiter renews its request this often, ms. */
+/**
+ * How often a lock's holder checks whether another client has requested a turn, and how often waiters renew their
+ * requests, in ms.
+ */
 const TURN = 500
-/** Most waits are shorter than this, and cost no request, ms. */
+/**
+ * How long a caller waits for a lock before requesting a turn, in ms. Most waits are shorter, so they avoid the extra
+ * write.
+ */
 const REQUEST_AFTER = 250
-/** A request outlasts a late renewal, and soon ends if its waiter has died. */
+/**
+ * Long enough for a turn request to survive a late renewal, but short enough to expire soon after its waiter crashes.
+ */
 const REQUEST_TTL = '1500ms'
-/** A turn ends by itself if the lock lies free for this long, because polls then have their chance, ms. */
+/**
+ * A client's turn ends if it leaves the lock free for this many milliseconds, because other clients have had a chance
+ * to acquire it.
+ */
 const MAX_GAP = 50
-/** For how long a client leaves the lock to others, ms. */
+/** How long a client backs off after another client requests the lock, in milliseconds. */
 const YIELD_TIME = MAX_PAUSE + MAX_GAP
-/** A namespace remembers the turns of at most this many locks that it has just freed. */
+/** The maximum number of recently released locks that each namespace tracks. */
 const MAX_REMEMBERED = 1000
 
-/** A series of holds by one client. */
+/** A run of consecutive acquisitions of a lock by one client. */
 interface Turn {
   holds: number
   nextLookAt: number
@@ -37,16 +48,19 @@ interface Turn {
   releasedAt: number
 }
 
-/** What the callers of one client share in a namespace. */
+/** State shared by all of one client's `withLock` calls in a namespace. */
 interface ClientTurns {
   readonly id: string
-  /** The turns that are between two holds, by key, the oldest first. */
+  /**
+   * The turns of recently released locks, by key, oldest first. A turn continues if the client quickly reacquires the
+   * lock.
+   */
   readonly released: Map<string, Turn>
 }
 
 const byNamespace = /* @__PURE__ */ new WeakMap<object, ClientTurns>()
 
-/** The part that one call of `withLock` takes in the turns. */
+/** Requests and yields turns on behalf of one `withLock` call, so that clients share the lock fairly. */
 export class Turns {
   readonly #client: ClientTurns
   #nextRequestAt: number
@@ -64,12 +78,12 @@ export class Turns {
     this.#nextRequestAt = clock.now() + REQUEST_AFTER
   }
 
-  /** The tokens of this client's locks begin with its ID. */
+  /** This client's random ID, which prefixes all of its lock tokens. */
   get clientId(): string {
     return this.#client.id
   }
 
-  /** Until when this client leaves the lock to others. */
+  /** The time until which this client avoids the lock, so that another client can acquire it. */
   get yieldsUntil(): number {
     const turn = this.#client.released.get(this.key)
     return turn?.isRequested ? turn.releasedAt + YIELD_TIME : LONG_AGO
@@ -91,7 +105,11 @@ export class Turns {
     void this.#request?.then(() => this.#inRequests(deleteOwn))
   }
 
-  /** Continues the turn of the previous holder, or begins one. @param sentAt - when the successful attempt began */
+  /**
+   * Continues this client's turn if it only just released the lock, or starts a new turn.
+   *
+   * @param sentAt - When the successful attempt started.
+   */
   onAcquired(sentAt: number): void {
     const { released } = this.#client
     const previous = released.get(this.key)
@@ -103,7 +121,10 @@ export class Turns {
     this.#turn.holds++
   }
 
-  /** Looks for a request if that is due. The read runs beside the release, which takes a round trip more. */
+  /**
+   * Periodically checks whether another client wants the lock. The read runs concurrently with the release, which takes
+   * one more round trip.
+   */
   beforeRelease(hasWaiters: boolean): void {
     const turn = this.#turn!
     const isBusy = hasWaiters || turn.holds > 1
@@ -126,13 +147,13 @@ export class Turns {
     released.set(this.key, this.#turn!)
   }
 
-  /** A transaction reads past the near cache, and leaves nothing in the outage queue. */
+  /** Reads or writes turn requests. It uses a transaction to bypass both the near cache and the retry queue. */
   async #inRequests(body: (txn: Transaction<string>) => Promise<unknown>): Promise<void> {
     try {
       const requests = openOriginals<string>(this.cache, 'lock-request')
       await requests.transaction(body).finally(() => requests.close())
     } catch {
-      // The calls for the lock itself report a cache that fails.
+      // Turn requests are only hints, and operations on the lock itself will report a cache failure.
     }
   }
 }

@@ -1,44 +1,60 @@
 /**
- * The pauses between the attempts to acquire a lock. A holder in another process is noticed by polling with backoff. A holder that
- * uses the same cache wakes the next caller, so that the lock does not lie idle, and passes on while a test's clock stands still.
+ * Schedules attempts to acquire a lock. If the holder is in another process, the waiter polls with backoff. A holder
+ * that uses the same cache instance wakes the next waiter directly, which avoids idle time and works with a frozen test
+ * clock.
  */
 import { type Clock, onAbort, setWaitingTimer } from '../async/clock.js'
 
-/** The pause doubles from the first to the longest, ms. The longest bounds how late a waiter notices a free lock. */
+/**
+ * The polling delay doubles from `FIRST_PAUSE` to `MAX_PAUSE`, in ms. The maximum limits how long a free lock goes
+ * unnoticed.
+ */
 const FIRST_PAUSE = 10
 export const MAX_PAUSE = 250
-/** The longest pause after the lock has changed hands elsewhere, because the next hold may be as short, ms. */
+/**
+ * The polling delay drops to this many milliseconds when the lock changes holders, because the new holder may also
+ * finish quickly.
+ */
 const BUSY_PAUSE = 50
-/** A new caller behind this many others makes no attempt at first, because those of hundreds would delay the holder's own calls. */
+/**
+ * With this many callers already waiting, a new caller skips its initial attempt. Hundreds of attempts would slow down
+ * the holder's own operations.
+ */
 const MAX_FIRST_ATTEMPTS = 10
 
 interface Queue {
-  /** The earliest first. */
+  /** The callers waiting for the lock, in arrival order. */
   readonly waiters: Set<Waiter>
   /** The waiters that have joined since the latest attempt ended. */
   readonly newcomers: Set<Waiter>
 }
 
-/** The callers that wait, by namespace and key. */
+/** The wait queue for each lock, by namespace and key. */
 const waiting = /* @__PURE__ */ new WeakMap<object, Map<string, Queue>>()
 
 export function hasWaiters(namespace: object, key: string): boolean {
   return waiting.get(namespace)?.has(key) === true
 }
 
-/** Ends the pause of the caller that has waited longest for a lock. */
+/** Wakes the caller that has waited longest for a lock. */
 export function wakeNext(namespace: object, key: string): void {
   const [next] = waiting.get(namespace)?.get(key)?.waiters ?? []
   next?.wake()
 }
 
 export class Waiter {
-  /** Whether the cache has answered since this caller came. The caller then waits for a holder, and also waits out an outage. */
+  /**
+   * Whether the cache has responded since this caller arrived. If so, the caller keeps waiting through an outage
+   * instead of failing fast.
+   */
   hasReachedCache = false
   readonly #queues: Map<string, Queue>
   readonly #queue: Queue
   #backoff = FIRST_PAUSE
-  /** The lock may be freed during an attempt that has already found it held. The next pause is then left out. */
+  /**
+   * Records a wake-up, so that the next pause is skipped if the lock is released while an unsuccessful attempt is in
+   * flight.
+   */
   #isWoken = false
   #endPause: (() => void) | undefined
 
@@ -48,7 +64,7 @@ export class Waiter {
     private readonly key: string,
     private readonly clock: Required<Clock>,
     private readonly random: () => number,
-    /** Each of these ends the wait. */
+    /** Aborting any of these signals ends the wait. */
     private readonly signals: readonly AbortSignal[],
   ) {
     this.#queues = waiting.get(namespace) ?? new Map()
@@ -76,7 +92,7 @@ export class Waiter {
     this.#queue.newcomers.clear()
   }
 
-  /** Lets the callers that have come during an outage make their first attempt, so that they reject promptly. */
+  /** Wakes callers that arrived during an outage, so that they make their first attempt and fail fast. */
   onFailure(): void {
     for (const newcomer of this.#queue.newcomers) newcomer.wake()
     this.#queue.newcomers.clear()
@@ -90,7 +106,7 @@ export class Waiter {
   async pause(limit: number): Promise<void> {
     const end = this.clock.now() + limit
     while (!this.#isWoken && !this.isAborted) {
-      // The random half keeps the waiters of many processes from trying together.
+      // Jitter keeps waiters in different processes from polling at the same time.
       const delay = Math.min(end - this.clock.now(), (this.#backoff * (1 + this.random())) / 2)
       this.#backoff = Math.min(this.#backoff * 2, MAX_PAUSE)
       const undos: (() => void)[] = []

@@ -1,11 +1,14 @@
-/** The longer forms of messages about options. Bundles for browsers have short forms, in `other.ts`, because their size counts. */
+/**
+ * Detailed hints for messages about invalid options. To save bundle size, browsers use the short versions in
+ * `other.ts`.
+ */
 import type { LoadingOptions } from '../cache.js'
 
 /** These options still work, but no message recommends them. */
 const DEPRECATED = ['negativeTtl', 'earlyRefresh', 'lease', 'keyTemplate', 'logLevel'] as const
-/** More suggestions than this help less than the list of all options. */
+/** If more options than this resemble a misspelled name, listing all options is more helpful. */
 const MAX_SUGGESTIONS = 4
-/** A cache takes these inside its option `loading`. */
+/** Options that belong inside a cache's `loading` option, not at the top level. */
 const LOADING_OPTIONS: Record<Exclude<keyof LoadingOptions, (typeof DEPRECATED)[number]>, true> = {
   ttl: true,
   sliding: true,
@@ -22,16 +25,17 @@ const LOADING_OPTIONS: Record<Exclude<keyof LoadingOptions, (typeof DEPRECATED)[
   waitUntil: true,
 }
 
-/** Says how long a number of seconds is, which the user may have meant as milliseconds. */
+/** Expresses seconds in minutes or hours, so that users notice if they meant milliseconds. */
 export function explainSeconds(seconds: number): string {
   const time = seconds < 3600 ? `${(seconds / 60).toFixed(1)} minutes` : `${(seconds / 3600).toFixed(1)} hours`
   return `${seconds} seconds are ${time}`
 }
 
-/** Returns the end of a message: the options that `name` resembles, or where it belongs, or else all options. */
+/** Returns a hint for an unknown option: similar names, the right place for the option, or a list of all options. */
 export function adviseOnOption(name: string, known: readonly string[]): string {
   const current = known.filter((option) => DEPRECATED.every((each) => each !== option))
-  // A misspelled deprecated option is about that option, and not about one that shares a word with it.
+  // Filter out deprecated options after matching, so that misspelling one doesn't suggest an unrelated option that
+  // shares a word.
   const similar = similarTo(name, known).filter((option) => current.includes(option))
   if (similar.length === 0 || similar.length > MAX_SUGGESTIONS) {
     return placeOf(name, known) ?? `the options are ${current.join(', ')}`
@@ -39,7 +43,7 @@ export function adviseOnOption(name: string, known: readonly string[]): string {
   return `did you mean ${similar.map((option) => `'${option}'`).join(' or ')}?`
 }
 
-/** Says how to write what a cache offers, but not as an option of this name. */
+/** Returns the correct syntax if `name` is a real feature that the user configured in the wrong place. */
 function placeOf(name: string, known: readonly string[]): string | undefined {
   if (Object.hasOwn(LOADING_OPTIONS, name) && known.includes('loading')) {
     return `write { loading: { ${name}: … } }, or pass it to getOrSet`
@@ -50,7 +54,10 @@ function placeOf(name: string, known: readonly string[]): string | undefined {
   return known.includes('nodes') ? "set the servers' own limit, maxmemory" : undefined
 }
 
-/** Returns the options with the fewest typos, or else those that have words more or less, as `defaultTtl` has for `ttl`. */
+/**
+ * Returns the options with the closest spelling. If none is close, matches whole words instead, so that `ttl` suggests
+ * `defaultTtl`.
+ */
 function similarTo(name: string, options: readonly string[]): string[] {
   const words = wordsOf(name)
   const letters = words.join('')
@@ -61,19 +68,22 @@ function similarTo(name: string, options: readonly string[]): string[] {
   })
   const fewest = Math.min(...typos)
   if (fewest <= maxTypos) return options.filter((_, index) => typos[index] === fewest)
-  // The words must stand together: `maxSize` does not mean `maxBatchSize`.
+  // The words must be adjacent, so that `maxSize` doesn't suggest `maxBatchSize`.
   const isWithin = (part: string[], whole: string[]): boolean =>
     part.length > 0 && ` ${whole.join(' ')} `.includes(` ${part.join(' ')} `)
   return options.filter((option) => isWithin(words, wordsOf(option)) || isWithin(wordsOf(option), words))
 }
 
-/** Splits `defaultTTL`, `default_ttl` and `default-ttl` alike. */
+/** Splits a name into lowercase words, with the same result for `defaultTTL`, `default_ttl`, and `default-ttl`. */
 function wordsOf(name: string): string[] {
   const spaced = name.replace(/([a-z])([A-Z])/g, '$1 $2')
   return spaced.toLowerCase().match(/[a-z\d]+/g) ?? []
 }
 
-/** The optimal string alignment distance: how many letters are inserted, deleted, replaced, or swapped with their neighbour. */
+/**
+ * Returns the optimal string alignment distance: the number of insertions, deletions, substitutions, and adjacent
+ * swaps.
+ */
 function editDistance(one: string, other: string): number {
   const rows = [Array.from({ length: other.length + 1 }, (_, j) => j)]
   for (let i = 1; i <= one.length; i++) {

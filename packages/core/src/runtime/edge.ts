@@ -1,4 +1,7 @@
-/** The same as `other.ts` for Cloudflare Workers and Vercel's edge runtime, which may have an `AsyncLocalStorage`. */
+/**
+ * The `#runtime` module for Cloudflare Workers and Vercel's Edge Runtime. Unlike browsers (`other.ts`), they may have
+ * `AsyncLocalStorage`.
+ */
 
 import { Heartbeat } from './heartbeat.js'
 import { emitWarning } from './other.js'
@@ -14,7 +17,7 @@ interface Hooks {
   readonly AsyncLocalStorage?: ScopeRuntime['Storage']
 }
 
-// A Worker has the module only with the flag `nodejs_compat`, and an import would fail without that flag.
+// Look up `async_hooks` dynamically, because importing it would fail in a Worker without the `nodejs_compat` flag.
 const host = globalThis as Hooks & { process?: { getBuiltinModule?(name: string): Hooks | undefined } }
 const Storage = host.AsyncLocalStorage ?? host.process?.getBuiltinModule?.('async_hooks')?.AsyncLocalStorage
 

@@ -1,21 +1,28 @@
 /**
- * Lets the requests of a Cloudflare Worker share a load.
+ * Lets concurrent requests in a Cloudflare Worker share a load.
  *
- * workerd cancels a request that waits without a timer or I/O of its own, and a request that ends takes its loads with it: their
- * promises never settle. A timer that repeats solves both. It keeps a waiting request alive, and it stops when a loading request
- * ends, which tells the others to take the load over.
+ * workerd cancels a request that waits without its own timer or I/O. It also abandons a request's loads when the
+ * request ends, so their promises never settle. A repeating timer (the heartbeat) solves both problems. It keeps a
+ * waiting request alive, and it stops when the loading request ends, which tells the other requests to take over the
+ * load.
  */
 
-/** ms */
+/** The time between heartbeats, in milliseconds. */
 const INTERVAL = 250
-/** A request whose heartbeat has been silent for this long has ended, ms. A wrong guess costs one more load. */
+/**
+ * A request is assumed to have ended after this many milliseconds without a heartbeat. A false positive costs one extra
+ * load.
+ */
 const MAX_SILENCE = 1000
-/** How long a load can outlive the response to its request, ms. It is Cloudflare's limit for `waitUntil`. */
+/**
+ * How long a load can continue after its request's response, in milliseconds. This is Cloudflare's limit for
+ * `waitUntil`.
+ */
 const MAX_BACKGROUND_TIME = 30_000
 
 /**
- * Calls of one turn come from one request, and share a heartbeat. So the keys of a batch are taken over together, and stay
- * below the limit of 10,000 timers per request.
+ * Calls in the same tick come from the same request, so they share a heartbeat. This lets another request take over a
+ * whole batch together, and keeps large batches below the limit of 10,000 timers per request.
  */
 let ofThisTurn: Heartbeat | undefined
 
@@ -60,7 +67,10 @@ export class Heartbeat {
     }
   }
 
-  /** Keeps the heartbeat going for a load. That is bounded, because a timer keeps a Durable Object from hibernating. */
+  /**
+   * Keeps the heartbeat running during a load. It stops after `MAX_BACKGROUND_TIME`, because a timer keeps a Durable
+   * Object from hibernating.
+   */
   hold(): () => void {
     const until = this.#beatAt + MAX_BACKGROUND_TIME
     const release = this.listen(() => this.#beatAt > until && release())
@@ -77,7 +87,8 @@ export class Heartbeat {
       try {
         this.#timer = setTimeout(beat, INTERVAL)
       } catch {
-        // Workers refuse timers at module scope. A request takes over any load that is left unfinished there.
+        // Workers don't allow timers at module scope. If a load started there never finishes, a later request takes it
+        // over.
       }
     })
     return this.#nextBeat

@@ -1,4 +1,4 @@
-/** The same as `node.ts` for browsers and their workers. */
+/** The `#runtime` module for browsers and web workers. It has the same exports as `node.ts`. */
 import { lru, type PolicyFactory } from '@mtaio/policies'
 import type { Heartbeat } from './heartbeat.js'
 import { SynchronousScopes } from './scopes/synchronous.js'
@@ -10,7 +10,7 @@ export function runDetached<R>(start: () => R): R {
   return start()
 }
 
-/** Only the loads of Cloudflare Workers end with their request. */
+/** Heartbeats are only needed in Cloudflare Workers, where a load is canceled when its request ends. */
 export const currentHeartbeat = (): Heartbeat | undefined => undefined
 
 export const emitWarning = (text: string): void => console.warn(text)
@@ -19,7 +19,10 @@ export const explainSeconds = (seconds: number): string => `${seconds} seconds`
 
 export const adviseOnOption = (_name: string, known: readonly string[]): string => `the options are ${known.join(', ')}`
 
-/** A bundle has only the policies that it imports. Any other name is refused when the policy is made, with the import to write. */
+/**
+ * To keep bundles small, only LRU is available by name. Other names fail when the policy is created, with an error that
+ * shows the import to use.
+ */
 export function policyNamed(name: string): PolicyFactory {
   return name.trim().toLowerCase() === 'lru' ? lru : (name as never)
 }

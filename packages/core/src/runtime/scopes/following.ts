@@ -1,8 +1,8 @@
 /**
- * Scopes that last beyond an `await`, and what needs them: the inheritance of tags, and database transactions.
+ * Scopes that persist across `await`, and the features that depend on them: tag inheritance and database transactions.
  *
- * That takes an `AsyncLocalStorage`, which before Node 24 slows down every `await` of the process. There it is created only for
- * a feature that needs it (`follow`), and is active only while a scope is open.
+ * They require `AsyncLocalStorage`, which slows down every `await` in the process before Node.js 24. On those versions,
+ * it's created only when a feature calls `follow`, and is enabled only while a scope is open.
  */
 import { CacheValueError } from '@mtaio/exceptions'
 import { coarsened, isPartTag } from './part-tags.js'
@@ -20,27 +20,39 @@ import type {
 /** The methods of `AsyncLocalStorage` that scopes use. */
 export interface Storage {
   run<R>(scope: Scope, call: () => R): R
-  /** Does what `run` does in less time, but with two more frames on the stack. */
+  /** A faster version of `run` that uses two more stack frames. */
   runFast?<R>(scope: Scope, call: () => R): R
   getStore(): Scope | undefined
   disable(): void
 }
 
 export interface ScopeRuntime {
-  /** The class `AsyncLocalStorage`, or `undefined` if the runtime has none. */
+  /** The `AsyncLocalStorage` class, or `undefined` if the runtime doesn't have it. */
   readonly Storage: (new () => Storage) | undefined
-  /** Whether a storage in use slows down every `await`. */
+  /** Whether an active `AsyncLocalStorage` slows down every `await` in this runtime. */
   readonly isCostly: boolean
   emitWarning(text: string): void
 }
 
-/** Redis takes 1,000 tags per entry. Inherited tags have that limit in every cache, so that a page behaves the same in all. */
+/**
+ * The Redis backend allows 1,000 tags per entry. Every cache applies this limit to inherited tags, so that they all
+ * behave the same.
+ */
 const MAX_TAGS = 1000
-/** Up to 255 tags, a page follows each result of `withCache` by itself. Redis takes no more while it holds record format 1. */
+/**
+ * Up to this many tags, a parent entry tracks each nested `withCache` result individually. It's the most that record
+ * format 1 can store in Redis.
+ */
 const MAX_EXACT_TAGS = 255
-/** A load inside a transaction that takes this long may be in a deadlock of the connection pool, ms. */
+/**
+ * A load inside a transaction triggers a warning after this many milliseconds, because the connection pool may be
+ * deadlocked.
+ */
 const SLOW_LOAD = 5000
-/** With a namespace per tenant there is a pair for each tenant, and 100 warnings say enough. */
+/**
+ * Caps the warnings about tag inheritance across namespaces. With a namespace per tenant, every tenant would otherwise
+ * trigger one.
+ */
 const MAX_WARNED_PAIRS = 100
 
 class FollowingScopes extends SynchronousScopes implements Scopes {
@@ -50,13 +62,13 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   #storage: Storage | undefined
   /** How many scopes are open. */
   #open = 0
-  /** How many stale values were served to callers that seemed to be in no load. */
+  /** The number of stale values served to callers that weren't inside any tracked load. */
   #untraced = 0
   #privateCalls = 0
   #hasWarnedOfFullPage = false
-  /** The pairs of paths for which a warning has said that tags cannot pass, by the cache of the outer load. */
+  /** The namespace pairs that have already triggered a tag inheritance warning, keyed by the parent entry's cache. */
   readonly #warnedPairs = new WeakMap<object, Set<string>>()
-  /** The caches for which a warning has named a slow load in a transaction. */
+  /** The caches that have already warned about a slow load inside a transaction. */
   readonly #warnedOfSlowLoad = new WeakSet<object>()
 
   constructor(runtime: ScopeRuntime) {
@@ -71,7 +83,8 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
 
   override run<R>(scope: Scope | undefined, call: () => R): R {
     if (!scope || this.#open === 0) return call()
-    // A synchronous load needs the stack for its recursion, and the ten frames of an error's trace should reach its caller.
+    // Synchronous loads skip `runFast`. Its extra frames would reduce the recursion depth, and push the caller out of
+    // ten-frame stack traces.
     if (this.#storage?.runFast && !scope.load?.run?.isSync) return this.#storage.runFast(scope, call)
     return this.#storage ? this.#storage.run(scope, call) : super.run(scope, call)
   }
@@ -92,14 +105,15 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   }
 
   close(run?: ScopedRun): void {
-    // The next `run` enables the storage again.
+    // Disable the idle storage so that it stops slowing down `await`. The next `run` enables it again.
     if (--this.#open === 0 && this.#runtime.isCostly) this.#storage?.disable()
     if (!run) return
     run.cancelWarning?.()
     const { parts } = run
     run.addTags(parts.tags)
     if (parts.internalTags) run.addTags(this.#fitted(run, parts.internalTags))
-    // The process began to follow scopes during this load. Any stale value since then may have gone to the load, unnoticed.
+    // If async context tracking was enabled during this load, the load may have received a stale value undetected, so
+    // assume that it did.
     if (parts.untracedBefore !== undefined && parts.untracedBefore < this.#untraced) parts.isStale = true
   }
 
@@ -115,10 +129,11 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   }
 
   loadingOptions<O extends { readonly force: boolean }>(namespace: ScopedNamespace, options: O): O {
-    // A check leaves forced loads alone, like all other changes: a queue may run those of other requests in its scope.
+    // Like other writes, forced loads work normally in a `verifyHits` check, because a task queue may run another
+    // request's work in its context.
     const isInCheck = this.checks > 0 && !options.force && this.current?.check?.shared === namespace.shared
     if (!isInCheck && !this.transactionOver(namespace)) return options
-    // With a fingerprint of its own the call shares no load, and finds no stale value.
+    // A unique fingerprint keeps the call from joining another load or using a stale value.
     const fingerprint = `\0private ${this.#privateCalls++}`
     return {
       ...options,
@@ -165,11 +180,15 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     return true
   }
 
-  /** Returns the internal tags that a page can carry beside its other tags. They never keep a page from being stored. */
+  /**
+   * Fits a parent entry's internal tags within the tag limit, by merging or dropping them, so that they never prevent
+   * caching it.
+   */
   #fitted({ key, tags = [] }: ScopedRun, internalTags: Set<string>): Iterable<string> | undefined {
     if (tags.length + internalTags.size <= MAX_EXACT_TAGS) return internalTags
     const coarse = coarsened(internalTags)
-    // A page that exceeds the limit by its other tags alone is stored only by a cache that has no such limit.
+    // If the ordinary tags already exceed the limit, keep the internal ones too: only a cache without that limit can
+    // store the entry anyway.
     if (tags.length + coarse.size <= MAX_TAGS || tags.length > MAX_TAGS) return coarse
     if (!this.#hasWarnedOfFullPage) {
       this.#hasWarnedOfFullPage = true

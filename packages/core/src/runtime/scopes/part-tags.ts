@@ -1,17 +1,18 @@
 /**
- * Internal tags by which a page follows the results of `withCache` that it is made of, with `inheritTags`. Those results are
- * changed by key, and a page knows only tags.
+ * Internal tags that link a parent entry to the `withCache` results it was built from (its *parts*) when `inheritTags`
+ * is on. Those results are invalidated by key, but a parent can only depend on tags.
  *
- * | tag                     | is carried by a page that uses              | is invalidated by                    |
- * | ----------------------- | ------------------------------------------- | ------------------------------------ |
- * | `mtaio:part-key:user:7` | the result `user:7`                         | a change of that result              |
- * | `mtaio:part-all:user`   | any result in the `namespace` `user`        | `cacheEvict` of all those results    |
- * | `mtaio:part-any:user`   | too many results to carry the other two     | every change of any of those results |
+ * | Tag                     | Added to a parent that uses            | Invalidated by                     |
+ * | ----------------------- | -------------------------------------- | ---------------------------------- |
+ * | `mtaio:part-key:user:7` | The result `user:7`                    | A change to that result            |
+ * | `mtaio:part-all:user`   | Any result with the key prefix `user`  | `cacheEvict` for all those results |
+ * | `mtaio:part-any:user`   | Too many results to track individually | A change to any of those results   |
  *
- * The result itself carries none of them, so a hit on it costs nothing more. A writer must therefore change the result first and
- * invalidate the tags afterwards: in the other order, a page could be built from the old result in between.
+ * The result itself doesn't have these tags, so they don't slow down its hits. A writer must therefore change the
+ * result before invalidating the tags. Otherwise, a parent could be rebuilt from the stale result between the two
+ * steps.
  *
- * Entries in a shared cache outlive a release, so the spelling of these tags is stored data.
+ * Don't rename these tags: they're stored in shared caches, whose entries survive upgrades.
  */
 
 const PREFIX = 'mtaio:part-'
@@ -19,7 +20,10 @@ const KEY = 'mtaio:part-key:'
 const ALL = 'mtaio:part-all:'
 const ANY = 'mtaio:part-any:'
 
-/** A key can be longer than Redis allows a tag to be. Keys that begin with the same 2,000 characters share a tag. */
+/**
+ * Keys are truncated to fit the Redis backend's limit on tag length, so keys with the same first 2,000 characters share
+ * a tag.
+ */
 const MAX_KEY_LENGTH = 2000
 
 /** The property under which `getEntry` returns the internal tags. It is not enumerable. */
@@ -29,7 +33,7 @@ export function isPartTag(tag: string): boolean {
   return tag.startsWith(PREFIX)
 }
 
-/** Returns the tags for a page that uses the result under this key. */
+/** Returns the internal tags for a parent entry that uses the `withCache` result with this key. */
 export function tagsOfPart(key: string): string[] {
   return [KEY + shortened(key), ALL + namespaceIn(key)]
 }
@@ -50,13 +54,16 @@ export function tagsOfRemovedParts(prefix: string): string[] {
   return [ALL + namespaceIn(prefix), ANY + namespaceIn(prefix)]
 }
 
-/** Replaces internal tags by one per `namespace`. The page then goes with every change in those namespaces. */
+/**
+ * Merges internal tags into one per `withCache` key prefix. Any change under those prefixes then invalidates the parent
+ * entry.
+ */
 export function coarsened(partTags: Iterable<string>): Set<string> {
   // The three kinds of tags have prefixes of the same length.
   return new Set(Array.from(partTags, (tag) => ANY + namespaceIn(tag.slice(KEY.length))))
 }
 
-/** Moves the internal tags of an entry out of its `tags`, which are the application's own. */
+/** Moves an entry's internal tags to a hidden property, so that `tags` only contains the application's tags. */
 export function hidingPartTags<E extends { readonly tags: readonly string[] }>(entry: E): E {
   const { tags } = entry
   if (!tags.some(isPartTag)) return entry
@@ -64,7 +71,7 @@ export function hidingPartTags<E extends { readonly tags: readonly string[] }>(e
   return Object.defineProperty(entry, PART_TAGS, { value: tags.filter(isPartTag) })
 }
 
-/** The first `:` of a result's key ends its `namespace`. */
+/** Returns the `withCache` key prefix (its `namespace` option), which is everything before the key's first `:`. */
 function namespaceIn(key: string): string {
   return shortened(key.split(':', 1)[0]!)
 }

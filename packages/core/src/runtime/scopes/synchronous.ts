@@ -1,4 +1,4 @@
-/** Scopes that end at their first `await`, for browsers. */
+/** Tracks the current scope without `AsyncLocalStorage`, for browsers. The scope is lost at the first `await`. */
 import type { Scope, ScopedRun, Scopes } from './types.js'
 
 export class SynchronousScopes implements Scopes {

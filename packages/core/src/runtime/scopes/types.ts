@@ -1,12 +1,15 @@
-/** The types of scopes. A scope tells a cache call which load, database transaction and `verifyHits` check it is made in. */
+/**
+ * A scope is the async context that records which load, database transaction, and `verifyHits` check a cache call is
+ * running in.
+ */
 
-/** Identifies a namespace among those of all caches in the process. */
+/** Uniquely identifies a namespace across all caches in the process. */
 export interface NamespaceName {
-  /** The same object for all namespaces of one cache. */
+  /** Identifies the cache: all of its namespaces reference the same object. */
   readonly shared: object
   /** The names from the outermost namespace inward, joined by `/`; `''` for the cache itself. */
   readonly path: string
-  /** On a handle of a local cache: the object that all handles of the namespace share. */
+  /** The underlying namespace object that all of its handles share. Only set on a local cache's handles. */
   readonly view?: NamespaceName
 }
 
@@ -15,15 +18,18 @@ export interface ScopedNamespace extends NamespaceName {
   reportError(error: unknown): void
 }
 
-/** What a load has learned about its parts, which are the cached calls that its loader makes. */
+/** Information collected from a load's *parts*: the nested cache calls that its loader makes. */
 export interface Parts {
-  /** The tags of the parts. They are collected only with `inheritTags`. */
+  /** The tags of the child entries that the loader used. Only collected with `inheritTags`. */
   tags?: Set<string>
-  /** The internal tags of the parts, which do not count towards the limit on inherited tags: see `part-tags.ts`. */
+  /**
+   * Internal tags that track nested `withCache` results (see `part-tags.ts`). They don't count toward the limit on
+   * inherited tags.
+   */
   internalTags?: Set<string>
-  /** The keys of its own namespace that the loader has read. They are collected only with `inheritTags`. */
+  /** The keys that the loader has read from its own namespace. Only collected with `inheritTags`. */
   readKeys?: Set<string>
-  /** Whether a part returned a stale value, or a value that was built from a stale one. */
+  /** Whether a nested cache call returned a stale value, or a value built from one. */
   isStale?: boolean
   /**
    * How many stale values had been served outside of any known load when this load began. It is set only if the process had no
@@ -40,19 +46,19 @@ export interface ScopedRun {
   }
   readonly key: string
   readonly tags: readonly string[] | undefined
-  /** Whether `cache.sync` has started the load. */
+  /** Whether the load was started through `cache.sync`. */
   readonly isSync: boolean
-  /** Whether no caller waits for the load. */
+  /** Whether the load is running in the background. */
   readonly isBackground: boolean
   /** Cancels the warning about a slow load inside a transaction. */
   cancelWarning?: () => void
-  /** The load that has started this load and waits for its value. */
+  /** The enclosing load, which started this one and is waiting for its value. */
   readonly outer: LoadScope | undefined
-  /** The keys that the same call of `loadMany` loads. The loads of these keys share one `parts` object. */
+  /** All keys in this load's `loadMany` batch. Their loads share one `parts` object. */
   together: ReadonlyMap<string, unknown> | undefined
   parts: Parts
   addTags(tags: Iterable<string> | undefined): void
-  /** Records that the loader has used a part. @param from - the namespace of the part */
+  /** Records that the loader used a child entry from the namespace `from`. */
   usePart(from: NamespaceName, tags: readonly string[] | undefined, isStale?: boolean): void
 }
 
@@ -61,10 +67,10 @@ export interface LoadScope {
   run: ScopedRun | undefined
 }
 
-/** The invalidations that a transaction holds back until it ends. All but `clear` take keys, tags or prefixes. */
+/** The invalidation methods that `aroundTransaction` defers. All except `clear` take keys, tags, or prefixes. */
 export type DeferredCall = 'expire' | 'expireByTag' | 'deleteMany' | 'deleteByTag' | 'deleteByPrefix' | 'clear'
 
-/** A handle of a namespace, through which a transaction applies the invalidations that it has held back. */
+/** The namespace handle that a transaction uses to apply its deferred invalidations. */
 export interface Invalidator {
   expire(key: string): unknown
   expireByTag(tags: readonly string[]): unknown
@@ -85,11 +91,11 @@ export interface ScopedTransaction {
   /** The innermost transaction that is still open, whichever namespace it covers. */
   readonly innermostOpen: ScopedTransaction | undefined
   /**
-   * Holds an invalidation back until the transaction ends. If no transaction is open any more, the invalidation is applied at
-   * once, and the result may be a promise. A failure becomes an `'error'` event.
+   * Defers an invalidation until the transaction ends. If it has already ended and no outer transaction is open, the
+   * invalidation is applied immediately, and the result may be a promise. Failures are emitted as `'error'` events.
    *
-   * @param open - returns a handle of the namespace that outlives the caller's handle, and has none of its settings. A local
-   *   cache does not pass this.
+   * @param open - Returns a new namespace handle that outlives the caller's handle and doesn't inherit its settings.
+   *   Local caches omit it.
    */
   defer(namespace: ScopedNamespace, call: DeferredCall, names: Iterable<string>, open?: () => Invalidator): unknown
 }
@@ -105,70 +111,96 @@ export interface Scope {
   readonly check?: CheckScope | undefined
 }
 
-/** Watches over the tags that a database invalidates. `follow/guard.ts` implements it. */
+/**
+ * The hooks that change data capture (CDC) adds to loading, for entries with database tags. Implemented in
+ * `follow/guard.ts`.
+ */
 export interface TagGuard {
-  /** Called before a call that may load looks for its value, so that `Scopes.lag` is up to date. */
+  /** Updates `Scopes.lag` before a method such as `getOrSet` looks up its key. */
   beforeLookup(namespace: NamespaceName): void
-  /** Whether a loaded value with these tags may be stored now. @throws CacheConfigError if nobody would invalidate it */
+  /**
+   * Whether a loaded value with these tags can be stored now.
+   *
+   * @throws CacheConfigError if no CDC follower would ever invalidate the value
+   */
   admits(namespace: NamespaceName, tags: readonly string[] | undefined): boolean
-  /** Returns the function to call for a `LoadRequest`: `load` itself, or one that first waits for room in the database's pool. */
+  /**
+   * Returns the loader to run for a `LoadRequest`: either `load` itself, or a wrapper that first waits for capacity in
+   * the connection pool.
+   */
   limit<L>(namespace: ScopedNamespace, request: object, load: L): L
 }
 
-/** The followers that have not heard from their database for `maxLag`. Reads treat the entries of their tables as stale. */
+/**
+ * Tracks CDC followers that have been out of contact with their database for `maxLag`. Reads treat entries for their
+ * tables as stale.
+ */
 export interface Lag {
   /**
-   * Returns for how many ms a live entry with these tags has counted as stale, or `undefined` if it may be served.
+   * Returns how many milliseconds an unexpired entry with these tags has been considered stale, or `undefined` if it
+   * can be served.
    *
-   * @param namespace - `undefined` to ask for all namespaces
+   * @param namespace - Pass `undefined` to check all namespaces.
    */
   ageOf(namespace: NamespaceName | undefined, tags: readonly string[] | undefined): number | undefined
 }
 
-/** The scopes of the process. The optional members exist only in runtimes that may have an `AsyncLocalStorage`. */
+/**
+ * Tracks async context for all caches in the process. The optional members only exist in runtimes that may have
+ * `AsyncLocalStorage`.
+ */
 export interface Scopes {
-  /** Set once a cache follows a database. */
+  /** Set once any cache starts change data capture (CDC), for example with `followPostgres`. */
   tagGuard?: TagGuard
-  /** Set only while a follower lags. */
+  /** Set only while a CDC follower is more than `maxLag` behind its database. */
   lag?: Lag | undefined
-  /** Whether any cache of the process has `inheritTags`. If none has, hits skip looking up their scope. */
+  /** Whether any cache in the process uses `inheritTags`. If not, hits skip the scope lookup. */
   inheritsTags: boolean
   /** How many transactions are open or have just failed. While there are none, writes skip looking up their scope. */
   transactions: number
-  /** How many loads of `verifyHits` are running. */
+  /** The number of `verifyHits` reloads in flight. */
   checks?: number
   /** The caller's scope. */
   readonly current: Scope | undefined
-  /** The load that the caller is in. */
+  /** The load whose loader is making the current call, if any. */
   readonly load: ScopedRun | undefined
   /** Calls a function in the given scope. */
   run<R>(scope: Scope | undefined, call: () => R): R
   /** Returns the caller's transaction, if that transaction covers the namespace. */
   transactionOver?(namespace: NamespaceName): ScopedTransaction | undefined
   /**
-   * The namespaces of originals, each by the object that its handles share. No transaction covers them, because their values do
-   * not come from the database.
+   * The namespaces opened with `originals: true`, identified by the object that their handles share.
+   * `aroundTransaction` ignores them, because their values don't come from the database.
    */
   readonly originals?: WeakSet<NamespaceName>
-  /** Hands an invalidation of a local cache to the caller's transaction. Returns `false` if the caller is in none. */
+  /**
+   * Defers a local cache's invalidation until the caller's transaction ends. Returns `false` if no transaction covers
+   * the namespace.
+   */
   defer?(namespace: ScopedNamespace, call: DeferredCall, names: readonly string[]): boolean
-  /** Returns the options for a `getOrSet` in the caller's scope. In a transaction or a check it reads, shares and stores nothing. */
+  /**
+   * Adjusts `getOrSet` options so that the call bypasses the cache inside a database transaction or a `verifyHits`
+   * check.
+   */
   loadingOptions?<O extends { readonly force: boolean }>(namespace: ScopedNamespace, options: O): O
-  /** Makes scopes last beyond an `await` from now on. Returns `false` if the runtime has no `AsyncLocalStorage`. */
+  /** Enables tracking scopes across `await`. Returns `false` if the runtime doesn't have `AsyncLocalStorage`. */
   follow?(): boolean
-  /** Begins the scope of a load, or without `run` any other scope. Scopes are tracked only while at least one is open. */
+  /**
+   * Registers an open scope. Pass `run` if the scope belongs to a load. Tracking is only active while at least one
+   * scope is open.
+   */
   open?(run?: ScopedRun): void
-  /** Closes the scope that `open` began. A load receives the tags of its parts here. */
+  /** Closes a scope registered with `open`. For a load, this also adds the tags inherited from its child entries. */
   close?(run?: ScopedRun): void
-  /** Records that a stale value was served to a caller that seems to be in no load. */
+  /** Records that a stale value was served to a caller that isn't inside any tracked load. */
   servedStale?(): void
-  /** Collects the tags of a part for the load that uses the part, if the load's cache has `inheritTags`. */
+  /** Collects a child entry's tags for the load that used it, if that load's cache has `inheritTags`. */
   inherit?(run: ScopedRun, from: NamespaceName, tags: readonly string[] | undefined): void
   /** Records that the caller's load has read a key, whether or not it has found a value. */
   noteRead?(namespace: NamespaceName, key: string): void
   /**
-   * Passes the tags of a written entry to the caller's load, if that load has read the key. A part that is cached by `get` and
-   * then `set` so passes its tags on a cold cache, too. A load that only fills other keys does not depend on them.
+   * Passes a written entry's tags to the enclosing load, if that load previously read the key. This makes tag
+   * inheritance work for a `get` miss followed by `set`. A load that only writes a key doesn't depend on it.
    */
   noteWrite?(namespace: NamespaceName, key: string, tags: readonly string[] | undefined): void
   /** Whether a load has inherited too many tags to be stored. If so, this emits an `'error'` event. */
