@@ -1,12 +1,12 @@
 /**
- * Stores the cursor, which says how far a cache has been invalidated.
+ * Stores the cursor: the position in the database's change log up to which a cache has been invalidated.
  *
- * The cursor is kept with the entries: in the process for a local cache, and in the cache itself for a shared one. A
- * Redis that is restored from a backup thus gets back the cursor that belongs to its entries. If a cursor is missing or
- * cannot be read, at worst all followed entries are invalidated.
+ * The cursor lives with the entries: in process memory for a local cache, and in the cache itself for a shared one.
+ * That way, restoring Redis from a backup also restores the matching cursor. If the cursor is missing or unreadable,
+ * the worst case is that all entries from the followed tables are invalidated.
  *
- * A shared cache also holds a *step counter*, which a step increments before it reads the cursor and after it has
- * stored the next one. If the counter falls, the cache's server has gone back to older data.
+ * A shared cache also holds a *step counter*. Each step (one poll and its invalidations) increments it before reading
+ * the cursor and after storing the next one. If the counter decreases, the cache server has reverted to older data.
  */
 import { CacheSerializationError } from '@mtaio/exceptions'
 import { systemClock } from '../async/clock.js'
@@ -17,36 +17,39 @@ import { describeCache } from '../interop/description.js'
 import { SIGHT, type Sighting, type SightingCache } from '../interop/sighting.js'
 import type { Dialect } from './source.js'
 
-/** A place in the database's log. All changes up to `snapshot` have been invalidated. */
+/** A position in the database's change log. Entries affected by changes up to `snapshot` have been invalidated. */
 export interface Cursor {
   readonly source: string
   readonly snapshot: string
-  /** The fingerprint of each table's catalog entries. */
+  /** A hash of each table's definition, used to detect schema changes. */
   readonly fingerprints: Readonly<Record<string, string>>
-  /** The time from the start of the cursor's step until just before the cursor was written to the cache, ms. */
+  /** How long the poll and its invalidations took before this cursor was written, in milliseconds. */
   readonly took: number
 }
 
 export interface AgedCursor extends Cursor {
-  /** How long ago the cursor was stored, ms. */
+  /** The time since the cursor was stored, in milliseconds. */
   readonly age: number
 }
 
 interface StoredCursor extends Cursor {
-  /** The id of the follower that has stored the cursor. */
+  /** The ID of the follower that stored the cursor. */
   readonly by: string
-  /** The value of the step counter when the cursor's step began. Release 1.1 stores none. */
+  /** The shared step counter's value when this cursor's poll began. Missing in cursors written by mtaio 1.1. */
   readonly step?: number | undefined
 }
 
-/** A copy of a cursor in this process. It is valid only while the cache's step counter has not fallen below `count`. */
+/**
+ * An in-process copy of a cursor. It becomes invalid if the shared step counter drops below `count`, which means that
+ * the cache server has reverted to older data.
+ */
 interface RememberedCursor {
   readonly scope: string
   readonly cursor: Cursor
   readonly count: number
 }
 
-/** The shared cursor, if this process has stored it. */
+/** A cursor in the shared cache that was last written by this process. */
 export interface OwnCursor {
   readonly cursor: Cursor
   /**
@@ -56,7 +59,7 @@ export interface OwnCursor {
   renew(next: Cursor): Promise<boolean>
 }
 
-/** `scope` names what is followed. Followers of other tables or of another server keep a cursor of their own. */
+/** Stores one cursor per `scope`, which identifies a database server and a set of followed tables. */
 export interface CursorStore {
   readonly isShared: boolean
   /** Passes the cursor to `step`, and stores the one that it returns. */
@@ -72,13 +75,13 @@ export interface CursorStore {
    */
   takeOwn(scope: string): OwnCursor | undefined
   /**
-   * Records that the cursor of `scope` covers these tables. Each of `tables` identifies a table together with its
-   * server.
+   * Publishes which tables the cursor for `scope` covers, so that followers with overlapping tables can resume from it.
+   * Each item in `tables` identifies both a table and its server.
    */
   announce(scope: string, tables: readonly string[]): Promise<void>
-  /** Returns for each table the cursor that was announced last, unless that is the cursor of `scope`. */
+  /** Returns the cursor most recently published by `announce` for each table, unless it belongs to `scope` itself. */
   readAnnounced(scope: string, tables: readonly string[]): Promise<(AgedCursor | undefined)[]>
-  /** Resolves when this process's near cache, if it has one, has dropped all that other processes have invalidated. */
+  /** Resolves once invalidations from other processes have reached this process's near cache, if it has one. */
   catchUp(): Promise<void>
   close(): Promise<void>
 }
@@ -106,16 +109,16 @@ export class LocalCursorStore implements CursorStore {
   async close(): Promise<void> {}
 }
 
-/** Seconds. Far longer than the log is kept, so a cursor that expires was of no use any more. */
+/** A cursor's TTL, in seconds. It's long enough that an expired cursor is unlikely to have been useful. */
 const CURSOR_TTL = 86_400
 /**
- * How long a stored cursor may be renewed before a new one is stored, ms. `idle` applies if the database's snapshot is
- * still the same. `moving` applies if the snapshot has moved without a change to invalidate. It is shorter, because
- * each poll from the old snapshot then reads more of the log.
+ * How long a stored cursor can be renewed instead of replaced, in milliseconds. `idle` applies if the database's log
+ * position is unchanged, and `moving` applies if it has advanced with nothing to invalidate. `moving` is shorter
+ * because each poll from the old position has to read more of the log.
  */
 const MAX_RENEWAL = { idle: 60_000, moving: 1000 }
 /**
- * If a step takes this many ms longer than the step of the stored cursor, it stores a new cursor instead of renewing.
+ * A cursor is replaced instead of renewed if the latest poll exceeded its `took` by more than this many milliseconds.
  */
 const MAX_EXTRA_TIME = 50
 
@@ -123,15 +126,16 @@ export class SharedCursorStore implements CursorStore {
   readonly isShared = true
   readonly #cache: Cache
   /**
-   * The namespace that holds the cursors, apart from the schema, keys, events and statistics of the application's
-   * cache. Its values are text, which suits most codecs.
+   * Cursors have their own namespace, to keep them separate from the application's schema, keys, events, and
+   * statistics. They're stored as strings, which most codecs support.
    */
   readonly #cursors: SightingCache<string>
   readonly #id = Math.random().toString(36).slice(2)
   /**
-   * The latest cursor that this process has made or read, for use when the stored one is missing. A server that is out
-   * of memory refuses a new cursor and drops the old one, but still increments counters, serves and invalidates.
-   * Without this copy, a reset would remove entries that the server has no room to store again.
+   * The latest cursor that this process created or read, as a fallback if the stored one is missing. A server that's
+   * out of memory rejects a new cursor and drops the old one, but still handles counters, reads, and invalidations.
+   * Without this copy, the follower would invalidate all its entries, and the server would have no room to cache them
+   * again.
    */
   #remembered: RememberedCursor | undefined
   #own: (OwnCursor & { readonly scope: string }) | undefined
@@ -175,7 +179,7 @@ export class SharedCursorStore implements CursorStore {
       this.#own = { scope, cursor, renew: (next) => this.#renew(sighting!, cursor, next) }
       return undefined
     }
-    // The other process's step has incremented the counter once more, after its invalidations.
+    // Add 1 because the other process increments the step counter again after storing its cursor.
     if (cursor.step !== undefined) this.#remembered = { scope, cursor, count: cursor.step + 1 }
     return cursor
   }
@@ -201,13 +205,13 @@ export class SharedCursorStore implements CursorStore {
   }
 
   /**
-   * Waits for the near cache. `Cache.start` resolves when the near cache has heard of all changes that were complete
-   * when it was called.
+   * Waits for the near cache to catch up. `Cache.start` resolves once all changes that completed before the call have
+   * reached the near cache.
    */
   async catchUp(): Promise<void> {
     if (!describeCache(this.#cache)?.hasNearCache) return
     await this.#cache.start().catch((error: unknown) => {
-      // A near cache that the server refuses serves nothing.
+      // If the server rejected the near cache, it isn't serving any entries, so there's nothing to wait for.
       if (Object(error).code !== 'NEAR_REFUSED') throw error
     })
   }
@@ -271,8 +275,8 @@ function agedCursorIn(
 }
 
 /**
- * Returns the cache key for a scope, by a hash. A collision only causes extra loads, because a cursor names its source
- * and has a fingerprint for each table that it covers.
+ * Hashes a scope into a cache key. A collision only causes extra loads, because each cursor identifies its database
+ * server and has a fingerprint for every table that it covers.
  */
 function keyOf(kind: 'cursor' | 'steps' | 'table', scope: string): string {
   return `${kind}:${(hashString(scope, 1) >>> 0).toString(36)}`

@@ -1,9 +1,8 @@
 /**
- * The guard knows which follower invalidates which tags in which namespace, for all caches of the process.
+ * The tag guard is a process-wide registry of which follower invalidates which tags in each namespace.
  *
- * A cache asks `scopes.tagGuard` before it stores a loaded value, so that no load is stored under a tag that nobody
- * invalidates. It asks `scopes.lag` before it serves an entry, so that the entry counts as stale while its follower
- * lags.
+ * Caches check `scopes.tagGuard` before storing a loaded value, so it's never cached under a table tag that no follower
+ * invalidates. They check `scopes.lag` before serving an entry, so it's treated as stale while its follower is lagging.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { type Lag, type NamespaceName, type ScopedNamespace, scopes, type TagGuard } from '../async/scope.js'
@@ -18,45 +17,45 @@ import { tableTag, tableTagIn } from './tags.js'
 
 type Naming = Pick<Dialect, 'tagPrefix' | 'caller'>
 
-/** The names for a follower without a `dialect`. Such a follower is of release 1.4, which follows only PostgreSQL. */
+/** Defaults for followers created by a copy of mtaio 1.4, which only supports PostgreSQL and doesn't set `dialect`. */
 const DEFAULT_NAMING: Naming = { tagPrefix: 'pg:', caller: 'followPostgres' }
 
-/** A follower, as far as the guard needs it. */
+/** The parts of a follower that the tag guard uses. */
 export interface Guarded {
   readonly loadLimit: LoadLimit
-  /** Missing in a follower of release 1.4, which may be in the same process. */
+  /** Missing if the follower was created by a copy of mtaio 1.4 in the same process. */
   readonly dialect?: Naming
-  /** Whether the database records each change of the table. */
+  /** Whether the database is set up to log every change to the table. */
   isRecorded(table: string): boolean
   /** Compares the lag with `maxLag` now, without waiting for the follower's timer. */
   checkLag(): void
-  /** By how many ms the lag exceeds `maxLag`. */
+  /** Returns how far the lag exceeds `maxLag`, in milliseconds. It's negative while the lag is below the limit. */
   excessLag(): number
 }
 
-/** What a follower can tell the guard. */
+/** The handle that a registered follower uses to report its state to the tag guard. */
 export interface GuardHandle {
   /** While a follower lags, the entries of its tables count as stale in this process. */
   setLagging(isLagging: boolean): void
-  /** From now on, loads with the tags of these tables are not stored. */
+  /** Removes the follower. Loads tagged with its tables are no longer cached, unless another follower covers them. */
   unregister(): void
 }
 
 interface Registration extends NamespaceName {
-  /** Names of tables by their tags. */
+  /** Maps each table's tag to its name. */
   readonly tables: ReadonlyMap<string, string>
   readonly follower: Guarded
 }
 
 interface FollowedCache {
   readonly registrations: Set<Registration>
-  /** The tags of the tables that are or were followed, by the path of the namespace. */
+  /** Maps each namespace path to the tags of all tables that have ever been followed there. */
   readonly everFollowed: Map<string, Set<string>>
 }
 
 class FollowedTags implements TagGuard, Lag {
   /**
-   * Lets `installGuard` tell this guard from that of release 1.4, which assumes that all followers follow PostgreSQL.
+   * Lets `installGuard` distinguish this guard from one installed by mtaio 1.4, which only recognizes PostgreSQL tags.
    */
   readonly knowsDialects = true
   readonly #caches = new WeakMap<object, FollowedCache>()
@@ -90,8 +89,8 @@ class FollowedTags implements TagGuard, Lag {
   }
 
   /**
-   * Returns for how many ms an entry with these tags has counted as stale, or `undefined` if none of its followers
-   * lags.
+   * Returns how long an entry with these tags has been stale because of follower lag, in milliseconds, or `undefined`
+   * if none of its followers is lagging.
    */
   ageOf(namespace: NamespaceName | undefined, tags: readonly string[] | undefined): number | undefined {
     let age: number | undefined
@@ -103,7 +102,8 @@ class FollowedTags implements TagGuard, Lag {
   }
 
   /**
-   * Returns `load`, wrapped to wait for a slot of `LoadLimit` if it is a followed load and its follower limits loads.
+   * Wraps `load` to wait for a `LoadLimit` slot if it's tagged with a table whose follower is currently throttling
+   * loads.
    */
   limit<L>(namespace: ScopedNamespace, loadRequest: object, load: L): L {
     const request = loadRequest as LoadRequest<unknown, unknown>
@@ -140,9 +140,11 @@ class FollowedTags implements TagGuard, Lag {
     for (const tag of new Set(tags.map(tableTagIn))) {
       const caller = this.#tableTags.get(tag)
       if (caller === undefined) continue
-      // Throw only if the table was never followed here. After a follower has closed, its loads may still be under way.
+      // Throw only if the table was never followed in this namespace, because loads can still be in flight after a
+      // follower closes.
       if (!cache?.everFollowed.get(path)?.has(tag)) throw notFollowed(tag, path, caller)
-      // Tables of one name in two databases have the same tags, so the entry may depend on any of these followers.
+      // Tables with the same name in different databases share tags, so the entry could depend on any of these
+      // followers.
       const followers = [...cache.registrations].filter((each) => each.path === path && each.tables.has(tag))
       isAdmitted &&=
         followers.length > 0 && followers.every(({ tables, follower }) => follower.isRecorded(tables.get(tag)!))
@@ -152,9 +154,10 @@ class FollowedTags implements TagGuard, Lag {
 }
 
 /**
- * Installs the guard, unless the process has one.
+ * Installs the process-wide tag guard, unless one is already installed.
  *
- * @throws CacheConfigError if that guard does not know these tags, and so would serve their entries while their follower lags
+ * @throws `CacheConfigError` if the existing guard is too old to recognize this tag prefix, because it would keep
+ *   serving entries while their follower lags.
  */
 export function installGuard({ tagPrefix, caller }: Naming): void {
   scopes.tagGuard ??= new FollowedTags()
@@ -163,13 +166,13 @@ export function installGuard({ tagPrefix, caller }: Naming): void {
   throw new CacheConfigError(`${text}: upgrade that copy, or call ${caller} before its followPostgres`)
 }
 
-/** Makes a follower known for the tables of a namespace. `installGuard` has to be called first. */
+/** Registers a follower as responsible for these tables in a namespace. Call `installGuard` first. */
 export function register(namespace: NamespaceName, tables: readonly string[], follower: Guarded): GuardHandle {
   // The guard may be from the other build of this module, CommonJS or ESM.
   return (scopes.tagGuard as FollowedTags).register(namespace, tables, follower)
 }
 
-/** Whether one of the tags belongs to a table of the follower. */
+/** Whether any of the tags refers to one of the follower's tables. */
 function concerns({ tables }: Registration, tags: readonly string[] = []): boolean {
   return tags.some((tag) => tables.has(tableTagIn(tag)))
 }

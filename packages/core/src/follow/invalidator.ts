@@ -1,6 +1,7 @@
 /**
- * One step of following: reads the cursor, asks the database what has changed since, invalidates that, and then moves the cursor.
- * A step that fails or dies halfway is repeated from the old cursor. This file sets no timers: `poller.ts` decides when to step.
+ * Runs one follower *step*: reads the cursor, asks the database what has changed since then, invalidates the affected
+ * entries, and advances the cursor. A step that fails or is interrupted is retried from the old cursor. Scheduling is
+ * left to `poller.ts`.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { systemClock } from '../async/clock.js'
@@ -25,13 +26,13 @@ export interface InvalidatorDependencies {
 /** Tags are invalidated in batches of this size, so that no single command occupies a server for long. */
 const TAGS_PER_CALL = 1000
 /**
- * How often a polling process announces its cursor, ms. A follower with a different set of tables can then use that
- * cursor for the tables that both follow.
+ * How often a polling process publishes which tables its cursor covers, in milliseconds. A follower with a different
+ * set of tables can then reuse the cursor for the tables that they have in common.
  */
 const ANNOUNCE_INTERVAL = 10_000
 /**
- * If polls leave a server and reach the same one again within this many ms, several servers are taken to share the
- * address. That is reported at most once in this time.
+ * If polls switch to another server and back within this many milliseconds, the address is assumed to lead to several
+ * servers. The error is reported at most once per period.
  */
 const SWITCH_BACK_WITHIN = 600_000
 
@@ -42,9 +43,8 @@ export class Invalidator {
   readonly #prefix: string
   #latest: Poll
   /**
-   * The tables that the next step invalidates entirely: all tables after a change of server, and otherwise those whose
-   * definition has changed. Until this process noticed the change, it may have tagged entries with keys in the old
-   * spelling.
+   * The tables that the next poll must invalidate entirely, because the server or their definition changed. Before this
+   * process noticed, it may have built row tags for the old column types, which the change log no longer matches.
    */
   readonly #altered = new Set<string>()
   /** The time at which polls stopped reaching each earlier server, by the server's id (`Poll.source`). */
@@ -106,8 +106,8 @@ export class Invalidator {
   }
 
   /**
-   * Returns the shared cursor if another process has stored it and this process can rely on it: both know the same
-   * server and catalog, and no altered table is waiting for its invalidation here.
+   * Returns the shared cursor if another process stored it and this process can rely on it. Both must see the same
+   * server and table definitions, and this process must have no altered tables left to invalidate.
    */
   async cursorOfOther(): Promise<AgedCursor | undefined> {
     const cursor = await this.#dependencies.cursors.readForeign(this.#scope())
@@ -124,8 +124,8 @@ export class Invalidator {
   }
 
   /**
-   * Closes the source and the cursor store, and removes the followed entries of a local cache. The entries of a shared
-   * cache stay: other processes follow them, and a follower that starts later goes on from the cursor.
+   * Closes the source and the cursor store, and deletes the followed tables' entries from a local cache. A shared cache
+   * keeps its entries, because other processes still invalidate them, or a later follower resumes from the cursor.
    */
   async close(): Promise<void> {
     const { cursors, source } = this.#dependencies
@@ -176,7 +176,7 @@ export class Invalidator {
     return tags.flat()
   }
 
-  /** Returns the tags of one table that have changed between a cursor and a poll that began there. */
+  /** Returns the tags to invalidate for one table, given a poll that started at the `from` cursor. */
   #changedTags(table: string, from: Cursor, { changes }: Poll): string[] {
     const { relation = '', fingerprint, problem } = this.catalog.get(table)!
     const isAltered = this.#altered.has(table) || from.fingerprints[table] !== fingerprint
@@ -222,7 +222,7 @@ export class Invalidator {
     this.catalog = catalog
   }
 
-  /** Whether a cursor was made on the server and with the catalog that this process knows. */
+  /** Whether a cursor matches the server and table definitions that this process last saw. */
   #agreesWith(cursor: Cursor | undefined): boolean {
     if (cursor?.source !== this.#latest.source) return false
     return [...this.catalog].every(([table, { fingerprint }]) => cursor.fingerprints[table] === fingerprint)
@@ -232,13 +232,16 @@ export class Invalidator {
     return [...this.catalog.values()].flatMap(({ relation }) => relation ?? [])
   }
 
-  /** Returns the *scope*: a name for this set of tables on this server. Followers with one scope share a cursor. */
+  /**
+   * Returns the *scope*, which identifies this set of tables on this server. Followers with the same scope share a
+   * cursor.
+   */
   #scope(): string {
     const tables = [...this.catalog].map(([table, { relation }]) => `${table}=${relation}`)
     return JSON.stringify([this.#latest.source, ...tables.sort()])
   }
 
-  /** Returns a name for each table on this server, in the order of the catalog. */
+  /** Returns an identifier for each table that includes its server, in catalog order. */
   #tableScopes(): string[] {
     return [...this.catalog].map(([table, { relation }]) => JSON.stringify([this.#latest.source, table, relation]))
   }
@@ -250,7 +253,7 @@ function isSameCursor(a: Cursor | undefined, b: Cursor): boolean {
   return a !== undefined && placeOf(a) === placeOf(b)
 }
 
-/** Returns the tags that reach all entries of these tables. */
+/** Returns the tags that invalidate every entry that depends on these tables. */
 function allTagsOf(prefix: string, tables: readonly string[]): string[] {
   return tables.flatMap((table) => changedTags(prefix, table, null))
 }

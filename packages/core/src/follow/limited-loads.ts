@@ -1,4 +1,7 @@
-/** Makes loads wait for a slot of a `LoadLimit`. A load whose entry can be served again by then does not ask the database. */
+/**
+ * Makes loads wait for a `LoadLimit` slot. If the follower catches up during the wait and the cached entry is still
+ * valid, the load skips the database query.
+ */
 
 import { type ScopedNamespace, type ScopedRun, scopes, withinThisLoad } from '../async/scope.js'
 import type { Load, LoadContext } from '../cache.js'
@@ -10,32 +13,41 @@ import type { LocalEntries } from '../local/local-entries.js'
 import { parseStored } from '../options/schema.js'
 import type { LoadLimit, Slot } from './load-limit.js'
 
-/** The loads that share a slot: one load, or the keys of one `getOrSetMany`, which have to start together to share one query. */
+/**
+ * The loads that share one concurrency slot: either a single load, or all keys in a `getOrSetMany` call, which must
+ * start together to be batched into one query.
+ */
 interface Group<T> {
   readonly namespace: ScopedNamespace
   readonly load: Load<T>
   readonly tags: readonly string[] | undefined
   readonly slot: Slot
   readonly requests: LoadRequest<T, unknown>[]
-  /** Resolves when the loads may start, with the entries that make a load needless, in the order of `requests`. */
+  /**
+   * Resolves when the loads can start. For each item in `requests`, it holds the cached entry if that can be served
+   * instead.
+   */
   readonly ready: Promise<(LiveEntry<T> | undefined)[]>
-  /** How many loads of this group have not ended. */
+  /** The number of unfinished loads in this group. */
   open: number
 }
 
 export class LimitedLoads {
   readonly #slots = new WeakMap<ScopedRun, Slot>()
-  /** The group that was opened in this turn of the event loop, which further keys can join. */
+  /** The most recently created group. More keys can join it until a microtask clears this field. */
   #newest: Group<never> | undefined
 
-  /** Frees the slot of a page that now waits for a part. Otherwise pages could hold all slots, and their parts would never start. */
+  /**
+   * Releases the slot of a parent load (`page`) that's waiting for a nested load. Otherwise, parents could hold every
+   * slot and their children would never start.
+   */
   release(page: ScopedRun): void {
     this.#slots.get(page)?.release()
   }
 
   /** Returns a function that calls `load` once it has a slot. */
   wrap<T>(limit: LoadLimit, namespace: ScopedNamespace, request: LoadRequest<T, unknown>, load: Load<T>): Load<T> {
-    // A page has to be recognised after its first `await`, too.
+    // Enable async context tracking, so a nested load can find its parent even after the parent's first `await`.
     scopes.follow?.()
     return async (context: LoadContext<T>) => {
       const run = scopes.load
@@ -47,10 +59,10 @@ export class LimitedLoads {
       group.open++
       try {
         const entry = (await group.ready)[place]
-        // All callers have left, or another load has answered them.
+        // The load was aborted while queued: its callers gave up, or got their result from another load.
         if (context.signal.aborted) throw context.signal.reason
         if (entry === undefined) return await within(() => load(context))
-        // A value that counts as stale is not stored, so the entry keeps its TTL.
+        // Mark the result as stale so it isn't written back, which would reset the existing entry's TTL.
         run.addTags(entry.tags)
         run.usePart(namespace, undefined, true)
         return entry.value
@@ -81,7 +93,10 @@ export class LimitedLoads {
   }
 }
 
-/** Returns the entry that a load was to replace, if the follower has caught up meanwhile and has not invalidated it. Never rejects. */
+/**
+ * Returns the entry that a queued load was going to replace, if the follower has since caught up without invalidating
+ * it. Never rejects.
+ */
 async function servableEntry<T>(
   namespace: ScopedNamespace,
   { key, options, stale }: LoadRequest<T, unknown>,
@@ -95,7 +110,7 @@ async function servableEntry<T>(
       return undefined
     return options.schema && (await parseStored(options.schema, entry.value)) === undefined ? undefined : entry
   } catch {
-    // The cache is down, or the entry cannot be read. The load goes to the database.
+    // The cache is down or the entry is unreadable, so fall back to the database.
     return undefined
   }
 }

@@ -1,22 +1,30 @@
 /**
- * Limits the followed loads of a process while its polls are late.
+ * Limits concurrent loads from followed tables while this process's polls are slow.
  *
- * A poll that shares a pool with the loads waits behind them. If it waits for `maxLag`, no followed entry is served, so more loads
- * queue in front of the next poll, and the cache never recovers. With a limit, the loads wait here instead, and the pool's queue stays short.
+ * A poll that shares a connection pool with loads has to queue behind them. If it waits longer than `maxLag`, entries
+ * from those tables become stale, so even more loads queue ahead of the next poll and the cache never recovers. Making
+ * loads wait here keeps the pool's queue short.
  *
- * The limit works like a congestion window. There is none until a poll is late. Each late poll halves it. It doubles when a poll
- * answers in time, or when a whole window of loads has finished without holding a poll up. It ends when no load waits any more.
+ * The limit works like a congestion window. It takes effect when a poll is late, and halves with each further late
+ * poll. It doubles when a poll finishes on time, or when a full window of loads finishes without delaying a poll. It's
+ * lifted once no loads are waiting.
  */
 import { type CancelTimer, type Clock, setWaitingTimer } from '../async/clock.js'
 import { FOREVER } from '../input/duration.js'
 
-/** About three times a default pool of `pg`: the pool stays busy, and a poll waits for about three queries. */
+/**
+ * The initial concurrency limit, about three times the default `pg` pool size. This keeps the pool busy, while a poll
+ * only waits for about three rounds of queries.
+ */
 const FIRST_LIMIT = 32
 const MIN_LIMIT = 4
-/** If no load ends for this long, `FIRST_LIMIT` more start, because the running loads may be waiting for them, ms. */
+/**
+ * If no load finishes for this many milliseconds, another `FIRST_LIMIT` loads are started. This avoids a deadlock when
+ * running loads depend on queued ones.
+ */
 const STALL_TIMEOUT = 5000
 
-/** The place of one load, first in the queue and then among the running loads. */
+/** A load's reservation under the concurrency limit, held while it's queued and while it runs. */
 export interface Slot {
   /** Resolves when the load may start. */
   readonly granted: Promise<void>
@@ -32,31 +40,33 @@ interface Poll {
 export class LoadLimit {
   #limit = FOREVER
   #running = 0
-  /** The functions that start the waiting loads. The parts of a running page go first, so that the page can finish. */
+  /** Callbacks that start the queued loads. Nested loads (`parts`) go first so that their parent loads can finish. */
   readonly #waiting = { parts: new Set<() => void>(), others: new Set<() => void>() }
-  /** The poll that has not answered yet. */
+  /** The polling query that's currently in flight. */
   #poll: Poll | undefined
-  /** Whether a query has been late since `endPoll`. */
+  /** Whether any polling query has been late since the last `endPoll` call. */
   #wasLate = false
-  /** The duration of the fastest poll, ms. A distant database is slow without being busy. */
+  /**
+   * The fastest poll's duration, in milliseconds. This baseline keeps network latency from being mistaken for overload.
+   */
   #roundTrip: number | undefined
-  /** How many loads have finished without holding the poll up, since it was sent or the limit doubled. */
+  /** The number of loads that finished without delaying a poll, since the last poll was sent or the limit doubled. */
   #harmlessLoads = 0
   #cancelStallTimer: CancelTimer | undefined
 
-  /** @param lateAfter - how much longer than the fastest poll a poll may take, ms */
+  /** @param lateAfter - A poll is late if it takes this many milliseconds longer than the fastest poll. */
   constructor(
     private readonly clock: Required<Clock>,
     private readonly lateAfter: number,
   ) {}
 
-  /** Whether a load has to take a slot now. */
+  /** Whether the limit is in effect, so that new loads must acquire a slot. */
   isActive(): boolean {
     this.#checkPoll()
     return this.#limit < FOREVER
   }
 
-  /** Runs a query of the follower, and narrows the limit if it takes long. The follower runs one at a time. */
+  /** Times a polling query, and lowers the limit if it's slow. The follower runs these queries one at a time. */
   async measure<R>(query: () => Promise<R>): Promise<R> {
     const poll = { sentAt: this.clock.now(), isLate: false }
     this.#poll = poll
@@ -73,15 +83,19 @@ export class LoadLimit {
   }
 
   /**
-   * Widens the limit if all queries of a poll were on time. The caller has updated the lag: loads that start before that ask the
-   * database for entries that are about to be served again.
+   * Raises the limit if all of a poll's queries finished on time. Update the lag before calling this, or the released
+   * loads will query the database for entries that are about to become usable again.
    */
   endPoll(): void {
     if (!this.#wasLate) this.#widen()
     this.#wasLate = false
   }
 
-  /** @param isPart - whether another load waits for this one */
+  /**
+   * Queues a load for a slot.
+   *
+   * @param isPart - Whether this is a nested load that a parent load is waiting for.
+   */
   take(isPart: boolean): Slot {
     const queue = isPart ? this.#waiting.parts : this.#waiting.others
     let start!: () => void
@@ -105,7 +119,7 @@ export class LoadLimit {
     return { granted, release }
   }
 
-  /** Starts all waiting loads, because the follower is closed. */
+  /** Removes the limit and starts all queued loads. Called when the follower closes. */
   lift(): void {
     this.#poll = undefined
     this.#limit = FOREVER
@@ -119,7 +133,10 @@ export class LoadLimit {
     if (poll.isLate) this.#limit = Math.max(MIN_LIMIT, Math.min(FIRST_LIMIT, this.#limit / 2))
   }
 
-  /** @param isHarmless - whether no poll is under way, or the load started after that poll and has overtaken it */
+  /**
+   * @param isHarmless - Whether the finished load can't have delayed a poll: either none is in flight, or the load
+   *   started after it.
+   */
   #ended(isHarmless: boolean): void {
     this.#running--
     this.#cancelStallTimer?.()
@@ -135,7 +152,7 @@ export class LoadLimit {
     this.#admit()
   }
 
-  /** Starts waiting loads until `limit` of them run. */
+  /** Starts queued loads until `limit` loads are running. */
   #admit(limit = this.#limit): void {
     for (const queue of [this.#waiting.parts, this.#waiting.others]) {
       for (const start of queue) {

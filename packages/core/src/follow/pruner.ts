@@ -1,4 +1,6 @@
-/** Deletes old rows of a source's log now and then. Pruning runs beside the polls, which must not wait for it. */
+/**
+ * Periodically deletes old rows from the change log. Pruning runs in the background so that polls don't wait for it.
+ */
 import { systemClock } from '../async/clock.js'
 import { LONG_AGO } from '../input/duration.js'
 import type { Source } from './source.js'
@@ -8,7 +10,9 @@ const MAX_ROWS = 10_000
 export class Pruner {
   #dueAt = LONG_AGO
 
-  /** @param interval - the time between two calls of the source, unless it has more rows than one call deletes, ms */
+  /**
+   * @param interval - The time between prunes, in milliseconds. After a full batch, the next prune is due immediately.
+   */
   constructor(
     private readonly source: Pick<Source, 'prune'>,
     private readonly interval: number,

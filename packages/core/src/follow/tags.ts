@@ -1,13 +1,13 @@
 /**
- * Builds the tags that the application puts on its entries, and the tags that a change of rows invalidates.
+ * Builds the tags that the application attaches to entries, and the tags to invalidate when rows change.
  *
- * | an entry made of         | has the tags                    | and is invalidated by                  |
- * | ------------------------ | ------------------------------- | -------------------------------------- |
- * | the whole table          | `pg:posts`                      | every change                           |
- * | the rows with an author  | `pg:posts:author_id=7`          | a change of such a row                 |
- * |                          | and `pg:posts:*`                | a change whose rows are not known      |
+ * | Entry depends on  | Tags                   | Invalidated by                |
+ * | ----------------- | ---------------------- | ----------------------------- |
+ * | The whole table   | `pg:posts`             | Any change                    |
+ * | One author's rows | `pg:posts:author_id=7` | A change to a matching row    |
+ * |                   | and `pg:posts:*`       | A change to unidentified rows |
  *
- * Entries in a shared cache outlive a release, so the format of these tags must never change.
+ * Entries in a shared cache survive upgrades, so the tag format must never change.
  */
 
 /** Each kind of database has a prefix of this length, such as `pg:`. */
@@ -17,7 +17,7 @@ export function tableTag(prefix: string, table: string): string {
   return `${prefix}${table.replaceAll(':', '%3A')}`
 }
 
-/** Returns the tag of the table that a tag of `rowTags` belongs to. */
+/** Extracts the table tag from a row tag. For example, `pg:posts:id=7` becomes `pg:posts`. */
 export function tableTagIn(tag: string): string {
   const end = tag.indexOf(':', PREFIX_LENGTH)
   return end < 0 ? tag : tag.slice(0, end)

@@ -1,6 +1,7 @@
 /**
- * One connection, for queries or for the log. The application's `mysql2` does the login, TLS and framing, and only this file knows
- * that driver. Its own `createBinlogStream` drops the rows, so the request for the log is written here.
+ * Wraps a connection that either runs queries or streams the binary log. The application's `mysql2` handles login, TLS,
+ * and packet framing, and only this file calls that driver. The binary log request is implemented here because the
+ * driver's `createBinlogStream` discards row data.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { setBackgroundTimer } from '../async/clock.js'
@@ -9,8 +10,8 @@ import { isHeartbeat } from './binlog/events.js'
 import type { Position } from './binlog/position.js'
 
 /**
- * A connection of `mysql2` with callbacks. `stream`, `write`, `handlePacket` and `readBuffer` are not in its documentation, so they
- * are checked before use.
+ * A callback-style `mysql2` connection. `stream`, `write`, `handlePacket`, and `readBuffer` are undocumented, so their
+ * presence is checked before use.
  *
  * @see `lib/base/connection.js`, whose parser calls `this.handlePacket` for each packet, and `lib/packets/packet.js`
  */
@@ -23,7 +24,7 @@ interface Driver {
   resume(): void
   end(done: () => void): void
   destroy?(): void
-  /** Only a connection of a pool has this method. */
+  /** Only pooled connections have this method. */
   release?(): void
   write(bytes: Uint8Array): void
   handlePacket(packet?: { readBuffer?(): Uint8Array }): void
@@ -35,7 +36,7 @@ export interface Queryable {
 }
 
 const NEEDED_METHODS = ['handlePacket', 'write', 'query', 'on', 'pause', 'resume', 'end'] as const
-/** These options override whatever the application has configured. */
+/** Query options that return rows as arrays of strings, regardless of how the application configured the driver. */
 const AS_TEXT = {
   rowsAsArray: true,
   nestTables: false,
@@ -43,27 +44,35 @@ const AS_TEXT = {
   typeCast: (field: { string(encoding: string): string | null }): string => field.string('utf8') ?? '',
 }
 
-/** With more unread bytes than this, the socket is paused until a poll takes them. */
+/** When more than this many bytes are buffered, the socket is paused until a poll consumes them. */
 const PAUSE_BYTES = 2 * 1024 * 1024
-/** If a paused socket still delivers this many bytes, the connection is given up. */
+/** If more than this many bytes arrive after the socket is paused, the connection is closed to bound memory use. */
 const MAX_BYTES_WHILE_PAUSED = 64 * 1024 * 1024
-/** Without heartbeats, the server notices only at the next write that a reader has left. */
+/**
+ * The heartbeat interval. Without heartbeats, the server wouldn't notice a disconnected client until the next write.
+ */
 const HEARTBEAT_NANOSECONDS = 2_000_000_000
 /** MariaDB rewrites its own events for a reader that announces less than `MARIA_SLAVE_CAPABILITY_GTID`. */
 const MARIADB_CAPABILITY_GTID = 4
-/** A reader has to say that it knows of checksums. `NONE` concerns only the first event, which comes before any file's description. */
+/**
+ * Prepares a connection for streaming the binary log. The client must declare that it supports checksums. `NONE` only
+ * affects the first event, which precedes any format description event.
+ */
 const ANNOUNCE_READER = `set @master_binlog_checksum = 'NONE', @source_binlog_checksum = 'NONE',
   @master_heartbeat_period = ${HEARTBEAT_NANOSECONDS}, @source_heartbeat_period = ${HEARTBEAT_NANOSECONDS},
   @mariadb_slave_capability = ${MARIADB_CAPABILITY_GTID}`
 
 const COM_BINLOG_DUMP = 0x12
-/** Where the fields of that command begin. The packet's length comes first, and the flags after the offset stay 0. */
+/**
+ * Field offsets in a `COM_BINLOG_DUMP` packet. The packet length comes first, and the flags after `offset` are left at
+ * 0.
+ */
 const DUMP_FIELD = { command: 4, offset: 5, readerId: 11, file: 15 } as const
-/** The first byte of a packet says what it is. */
+/** Packet types, identified by the first byte. */
 const PACKET = { event: 0x00, error: 0xff } as const
 const ERROR_FIELD = { number: 1, message: 9 } as const
 
-/** The connections that followers have taken over. */
+/** Connections already used by a follower, to detect a `connect` function that returns the same one twice. */
 const taken = new WeakSet<Driver>()
 
 export class Connection implements Queryable {
@@ -80,11 +89,14 @@ export class Connection implements Queryable {
   ) {
     driver.on('error', (error) => this.#fail(error))
     driver.on('end', () => this.#fail(new Error('the server has closed the connection')))
-    // `followMysql`, `sync` and `close` keep the process alive for their callers.
+    // The socket shouldn't keep the process alive. `followMysql`, `sync`, and `close` do that while their callers wait.
     driver.stream?.unref?.()
   }
 
-  /** @param timeout - how long each answer is waited for, ms @throws CacheConfigError if `connect` returns something unsuitable */
+  /**
+   * @param timeout - The timeout for each response, in milliseconds.
+   * @throws `CacheConfigError` if `connect` doesn't return a supported connection.
+   */
   static async open(connect: () => unknown, timeout: number): Promise<Connection> {
     const opening = Promise.resolve(connect()).then((given) => new Connection(driverOf(given), timeout))
     try {
@@ -107,7 +119,7 @@ export class Connection implements Queryable {
     return within(this.timeout, answer)
   }
 
-  /** Asks for the log from this place on. The connection takes no query after that. */
+  /** Starts streaming the binary log at `from`. The connection can't run queries afterward. */
   async requestLog(from: Position): Promise<void> {
     await this.query(ANNOUNCE_READER)
     this.driver.handlePacket = (packet) => {
@@ -134,11 +146,11 @@ export class Connection implements Queryable {
   }
 
   close(): void {
-    // Without a goodbye, the server counts and may log an aborted connection.
+    // Disconnect gracefully, or the server counts this as an aborted connection and may log it.
     if (!this.isBroken) this.driver.end(() => undefined)
     this.#fail(new Error('the connection is closed'))
     this.driver.destroy?.()
-    // The driver closes only its own half of the socket, and would wait for a server that hangs.
+    // The driver only half-closes the socket, which would leave it open if the server is unresponsive.
     this.driver.stream?.destroy?.()
   }
 
@@ -147,7 +159,7 @@ export class Connection implements Queryable {
       this.#fail(errorOf(packet))
       return
     }
-    // Views of a plain array are cheaper to make than those of a `Buffer`.
+    // Subarrays are cheaper to create from a plain `Uint8Array` than from a `Buffer`.
     const event = new Uint8Array(packet.buffer, packet.byteOffset + 1, packet.length - 1)
     if (isHeartbeat(event)) return
     this.#events.push(event)
@@ -167,12 +179,13 @@ export class Connection implements Queryable {
 }
 
 function driverOf(given: unknown): Driver {
-  // A connection of `mysql2/promise` wraps one with callbacks.
+  // A `mysql2/promise` connection wraps a callback-style connection.
   const driver: Driver = Object(Object(given).connection ?? given)
   if ('getConnection' in driver) throw unsuitable('a pool')
   if (taken.has(driver)) throw unsuitable('the same connection twice')
   if (typeof driver.release === 'function') {
-    // The pool would lack two connections for ever, and its `end()` would wait for the one that reads the log.
+    // Reject pooled connections: the follower would hold two permanently, and `pool.end()` would hang on the one that
+    // streams the log.
     driver.release()
     throw unsuitable('a connection of a pool')
   }
@@ -182,7 +195,7 @@ function driverOf(given: unknown): Driver {
     try {
       driver.destroy?.()
     } catch {
-      // The error below says more than that of an unknown driver.
+      // Ignore cleanup failures, because the configuration error below is more helpful.
     }
     throw unsuitable(missing === undefined ? 'a connection with compress' : `something that lacks ${missing}`)
   }
@@ -204,7 +217,8 @@ function dumpCommand({ file, offset }: Position): Uint8Array {
   view.setUint32(0, packet.length - DUMP_FIELD.command, true)
   view.setUint8(DUMP_FIELD.command, COM_BINLOG_DUMP)
   view.setUint32(DUMP_FIELD.offset, offset, true)
-  // The server ends any other reader with the same id. Replicas seldom have one from the upper half.
+  // The server disconnects any other replication client with the same ID, so pick one from the upper half of the range,
+  // which replicas rarely use.
   view.setUint32(DUMP_FIELD.readerId, 2 ** 31 + Math.floor(Math.random() * 2 ** 31), true)
   packet.set(name, DUMP_FIELD.file)
   return packet
@@ -217,7 +231,10 @@ function errorOf(packet: Uint8Array): Error {
   return Object.assign(new Error(new Bytes(packet, ERROR_FIELD.message).text()), { errno })
 }
 
-/** Unlike `withTimeout`, this keeps no process alive, because nobody waits for a timed poll. */
+/**
+ * Applies a timeout. Unlike `withTimeout`, it doesn't keep the process alive, because no caller waits for background
+ * polls.
+ */
 function within<T>(timeout: number, answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const cancel = setBackgroundTimer(() => reject(new Error(`no answer within ${timeout} ms`)), timeout)

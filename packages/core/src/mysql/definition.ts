@@ -1,6 +1,6 @@
 /**
- * Reads the definition of one table. `information_schema` hides foreign keys from some accounts without a word, so they are taken
- * from `SHOW CREATE TABLE`, which answers in full or fails.
+ * Reads a table's definition. `information_schema` silently hides foreign keys from some accounts, so they're parsed
+ * from `SHOW CREATE TABLE`, which either returns everything or fails.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { Queryable } from './connection.js'
@@ -15,7 +15,7 @@ interface Column {
   readonly isVirtual: boolean
 }
 
-/** A foreign key by which a change of the parent changes rows of this table. */
+/** A foreign key whose `ON DELETE` or `ON UPDATE` action modifies rows in this table. */
 export interface ForeignKey {
   readonly columns: readonly string[]
   readonly parent: TableName
@@ -29,10 +29,10 @@ export interface Definition extends TableName {
   /** The table's `CREATE TABLE`; empty if it cannot be read. */
   readonly sql: string
   readonly columns: readonly Column[]
-  /** The number of columns in the log. */
+  /** The number of columns in the table's binary log rows, including hidden ones. */
   readonly width: number
   readonly foreignKeys: readonly ForeignKey[]
-  /** Why the log does not tell of all changes of the table. */
+  /** The setup error, if any, that prevents tracking every change to this table through the binary log. */
   readonly problem: Error | undefined
 }
 
@@ -43,15 +43,18 @@ const FOREIGN_KEY = new RegExp(
   'gm',
 )
 const ANY_FOREIGN_KEY = new RegExp(`^ +(CONSTRAINT ${NAME} )?FOREIGN KEY `, 'gm')
-/** Other engines show changes before they are logged. With system versioning, MariaDB logs a deletion as an update. */
+/**
+ * Matches ordinary InnoDB tables, the only supported kind. Other engines make changes visible before logging them, and
+ * MariaDB's system versioning logs deletes as updates.
+ */
 const PLAIN_INNODB = /^\) (\/\*.*\*\/ )?ENGINE=InnoDB(?!.*(SYSTEM VERSIONING|SEQUENCE=1))/m
-/** MariaDB appends a hidden column for each such key. */
+/** Matches hash-based unique keys. MariaDB appends a hidden column for each one. */
 const HASHED_KEY = /^ +UNIQUE KEY .* USING HASH/gm
 
 /**
- * A table that is missing or may not be read gets a definition with a problem.
+ * Reads a table's definition. If the table is missing or access is denied, it sets `problem` instead of throwing.
  *
- * @param known - is returned if the table's SQL is still the same, which saves a query
+ * @param known - The previous definition, which is reused to save a query if the `CREATE TABLE` text is unchanged.
  */
 export async function readDefinition(
   connection: Queryable,
@@ -106,7 +109,7 @@ function problemOf(table: TableName, sql: string, server: Server): Error | undef
   return new MysqlSetupError(`binlog_do_db or binlog_ignore_db keeps ${identifier} out of the log: remove that filter`)
 }
 
-/** Returns the table's problem. Throws an error that does not concern this table alone. */
+/** Converts a table-specific server error to a setup error, and rethrows any other error. */
 function explain(error: unknown, identifier: string, { account }: Server): Error {
   if (isServerError(error, 'ER_NO_SUCH_TABLE', 'ER_BAD_DB_ERROR', 'ER_WRONG_DB_NAME', 'ER_WRONG_TABLE_NAME')) {
     return new MysqlSetupError(`the table ${identifier} does not exist: create it, or correct the option tables`)

@@ -1,8 +1,9 @@
 /**
- * The tables whose events matter: the followed ones, and all whose changes cascade into them.
+ * Models the tables to watch in the binary log: the followed tables, plus any whose changes cascade into them.
  *
- * InnoDB carries out `ON DELETE` and `ON UPDATE` by itself, so the log has only the parent's row. Of the children that are deleted
- * with it, only the values in that foreign key are known. After any other cascade, all rows of the child count as changed.
+ * InnoDB applies `ON DELETE` and `ON UPDATE` actions internally, so only the parent row is logged. For a cascading
+ * delete, only the child rows' foreign key values are known. For any other cascade, the whole child table is treated as
+ * changed.
  *
  * @see https://bugs.mysql.com/bug.php?id=32506, and "Replication and Foreign Keys" in MariaDB's documentation
  */
@@ -15,21 +16,21 @@ import type { Definition, ForeignKey } from './definition.js'
 import { type Fold, identifierOf, type TableName } from './names.js'
 import { type FollowedColumn, spellerOf } from './spelling.js'
 
-/** A table whose events are read. */
+/** A table whose binary log events are processed, because it's followed or cascades into a followed table. */
 export interface Watched extends Definition {
-  /** Stands for the definition. */
+  /** A hash of the table's definition, used to detect schema changes. */
   readonly digest: string
   readonly followed: Map<string, FollowedColumn>
   readonly parents: Watched[]
   readonly cascades: Cascade[]
 }
 
-/** A foreign key as its parent sees it. Columns are given by their places. */
+/** A foreign key from the parent table's point of view. Columns are identified by index. */
 export interface Cascade extends Pick<ForeignKey, 'onDelete' | 'onUpdate'> {
   readonly child: Watched
   readonly columns: readonly number[]
   readonly referenced: readonly number[]
-  /** For the child's columns whose cells can be taken from the parent's row, by their names, the places in that row. */
+  /** Maps child column names to indexes in the parent row, for columns whose values can be inferred from that row. */
   readonly placesInParent: ReadonlyMap<string, number>
 }
 
@@ -38,7 +39,7 @@ export interface MysqlTable extends TableState {
   readonly watched: Watched
 }
 
-/** A row is deleted, or the columns at these places change. */
+/** A change to a row: either a deletion, or the indexes of the updated columns. */
 type RowChange = 'deleted' | readonly number[]
 
 const HIDDEN = -1
@@ -49,8 +50,8 @@ export class Layout {
   readonly #byIdentifier: ReadonlyMap<string, Watched>
 
   /**
-   * @param tables - the followed tables, each with its name on the server
-   * @param definitions - of those tables and of all their ancestors
+   * @param tables - Maps each followed table to its name on the server.
+   * @param definitions - The definitions of those tables and all their foreign key ancestors.
    */
   constructor(
     tables: ReadonlyMap<Table, TableName>,
@@ -74,18 +75,19 @@ export class Layout {
   }
 }
 
-/** Returns a hash that differs if the table has to be read in another way. */
+/** Hashes the parts of a table's definition that affect how its events are interpreted. */
 export function digestOf({ sql, columns, problem }: Definition): string {
   return hashOf(JSON.stringify([sql, columns, problem?.message]))
 }
 
-/** Returns the tables that foreign keys may change after this change of a row. */
+/** Returns the tables that a row change may cascade into through foreign keys. */
 export function cascadesOf(table: Watched, change: RowChange, seen = new Set<Watched | Cascade>()): Watched[] {
   return table.cascades.flatMap((cascade) => {
     if (!fires(cascade, change)) return []
     const { child, columns, onDelete } = cascade
     const deletes = change === 'deleted' && onDelete === 'deleted'
-    // Keys may form a circle. All deletions in a table have the same effects, while those of an update depend on its key.
+    // Foreign keys can form cycles. Visit deletes once per table, because they all have the same effect, and updates
+    // once per foreign key.
     const step = deletes ? child : cascade
     if (seen.has(step)) return []
     seen.add(step)
@@ -93,7 +95,7 @@ export function cascadesOf(table: Watched, change: RowChange, seen = new Set<Wat
   })
 }
 
-/** Returns these tables, and all that any change of them may cascade into. */
+/** Returns these tables, plus every table that their changes can cascade into. */
 export function withDescendants(tables: readonly Watched[]): Set<Watched> {
   const reached = new Set(tables)
   for (const { cascades } of reached) for (const { child } of cascades) reached.add(child)
@@ -118,8 +120,9 @@ function link(child: Watched, key: ForeignKey, parent: Watched): void {
 }
 
 /**
- * The parent's cell stands for the child's only if both columns have one type and collation. InnoDB matches two ENUMs by their numbers,
- * for example, whatever their labels are. The log may lack a virtual column.
+ * Finds the child columns whose values can be read from the parent row. Both columns must have the same type and
+ * collation: for example, InnoDB matches ENUMs by number even if their labels differ. Virtual columns are skipped
+ * because the log may omit them.
  */
 function placesInParent(child: Watched, { columns, referenced }: ForeignKey, parent: Watched): Map<string, number> {
   const places = new Map<string, number>()
@@ -141,7 +144,8 @@ function followTable({ name, columns }: Table, watched: Watched): MysqlTable {
     ...columns.map((column) => followColumn(name, watched, column)),
   ]
   return {
-    // A process finds the keys of its own columns only, so followers of other columns must not share its cursor.
+    // Include the columns, because a follower only extracts values for its own columns and so can't share a cursor with
+    // one that tracks others.
     relation: JSON.stringify([watched.database, watched.name, ...[...columns].sort()]),
     fingerprint: hashOf([...lineage].map(({ digest }) => digest).join()),
     problem: problems.find((problem) => problem !== undefined),
@@ -149,7 +153,7 @@ function followTable({ name, columns }: Table, watched: Watched): MysqlTable {
   }
 }
 
-/** Adds a column to the followed ones, or returns why it cannot be followed. */
+/** Starts tracking a column's values, or returns an error that explains why it's unsupported. */
 function followColumn(table: string, { columns, followed }: Watched, name: string): Error | undefined {
   const refused = (why: string): Error =>
     new CacheConfigError(`${quoted(table)} cannot be followed by ${quoted(name)}, because ${why}`)
@@ -163,7 +167,10 @@ function followColumn(table: string, { columns, followed }: Watched, name: strin
   return undefined
 }
 
-/** A column that the account does not see may be at any place. */
+/**
+ * Returns the indexes of the named columns. If one is hidden from this account, its position is unknown, so all indexes
+ * are returned.
+ */
 function placesOf({ columns }: Watched, names: readonly string[]): number[] {
   const places = names.map((name) => columns.findIndex((column) => column.name.toLowerCase() === name.toLowerCase()))
   return places.includes(HIDDEN) ? [...columns.keys()] : places

@@ -27,15 +27,18 @@ import { endOfFile, endOfLog, preparedXids, type Server } from './server.js'
 import type { LogEnd, Visibility } from './visibility.js'
 
 /**
- * A file that is longer than this holds a transaction. The events that begin a file take about 300 bytes, plus 16 for
- * each server that has ever written.
+ * A log file larger than this is assumed to contain a transaction. A file's header events take about 300 bytes, plus 16
+ * for each server that has ever written to the log.
  */
 const MAX_NEW_FILE_BYTES = 16 * 1024
-/** How long InnoDB gets to finish a logged one-phase commit, ms. Even a full-text index usually needs only a few ms. */
+/**
+ * How long to allow for InnoDB to finish a logged one-phase commit, in milliseconds. It usually takes only a few, even
+ * with a full-text index.
+ */
 const ONE_PHASE_WAIT = 2000
 
 export class MariaDbVisibility implements Visibility {
-  /** A bookmark after a one-phase commit, and the time from which the cursor may move to that bookmark. */
+  /** A log position after a one-phase commit, and the earliest time at which the cursor can advance to it. */
   #postponed: { readonly next: Bookmark; readonly until: number } | undefined
 
   constructor(
@@ -96,7 +99,10 @@ export class MariaDbVisibility implements Visibility {
     return reader.rotationsAndCheckpoints.some(isInEarlierFile) || reader.starts.some(isInEarlierFile)
   }
 
-  /** Returns how far the log is visible, apart from one-phase commits, if the reader is at the snapshot position. */
+  /**
+   * Returns the position up to which commits are visible to queries, ignoring one-phase commits. The reader must be at
+   * MariaDB's reported snapshot position.
+   */
   async #nextBookmark(from: Bookmark, reader: LogReader): Promise<Bookmark> {
     const { position, isRotating, checkpointedFile = position.file } = reader
     if (isRotating || (await this.#hasUnfinishedXa(reader))) return from

@@ -1,14 +1,14 @@
-/** The names of tables, and how SQL spells them. */
+/** Helpers for normalizing and quoting MySQL table names. */
 
 export interface TableName {
   readonly database: string
   readonly name: string
 }
 
-/** Spells the name of a table or database as the server compares it, which depends on `lower_case_table_names`. */
+/** Normalizes the case of a table or database name according to the server's `lower_case_table_names` setting. */
 export type Fold = (name: string) => string
 
-/** Inside backticks only a backtick has a meaning, under each `sql_mode`. */
+/** Quotes an identifier. Only backticks need escaping, regardless of `sql_mode`. */
 export function quoteName(name: string): string {
   return `\`${name.replaceAll('`', '``')}\``
 }
@@ -17,7 +17,7 @@ export function identifierOf({ database, name }: TableName): string {
   return `${quoteName(database)}.${quoteName(name)}`
 }
 
-/** @param parts - the table's name, after that of its database if that is given */
+/** @param parts - Either `[table]` or `[database, table]`. */
 export function tableNameOf(parts: readonly string[], defaultDatabase: string, fold: Fold): TableName {
   return { database: fold(parts.at(-2) ?? defaultDatabase), name: fold(parts.at(-1)!) }
 }

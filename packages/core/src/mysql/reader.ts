@@ -1,16 +1,16 @@
 /**
- * Turns the events of the binary log into the keys of changed rows, and records the positions that `Visibility` needs.
- * The reader does no I/O, and skips nothing that it does not understand:
+ * Converts binary log events to changed row keys (such as `id=7`), and records the positions that `Visibility` needs.
+ * The reader does no I/O. When it can't parse something, it invalidates more broadly instead of skipping it:
  *
- * | what cannot be read           | counts as                                                |
- * | ----------------------------- | -------------------------------------------------------- |
- * | a value                       | a change for all entries that are tagged by its column   |
- * | rows, or their table's shape  | a change of the table, and of those it cascades into     |
- * | any other event               | a change of all tables                                   |
- * | the position of an event      | the loss of the follower's place in the log, so a reset  |
+ * | Unreadable data         | What gets invalidated                                 |
+ * | ----------------------- | ----------------------------------------------------- |
+ * | A value                 | All entries tagged by that column                     |
+ * | Rows or their table map | The table, and the tables that it cascades into       |
+ * | Any other event         | All tables                                            |
+ * | An event's position     | All tables, and the follower picks a new log position |
  *
- * The *layout* holds the definitions of the *watched* tables: the followed ones, and those whose changes cascade into
- * them. The `place` of a column is its index in a row.
+ * The *layout* holds the definitions of the *watched* tables: the followed tables, plus any whose changes cascade into
+ * them. A column's `place` is its index in a row.
  */
 
 import type { Bytes } from './binlog/bytes.js'
@@ -37,7 +37,7 @@ import { effectOf } from './statements.js'
 /** The reader tells this observer which tables may no longer match their definitions in the layout. */
 export interface SchemaObserver {
   mayBeAltered(table: Watched): void
-  /** The log refers to the table by this number. */
+  /** Reports the numeric ID that the binary log currently uses for the table. */
   sawTableId(table: Watched, id: number): void
 }
 
@@ -46,20 +46,23 @@ export interface SchemaObserver {
  * unfinished commits than there are positions, the cursor stays where it is.
  */
 const KEPT_STARTS = 10_000
-/** Rows follow their table map closely, so older maps can be dropped. */
+/** The limit on remembered table maps. Rows events come soon after their table map, so older maps can be dropped. */
 const MAX_TABLE_MAPS = 10_000
-/** A longer statement is not searched for names, because that would hold up the event loop. */
+/** Statements longer than this aren't searched for table names, to avoid blocking the event loop. */
 const MAX_STATEMENT_BYTES = 256 * 1024
-/** Comparing longer cells would hold up the event loop. No key of InnoDB is as long. */
+/**
+ * Cells longer than this are assumed to have changed, because comparing them would block the event loop. InnoDB index
+ * keys are always shorter.
+ */
 const MAX_COMPARED_BYTES = 4096
 
 export class LogReader {
   readonly changes: Changes<Watched> = new Changes()
   /** Where the next event begins. */
   position: Position
-  /** The position from which `changes` holds all changes that were read. */
+  /** The start of the log range that `changes` covers. */
   from: Position
-  /** The starts of the latest transactions since `from`, in any table. */
+  /** The start positions of the most recent transactions since `from`, whichever tables they changed. */
   starts: Position[] = []
   /**
    * Whether MariaDB's latest checkpoint names an earlier file than its own, and no transaction has followed it. Commits
@@ -77,8 +80,8 @@ export class LogReader {
   endsInCheckpoint = false
   #lastOnePhaseCommit: Position | undefined
   /**
-   * Whether an event's position was unreadable or went backwards, or the file was replaced. The reader is then of no
-   * use.
+   * Whether the reader has lost its position and must be discarded. This happens if an event's position is unreadable
+   * or moves backward, or if the log file was replaced.
    */
   isLost = false
   /** The start of the transaction that is being read, or of its latest event that was not understood. */
@@ -112,7 +115,7 @@ export class LogReader {
     return this.#lastOnePhaseCommit !== undefined && compare(this.#lastOnePhaseCommit, this.from) >= 0
   }
 
-  /** Forgets what the cursor has passed. */
+  /** Discards everything recorded before `from`, because the follower has already processed it. */
   forgetBefore(from: Position): void {
     this.from = from
     this.starts = this.starts.filter((start) => compare(start, from) >= 0)
@@ -199,7 +202,7 @@ export class LogReader {
     if (this.starts.length > 2 * KEPT_STARTS) this.starts = this.starts.slice(-KEPT_STARTS)
   }
 
-  /** Whether the transaction is before the cursor, because another process has invalidated it. */
+  /** Whether the current transaction precedes the cursor, which means that another process has already handled it. */
   #isPassed(): boolean {
     return compare(this.#transaction, this.from) < 0
   }
@@ -246,7 +249,7 @@ export class LogReader {
     for (const child of cascadesOf(table, moved)) this.changes.add(child, this.#transaction, null)
   }
 
-  /** Whether the parent's rows can narrow down what a foreign key changes in its child. */
+  /** Whether parsing the parent's rows can narrow down which child rows a cascade affects. */
   #needsParentRows({ child, onDelete, onUpdate }: Cascade, { action }: RowsFormat): boolean {
     if (action === 'update') return onUpdate
     const needsKeys = child.followed.size > 0 && !this.changes.isWhole(child, this.#transaction)
@@ -254,9 +257,9 @@ export class LogReader {
   }
 
   /**
-   * Records what the deletion of `parents` changes through one foreign key. Keys are known at most for the child table,
-   * so the tables to which the change cascades further count as wholly changed. That includes the child, if foreign
-   * keys lead back to it.
+   * Records the effects of deleting `parents` through one foreign key. Row values can only be inferred for the direct
+   * child table, so tables further down the cascade are treated as entirely changed. That includes the child itself if
+   * the foreign keys form a cycle.
    */
   #cascadeDeletion(cascade: Cascade, parents: readonly Row[]): void {
     const { child, columns, onDelete } = cascade
@@ -269,8 +272,8 @@ export class LogReader {
   }
 
   /**
-   * Records a change of all rows of these tables and of their descendants by foreign keys. `mayAlter` applies to the
-   * descendants too, because renaming a table or a column also alters the foreign keys of its children.
+   * Marks these tables and their foreign key descendants as entirely changed. `mayAlter` also applies to descendants,
+   * because renaming a table or column alters the foreign keys that reference it.
    */
   #changeWhole(tables: readonly Watched[], mayAlter: boolean): void {
     for (const table of withDescendants(tables)) {

@@ -1,8 +1,8 @@
 /**
- * Keeps the layout up to date, and asks the server only for the tables that are in doubt.
+ * Keeps table definitions up to date, querying the server only for tables that may have changed.
  *
- * There is no history of schemas, so rows near an `ALTER TABLE` may be read with the wrong columns. That does no harm: both the
- * statement and the table's new fingerprint invalidate the whole table.
+ * No schema history is kept, so rows logged around an `ALTER TABLE` may be parsed with the wrong columns. That's safe,
+ * because both the statement and the table's new fingerprint invalidate the whole table.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 import { partsOf, type Table } from '../follow/tables.js'
@@ -17,13 +17,16 @@ import type { Server } from './server.js'
 export class Schema implements SchemaObserver {
   readonly #tables: ReadonlyMap<Table, TableName>
   #layout: Layout | undefined
-  /** The identifiers of the tables whose SQL has to be compared. */
+  /** The tables whose `CREATE TABLE` text must be checked for changes on the next refresh. */
   readonly #doubted = new Set<string>()
-  /** The identifiers of the tables that have to be read anew. Their columns may have been read between an `ALTER` and its undoing. */
+  /**
+   * The tables to reload even if their `CREATE TABLE` text is unchanged, because their columns may have been read
+   * between an `ALTER` and a second one that reverted it.
+   */
   readonly #altered = new Set<string>()
   readonly #tableIds = new Map<string, number>()
 
-  /** @throws CacheConfigError if the database of a table is not known */
+  /** @throws `CacheConfigError` if a table name is unqualified and the connection has no default database. */
   constructor(
     private readonly connection: Queryable,
     private readonly server: Server,
@@ -36,19 +39,25 @@ export class Schema implements SchemaObserver {
     this.#altered.add(identifierOf(table))
   }
 
-  /** A table gets a new id whenever the server opens it anew, as after an `ALTER TABLE` that is not logged. */
+  /**
+   * Schedules a recheck when a table's ID changes. The server assigns a new ID whenever it reopens a table, such as
+   * after an unlogged `ALTER TABLE`.
+   */
   sawTableId(table: TableName, id: number): void {
     const identifier = identifierOf(table)
     if (this.#tableIds.get(identifier) !== id) this.#doubted.add(identifier)
     this.#tableIds.set(identifier, id)
   }
 
-  /** For a follower that leaves out a part of the log. */
+  /** Schedules a recheck of every table. Used when the follower skips part of the log and may have missed DDL. */
   doubtAll(): void {
     for (const table of this.#layout?.watched ?? []) this.#doubted.add(identifierOf(table))
   }
 
-  /** A problem can end without a trace in the table's events, as by a grant. */
+  /**
+   * Schedules a reload of tables with setup errors, because a fix such as a `GRANT` doesn't show up in the table's
+   * events.
+   */
   doubtProblems(): void {
     for (const table of this.#layout?.watched ?? []) if (table.problem) this.mayBeAltered(table)
   }

@@ -1,18 +1,21 @@
-/** What the follower asks a server apart from its tables and its log. MySQL and MariaDB differ here. */
+/** Queries a server's identity, settings, and binary log status, handling the differences between MySQL and MariaDB. */
 import type { Position } from './binlog/position.js'
 import type { Queryable } from './connection.js'
 import { isServerError, MysqlSetupError } from './errors.js'
 import { type Fold, quoteName } from './names.js'
 
 export interface Identity {
-  /** Differs after a restart or a failover. Positions of different sources cannot be compared. */
+  /**
+   * Identifies the server instance, and changes after a restart or failover. Log positions from different instances
+   * aren't comparable.
+   */
   readonly source: string
   readonly isMariaDb: boolean
   /** The statement that shows the end of the log and its filters. */
   readonly showLog: string
   /** The connection's default database; empty if it has none. */
   readonly database: string
-  /** The connection's account, as `GRANT` takes it. */
+  /** The connection's account, formatted for a `GRANT` statement. */
   readonly account: string
   readonly fold: Fold
 }
@@ -21,32 +24,40 @@ export interface Server extends Identity {
   isLogged(database: string): boolean
 }
 
-/** The value that each setting needs if the server has it, and whether it can be set without a restart. */
+/** The required value of each server setting (where it exists), and whether it can be changed without a restart. */
 const SETTINGS = [
   { name: 'log_bin', needed: 'ON', isDynamic: false },
   // Without this setting, which has two names, a replica leaves the primary's changes out of its log.
   { name: 'log_slave_updates', needed: 'ON', isDynamic: false },
   { name: 'log_replica_updates', needed: 'ON', isDynamic: false },
-  // A log that MariaDB keeps inside of InnoDB has no positions of this kind.
+  // MariaDB's InnoDB-based binary log doesn't have the file positions that the follower relies on.
   { name: 'binlog_storage_engine', needed: '', isDynamic: false },
   { name: 'binlog_format', needed: 'ROW', isDynamic: true },
   { name: 'binlog_order_commits', needed: 'ON', isDynamic: true },
-  // Without this setting, MariaDB moves its position before the last commits of a group are visible.
+  // Without this setting, MariaDB advances its reported log position before a whole group commit is visible.
   { name: 'binlog_optimize_thread_scheduling', needed: 'ON', isDynamic: false },
   { name: 'binlog_transaction_compression', needed: 'OFF', isDynamic: true },
   { name: 'log_bin_compress', needed: 'OFF', isDynamic: true },
 ] as const
-/** Hosted services let no account change these settings by SQL, and have no file for them. */
+/**
+ * A hint for setup errors, because hosted services don't allow changing binary log settings through SQL or a
+ * configuration file.
+ */
 const IF_HOSTED = `For RDS, Aurora, Cloud SQL or Azure, see "Hosted services" in mtaio's docs/mysql.md`
 
 /**
- * `SHOW CREATE TABLE` depends on the mode and the quotes, and a low limit would cut off the lists of columns and settings. Inside a
- * transaction, MariaDB may report an old end of the log.
+ * Normalizes session settings. `SHOW CREATE TABLE` output depends on the SQL mode and quoting, and a low
+ * `sql_select_limit` would truncate column and setting lists. Autocommit is needed because MariaDB may report an
+ * outdated log position inside a transaction.
  */
 const PREPARE =
   "set names utf8mb4, autocommit = 1, sql_mode = '', sql_quote_show_create = 1, sql_select_limit = 1000000"
 
-/** Prepares a new connection, and returns which server it has reached. @throws MysqlSetupError for a server that cannot be followed */
+/**
+ * Initializes a new connection and identifies the server that it reached.
+ *
+ * @throws `MysqlSetupError` if the server is unsupported.
+ */
 export async function identify(connection: Queryable): Promise<Identity> {
   const [version = '', comment = ''] = await firstRow(connection, 'select @@version, @@version_comment')
   const isMariaDb = version.includes('MariaDB')
@@ -60,7 +71,8 @@ export async function identify(connection: Queryable): Promise<Identity> {
     throw new MysqlSetupError(`MySQL ${version} cannot be followed: upgrade to MySQL 8.0 or later`)
   }
   await connection.query(PREPARE)
-  // The time and the uptime are both those of the statement's start, so their difference is constant.
+  // The current time and the uptime are both taken at the start of the statement, so their difference is a stable
+  // server start time.
   const [database = '', user = '', lowerCase, ...instance] = await firstRow(
     connection,
     `select database(), current_user(), @@lower_case_table_names,
@@ -95,9 +107,10 @@ export async function checkSettings(connection: Queryable, { isMariaDb }: Identi
   const names = SETTINGS.map(({ name }) => `'${name}'`).join()
   const rows = await connection.query(`show global variables where variable_name in (${names}, 'gtid_slave_pos')`)
   const values = new Map(rows.map(([name, value]) => [name, value]))
-  // MariaDB has the setting off by default, which does no harm on a server that has never applied a primary's change.
+  // MariaDB disables `log_slave_updates` by default, which is harmless on a server that has never been a replica.
   if (values.get('log_slave_updates') === 'OFF' && values.get('gtid_slave_pos') === '') {
-    // The changes of a MySQL primary have no GTIDs of MariaDB's kind, so they leave that position empty.
+    // Also check for running replication, because a MySQL primary doesn't send MariaDB GTIDs and so leaves
+    // `gtid_slave_pos` empty.
     const [_name, running] = await firstRow(connection, "show status like 'Slaves_running'")
     if (running === '0') values.delete('log_slave_updates')
   }
@@ -112,7 +125,10 @@ export async function checkSettings(connection: Queryable, { isMariaDb }: Identi
   throw new MysqlSetupError(`${text}. ${IF_HOSTED}`, sql)
 }
 
-/** Adds the cure to an error which says that the account may not read the log. Returns any other error as it is. */
+/**
+ * Converts an access-denied error for the binary log to a setup error with the required `GRANT`. Returns other errors
+ * unchanged.
+ */
 export function explainDenial(error: unknown, { account }: Identity): unknown {
   if (!isServerError(error, 'ER_SPECIFIC_ACCESS_DENIED_ERROR', 'ER_ACCESS_DENIED_ERROR')) return error
   const sql = `grant replication slave, replication client on *.* to ${account};`
@@ -120,11 +136,11 @@ export function explainDenial(error: unknown, { account }: Identity): unknown {
 }
 
 /**
- * Returns a place after all commits that are visible.
+ * Returns a log position that comes after every commit that's visible to queries.
  *
- * On MariaDB the commits before that place are visible, too: it moves `binlog_snapshot_position` under the lock under which it
- * commits. `MariaDbVisibility` handles the exceptions: a rotation, its checkpoint and a one-phase commit each move the position at once, and
- * `endOfFile` and `preparedXids` describe two more.
+ * On MariaDB, all commits before that position are normally visible too, because it updates `binlog_snapshot_position`
+ * under its commit lock. `MariaDbVisibility` handles the exceptions: log rotations, their checkpoints, and one-phase
+ * commits all advance the position immediately. See `endOfFile` and `preparedXids` for two more.
  *
  * @see `trx_group_commit_leader` in MariaDB's `sql/log.cc`
  */
@@ -134,8 +150,9 @@ export async function endOfLog(connection: Queryable, server: Identity): Promise
 }
 
 /**
- * Returns how far the log has been written. MariaDB's `endOfLog` can be beyond that: a commit that finishes after a rotation sets
- * its offset in the old file, beside the name of the new one. The next commit or checkpoint corrects it.
+ * Returns how far the log has been written. On MariaDB, `endOfLog` can be beyond this: if a commit finishes after a log
+ * rotation, the server reports its offset in the old file with the new file's name. The next commit or checkpoint
+ * corrects that.
  */
 export async function endOfFile(connection: Queryable, { showLog }: Identity): Promise<Position> {
   return positionOf(await firstRow(connection, showLog))
@@ -157,12 +174,13 @@ function positionOf([file, offset]: readonly string[]): Position {
 }
 
 /**
- * Returns at most how many of MySQL's last transactions before `endOfLog` are not yet visible.
+ * Returns an upper bound on the number of transactions before `endOfLog` that MySQL hasn't yet made visible to queries.
  *
- * A transaction of MySQL owns its GTID, or counts as anonymous, from before it is logged until after it is visible. The unfinished
- * ones are the last ones, because commits keep the order of the log.
+ * A MySQL transaction owns its GTID, or is counted as anonymous, from before it's logged until after it's visible.
+ * Transactions commit in log order, so the unfinished ones are always last.
  *
- * @see `process_commit_stage_queue` in MySQL's `sql/binlog.cc`, which commits in the engines before it calls `update_commit_group`
+ * @see `process_commit_stage_queue` in MySQL's `sql/binlog.cc`, which commits in the engines before it calls
+ *   `update_commit_group`
  */
 export async function countUnfinished(connection: Queryable): Promise<number> {
   const [anonymous, owned = '', keepsOrder] = await firstRow(

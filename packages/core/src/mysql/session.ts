@@ -1,20 +1,20 @@
 /**
- * Polls one server. A poll asks where the binary log ends, and reads the log up to there on a second connection.
+ * Polls one server. Each poll asks where the binary log ends, and reads up to that position on a second connection.
  *
- * The timeline of a commit has a gap:
+ * A commit appears in the log before queries can see it:
  *
- * 1. The server writes the transaction to the log, and sends it to the log's readers.
- * 2. It may wait for the disk, or for a replica. Queries still see the old rows.
+ * 1. The server writes the transaction to the log and sends it to replication clients.
+ * 2. It may wait for the disk or a replica. Queries still see the old rows.
  * 3. InnoDB makes the transaction visible.
- * 4. The writer gets its answer.
+ * 4. The writer receives its response.
  *
- * If a follower invalidated only at step 1, a load at step 2 would store the old row for good. So the cursor moves past
- * a transaction only if the transaction was visible before its invalidation began. Until then, each poll invalidates
- * its rows again. `Visibility` says how far the log is visible. A `sync()` after step 4 always covers the transaction,
- * because the transaction then lies before the end of the log.
+ * If the follower only invalidated at step 1, a load at step 2 would cache a stale row that's never invalidated. The
+ * cursor therefore only moves past a transaction that was visible before its invalidation began. Until then, every poll
+ * invalidates its rows again. `Visibility` determines how much of the log is visible. A `sync()` after step 4 always
+ * covers the transaction, because it's in the log by then.
  *
- * A *bookmark* is the position at which the next poll begins. It is *settled* if all commits before it are known to be
- * visible. A follower *loses its place* if it cannot read the log from its bookmark, as after a purge.
+ * A *bookmark* is the position where the next poll starts. It's *settled* if all commits before it are known to be
+ * visible. A follower *loses its place* if it can't read from its bookmark, for example because the log was purged.
  */
 import { setBackgroundTimer, systemClock } from '../async/clock.js'
 import type { Catalog, LogPosition, Poll } from '../follow/source.js'
@@ -33,17 +33,19 @@ export interface MysqlPoll extends Poll {
   readonly catalog: Catalog<MysqlTable>
 }
 
-/** The result of reading the log to its end: the reader with the changes, and in `next` where the next poll begins. */
+/**
+ * The result of reading to the end of the log. `reader` holds the changes, and `next` is where the next poll starts.
+ */
 interface Reading {
   readonly reader: LogReader
   readonly next: Bookmark
 }
 
-/** How often the settings, and the tables that have a problem, are checked again, ms. */
+/** How often to recheck the server settings and any tables with setup errors, in milliseconds. */
 const RECHECK_INTERVAL = 1000
 /**
- * How often a follower without a usable cursor checks whether the commits under way have finished, and the pause
- * between two checks, ms.
+ * How many times a follower without a usable cursor checks whether in-flight commits have finished, and the delay
+ * between checks in milliseconds.
  */
 const SETTLING = { attempts: 50, pause: 20 } as const
 
@@ -55,7 +57,7 @@ export class Session {
   readonly #schema: Schema
   readonly #visibility: Visibility
   #stream: LogStream | undefined
-  /** The schema knows of all DDL before this place. */
+  /** The log position up to which `#schema` reflects all DDL statements. */
   #schemaAsOf: Position | undefined
   #checkedAt = systemClock.now()
 
@@ -82,11 +84,12 @@ export class Session {
   async poll(since: LogPosition | undefined): Promise<MysqlPoll> {
     await this.#recheck()
     const { source } = this.server
-    // A cursor of another server is never used, not even by its GTID: a new primary may lack commits that are cached.
+    // Never resume from another server's cursor, even by GTID: a new primary may be missing commits whose data is
+    // already cached.
     const from = since?.source === source ? bookmarkOf(since.snapshot) : undefined
     const continued = from && (await this.#read(from))
-    // A new place can be lost at once, so try twice. MariaDB's snapshot position moves back if a checkpoint has moved
-    // it past an unfinished commit, and that commit then finishes.
+    // Try twice, because a new starting position can become invalid immediately. MariaDB's snapshot position moves
+    // backward if a checkpoint advanced it past an unfinished commit that then finishes.
     const reading = continued ?? (await this.#findPlace()) ?? (await this.#findPlace())
     if (reading === undefined) throw new Error('the server does not send the end of its binary log')
     const { reader, next } = reading
@@ -117,7 +120,7 @@ export class Session {
     this.#checkedAt = systemClock.now()
   }
 
-  /** Reads to the end of the log. Returns `undefined` if the place is lost. */
+  /** Reads to the end of the log. Returns `undefined` if reading can't resume at `from`. */
   async #read(from: Bookmark): Promise<Reading | undefined> {
     const logEnd = await this.#visibility.findEnd(from, this.#stream?.reader)
     const end = logEnd.position
@@ -142,7 +145,10 @@ export class Session {
     return compare(position, end) <= 0 || compare(position, await endOfFile(this.control, this.server)) <= 0
   }
 
-  /** Finds a place near the end of the log, where commits may be under way whose rows the follower has not read. */
+  /**
+   * Picks a starting position near the end of the log, allowing for in-flight commits whose rows the follower hasn't
+   * read.
+   */
   async #findPlace(): Promise<Reading | undefined> {
     let reading: Reading | undefined
     for (const position of await this.#visibility.startingPositions()) {
@@ -153,8 +159,8 @@ export class Session {
   }
 
   /**
-   * Reads from `position`, and retries until the next bookmark is settled or the attempts of `SETTLING` are used up.
-   * Returns `undefined` if the place is lost.
+   * Reads from `position`, retrying up to `SETTLING.attempts` times until all earlier commits are known to be visible.
+   * Returns `undefined` if the log can't be read from there.
    */
   async #settle(position: Position): Promise<Reading | undefined> {
     const from = { position, isSettled: false }
@@ -165,7 +171,7 @@ export class Session {
     }
   }
 
-  /** Returns the open stream if it has all changes from this place on, and else a new one. */
+  /** Reuses the open stream if it covers all changes since `from`, or opens a new one. */
   async #streamFrom(from: Position, end: Position): Promise<LogStream> {
     const open = this.#stream
     if (
@@ -191,8 +197,8 @@ export class Session {
 }
 
 /**
- * Returns the changed keys of each followed table. If the poll began at an unsettled bookmark, all rows count as
- * changed, because there may be unfinished commits in any table before that bookmark.
+ * Returns the changed row keys for each followed table. If commits before the poll's starting position may have been
+ * unfinished (`isSettled` is false), they could affect any table, so all rows are treated as changed.
  */
 function changesSince({ isSettled }: Bookmark, { layout, changes }: LogReader): Poll['changes'] {
   const changed: Record<string, string[] | null> = {}

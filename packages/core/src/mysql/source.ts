@@ -1,4 +1,7 @@
-/** MySQL as a follower's source: keeps a session with the server that the address leads to, and replaces it after a failure. */
+/**
+ * The follower's MySQL adapter. It maintains a session with the server at the configured address, and reconnects after
+ * failures.
+ */
 import { CacheClosedError, CacheConfigError, CacheConnectionError } from '@mtaio/exceptions'
 import { type CancelTimer, setBackgroundTimer, systemClock } from '../async/clock.js'
 import type { SourceSettings } from '../follow/follow.js'
@@ -10,13 +13,19 @@ import { identify } from './server.js'
 import { type MysqlPoll, Session } from './session.js'
 import { spellerOf, unknownKey } from './spelling.js'
 
-/** A process that has not polled for this long stops receiving the log, because another one polls for it, ms. */
+/**
+ * After this many milliseconds without a poll, the process stops streaming the log, because another process has taken
+ * over polling.
+ */
 const IDLE_TIMEOUT = 10_000
-/** The longest pause after the server has refused a poll, ms. Each rejected login may add a line to the server's error log. */
+/**
+ * The maximum backoff after the server rejects a poll, in milliseconds. Each rejected login may add a line to the
+ * server's error log.
+ */
 const MAX_REFUSAL_PAUSE = 5000
 /**
- * The pauses after a login that the driver has broken off, ms. After 100 of those in a row (`max_connect_errors`), a server blocks the
- * application's whole host.
+ * The backoff range after the driver aborts a login, in milliseconds. After 100 consecutive aborted logins
+ * (`max_connect_errors`), the server blocks the application's entire host.
  */
 const ABANDONED_LOGIN_BACKOFF = { least: 1000, most: 300_000 } as const
 
@@ -26,9 +35,9 @@ export class BinlogSource implements Source<MysqlTable> {
   #outdated: Session | undefined
   #probedAt = 0
   #isProbing = false
-  /** The latest of a run of refusals, which polls repeat until `retryAt` without asking the server. */
+  /** The latest in a series of rejections. Until `retryAt`, polls rethrow this error without contacting the server. */
   #refusal: { error: Error; firstAt: number; retryAt: number } | undefined
-  /** How many logins the driver has broken off since the last poll that succeeded. */
+  /** The number of logins that the driver has aborted since the last successful poll. */
   #abandonedLogins = 0
   #cancelIdleTimer: CancelTimer | undefined
   #isClosed = false
@@ -39,8 +48,9 @@ export class BinlogSource implements Source<MysqlTable> {
   ) {}
 
   /**
-   * @throws CacheClosedError if the follower is closed; CacheConfigError if something has to be corrected; otherwise a
-   *   `CacheConnectionError` of code `MYSQL_QUERY`
+   * @throws `CacheClosedError` if the follower is closed.
+   * @throws `CacheConfigError` if the configuration needs fixing.
+   * @throws `CacheConnectionError` with the code `MYSQL_QUERY` for any other failure.
    */
   async poll(since: LogPosition | undefined): Promise<MysqlPoll> {
     if (this.#isClosed) throw new CacheClosedError('the follower is closed: call followMysql again')
@@ -58,7 +68,7 @@ export class BinlogSource implements Source<MysqlTable> {
       return this.settings.isShared ? withOtherColumns(poll) : poll
     } catch (cause) {
       this.#disconnect()
-      // A connection may have broken while it was idle, so new ones get one try.
+      // A connection may have dropped while idle, so retry once with new connections.
       if (wasConnected) return this.poll(since)
       const error = explain(cause)
       if (isRefusal(cause)) this.#backOff(error)
@@ -66,7 +76,7 @@ export class BinlogSource implements Source<MysqlTable> {
     }
   }
 
-  /** Each poll brings the catalog up to date. */
+  /** No query is needed here, because every MySQL poll already includes current table definitions. */
   async catalogAt({ catalog }: MysqlPoll): Promise<Catalog<MysqlTable>> {
     return catalog
   }
@@ -86,9 +96,9 @@ export class BinlogSource implements Source<MysqlTable> {
   }
 
   /**
-   * Sets the time of the next attempt after a refusal. The pauses double, up to their limit. After a server's refusal,
-   * the pause is as long as the refusals have lasted so far. Logins that were broken off are counted instead, as the
-   * server counts them, so an outage before them does not lengthen their pauses.
+   * Schedules the next attempt after a rejection, using capped exponential backoff. If the server rejected the poll,
+   * the delay equals the time since the first rejection. If the driver aborted the login, the delay depends on the
+   * number of aborted logins (which is what the server limits), so an earlier outage doesn't lengthen it.
    */
   #backOff(error: Error): void {
     const now = systemClock.now()
@@ -111,8 +121,8 @@ export class BinlogSource implements Source<MysqlTable> {
     const age = systemClock.now() - this.#probedAt
     if (age >= maxLag && !this.#isProbing) {
       const probe = this.#probe(session)
-      // Regular polls do not wait for the probe's login. After a long pause in polling this one does, because a
-      // switchover may have happened long ago.
+      // The probe normally runs in the background. Wait for it after a long gap in polling, because a switchover may
+      // have happened long ago.
       if (age >= 2 * maxLag) await probe
     }
     if (this.#outdated === session) this.#disconnect()
@@ -139,12 +149,11 @@ export class BinlogSource implements Source<MysqlTable> {
 }
 
 /**
- * Adds to each changed table the key for "any value" of each column that could be followed, but is not by this
- * follower.
+ * For each changed table, adds the "unknown value" key of every supported column that this follower doesn't track.
  *
- * A shared cache may hold entries that another version of the application has tagged by those columns, and the entries
- * outlive that version's follower. This follower does not collect the values of those columns, so each change of the
- * table must invalidate all such entries.
+ * A shared cache may contain entries that another version of the application tagged by those columns, and they outlive
+ * that version's follower. This follower doesn't collect those columns' values, so any change to the table must
+ * invalidate all such entries.
  */
 function withOtherColumns(poll: MysqlPoll): MysqlPoll {
   if (poll.changes === null) return poll

@@ -1,9 +1,11 @@
 /**
- * Spells a reader's value and the log's bytes alike. Values that the server takes for equal must have one key. Values that differ may
- * share one, which only costs a load. Keys are part of tags, so their spelling is stored data.
+ * Normalizes values from `follower.rows` and bytes from the binary log to the same row keys, such as `id=7`. Values
+ * that the server considers equal must have the same key. Different values can share a key, which only costs an extra
+ * load. Keys are stored in tags, so their format must stay compatible.
  *
- * Only the server knows which texts a collation takes for equal, so only printable ASCII gets a key there. A row with any other text
- * invalidates all readers of its column, and a reader of such a text depends on the whole table.
+ * Only the server knows which strings a collation considers equal, so only printable ASCII gets a key (except in binary
+ * `utf8mb4` collations). A row with any other text invalidates all entries tagged by that column, and an entry that
+ * filters by such text depends on the whole table.
  */
 import { CacheKeyError } from '@mtaio/exceptions'
 import { decimalOf, hexOf, matching, textOf, uuidOf } from '../follow/values.js'
@@ -11,11 +13,14 @@ import { invalid } from '../input/checks.js'
 import { Bytes } from './binlog/bytes.js'
 import type { Cell } from './binlog/rows.js'
 
-/** Both functions return `null` for a value that has no key. */
+/**
+ * Normalizes one column type's values for use in tags. Both methods return `null` if a value can't be normalized
+ * reliably.
+ */
 interface Speller {
   /** Describes the values that `ofValue` accepts, for error messages. */
   readonly expected: string
-  /** Returns `undefined` for a value that does not suit the column. */
+  /** Normalizes a value from the application. Returns `undefined` if it's invalid for the column's type. */
   ofValue(value: unknown): string | null | undefined
   ofBytes(bytes: Uint8Array): string | null
 }
@@ -27,18 +32,22 @@ export interface FollowedColumn {
   readonly speller: Speller
 }
 
-/** Values that begin with the same characters, this many, share a key. */
+/** Values are truncated to this many characters in tags, so long values with the same prefix share a tag. */
 const MAX_KEY_LENGTH = 100
-/** A longer cell gets no key, because spelling it would hold up the event loop. */
+/** Cells longer than this are treated as unknown values, because normalizing them would block the event loop. */
 const MAX_CELL_BYTES = 4096
 const BIGINT_BYTES = 8
-/** The collations in which two texts of printable ASCII are equal only if they differ in case or in trailing spaces. */
+/** Matches collations that ignore at most case and trailing spaces when comparing printable ASCII. */
 const PLAIN_COLLATION =
   /^(utf8(mb[34])?|latin1|ascii)_((general|unicode(_520)?|0900|uca1400|swedish)_)?(nopad_)?(a[is]_)?(c[is]|bin)$/
 const EXACT_COLLATION = /^utf8mb4.*_bin$/
 const PRINTABLE_ASCII = /^[ -~]*$/
 
-/** Returns `undefined` if the column cannot be followed by value. @param type - as `SHOW COLUMNS` has it */
+/**
+ * Returns the normalizer for a column, or `undefined` if its type or collation is unsupported.
+ *
+ * @param type - The column type, as reported by `SHOW COLUMNS`.
+ */
 export function spellerOf(type: string, collation: string): Speller | undefined {
   if (/^(tiny|small|medium|big)?int\b/.test(type)) return integerSpeller(type.includes('unsigned'))
   if (/^((var)?char|(tiny|medium|long)?text)\b/.test(type)) return textSpeller(collation)
@@ -48,7 +57,11 @@ export function spellerOf(type: string, collation: string): Speller | undefined 
   return type === 'date' ? DATE_SPELLER : undefined
 }
 
-/** Returns the keys for a reader of a value, or `null` for the whole table. @throws CacheKeyError if the value does not suit the column */
+/**
+ * Returns the row keys for tagging an entry that filters by `value`, or `null` if it needs the whole table's tag.
+ *
+ * @throws `CacheKeyError` if the value is invalid for the column's type.
+ */
 export function keysOfValue(table: string, { name, speller }: FollowedColumn, value: unknown): string[] | null {
   if (value === null) return [nullKey(name), unknownKey(name)]
   const spelled = speller.ofValue(value)
@@ -71,7 +84,10 @@ function nullKey(column: string): string {
   return `${column} is null`
 }
 
-/** Each reader of a column has this key. It is invalidated by a row whose value is missing in the log, or has no key. */
+/**
+ * Returns the catch-all key carried by every entry that's tagged by this column. It's invalidated when a changed row's
+ * value is missing from the log or can't be normalized.
+ */
 export function unknownKey(column: string): string {
   return `${column} is unknown`
 }
@@ -96,20 +112,23 @@ function textSpeller(collation: string): Speller | undefined {
     return PRINTABLE_ASCII.test(text) ? text.trimEnd().toLowerCase() : null
   }
   return {
-    // A number is refused, because the server takes '07' and '7th' for equal to 7.
+    // Reject numbers, because the server considers both '07' and '7th' equal to 7.
     expected: 'a string',
     ofValue: (value) => (typeof value === 'string' ? spell(value) : undefined),
     ofBytes: (bytes) => spell(new Bytes(bytes).text()),
   }
 }
 
-/** The log leaves out the zeros with which a `BINARY` ends. */
+/** Normalizes binary values without their trailing zeros, because the log omits those from `BINARY` columns. */
 function binarySpeller(expected: string, digitsOf: (value: unknown) => string | undefined): Speller {
   const trim = (digits: string | undefined): string | undefined => digits?.replace(/(?<!0)0+$/, '')
   return { expected, ofValue: (value) => trim(digitsOf(value)), ofBytes: (bytes) => trim(hexOf(bytes)) ?? null }
 }
 
-/** The log has the number of a label, counted from 1. The number 0 is an invalid value, which reads as an empty string. */
+/**
+ * Normalizes ENUM values. The log stores the label's 1-based index, or 0 for an invalid value, which reads as an empty
+ * string.
+ */
 function enumSpeller(type: string): Speller {
   const labels = ['', ...[...type.matchAll(/'((?:[^']|'')*)'/g)].map(([, label = '']) => label)]
   // `SHOW COLUMNS` escapes some characters, and prints a question mark for others.
@@ -124,7 +143,7 @@ function enumSpeller(type: string): Speller {
 }
 
 const DATE_SPELLER: Speller = {
-  // The day of a `Date` depends on the driver and on the time zone.
+  // Reject `Date` objects, because their calendar day depends on the driver and the time zone.
   expected: "a string such as '2030-12-31'",
   ofValue: (value) =>
     matching(value, /^\d{4}-\d\d-\d\d$/)

@@ -1,6 +1,7 @@
 /**
- * Says which tables a logged statement may have changed, without parsing SQL. DDL changes the tables that it mentions. Any other
- * statement may reach all tables through views and triggers: it comes from a connection with a `binlog_format` of its own.
+ * Determines which tables a logged statement may have changed, without parsing the SQL. DDL changes the tables that it
+ * mentions. Other writes are only logged as statements if a connection overrides `binlog_format`, and they can affect
+ * any table through views and triggers.
  */
 import { Bytes } from './binlog/bytes.js'
 import type { TableName } from './names.js'
@@ -13,15 +14,21 @@ export interface Effect<Table> {
   readonly xid?: string | null
 }
 
-/** The server runs what is inside of a comment that begins like this. */
+/** Matches the start of an executable comment, whose contents the server runs as SQL. */
 const EXECUTABLE_COMMENT = /\/\*m?!\d*/g
 const LEADING_COMMENTS = /^(?:\s+|\/\*[\s\S]*?\*\/|(?:--|#)[^\n]*)+/
-/** `analyze` needs its `table`, because MariaDB's `ANALYZE UPDATE` does update. */
+/**
+ * Matches statements that don't change rows. `analyze` must be followed by `table`, because MariaDB's `ANALYZE UPDATE`
+ * runs the update.
+ */
 const HARMLESS =
   /^(begin$|(commit|rollback|savepoint|xa (start|end|rollback)|grant|revoke|set password|flush|(analyze|optimize)\s+tables?)\b)/
 const DDL = /^(alter|create|drop|rename|repair|truncate)\b/
 const DML = /^(insert|update|delete|replace|select)\b/
-/** With these words, DDL reaches tables that it does not name: it drops their database, or fills a table by calling a function. The label `'select'` of an ENUM does not count. */
+/**
+ * Matches DDL that can affect tables without naming them: dropping a database, or `CREATE TABLE … SELECT`, which can
+ * call functions. An ENUM label named `'select'` doesn't match.
+ */
 const FAR_REACHING =
   /^(drop|create\s+or\s+replace)\s*([^\w\s]|database\b|schema\b)|^create\s+(or\s+replace\s+)?(temporary\s+)?table\b[\s\S]*\bselect\b(?!'[,)])/
 const NOT_ASCII = /\P{ASCII}/u
@@ -34,7 +41,7 @@ export function effectOf<Table extends TableName>(
 ): Effect<Table> {
   const sql = statement.toLowerCase().replace(EXECUTABLE_COMMENT, ' ').replace(LEADING_COMMENTS, '')
   if (HARMLESS.test(sql)) return { tables: [], mayAlter: false }
-  // The rows of an XA transaction were logged when it was prepared, which may be long ago.
+  // An XA transaction's rows were logged when it was prepared, possibly long ago, so assume that every table changed.
   if (sql.startsWith('xa commit')) return { tables: [...tables], mayAlter: false, xid: xidIn(sql) }
 
   const words = new Set(wordsOf(sql))
@@ -50,7 +57,7 @@ export function effectOf<Table extends TableName>(
   return { tables: near.length > 0 ? all : [], mayAlter: !DML.test(sql) }
 }
 
-/** The log has the two parts of the id in hexadecimal digits. */
+/** Extracts the transaction ID from an `XA COMMIT` statement, where it's logged as two hexadecimal parts. */
 function xidIn(sql: string): string | null {
   const pairs = /^xa commit x'(\w*)',x'(\w*)'/.exec(sql)?.slice(1).join('').match(/../g)
   return pairs ? new Bytes(Uint8Array.from(pairs, (pair) => Number.parseInt(pair, 16))).text() : null

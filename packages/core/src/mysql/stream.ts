@@ -1,17 +1,20 @@
-/** Feeds a reader from a connection, in slices of time that leave the event loop to the application. */
+/** Feeds binary log events from a connection to a `LogReader`, yielding regularly to avoid blocking the event loop. */
 import { setBackgroundTimer, systemClock } from '../async/clock.js'
 import type { Position } from './binlog/position.js'
 import type { Connection } from './connection.js'
 import { isServerError } from './errors.js'
 import type { LogReader } from './reader.js'
 
-/** A follower that is further behind gives up its place. This is the largest size of one file of the log. */
+/**
+ * If the backlog exceeds this size, the follower skips it and invalidates all its tables instead. The value is the
+ * maximum size of a binary log file.
+ */
 const MAX_BACKLOG_BYTES = 1024 ** 3
-/** For how long events are read without a break, ms. */
+/** How long to process events before yielding to the event loop, in milliseconds. */
 const SLICE = 8
 
 export class LogStream {
-  /** The events that have arrived and are not read yet, with the next one at the end. */
+  /** Events that haven't been processed yet, in reverse order so that `pop` returns the next one. */
   #pending: Uint8Array[] = []
 
   constructor(
@@ -19,7 +22,7 @@ export class LogStream {
     readonly reader: LogReader,
   ) {}
 
-  /** Returns `false` if the place is lost: the log was purged or replaced, or `end` is too far away. */
+  /** Reads events up to `end`. Returns `false` if the log was purged or replaced, or the backlog is too large. */
   async readTo(end: Position): Promise<boolean> {
     const { reader } = this
     let bytes = 0

@@ -1,4 +1,7 @@
-/** Tells a session how far the binary log is visible to queries. The head of `session.ts` says why that matters. */
+/**
+ * Determines which commits in the binary log are already visible to queries. Invalidating only before that point would
+ * let a load cache the old row again (see `session.ts`).
+ */
 import { FIRST_OFFSET } from './binlog/events.js'
 import type { Bookmark, Position } from './binlog/position.js'
 import type { Connection } from './connection.js'
@@ -10,15 +13,18 @@ export interface LogEnd {
   /** How far the poll has to read. */
   readonly position: Position
   /**
-   * Returns where the next poll begins, once `reader` has reached `position`. That is the end of what was read if all
-   * of it is visible, and otherwise a place before the first transaction that may not be.
+   * Returns where the next poll should start. Call it after `reader` reaches `position`. If any transaction may not be
+   * visible to queries yet, the result precedes it. Otherwise, it's the reader's position.
    */
   visibleUpTo(reader: LogReader): Promise<Bookmark>
 }
 
-/** The rules of one kind of server. Each session has its own instance. */
+/** The MySQL or MariaDB rules for when a logged commit is visible to queries. Each session has its own instance. */
 export interface Visibility {
-  /** Returns the positions that a follower without a usable cursor tries in turn, until one of them is settled. */
+  /**
+   * Returns candidate starting positions for a follower without a usable cursor. It tries them in order until it finds
+   * one with no unfinished commits before it.
+   */
   startingPositions(): Promise<Position[]>
   /**
    * Asks the server where the log ends, for a poll that begins at `from`.
@@ -33,7 +39,10 @@ export interface Visibility {
 /** The largest file that is searched for unfinished commits. A file of this size is read within seconds. */
 const MAX_SEARCHED_BYTES = 128 * 1024 * 1024
 
-/** MySQL counts its unfinished commits, including an `XA COMMIT`, and they are the last ones in the log. */
+/**
+ * Determines visibility from MySQL's count of unfinished commits (including `XA COMMIT`), which are always the last
+ * ones in the log.
+ */
 export class MysqlVisibility implements Visibility {
   constructor(
     private readonly control: Connection,
@@ -41,9 +50,9 @@ export class MysqlVisibility implements Visibility {
   ) {}
 
   /**
-   * Returns the end of the log, and then the start of its file. If the commits before the end do not finish soon, the
-   * follower thus reads the file to find their rows. If the file is too long for that, the bookmark stays unsettled.
-   * A replica that applies a long `ALTER TABLE` takes this path too, because it looks like a server with such a commit.
+   * Returns the end of the log, with the start of the current file as a fallback. If in-flight commits don't finish
+   * soon, the follower reads the whole file to find their rows. If the file is too large for that, `isSettled` stays
+   * false. The same happens on a replica that's applying a long `ALTER TABLE`, which looks like an unfinished commit.
    */
   async startingPositions(): Promise<Position[]> {
     const end = await endOfLog(this.control, this.server)

@@ -1,11 +1,14 @@
-/** What `cacheQueries` may use of a follower. The follower itself knows nothing of cached queries, and sends no query for them. */
+/**
+ * Exposes the follower internals that `cacheQueries` needs. The follower itself doesn't depend on query caching or run
+ * any queries for it.
+ */
 import type { Cache } from '../cache.js'
 import type { Follower, Started } from '../follow/follow.js'
 import type { FollowedTables } from '../follow/tables.js'
 import type { Queries } from './queries.js'
 import type { TriggerSource } from './source.js'
 
-/** Registered, because the follower may be from the CommonJS build and `cacheQueries` from the ES module. */
+/** Uses `Symbol.for` because the follower may come from the CommonJS build and `cacheQueries` from the ESM build. */
 const ACCESS = Symbol.for('@mtaio/postgres-follower')
 
 export interface FollowerAccess extends Pick<Started<FollowedTables, unknown>, 'settings' | 'poller'> {
@@ -17,7 +20,7 @@ export interface FollowerAccess extends Pick<Started<FollowedTables, unknown>, '
   readonly onSync: (() => Promise<void>)[]
 }
 
-/** Returns the follower that the application gets. */
+/** Returns the public follower object, with its internals attached under the `ACCESS` symbol. */
 export function withAccess<Tables extends FollowedTables>(
   cache: Cache,
   { follower, source, settings, poller }: Started<Tables, TriggerSource>,
@@ -37,7 +40,7 @@ export function withAccess<Tables extends FollowedTables>(
   return Object.assign({ ...follower, sync }, { [ACCESS]: () => access })
 }
 
-/** Returns `undefined` for anything but a follower of `followPostgres`. */
+/** Returns a follower's internals, or `undefined` if the argument wasn't created by `followPostgres`. */
 export function accessOf(follower: unknown): FollowerAccess | undefined {
   return Object(follower)[ACCESS]?.()
 }

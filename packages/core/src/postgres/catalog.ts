@@ -1,4 +1,6 @@
-/** Decides from PostgreSQL's catalog whether the triggers of a table report all that its readers depend on. */
+/**
+ * Uses PostgreSQL's catalog to check that each table's triggers record all the changes that cached entries depend on.
+ */
 import { CacheConfigError } from '@mtaio/exceptions'
 import type { TableState as AnyState } from '../follow/source.js'
 import type { Table } from '../follow/tables.js'
@@ -9,7 +11,7 @@ import { followCall } from './setup.js'
 import type { Spelling } from './spelling.js'
 
 export interface TableState extends AnyState {
-  /** How the triggers spell the followed columns. */
+  /** Maps each followed column to the type family that the triggers use to normalize its values. */
   readonly spellings: ReadonlyMap<string, Spelling>
   /** The values of the enum columns. */
   readonly labels: ReadonlyMap<string, readonly string[]>
@@ -18,10 +20,10 @@ export interface TableState extends AnyState {
 /** The state of each table, by the name that the application uses. */
 export type Catalog = ReadonlyMap<string, TableState>
 
-/** Tables, partitioned tables and materialized views. */
+/** The supported `pg_class.relkind` values: tables, partitioned tables, and materialized views. */
 const FOLLOWED_KINDS = ['r', 'p', 'm']
 
-/** @param descriptions - in the order of the tables */
+/** @param descriptions - One description per table, in the same order as `tables`. */
 export function catalogOf(tables: readonly Table[], descriptions: readonly (Description | null)[]): Catalog {
   return new Map(tables.map((table, index) => [table.name, stateOf(table, descriptions[index] ?? null)]))
 }

@@ -1,14 +1,16 @@
 /**
- * What mtaio keeps in a database, as the body of a PL/pgSQL block.
+ * The objects that mtaio installs in a database, as the body of a PL/pgSQL block.
  *
- * Statement triggers write a row into `mtaio.changes`, in the writer's transaction. That row becomes visible exactly when the change
- * does, so a follower that asks for the rows which its last snapshot could not see misses nothing, in whatever order transactions
- * commit. A sequence number or a time could not do that: both are drawn before the commit.
+ * Statement triggers insert a row into `mtaio.changes` in the writer's transaction, so the row becomes visible exactly
+ * when the change does. A follower asks for the rows that its last snapshot couldn't see, so it misses nothing,
+ * regardless of commit order. A sequence number or timestamp wouldn't work, because both are assigned before the
+ * commit.
  *
- * This is stored data. Users keep the text in their migrations, so any follower must work with the SQL of any release: the tables,
- * the spelling of keys, and what `poll`, `describe`, `prune`, `reads` and `definitions` take and return.
+ * Users keep this SQL in their migrations, so every follower must work with the SQL from every release. That applies to
+ * the tables, the row key format, and the arguments and results of `poll`, `describe`, `prune`, `reads`, and
+ * `definitions`.
  *
- * The text passes through migration tools, so it has no question mark, not even in a comment: Knex takes each for a parameter.
+ * The SQL must not contain question marks, even in comments, because Knex treats them as parameters.
  */
 import { ANALYSIS } from './sql/analysis.js'
 import { CATALOG } from './sql/catalog.js'

@@ -1,4 +1,7 @@
-/** PostgreSQL as a follower's source: polls the log of the triggers, and reads the catalog only if it may have changed. */
+/**
+ * The follower's PostgreSQL adapter. It polls the change log that triggers write to, and rereads the catalog only if it
+ * may have changed.
+ */
 import type { LogPosition, Source } from '../follow/source.js'
 import type { Table } from '../follow/tables.js'
 import { type Catalog, catalogOf, type TableState } from './catalog.js'

@@ -1,8 +1,9 @@
 /**
- * Spells a reader's value as the trigger spells the column, so that both arrive at one key. `mtaio.key_expression` in `schema.ts` is
- * the trigger's side.
+ * Normalizes values passed to `follower.rows` the same way that triggers normalize column values, so both produce the
+ * same row key, such as `id=7`. The SQL counterpart is `mtaio.key_expression` in `sql/keys.ts`.
  *
- * Values that PostgreSQL takes for equal must have one key. Values that differ may share one, which only costs a load.
+ * Values that PostgreSQL considers equal must have the same key. Different values can share a key, which only costs an
+ * extra load.
  */
 import { CacheKeyError } from '@mtaio/exceptions'
 import { decimalOf, hexOf, matching, textOf, uuidOf } from '../follow/values.js'
@@ -14,11 +15,11 @@ export type Spelling = 'integer' | 'numeric' | 'text' | 'bpchar' | 'citext' | 'u
 interface Speller {
   /** Describes the values that `spell` accepts, for error messages. */
   readonly expected: string
-  /** Returns `undefined` for a value whose spelling in the database is not certain. */
+  /** Returns the string that a trigger would record for this value, or `undefined` if that can't be determined. */
   spell(value: unknown): string | undefined
 }
 
-/** All longer values of a column share one key. */
+/** All of a column's values that are longer than this share one tag. */
 const MAX_VALUE_BYTES = 200
 
 const SPELLERS: Readonly<Record<Spelling, Speller>> = {
@@ -29,23 +30,30 @@ const SPELLERS: Readonly<Record<Spelling, Speller>> = {
   citext: { expected: 'a string', spell: caselessOf },
   uuid: { expected: 'a UUID', spell: uuidOf },
   bool: { expected: 'true or false', spell: booleanOf },
-  // The day of a `Date` depends on the driver and on the time zone.
+  // Reject `Date` objects, because their calendar day depends on the driver and the time zone.
   date: { expected: "a string such as '2030-12-31'", spell: (value) => matching(value, /^\d{4}-\d\d-\d\d$/) },
   bytea: { expected: 'a Uint8Array', spell: hexOf },
 }
 
-/** Returns the key that the trigger records for rows with this value. @throws CacheKeyError if the value does not suit the column */
+/**
+ * Returns the row key, such as `id=7`, that the trigger records for rows with this value.
+ *
+ * @throws `CacheKeyError` if the value is invalid for the column's type.
+ */
 export function keyOf(table: string, column: string, spelling: Spelling, value: unknown): string {
   if (value === null) return `${column} is null`
   const { expected, spell } = SPELLERS[spelling]
   const text = spell(value)
   if (text === undefined) throw invalid(`${table}.${column}`, expected, value, CacheKeyError)
-  // A UTF-16 unit takes at most 3 bytes, so most values need no count.
+  // A UTF-16 code unit takes at most 3 bytes in UTF-8, so short strings don't need to be measured.
   const isLong = text.length * 3 > MAX_VALUE_BYTES && new Blob([text]).size > MAX_VALUE_BYTES
   return isLong ? `${column} is long` : `${column}=${text}`
 }
 
-/** Keeps the characters whose lower case is the same in every locale. Turkish has another one for I, and the Kelvin sign may become k. */
+/**
+ * Normalizes `citext` by keeping only characters that lowercase the same way in every locale. That excludes `i`
+ * (Turkish lowercases `I` differently) and `k` (the Kelvin sign may lowercase to it).
+ */
 function caselessOf(value: unknown): string | undefined {
   return textOf(value)
     ?.toLowerCase()

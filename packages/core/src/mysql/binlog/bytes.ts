@@ -1,8 +1,11 @@
-/** Reads the fields of the protocol one after another. Each method throws a `RangeError` rather than pass the end. */
+/** Reads MySQL protocol fields sequentially from a buffer. Reading past the end throws a `RangeError`. */
 
 /** Made on first use, so that the module loads under jsdom, which has no `TextDecoder`. */
 let utf8: { decode(bytes: Uint8Array): string } | undefined
-/** The first bytes of a packed integer that announce further bytes, and how many. Any smaller byte is the value itself. */
+/**
+ * Maps the first byte of a length-encoded integer to the number of bytes that follow. A smaller first byte is the value
+ * itself.
+ */
 const PACKED_LENGTHS: Readonly<Record<number, number>> = { 252: 2, 253: 3, 254: 8 }
 
 export class Bytes {
@@ -32,7 +35,7 @@ export class Bytes {
     return utf8.decode(this.take(length))
   }
 
-  /** Reads an unsigned integer, whose lowest byte comes first. */
+  /** Reads an unsigned little-endian integer. */
   integer(length: number): number {
     this.skip(length)
     let value = 0

@@ -1,20 +1,22 @@
 /**
- * The changes that the cursor has not passed yet. A poll may be repeated, so reporting a change does not remove it.
+ * Buffers row changes until the follower's cursor moves past them. Reading a change doesn't remove it, because a poll
+ * can be retried.
  *
- * Each key is kept once, with the start of the last transaction that changed it. Too many keys turn into "all rows", so the memory
- * depends neither on the number of transactions nor on their size.
+ * Each row key (such as `id=7`) is stored once, with the start position of the last transaction that changed it. If
+ * there are too many keys, they collapse into a whole-table change, so memory stays bounded regardless of the number or
+ * size of transactions.
  */
 import { compare, type Position } from './position.js'
 
 interface TableChanges {
   /** The last transaction that changed any row. */
   latest: Position
-  /** The last transaction that counts as a change of all rows. */
+  /** The last transaction that's treated as having changed every row. */
   whole: Position | undefined
   readonly keys: Map<string, Position>
 }
 
-/** The same as for PostgreSQL. */
+/** Above this many changed row keys, the whole table is treated as changed. PostgreSQL polls use the same limit. */
 const MAX_KEYS_PER_TABLE = 10_000
 const MAX_KEYS = 50_000
 
@@ -22,7 +24,7 @@ export class Changes<Table> {
   readonly #tables = new Map<Table, TableChanges>()
   #keyCount = 0
 
-  /** @param keys - `null` for all rows */
+  /** @param keys - The changed row keys, such as `id=7`, or `null` if any row may have changed. */
   add(table: Table, transaction: Position, keys: readonly string[] | null): void {
     if (this.isWhole(table, transaction)) return
     const changes = this.#tables.get(table) ?? { latest: transaction, whole: undefined, keys: new Map() }
@@ -37,7 +39,9 @@ export class Changes<Table> {
     this.#keyCount += changes.keys.size
   }
 
-  /** Whether the transaction already counts as a change of all rows, so that its further keys do not matter. */
+  /**
+   * Whether the transaction is already treated as changing the whole table, so there's no need to collect its row keys.
+   */
   isWhole(table: Table, transaction: Position): boolean {
     return this.#tables.get(table)?.whole === transaction
   }

@@ -94,14 +94,21 @@ const CHECKSUM_CRC32 = 1
 
 export interface LogEvent {
   readonly type: number
-  /** Unix seconds. */
+  /** The event's Unix timestamp, in seconds. */
   readonly timestamp: number
-  /** Where the next event begins. It is 0 in events that the server makes up for a reader, and inside transactions of newer MariaDB. */
+  /**
+   * The file offset of the next event. It's 0 in synthetic events that the server generates for the client, and inside
+   * transactions on newer MariaDB versions.
+   */
   readonly nextOffset: number
   readonly body: Bytes
 }
 
-/** @throws RangeError unless the bytes are one whole event */
+/**
+ * Parses an event's header.
+ *
+ * @throws `RangeError` unless `bytes` contains exactly one complete event.
+ */
 export function eventOf(bytes: Uint8Array, hasChecksum: boolean): LogEvent {
   const body = new Bytes(bytes, 0, bytes.length - (hasChecksum ? LENGTH.checksum : 0))
   const timestamp = body.integer(LENGTH.timestamp)
@@ -119,22 +126,25 @@ export function isHeartbeat(bytes: Uint8Array): boolean {
   return type === EVENT.HEARTBEAT || type === EVENT.HEARTBEAT_V2
 }
 
-/** Whether the events of a file end in a checksum. The file's description ends in the algorithm and a checksum of its own. */
+/**
+ * Whether a log file's events end with a checksum. The file's format description event names the algorithm in the byte
+ * before its own checksum.
+ */
 export function announcesChecksums(formatDescription: Uint8Array): boolean {
   return formatDescription.at(-LENGTH.checksum - 1) === CHECKSUM_CRC32
 }
 
-/** Returns where the log goes on. */
+/** Reads a `ROTATE` event and returns the position where the log continues. */
 export function readRotation(body: Bytes): Position {
   return { offset: body.integer(LENGTH.longOffset), file: body.text() }
 }
 
-/** Returns the name of the oldest file that may have an unfinished commit. */
+/** Reads a MariaDB checkpoint event, which names the oldest log file that may contain an unfinished commit. */
 export function readCheckpoint(body: Bytes): string {
   return body.text(body.integer(LENGTH.size))
 }
 
-/** Reads a query up to its SQL, and returns the database that its connection was using. */
+/** Reads a `QUERY` event up to the start of its SQL text, and returns the statement's default database. */
 export function readQueryDatabase(body: Bytes): string {
   body.skip(LENGTH.threadId + LENGTH.duration)
   const nameLength = body.integer(1)
@@ -144,7 +154,7 @@ export function readQueryDatabase(body: Bytes): string {
   return readName(body, nameLength)
 }
 
-/** Reads the start of a table map or of rows, and returns the number by which rows refer to their map. */
+/** Reads the header of a table map or rows event, and returns the table ID that links the two. */
 export function readTableId(body: Bytes): number {
   const id = body.integer(LENGTH.tableId)
   body.skip(LENGTH.flags)

@@ -1,26 +1,35 @@
-/** Places in the binary log, and how a cursor spells them. Shared caches keep that spelling, so it is stored data. */
+/**
+ * Binary log positions and their string encoding. Shared caches store these strings in cursors, so the format must stay
+ * compatible.
+ */
 
-/** The log is a series of numbered files, such as `binlog.000007`. */
+/** A position in the binary log, which is a series of numbered files such as `binlog.000007`. */
 export interface Position {
   readonly file: string
   readonly offset: number
-  /** When the server began the file, in Unix seconds, if that is known. `RESET BINARY LOGS` uses the names of files again. */
+  /**
+   * The file's creation time in Unix seconds, if known. The name alone is ambiguous because `RESET BINARY LOGS` reuses
+   * file names.
+   */
   readonly createdAt?: number | undefined
 }
 
 /** Where the next poll begins. */
 export interface Bookmark {
   readonly position: Position
-  /** Whether all commits before the position are known to be visible. Only a follower that has just found its place may not know. */
+  /**
+   * Whether all commits before `position` are known to be visible to queries. This can only be false after the follower
+   * has picked a new starting position.
+   */
   readonly isSettled: boolean
 }
 
 export const SNAPSHOT: RegExp = /^(settled|unsettled) (\d+) (\d*) (.+)$/
 
-/** Returns a negative number if `a` is before `b`, and 0 if they are the same place. */
+/** Compares two positions in log order. Returns a negative number if `a` comes first, and 0 if they're equal. */
 export function compare(a: Position, b: Position): number {
   if (a.file === b.file) return a.offset - b.offset
-  // The number gets another digit after 999999.
+  // Compare name lengths first, because the file number gains a digit after 999999.
   return a.file.length - b.file.length || (a.file < b.file ? -1 : 1)
 }
 
@@ -28,7 +37,7 @@ export function snapshotOf({ position: { file, offset, createdAt }, isSettled }:
   return `${isSettled ? 'settled' : 'unsettled'} ${offset} ${createdAt ?? ''} ${file}`
 }
 
-/** @param snapshot - matches `SNAPSHOT` */
+/** Parses a stored position, which must match the `SNAPSHOT` pattern. */
 export function bookmarkOf(snapshot: string): Bookmark {
   const [, state, offset, createdAt, file = ''] = SNAPSHOT.exec(snapshot)!
   const position = { file, offset: Number(offset), createdAt: createdAt ? Number(createdAt) : undefined }

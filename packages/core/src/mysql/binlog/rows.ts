@@ -1,8 +1,9 @@
 /**
- * Cuts the rows of an event into cells. It decodes no value, so of each type it knows only the length.
+ * Splits a rows event into the raw bytes of each cell. Values aren't decoded here, so only each column type's length
+ * matters.
  *
- * @see `Table_map_event` and `Rows_event` in MySQL's `rows_event.h`, `calc_field_size` in `binary_log_funcs.cpp`, and `pack_row` in
- *   `sql/rpl_record.cc`
+ * @see `Table_map_event` and `Rows_event` in MySQL's `rows_event.h`, `calc_field_size` in `binary_log_funcs.cpp`, and
+ *   `pack_row` in `sql/rpl_record.cc`
  */
 import { Bytes, isSet } from './bytes.js'
 import { EVENT } from './events.js'
@@ -10,7 +11,7 @@ import { EVENT } from './events.js'
 /** A cell's bytes; `null` for NULL; `undefined` if the row leaves the column out, as with `binlog_row_image = MINIMAL`. */
 export type Cell = Uint8Array | null | undefined
 
-/** The cells by the places of their columns. */
+/** A changed row, with its cells indexed by column position. */
 export interface Row {
   /** The row as it was inserted or deleted, or as it was before its update. */
   readonly cells: readonly Cell[]
@@ -26,7 +27,7 @@ export interface RowsFormat {
   readonly isPartial?: boolean
 }
 
-/** The types of the events that have rows. */
+/** Maps each type of rows event to its format. */
 export const ROWS_FORMATS: ReadonlyMap<number, RowsFormat> = new Map<number, RowsFormat>([
   [EVENT.WRITE_ROWS_V1, { action: 'insert', hasExtraHeader: false }],
   [EVENT.UPDATE_ROWS_V1, { action: 'update', hasExtraHeader: false }],
@@ -81,18 +82,20 @@ const FIXED_SIZES: Readonly<Record<number, number>> = {
   [TYPE.DATE]: 3,
   [TYPE.YEAR]: 1,
 }
-/** Each two digits of a fraction of a second take another byte. */
+/** The base sizes of temporal types, in bytes. Every two digits of fractional seconds add one byte. */
 const TIME_SIZES: Readonly<Record<number, number>> = { [TYPE.TIMESTAMP2]: 4, [TYPE.DATETIME2]: 5, [TYPE.TIME2]: 3 }
 /** The length of the extra header counts its own two bytes. */
 const EXTRA_HEADER_PREFIX = 2
 const PARTIAL_JSON_UPDATES = 1
-/** An event has about 8 kB by default. One with more cells than this would hold up the event loop. */
+/** The cell limit per event, so that parsing doesn't block the event loop. By default, events are only about 8 kB. */
 const MAX_CELLS = 50_000
 
 /**
- * @param map - a table map, after its names
- * @param width - how many columns the table is known to have
- * @throws RangeError for an unknown type, or for another number of columns, whose places are then uncertain
+ * Reads the column sizes from a table map event.
+ *
+ * @param map - The event body, positioned after the database and table names.
+ * @param width - The number of columns in the table's known definition.
+ * @throws `RangeError` if a type is unknown, or if the column count differs, which makes column positions unreliable.
  */
 export function readShape(map: Bytes, width: number): Shape {
   if (map.packedInteger() !== width) throw new RangeError('the log has other columns than the table')
@@ -103,13 +106,16 @@ export function readShape(map: Bytes, width: number): Shape {
   return { sizes, jsonColumns: types.filter((type) => type === TYPE.JSON).length }
 }
 
-/** @param body - an event, after its table's id @throws RangeError if the rows do not fit the shape, or are too many */
+/**
+ * @param body - The body of a rows event, positioned after the table ID.
+ * @throws `RangeError` if the rows don't match `shape`, or there are too many.
+ */
 export function readRows(body: Bytes, format: RowsFormat, shape: Shape): Row[] {
   if (format.hasExtraHeader) body.skip(body.integer(EXTRA_HEADER_PREFIX) - EXTRA_HEADER_PREFIX)
   if (body.packedInteger() !== shape.sizes.length) throw new RangeError('rows have other columns than their table map')
   const places = readPlaces(body, shape)
   const updatedPlaces = format.action === 'update' ? readPlaces(body, shape) : []
-  // A minimal row that has only default values takes no byte, so such rows cannot be counted.
+  // With minimal row images, a row that has only default values takes up zero bytes, so the rows can't be counted.
   if (places.length === 0) throw new RangeError('rows have no columns')
   const rows: Row[] = []
   do {
@@ -161,7 +167,7 @@ function bytesForDigits(digits: number): number {
   return Math.floor(digits / 9) * 4 + Math.ceil((digits % 9) / 2)
 }
 
-/** Returns the places of the columns that the rows have. */
+/** Returns the indexes of the columns that are present in the event's rows. */
 function readPlaces(body: Bytes, { sizes }: Shape): number[] {
   const present = body.bitmap(sizes.length)
   return [...sizes.keys()].filter((place) => isSet(present, place))
@@ -177,7 +183,10 @@ function readCells(body: Bytes, { sizes }: Shape, places: readonly number[]): Ce
   return cells
 }
 
-/** The options have a bit for each JSON column of the table. A partial value begins with its length, as a whole one does. */
+/**
+ * Skips a partial JSON update's options, which include one bit per JSON column. The bits aren't needed, because partial
+ * values are length-prefixed just like complete ones.
+ */
 function skipPartialOptions(body: Bytes, { jsonColumns }: Shape): void {
   const options = body.packedInteger()
   if (options === PARTIAL_JSON_UPDATES) body.bitmap(jsonColumns)

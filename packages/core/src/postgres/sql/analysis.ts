@@ -1,12 +1,14 @@
 /**
- * The functions for `cacheQueries`. A follower alone calls none of them, and they run with their caller's rights.
+ * The SQL functions for query caching (`cacheQueries`). They run with the caller's privileges, and a follower never
+ * calls them on its own.
  *
- * `mtaio.reads` says which tables a statement reads, and which functions it calls. PostgreSQL stores the parse tree of a function whose
- * body is `begin atomic`, so the statement becomes the body of a temporary function, which is rolled back and never called. A plan
- * would not do, because the planner prunes tables and inlines functions.
+ * `mtaio.reads` reports which tables a statement reads and which functions it calls. PostgreSQL stores the parse tree
+ * of any function with a `begin atomic` body, so the statement is wrapped in a temporary function that's rolled back
+ * without being called. A query plan wouldn't work, because the planner prunes tables and inlines functions.
  *
- * The tree is text such as `{QUERY :commandType 1 … {RANGETBLENTRY … :relid 16402 …}}`. A name in it has its spaces escaped, so a name
- * cannot hide a field. It can only look like one more, which makes the verdict stricter.
+ * The tree is text such as `{QUERY :commandType 1 … {RANGETBLENTRY … :relid 16402 …}}`. Spaces in identifiers are
+ * escaped, so an identifier can't hide a field. At worst, it looks like an extra field, which makes the analysis more
+ * conservative.
  *
  * @see `src/backend/nodes/outfuncs.c` and `interpret_AS_clause` in `src/backend/commands/functioncmds.c`
  */

@@ -1,6 +1,11 @@
-/** The functions that read PostgreSQL's catalog, to find the changes that fire no trigger. */
+/**
+ * The SQL functions that read PostgreSQL's catalog to detect changes that don't fire triggers, such as `ALTER TABLE`.
+ */
 
-/** The expression that reads the first comment of a trigger function from its row in `pg_proc`. Null for a function of release 1.1. */
+/**
+ * A SQL expression that extracts the JSON in a trigger function's `-- Records:` comment from its `pg_proc` row. It's
+ * null for functions installed by mtaio 1.1.
+ */
 export const RECORDS = "split_part(substring(prosrc from '-- Records: (.*)'), chr(10), 1)::jsonb"
 
 export const CATALOG = `

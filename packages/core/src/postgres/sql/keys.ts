@@ -1,4 +1,7 @@
-/** How triggers spell the values of followed columns. `../spelling.ts` is the reader's side of these spellings. */
+/**
+ * The SQL that normalizes column values to row keys, such as `id=7`. `../spelling.ts` must produce the same keys for
+ * `follower.rows`.
+ */
 
 export const KEYS = `
   -- The columns of a table, each with how its values are spelled in keys; null if they cannot be.

@@ -1,14 +1,19 @@
 /** `mtaio.poll`, which tells a follower what has changed since its last snapshot. */
 import { SCHEMA_VERSION } from './tables.js'
 
-/** Counts the releases that have added to the schema, so that a follower knows which functions it may call. Release 1.1 reports none. */
+/**
+ * Increases with each release that adds to the schema, so a follower knows which functions it can call. The SQL from
+ * mtaio 1.1 doesn't report a revision.
+ */
 const SCHEMA_REVISION = 2
 
-/** With more changed keys in one poll, the whole table counts as changed. */
+/** If a poll finds more than this many changed values in a table, the whole table is invalidated. */
 const MAX_KEYS = 10_000
-/** With more statements in one poll, the follower loses its place. */
+/** If a poll finds more than this many statements, all followed tables are invalidated. */
 const MAX_STATEMENTS = 200_000
-/** How many transactions one poll of a standby asks about. The next poll goes on from there. */
+/**
+ * The maximum number of new transactions whose status one poll checks on a standby. The next poll continues from there.
+ */
 const MAX_STATUS_CHECKS = 100_000
 
 export const POLLING = `

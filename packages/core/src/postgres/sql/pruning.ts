@@ -1,16 +1,26 @@
 /**
- * The functions that delete old rows of the log.
+ * The SQL functions that delete old rows from the change log.
  *
- * A row is old if its transaction had ended ten minutes ago. The time at which the row was written would not do, because it may have
- * been committed just now. So `mtaio.state` notes the oldest running transaction every ten minutes, and rows below the previous note go.
+ * A row can be deleted once its transaction has been over for ten minutes. The row's insertion time wouldn't work,
+ * because a long transaction may have only just committed. Instead, `mtaio.state` records the oldest running
+ * transaction ID every ten minutes, and rows below the previously recorded ID are deleted.
  */
 import { SCHEMA_VERSION } from './tables.js'
 
-/** A writer looks at this many rows of the log at most: five times what the 256 statements between two prunes add. */
+/**
+ * The maximum number of log rows that a trigger examines when pruning. It's about five times the 256 rows added between
+ * prunes, on average.
+ */
 const MAX_ROWS = 1250
-/** A writer that prunes looks at this many pages at most. Rows that are deleted or uncommitted take time, too, and no `limit` counts them. */
+/**
+ * The maximum number of pages that a trigger scans when pruning. A row `limit` isn't enough, because it doesn't count
+ * deleted or uncommitted rows, which also take time to scan.
+ */
 const MAX_PAGES = 128
-/** Pruning begins at a multiple of this many pages. `MAX_ROWS` of the smallest rows fill them, so each page has the same chance. */
+/**
+ * Pruning starts at a page number that's a multiple of this value. That many pages hold about `MAX_ROWS` of the
+ * smallest rows, so every page is equally likely to be pruned.
+ */
 const PAGE_STEP = 8
 
 export const PRUNING = `

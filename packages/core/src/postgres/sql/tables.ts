@@ -5,7 +5,10 @@
  * and so does a `--data-only` restore into a database whose migrations have run.
  */
 
-/** The value of `mtaio.state.version`. Followers refuse any other, so it changes only if earlier followers cannot work with the schema. */
+/**
+ * The value of `mtaio.state.version`. Followers reject any other version, so only change it if older followers can't
+ * work with the schema.
+ */
 export const SCHEMA_VERSION = 1
 
 export const TABLES = `

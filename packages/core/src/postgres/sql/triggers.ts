@@ -1,17 +1,20 @@
 /**
- * The trigger functions that write the log, and `mtaio.follow` and `mtaio.unfollow`, which install and remove them.
+ * The trigger functions that write the change log, plus `mtaio.follow` and `mtaio.unfollow`, which install and remove
+ * them.
  *
- * PL/pgSQL prepares each expression that it reaches anew in each transaction, at some thousand instructions per function or operator.
- * The usual write therefore passes one query, three conditions and the insert. Statement triggers cost a one-row write more than row
- * triggers would, but they do a bounded amount of work for a large statement, and keep nothing in memory for each row.
+ * PL/pgSQL prepares every expression that it evaluates again in each transaction, which costs thousands of instructions
+ * per function or operator. A typical write therefore evaluates only one query, three conditions, and the insert.
+ * Statement triggers are slower than row triggers for single-row writes, but they do a bounded amount of work for large
+ * statements and keep no per-row state in memory.
  */
 
-/** A statement that changes more rows counts as a change of the whole table. */
+/** A statement that changes more than this many rows invalidates the whole table. */
 const MAX_ROWS = 100
 
 /**
- * The body of a table's trigger function, as a template for `format`: 1 is the table's name, 2 the expression for the keys of a
- * row, 3 the number of keys that shows that there are too many rows, and 4 what `mtaio.recorded` returns.
+ * The body of a table's trigger function, as a `format` template. The arguments are (1) the table name, (2) the
+ * expression for a row's keys, (3) the key count that indicates too many rows, and (4) the JSON that `mtaio.recorded`
+ * returns.
  */
 const RECORDER = `
         -- Records: %4$s

@@ -1,17 +1,22 @@
 /**
- * Lets this SQL and that of release 1.1 run in any order. No followed table is locked, no trigger is off for a moment, and no poll
- * waits for the rest of the migration's transaction.
+ * Lets the current setup SQL and mtaio 1.1's run in either order, without locking followed tables, temporarily
+ * disabling triggers, or blocking polls for the rest of the migration's transaction.
  */
 
-/** How long polls may queue behind the request for a lock on `mtaio.state`. They give up after a second. */
+/**
+ * How long the migration waits for its lock on `mtaio.state`. Polls queue behind that request and time out after one
+ * second, so this must be shorter.
+ */
 const LOCK_TIMEOUT = '200ms'
 
 /**
- * The SQL of release 1.1 brings back its own functions, which take a table for unfollowed unless `mtaio.followed` lists it. That
- * list cannot be kept filled, because its primary key would make a restore of the data fail. But the SQL of each release begins
- * with an insert into `mtaio.state`, so a trigger fills the list then. Only the SQL of release 1.1 does not empty it again.
+ * Running mtaio 1.1's setup SQL restores its own functions, which only recognize tables listed in `mtaio.followed`.
+ * That table can't stay populated, because its primary key would break data-only restores. However, every version of
+ * the setup SQL starts by inserting into `mtaio.state`, so a trigger populates it at that point. All versions except
+ * 1.1 then empty it again.
  *
- * The trigger knows that insert by its text in the call stack. The migration's lock would tell, too, but some databases hide `pg_locks`.
+ * The trigger recognizes that insert by its text in the call stack. Checking for the migration's lock would also work,
+ * but some databases hide `pg_locks`.
  */
 const BEFORE_EARLIER_SQL = `
   -- Lists the followed tables when a migration begins, in case it has the SQL of mtaio 1.1. A restore has other inserts.
