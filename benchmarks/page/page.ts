@@ -20,7 +20,14 @@ import { startTable } from '../start/results.js'
 import { tagTable } from '../tags/results.js'
 import { localTable } from './local-table.js'
 import { readStored, type Stored } from './stored.js'
-import { copiesTable, inProcessTable, oneServerTable, querySavings, speedSummary } from './summaries.js'
+import {
+  copiesTable,
+  inProcessTable,
+  oneServerTable,
+  queryOverheadTable,
+  querySavings,
+  speedSummary,
+} from './summaries.js'
 
 /** The paragraphs of each block, by its name. */
 type Blocks = Readonly<Record<string, readonly string[]>>
@@ -28,6 +35,7 @@ type Blocks = Readonly<Record<string, readonly string[]>>
 const PAGES: Readonly<Record<string, (stored: Stored) => Blocks>> = {
   'README.md': (stored) => ({ speed: [speedSummary(stored)], queries: [querySavings(stored.queries.shop)] }),
   'docs/performance.md': performanceBlocks,
+  'docs/queries.md': (stored) => ({ 'query-overhead': [queryOverheadTable(stored.queries.shop)] }),
   'benchmarks/README.md': detailBlocks,
 }
 const BLOCK = /(<!-- results: (\S+) -->\n)[\s\S]*?(<!-- end -->)/g

@@ -42,13 +42,40 @@ export function speedSummary({ local, memoized, redis }: Stored): string {
 /** At which traffic cached queries pay. The figures of mtaio include the follower's queries and the triggers. */
 export function querySavings({ requests, moderateRequests, quietRequests, seconds, contenders }: ShopResults): string {
   const [cached, plain] = [contenders['`cachedDriver` in memory'], contenders['plain pg']]
-  const share = (ours: Usage, theirs: Usage): string => `${count((100 * ours.cpuMs) / theirs.cpuMs)} %`
   return (
-    `Cached queries pay with steady traffic, and not on a quiet site. In [a shop](docs/performance.md#cached-queries) with 1 % writes, the database ` +
-    `needs ${share(cached, plain)} of its usual CPU time at ${count(requests / seconds)} requests per second, ` +
-    `${share(cached.moderate, plain.moderate)} at ${count(moderateRequests / seconds)}, ` +
-    `and ${share(cached.quiet, plain.quiet)} at ${count(quietRequests / seconds)}.`
+    `Query caching pays off with steady traffic. In [a shop](docs/performance.md#cached-queries) with 1% writes, the database ` +
+    `needs ${relativeCpu(cached, plain)} of its usual CPU time at ${count(requests / seconds)} requests per second, ` +
+    `${relativeCpu(cached.moderate, plain.moderate)} at ${count(moderateRequests / seconds)}, ` +
+    `and ${relativeCpu(cached.quiet, plain.quiet)} at ${count(quietRequests / seconds)} ` +
+    `(${relativeCpu(cached.unrelatedCommits, plain.unrelatedCommits)} if other tables are written constantly).`
   )
+}
+
+/** The cost of `cachedDriver` at low traffic, where a large ratio can be a small absolute overhead. */
+export function queryOverheadTable({ quietRequests, seconds, contenders }: ShopResults): string {
+  const [cached, plain] = [contenders['`cachedDriver` in memory'], contenders['plain pg']]
+  const row = (title: string, ours: Usage, theirs: Usage): string[] => {
+    const extraMs = ours.cpuMs - theirs.cpuMs
+    const percentOfCore = (100 * extraMs) / (seconds * 1000)
+    return [
+      title,
+      relativeCpu(ours, theirs),
+      `${(extraMs / quietRequests).toFixed(2)} ms`,
+      `${percentOfCore.toFixed(2)}%`,
+    ]
+  }
+  const title = `Database CPU at ${count(quietRequests / seconds)} requests per second`
+  return markdownTable(
+    [title, 'Relative to no cache', 'Overhead per request', 'Overhead on one core'],
+    [
+      row('No other commits', cached.quiet, plain.quiet),
+      row('Constant unrelated commits', cached.unrelatedCommits, plain.unrelatedCommits),
+    ],
+  )
+}
+
+function relativeCpu(ours: Usage, theirs: Usage): string {
+  return `${count((100 * ours.cpuMs) / theirs.cpuMs)}%`
 }
 
 export function inProcessTable(stored: Stored): string {

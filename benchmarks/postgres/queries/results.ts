@@ -13,11 +13,13 @@ export interface Usage {
   readonly cpuMs: number
 }
 
-/** The figures of the busy phase, and the usage in the three phases after it. */
+/** The figures of the busy phase, and the usage in the four phases after it. */
 export interface ShopFigures extends Usage {
   readonly moderate: Usage
   readonly quiet: Usage
   readonly idle: Usage
+  /** The requests of `quiet` again, while another database on the server keeps committing. */
+  readonly unrelatedCommits: Usage
   /** Of a page, ms. */
   readonly latency: { readonly median: number; readonly p99: number }
   /** Pages with a price that had been replaced when their request began. */
@@ -109,12 +111,22 @@ export function shopTable({ seconds, requests, contenders }: ShopResults): strin
 export function quietTable({ seconds, moderateRequests, quietRequests, contenders }: ShopResults): string {
   const rows = Object.entries(contenders)
     .filter(([name, { followerQueries }]) => name === 'plain pg' || followerQueries > 0)
-    .map(([name, { moderate, quiet, idle }]) => [
+    .map(([name, { moderate, quiet, unrelatedCommits, idle }]) => [
       name,
-      ...[moderate, quiet, idle].map(({ queries, cpuMs }) => `${count(queries)} / ${count(cpuMs)} ms`),
+      ...[moderate, quiet, unrelatedCommits, idle].map(
+        ({ queries, cpuMs }) => `${count(queries)} / ${count(cpuMs)} ms`,
+      ),
     ])
   const rates = [moderateRequests, quietRequests].map((requests) => `${count(requests / seconds)} requests per second`)
-  return markdownTable([`queries / database's CPU in ${seconds} s`, ...rates, 'idle'], rows)
+  return markdownTable(
+    [
+      `queries / database's CPU in ${seconds} s`,
+      ...rates,
+      `${count(quietRequests / seconds)}, with unrelated commits`,
+      'idle',
+    ],
+    rows,
+  )
 }
 
 export function callTable(calls: QueryResults['calls']): string {

@@ -19,6 +19,8 @@ import type { ShopFigures, ShopResults, Usage } from './results.js'
 import { openStorefront } from './storefront.js'
 
 const REQUESTS_PER_SECOND = { busy: 100, moderate: 20, quiet: 2 }
+/** In milliseconds. It's shorter than the polling interval, so every poll finds a commit. */
+const UNRELATED_COMMIT_INTERVAL = 50
 const REQUESTS_PER_WRITE = 100
 /** Three in ten reads are of a category's page. */
 const CATEGORY_PERCENT = 30
@@ -47,7 +49,7 @@ interface Shop {
   write(productId: number): Promise<void>
   /** Returns the totals since the shop was opened. */
   usage(): Promise<Usage>
-  reads(): Omit<ShopFigures, keyof Usage | 'moderate' | 'quiet' | 'idle'>
+  reads(): Omit<ShopFigures, keyof Usage | 'moderate' | 'quiet' | 'idle' | 'unrelatedCommits'>
   close(): Promise<void>
 }
 
@@ -63,9 +65,19 @@ export async function measureShop(server: PostgresServer, seconds: number): Prom
   // The last request may have started a poll that it has not waited for.
   await sleep(1000 / quietRate)
   const [, idle] = await usageDuring(shops, () => sleep(seconds * 1000))
+  const [, unrelatedCommits] = await usageDuring(shops, () =>
+    withUnrelatedCommits(server, () => sendRequests(shops, seconds, quietRate, 2)),
+  )
   const figures = shops.map((shop, index): [string, ShopFigures] => [
     shop.name,
-    { ...busy[index], ...reads[index], moderate: moderate[index], quiet: quiet[index], idle: idle[index] },
+    {
+      ...busy[index],
+      ...reads[index],
+      moderate: moderate[index],
+      quiet: quiet[index],
+      idle: idle[index],
+      unrelatedCommits: unrelatedCommits[index],
+    },
   ])
   await Promise.all(shops.map((shop) => shop.close()))
   return { seconds, requests, moderateRequests, quietRequests, contenders: Object.fromEntries(figures) }
@@ -82,6 +94,24 @@ async function usageDuring<T>(shops: readonly Shop[], phase: () => Promise<T>): 
     cpuMs: cpuMs - before[index].cpuMs,
   }))
   return [result, usage]
+}
+
+/** Runs a phase while another database on the server keeps committing. Its CPU time doesn't count toward any shop. */
+async function withUnrelatedCommits(server: PostgresServer, phase: () => Promise<unknown>): Promise<void> {
+  const writer = openPool(server.url())
+  await writer.query('create table events (at timestamptz)')
+  let isRunning = true
+  async function keepCommitting(): Promise<void> {
+    while (isRunning) {
+      await writer.query('insert into events values (now())')
+      await sleep(UNRELATED_COMMIT_INTERVAL)
+    }
+  }
+  const stop = (): void => {
+    isRunning = false
+  }
+  await Promise.all([keepCommitting(), phase().finally(stop)])
+  await writer.end()
 }
 
 /** Returns how many requests each shop got. A machine that cannot keep the pace sends fewer. */
