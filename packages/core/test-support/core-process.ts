@@ -25,7 +25,12 @@ export interface Outcome {
  * Runs an ES module in which everything that `@mtaio/core` and `@mtaio/core/testing` export is in scope as `mtaio`. It is
  * killed after 20 seconds, with `code: null`.
  */
-export async function runWithCore(program: string, ...flags: readonly string[]): Promise<Outcome> {
+export function runWithCore(program: string, ...flags: readonly string[]): Promise<Outcome> {
+  return runWithCoreFor(20_000, program, ...flags)
+}
+
+/** Like `runWithCore`, for a program that needs a different time limit, in milliseconds. */
+export async function runWithCoreFor(timeout: number, program: string, ...flags: readonly string[]): Promise<Outcome> {
   built ??= build({
     stdin: { contents: everything, resolveDir: fileURLToPath(new URL('.', import.meta.url)) },
     outfile: join(folder, 'core.mjs'),
@@ -38,14 +43,9 @@ export async function runWithCore(program: string, ...flags: readonly string[]):
   const file = join(folder, `program-${programs++}.mjs`)
   writeFileSync(file, `import * as mtaio from './core.mjs'\nconst { TTLCache, ManualClock } = mtaio\n${program}`)
   return new Promise((resolve) => {
-    execFile(
-      process.execPath,
-      [...flags, file],
-      { timeout: 20_000, killSignal: 'SIGKILL' },
-      (error, stdout, stderr) => {
-        resolve({ code: error === null ? 0 : ((error.code as number | undefined) ?? null), stdout, stderr })
-      },
-    )
+    execFile(process.execPath, [...flags, file], { timeout, killSignal: 'SIGKILL' }, (error, stdout, stderr) => {
+      resolve({ code: error === null ? 0 : ((error.code as number | undefined) ?? null), stdout, stderr })
+    })
   })
 }
 

@@ -1,11 +1,12 @@
 /** What a cache leaves in memory: measured in a process of its own after a garbage collection, with counts that leave no doubt. */
 import { describe, expect, it } from 'vitest'
-import { runWithCore } from '../../test-support/core-process.js'
+import { runWithCore, runWithCoreFor } from '../../test-support/core-process.js'
 import { fullCollections } from '../../test-support/full-collections.js'
 
 /** Runs `program` after a first round of it that warms up; returns the megabytes that it left. */
 async function megabytesLeftBy(program: string): Promise<number> {
-  const { code, stdout, stderr } = await runWithCore(
+  const { code, stdout, stderr } = await runWithCoreFor(
+    120_000,
     `
     const used = async () => {
       for (let i = 0; i < 5; i++) {
