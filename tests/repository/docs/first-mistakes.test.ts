@@ -150,7 +150,7 @@ it('a timeout that looks like milliseconds causes one warning for each option', 
   for (const operationTimeout of [500, 250]) createCache('memory:', { operationTimeout })
   await cache.getOrSet('k', () => 1, { timeout: '300', softTimeout: 100 })
   expect(emitWarning.mock.calls.map(([text]) => text)).toEqual([
-    "operationTimeout: 500 seconds are 8.3 minutes. For milliseconds write '500ms'.",
+    "operationTimeout: 500 seconds is 8.3 minutes. For milliseconds write '500ms'.",
     expect.stringMatching(/^timeout: 300 seconds/),
     expect.stringMatching(/^softTimeout: 100 seconds/),
   ])

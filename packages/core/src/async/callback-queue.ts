@@ -162,6 +162,6 @@ export class CallbackQueue {
     this.#waiting = []
     // A loop that filled the backlog has paused its own writes, which would restart it if they resumed in a later turn.
     if (this.#initialBacklog >= MAX_BACKLOG) this.#resume?.()
-    this.failed(new CacheError('callbacks without end: does onEvicted store again?', { code: 'CALLBACK_LOOP' }))
+    this.failed(new CacheError('endless callback loop: check for writes in onEvicted', { code: 'CALLBACK_LOOP' }))
   }
 }

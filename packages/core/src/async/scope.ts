@@ -31,7 +31,7 @@ export function withinThisLoad(): <R>(run: () => R) => R {
  */
 export function checkInheritTags(value: boolean | string, name: string): boolean {
   if (!checkBoolean(value, name)) return false
-  valid(scopes.follow?.() === true, name, 'false without AsyncLocalStorage', value)
+  valid(scopes.follow?.() === true, name, 'false in runtimes without AsyncLocalStorage', value)
   scopes.inheritsTags = true
   return true
 }

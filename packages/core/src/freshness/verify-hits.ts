@@ -181,7 +181,7 @@ class Verifier {
     if (this.options.share < 1 || this.isStopped || this.#hasWarnedOfSkip) return
     this.#hasWarnedOfSkip = true
     emitWarning(
-      `verifyHits could not check the hit of ${quoted(key)}, because ${reason}. Further skipped hits are not shown`,
+      `verifyHits could not check the hit on ${quoted(key)} because ${reason}. Further skipped hits are not shown`,
     )
   }
 

@@ -12,7 +12,7 @@ import { warn } from './checks.js'
  */
 export function warnOfTtl(extra: readonly unknown[]): void {
   if (!looksLikeTtl(extra[0]) || isFromIteration(extra)) return
-  warn('expire', 'expire(key) ends an entry now, and ignores a second argument: to set a TTL, use touch(key, ttl)')
+  warn('expire', 'expire(key) expires the entry now and ignores a second argument: to set a TTL, use touch(key, ttl)')
 }
 
 /**
@@ -26,7 +26,7 @@ export function warnOfSecondKey(extra: readonly unknown[]): void {
 
 /** Warns about `deleteByPrefix('user:*')`. It can't throw, because keys may contain a literal `*`. */
 export function warnOfPattern(prefix: string): void {
-  if (prefix.endsWith('*')) warn('prefix', "deleteByPrefix takes no pattern: leave out the '*'")
+  if (prefix.endsWith('*')) warn('prefix', "deleteByPrefix has no wildcards: leave out the '*'")
 }
 
 /** Whether the extra arguments came from `map` or `forEach`, which pass an index or key followed by the collection. */

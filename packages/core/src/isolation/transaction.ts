@@ -256,7 +256,7 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
 export function conflictError(changed: readonly string[]): CacheTransactionError {
   const keys = [...new Set(changed)]
   const what = keys.length === 0 ? 'a key' : quoted(keys[0])
-  const text = `${what} has changed: run the transaction again, or give { retries }`
+  const text = `${what} has changed: run the transaction again, or pass { retries }`
   return new CacheTransactionError(text, { code: 'CONFLICT', keys })
 }
 

@@ -34,7 +34,7 @@ export function isRefreshDue({ refreshAhead }: CheckedLoading, timeLeft: number,
 /** A loader returned `undefined`. */
 export class NoValueError extends CacheValueError {
   constructor(key: string) {
-    super(`loading ${quoted(key)} returned undefined: return null, or give { allowUndefined: true }`, { key })
+    super(`loading ${quoted(key)} returned undefined: return null, or pass { allowUndefined: true }`, { key })
   }
 }
 

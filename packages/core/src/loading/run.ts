@@ -241,6 +241,6 @@ export class Context<T> implements LoadContext<T> {
 
   #running(): Run<T, unknown> {
     if (this.#run.scope.run) return this.#run
-    throw new CacheConfigError(`loading ${quoted(this.key)} is over: set TTL and tags before`)
+    throw new CacheConfigError(`loading ${quoted(this.key)} has ended: set TTL and tags earlier`)
   }
 }

@@ -24,7 +24,7 @@ export function rewordForLock(error: unknown): void {
     const facts = `a lock needs ${error.required} of its servers, and ${error.acknowledged} can be reached`
     setMessage(error, `${facts}: try again when they are back. With replicationFactor: 3, one server may be down`)
   } else if (isUnconfirmed(error)) {
-    setMessage(error, 'the cache has not confirmed a change of the lock: the lock is freed when the cache is back')
+    setMessage(error, 'the cache did not confirm a lock update: the lock will be released when the cache recovers')
   }
 }
 

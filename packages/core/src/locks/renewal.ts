@@ -73,7 +73,7 @@ export class Renewal {
       const isHeld = isPromise(renewing) ? await renewing : renewing
       if (this.#isStopped) return
       if (isHeld) this.#heldSince(sentAt)
-      else this.#lose('the lock was removed, by clear(), eviction or a server that has lost its data: stop the work')
+      else this.#lose('the lock was removed by clear(), eviction, or data loss on a server: stop the work')
     } catch (error) {
       this.#failure = error
       if (!this.#isStopped) this.#renewAfter(this.clock.now(), RETRY_FRACTION)
@@ -82,7 +82,7 @@ export class Renewal {
 
   #expire(): void {
     this.#lose(
-      `the lock was not renewed within its ttl of ${this.lock.ttl} ms: raise ttl if the cache or this process stalls for so long`,
+      `the lock was not renewed within its ttl of ${this.lock.ttl} ms: raise ttl if the cache or this process can stall that long`,
     )
   }
 

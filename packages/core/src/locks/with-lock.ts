@@ -104,7 +104,7 @@ export async function withLock<R>(
   const checked = checkOptions(options, DEFAULTS, CHECKS, 'withLock')
   const target: Partial<LoadTarget<unknown>> | undefined = findNamespace(cache)
   if (target?.isDisabled) {
-    throw new CacheConfigError('a cache with enabled: false holds no locks: give withLock a cache that is enabled')
+    throw new CacheConfigError('a cache with enabled: false cannot hold locks: pass an enabled cache to withLock')
   }
   return await new LockCall(cache, key, checked).run(work)
 }
@@ -293,12 +293,12 @@ class LockCall {
   }
 
   #lockedError(): CacheLockError {
-    const text = `another caller holds the lock after a wait of ${this.options.timeout} ms: try again later, or raise timeout`
+    const text = `another caller still holds the lock after ${this.options.timeout} ms: try again later, or raise timeout`
     return new CacheLockError(text, { key: this.key })
   }
 
   #tooSlowError(): CacheLockError {
-    const text = `acquiring the lock took up its ttl of ${this.options.ttl} ms: raise ttl`
+    const text = `acquiring the lock took too long for its ttl of ${this.options.ttl} ms: raise ttl`
     return new CacheLockError(text, { key: this.key, code: 'LOCK_LOST' })
   }
 }

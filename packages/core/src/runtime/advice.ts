@@ -28,7 +28,7 @@ const LOADING_OPTIONS: Record<Exclude<keyof LoadingOptions, (typeof DEPRECATED)[
 /** Expresses seconds in minutes or hours, so that users notice if they meant milliseconds. */
 export function explainSeconds(seconds: number): string {
   const time = seconds < 3600 ? `${(seconds / 60).toFixed(1)} minutes` : `${(seconds / 3600).toFixed(1)} hours`
-  return `${seconds} seconds are ${time}`
+  return `${seconds} seconds is ${time}`
 }
 
 /** Returns a hint for an unknown option: similar names, the right place for the option, or a list of all options. */
@@ -49,7 +49,7 @@ function placeOf(name: string, known: readonly string[]): string | undefined {
     return `write { loading: { ${name}: … } }, or pass it to getOrSet`
   }
   if (name !== 'memoryLimit') return undefined
-  if (known.includes('weigher')) return "import the function of that name, and write { ...memoryLimit('64mb') }"
+  if (known.includes('weigher')) return "import the memoryLimit function and write { ...memoryLimit('64mb') }"
   if (known.includes('maxBytes')) return "write { maxBytes: '64mb' }"
   return known.includes('nodes') ? "set the servers' own limit, maxmemory" : undefined
 }

@@ -67,7 +67,7 @@ describe('TTLCache', () => {
       cache.sync.getOrSet(`${key}`, () => Math.sign(++loads))
     }
     for (let ms = 0; ms < 1500; ms += 100) await timeOf(clock).pass(100)
-    expect([loads, warnings]).toEqual([200, [expect.stringContaining("the hit of '10100'")]])
+    expect([loads, warnings]).toEqual([200, [expect.stringContaining("the hit on '10100'")]])
   })
 
   it('warns once of a load that has waited for five seconds inside a transaction', async () => {

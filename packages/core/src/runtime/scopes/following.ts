@@ -175,8 +175,10 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   hasTooManyTags({ target, key, tags = [], parts }: ScopedRun): boolean {
     if (!parts.tags || tags.length <= MAX_TAGS) return false
     const count = tags.filter((tag) => !isPartTag(tag)).length
-    const text = `'${key}' is not stored: with those of its parts it has ${count} tags, and the limit is ${MAX_TAGS} tags`
-    target.reportError(new CacheValueError(`${text}. Give the parts fewer tags, such as one per table`, { key }))
+    const text = `'${key}' was not cached: it has ${count} tags, including inherited ones, and the limit is ${MAX_TAGS} tags`
+    target.reportError(
+      new CacheValueError(`${text}. Give its child entries fewer tags, such as one per table`, { key }),
+    )
     return true
   }
 
@@ -192,7 +194,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     if (tags.length + coarse.size <= MAX_TAGS || tags.length > MAX_TAGS) return coarse
     if (!this.#hasWarnedOfFullPage) {
       this.#hasWarnedOfFullPage = true
-      const text = `'${key}' has ${tags.length} tags, which leaves no room to follow its parts by key: invalidate them by tag`
+      const text = `'${key}' has ${tags.length} tags, which leaves no room to track its child entries by key: invalidate them by tag`
       this.#runtime.emitWarning(`${text}, or give them fewer tags`)
     }
     return undefined
@@ -205,7 +207,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     if (warned.has(pair) || warned.size >= MAX_WARNED_PAIRS) return
     this.#warnedPairs.set(page.shared, warned.add(pair))
     const text = `loading '${key}' in ${nameOf(page)} uses a tagged entry of ${source}, whose tags it cannot inherit`
-    this.#runtime.emitWarning(`${text}: keep a page and its parts in one namespace`)
+    this.#runtime.emitWarning(`${text}: keep parent and child entries in one namespace`)
   }
 
   #warnOfSlowLoad({ target, key }: ScopedRun): void {
@@ -213,7 +215,7 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
     this.#warnedOfSlowLoad.add(target.shared)
     this.#runtime.emitWarning(
       `loading '${key}' inside aroundTransaction has taken ${SLOW_LOAD / 1000} seconds. This is a deadlock if the loader waits ` +
-        "for a connection of a pool whose connections are all held by transactions: let it use the transaction's connection",
+        "for a pooled connection while transactions hold them all: make it use the transaction's connection",
     )
   }
 }
