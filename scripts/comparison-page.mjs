@@ -1,4 +1,4 @@
-/** `node scripts/comparison-page.mjs`: writes the table of behaviour in docs/comparison.md from benchmarks/results. */
+/** `node scripts/comparison-page.mjs`: writes the behavior table in docs/comparison.md from benchmarks/results. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { align } from './options-page.mjs'
@@ -16,15 +16,15 @@ const LIBRARIES = [
   'bentocache',
 ]
 
-/** Probes in benchmarks/behaviour → what the page calls them. */
+/** Maps each probe in benchmarks/behaviour to its row label. */
 const ROWS = {
-  'ttl-unit': 'a TTL of 2 means',
-  'ttl-zero': 'a TTL of 0',
-  'fill-after-delete': 'a key is deleted while its old value loads',
-  'failing-loader': 'ten callers share a load that fails',
-  'store-fails-get-other': 'server down: `get` of a key that is not in memory',
-  'store-fails-set': 'server down: `set`',
-  'store-fails-load': 'server down: loading',
+  'ttl-unit': 'Unit of a numeric TTL',
+  'ttl-zero': 'TTL of 0',
+  'fill-after-delete': 'Key deleted during an in-flight load',
+  'failing-loader': 'Ten concurrent calls to a failing loader',
+  'store-fails-get-other': 'Server down: `get` for a key not in memory',
+  'store-fails-set': 'Server down: `set`',
+  'store-fails-load': 'Server down: loading',
 }
 
 /** Returns the page with its table up to date. */
@@ -41,8 +41,8 @@ function behaviourTable() {
   return align([
     ['', ...LIBRARIES],
     [
-      'version',
-      ...shown.map(({ library, version }) => (/^(TTL|Distributed)Cache$/.test(library) ? 'this one' : version)),
+      'Version',
+      ...shown.map(({ library, version }) => (/^(TTL|Distributed)Cache$/.test(library) ? 'current' : version)),
     ],
     ...Object.entries(ROWS).map(([probe, title]) => [title, ...shown.map(({ cells }) => cells[probe])]),
   ])

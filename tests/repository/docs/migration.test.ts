@@ -306,7 +306,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       await cache[Symbol.asyncDispose]()
       expect(() => sync.get('a')).toThrow(CacheClosedError)
     },
-    'keys of numbers': keysAreStrings,
+    'numeric keys': keysAreStrings,
   },
   'p-memoize and memoizee': {
     '@pMemoizeDecorator(), memoizee/methods': async () => {
@@ -326,7 +326,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, () => Promise<unkn
       expect(fibonacci(50)).toBe(12_586_269_025)
       expect(withCache(cache)(() => 1)()).toBeInstanceOf(Promise)
     },
-    'objects count by identity': async () => {
+    'objects are compared by identity': async () => {
       const count = counterIn(cacheOf().cache)
       expect([await count({ id: 7 }), await count({ id: 7 }), await count({ id: 7 }, 'more')]).toEqual([1, 1, 2])
     },
