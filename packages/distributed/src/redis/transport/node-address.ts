@@ -1,4 +1,4 @@
-/** Parses the addresses and credentials that users give as `nodes`. */
+/** Parses the addresses and credentials in the `nodes` option. */
 
 import { isIP } from 'node:net'
 import type { ConnectionOptions, SecureContextOptions } from 'node:tls'
@@ -10,20 +10,34 @@ import { normalizePort } from './port.js'
 import { type ClientTraits, isRedisClient, isSlottedClient, keyPrefixOf, type RedisClient } from './redis-client.js'
 import type { Command, Reply } from './reply.js'
 
-/** A password, or a function that returns the current one. The function is called for each new connection. */
+/**
+ * A password, or a function that returns the current one. Use a function for rotating passwords and short-lived tokens,
+ * because it's called again when the cache opens a new connection. If the function throws or doesn't return a string,
+ * the connection fails with a `CacheConnectionError` whose code is `PASSWORD`.
+ */
 export type Password = string | (() => string | Promise<string>)
 
-/** Credentials for all nodes that have none of their own. */
+/**
+ * Authentication and TLS settings. In the cache's options, they're the defaults for servers that don't specify their
+ * own.
+ */
 export interface Credentials {
-  /** TLS settings (`ca`, `cert`, `key`, `servername`, …); `true` or `{}` for the defaults. */
+  /**
+   * Enables TLS. Pass `true` or `{}` for the default settings, or Node.js TLS options such as `ca`, `cert`, `key`, and
+   * `servername`.
+   */
   tls?: ConnectionOptions | boolean | undefined
-  /** The ACL user. @defaultValue the server's `default` user */
+  /** The ACL user to authenticate as. @defaultValue the server's `default` user */
   username?: string | undefined
+  /** The password, or a function that returns the current one for each new connection. */
   password?: Password | undefined
 }
 
 export interface NodeAddress {
-  /** The name by which keys are placed on the node. It must be the same in every process, and defaults to `host:port`. */
+  /**
+   * The name that determines which keys are sharded to this node. It must be the same in every process, and defaults to
+   * `host:port`.
+   */
   readonly id: string
   readonly host: string
   readonly port: number
@@ -31,24 +45,24 @@ export interface NodeAddress {
   readonly tls?: ConnectionOptions | undefined
   readonly username?: string | undefined
   readonly password?: Password | undefined
-  /** The number of the database. The default is 0. */
+  /** The database number. Defaults to 0. */
   readonly db?: number | undefined
-  /** The IP version by which the host is looked up: 4 or 6. The default, 0, allows both. */
+  /** The IP version for DNS lookups: 4 or 6. The default, 0, allows both. */
   readonly family?: number | undefined
   /** A Unix socket, which is used instead of host and port. */
   readonly path?: string | undefined
-  /** The user's client, which is used instead of a connection. */
+  /** A Redis client supplied by the user. If set, commands go through it instead of our own connection. */
   readonly client?: RedisClient | undefined
   /** Whether commands go straight to this server, even if it belongs to a Redis Cluster. Monitoring uses this. */
   readonly isDirect?: boolean | undefined
-  /** The Sentinels that name the master's current host and port. */
+  /** The Sentinels to query for the master's current host and port. */
   readonly sentinel?: SentinelAddresses | undefined
   /**
-   * Says which server has announced this address, and what to do if the address cannot be reached. Connection errors end
-   * with this text. Addresses that the user gave have none.
+   * A hint appended to connection errors that says which server announced this address and what to do if it's
+   * unreachable. Only discovered addresses have one.
    */
   readonly announcement?: string | undefined
-  /** Checks on each new connection that the expected server answers, because an address can pass to another server. */
+  /** Verifies that each new connection reached the expected server, because addresses can be reassigned. */
   readonly identityCheck?: HandshakeStep | undefined
 }
 
@@ -60,51 +74,78 @@ export interface HandshakeStep {
 }
 
 export interface SentinelAddresses {
-  /** The name by which the Sentinels know the master. */
+  /** The master's name in the Sentinel configuration. */
   readonly name: string
   readonly sentinels: readonly NodeAddress[]
 }
 
-/** Settings of a node that is given as an object. */
+/** Connection settings shared by {@link NodeOptions} and {@link SentinelOptions}. */
 export interface NodeSettings extends Credentials {
-  /** The number of the database. @defaultValue 0 */
+  /** The Redis database number. Redis Cluster and `CacheNode` only support database 0. @defaultValue 0 */
   readonly db?: number | undefined
-  /** The IP version by which hosts are looked up: 4, 6, or 0 for both. @defaultValue 0 */
+  /** The IP version for DNS lookups: 4 for IPv4, 6 for IPv6, or 0 for both. @defaultValue 0 */
   readonly family?: number | undefined
 }
 
-/** A node as an object, for settings that the short forms lack. */
+/**
+ * A server address in object form. Use it for per-server settings that a URL can't express, such as `id` or TLS
+ * certificates.
+ */
 export interface NodeOptions extends NodeSettings {
+  /** The server's host name or IP address. */
   readonly host: string
+  /** The server's TCP port, from 1 to 65535. */
   readonly port: number
-  /** The name by which keys are placed on the node. Set it if processes reach the same node by different addresses. @defaultValue `host:port` */
+  /**
+   * The name that determines which keys are sharded to this server. It must be the same in every process, so set it if
+   * processes reach the server through different addresses. @defaultValue `host:port`
+   */
   readonly id?: string | undefined
 }
 
-/** A master that Sentinels monitor. `username` and `password` are the master's; `tls` also applies to the Sentinels. */
+/**
+ * Connection settings for a master that's monitored by Redis Sentinel. `username` and `password` authenticate with the
+ * master, and `tls` applies to both the master and the Sentinels.
+ */
 export interface SentinelOptions extends NodeSettings {
-  /** Some or all of the Sentinels. The cache discovers the others. */
+  /** The addresses of one or more Sentinels. The cache discovers the rest automatically. */
   readonly sentinels: readonly HostAndPort[]
-  /** The name by which the Sentinels know the master. */
+  /** The master's name, as it appears in the `sentinel monitor` line of the Sentinel configuration. */
   readonly name: string
-  /** The ACL user on the Sentinels. @defaultValue their `default` user */
+  /** The ACL user for authenticating with the Sentinels. @defaultValue their `default` user */
   readonly sentinelUsername?: string | undefined
-  /** @defaultValue the master's password, unless that is of an ACL user */
+  /**
+   * The password for the Sentinels, or a function that returns it. @defaultValue the master's password, unless you set
+   * `sentinelUsername` or a `username` other than `default`
+   */
   readonly sentinelPassword?: Password | undefined
-  /** The name by which keys are placed on the master. @defaultValue `sentinel:name` */
+  /**
+   * The name that determines which keys are sharded to this master. It must be the same in every process. @defaultValue
+   * `sentinel:name`
+   */
   readonly id?: string | undefined
 }
 
-/** Your own client with a name, which must be the same in every process. */
+/**
+ * Your own Redis client with an explicit ID. Use this form if the cache can't derive an ID from the client's address,
+ * or if two clients would get the same ID.
+ */
 export interface NamedClient {
+  /** The name that determines which keys are sharded to this client's server. It must be the same in every process. */
   readonly id: string
+  /** A node-redis, ioredis, or iovalkey client. The cache never closes it. */
   readonly client: RedisClient
 }
 
 /**
- * A node as users write it: `['localhost', 5000]`, `'localhost:5000'`, `'redis://user:password@host:6379/2'`, `'rediss://…'`,
- * `'valkey://…'`, `'redis+sentinel://host:26379,host2:26379/mymaster'`, `{ host, port, … }`, `{ sentinels, name, … }`; or a
- * client of node-redis, ioredis or iovalkey, a Cluster or Sentinel client too, by itself or as `{ id, client }`.
+ * A server to connect to, in any of these forms:
+ *
+ * - A host and port: `'localhost:5000'` or `['localhost', 5000]`.
+ * - A URL: `'redis://user:password@host:6379/2'`, `'rediss://…'` for TLS, or `'valkey://…'`.
+ * - A Sentinel URL: `'redis+sentinel://host:26379,host2:26379/mymaster'`.
+ * - An object: `{ host, port }` ({@link NodeOptions}) or `{ sentinels, name }` ({@link SentinelOptions}).
+ * - Your own node-redis, ioredis, or iovalkey client, including Cluster and Sentinel clients. Pass it directly or as
+ *   `{ id, client }`.
  */
 export type NodeInput =
   | string
@@ -117,7 +158,9 @@ export type NodeInput =
 const FORMS = "write 'localhost:6379', ['localhost', 6379], a redis:// URL, { host, port } or a client"
 const SETTINGS = ['id', 'tls', 'username', 'password', 'db', 'family'] as const
 
-/** @throws CacheConfigError if the input is no node; the message quotes the input without its password */
+/**
+ * @throws CacheConfigError if the input isn't a valid node. The message quotes the input with any password redacted.
+ */
 export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress {
   if (typeof input === 'string') {
     if (input.includes('://')) return urlAddress(input, shared)
@@ -146,15 +189,17 @@ export function isNodeObject(input: object): boolean {
   return isRedisClient(input) || ['client', 'host', 'sentinels'].some((name) => name in input)
 }
 
-/** Hides what may be a password: text before an `@`, array items after the port, and the options of a command line. */
+/**
+ * Redacts anything that could be a password: text before an `@`, array items after the port, and command-line flags.
+ */
 function withoutCredentials(input: unknown): unknown {
   if (Array.isArray(input)) return input.map((part, i) => (i < 2 ? withoutCredentials(part) : '…'))
   return typeof input === 'string' ? input.replace(/^.*@/s, '…@').replace(/\s-.*/s, ' …') : input
 }
 
 /**
- * @param input - one node or an array of nodes; each string may be a comma-separated list
- * @throws CacheConfigError if the input names no node, or the same node twice
+ * @param input - One node or an array of nodes. Each string may be a comma-separated list.
+ * @throws CacheConfigError if the input is empty or lists the same node twice
  */
 export function parseNodes(input: unknown, shared: Credentials = {}): readonly NodeAddress[] {
   const isList = Array.isArray(input) && typeof normalizePort(input[1]) !== 'number'
@@ -224,9 +269,11 @@ function sentinelAddress(options: SentinelOptions, shared: Credentials): NodeAdd
     throw new CacheConfigError(`the sentinels of ${name} must be a non-empty array of { host, port }`)
   }
   const hosts: HostAndPort[] = options.sentinels.map(({ host, port }) => ({ host, port }))
-  // The id is that of an ioredis client for the same master, so that keys stay in place when one replaces the other.
+  // Use the ID that an ioredis client for this master would get, so that switching between the two forms doesn't
+  // reshard keys.
   const master = addressOf({ ...settings, ...hosts[0]!, id: settings.id || `sentinel:${name}` }, shared)
-  // A Sentinel without a password accepts any password, but refuses an unknown user.
+  // Reusing the master's password is only safe for the `default` user: a Sentinel without authentication tolerates any
+  // password, but rejects an unknown user.
   const sharesPassword = sentinelUsername === undefined && (master.username ?? 'default') === 'default'
   const access = {
     tls: master.tls,
@@ -263,14 +310,17 @@ function addressOf(own: NodeOptions, shared: Credentials): NodeAddress {
   return { id, host: host.replace(/^\[|\]$/g, ''), port, tls: secure, username, password, db: db || undefined, family }
 }
 
-/** A node without a password gets the shared one, unless that is another user's. */
+/**
+ * Falls back to the cache-wide password if the node doesn't have its own, unless that password belongs to a different
+ * user.
+ */
 function credentialsOf(own: Credentials, shared: Credentials): Credentials {
   const { username = shared.username } = own
   const isOtherUser = shared.username !== undefined && shared.username !== username
   return own.password !== undefined || isOtherUser ? own : { username, password: shared.password }
 }
 
-/** @throws CacheConfigError for keys and certificates that cannot be used, and unknown versions or ciphers */
+/** @throws CacheConfigError if a key or certificate is invalid, or a TLS version or cipher is unknown */
 export function checkTls(tls: SecureContextOptions): void {
   try {
     builtin('node:tls').createSecureContext(tls)

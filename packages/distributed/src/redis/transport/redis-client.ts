@@ -1,19 +1,24 @@
 /**
- * The user's own clients: node-redis, ioredis or iovalkey; for one server, a Cluster or Sentinels. They are
- * recognised by their methods, so none of them is imported.
+ * Types and helpers for user-supplied node-redis, ioredis, and iovalkey clients (standalone, Cluster, or Sentinel).
+ * Clients are recognized by their methods, so we don't need to import those libraries.
  */
 
-/** A client or Cluster client of ioredis or iovalkey. */
+/** An ioredis or iovalkey client, including Cluster and Sentinel clients. */
 export interface CallingClient {
+  /** Sends a raw command. The cache recognizes ioredis and iovalkey clients by this method. */
   callBuffer(...args: never[]): Promise<unknown>
 }
 
-/** A client, Cluster client, Sentinel client or pool of node-redis. */
+/** A node-redis client, Cluster client, Sentinel client, or pool. */
 export interface SendingClient {
+  /** Sends a raw command and resolves to the server's reply. */
   sendCommand(...args: never[]): Promise<unknown>
 }
 
-/** A client that is connected, or connects by itself. The cache never closes it. */
+/**
+ * Your own node-redis, ioredis, or iovalkey client. Connect it before you use the cache, unless it connects
+ * automatically. The cache never closes the client, so close it yourself after closing the cache.
+ */
 export type RedisClient = CallingClient | SendingClient
 
 /** The other members of a client that the transport uses. A client may lack any of them. */
@@ -21,7 +26,7 @@ export interface ClientTraits {
   readonly isCluster?: unknown
   readonly masters?: readonly unknown[]
   readonly nodeClient?: unknown
-  /** Only a Sentinel client of node-redis has this member. */
+  /** Only present on node-redis Sentinel clients. */
   readonly acquire?: unknown
   createBuiltinCommand?(name: string): { buffer(this: unknown, ...words: unknown[]): Promise<unknown> }
   on?(event: string, listener: (detail?: unknown) => void): unknown
@@ -45,7 +50,7 @@ export function isRedisClient(input: unknown): input is RedisClient {
   return typeof callBuffer === 'function' || typeof sendCommand === 'function'
 }
 
-/** Whether the keys of one command must share a hash slot. */
+/** Whether this is a Cluster client, which requires all keys in a command to share a hash slot. */
 export function isSlottedClient(client: RedisClient): boolean {
   const { isCluster, masters, nodeClient } = client as ClientTraits
   return isCluster === true || (Array.isArray(masters) && typeof nodeClient === 'function')
@@ -59,7 +64,7 @@ export function keyPrefixOf(client: RedisClient): string {
 /** Calls `listener` whenever the client emits one of `events`. Returns a function that removes the listener. */
 export function listenTo(client: object, events: readonly string[], listener: (detail?: unknown) => void): () => void {
   const emitter = client as ClientTraits
-  // Many caches may share a client, and Node takes more than ten listeners for a leak.
+  // Many caches may share a client, and Node.js warns about a leak when an event has more than ten listeners.
   const allowListeners = (more: number): void => {
     const most = emitter.getMaxListeners?.()
     if (most) emitter.setMaxListeners?.(most + more)
