@@ -1,4 +1,4 @@
-/** Pauses between attempts. */
+/** Exponential backoff for retries and reconnects. */
 import type { CacheError } from '@mtaio/exceptions'
 
 /**
@@ -22,12 +22,12 @@ export interface Backoff {
 }
 
 /**
- * The pauses between attempts to reach a server, in ms. Only calls make attempts, so the pauses stay short enough to
- * find a recovered server within a second.
+ * The reconnect backoff, in ms. Reconnects only happen when a command is sent, so the delay is kept short enough to
+ * detect a recovered server within a second.
  */
 const RECONNECT = { base: 10, cap: 500 }
 
-/** Counts the attempts that have failed in a row, and decides when the next attempt may be made. */
+/** Counts consecutive failures and decides when the next attempt is allowed. */
 export class Retry {
   private failures = 0
   private retryAt = 0
@@ -40,7 +40,7 @@ export class Retry {
 
   failed(error: CacheError, now: number): void {
     this.lastError = error
-    // The first one may have failed by chance.
+    // Retry immediately after the first failure, which may be a one-off.
     this.retryAt = now + (this.failures === 0 ? 0 : backoffDelay(this.failures, RECONNECT, Math.random))
     this.failures++
   }

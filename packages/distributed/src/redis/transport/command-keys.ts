@@ -1,4 +1,4 @@
-/** Which words of a command are keys. Names of commands are in capitals. */
+/** Locates the keys among a command's arguments. Command names must be uppercase. */
 import type { Command } from './reply.js'
 
 const KEYLESS: ReadonlySet<unknown> = new Set(

@@ -1,4 +1,7 @@
-/** All commands that wait for a reply: one timer for their deadlines, and one write for each connection at the end of a tick. */
+/**
+ * Tracks all in-flight commands. A single timer enforces their deadlines, and socket writes are batched into one per
+ * connection at the end of each tick.
+ */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { realSetImmediate } from '../../event-loop.js'
@@ -9,7 +12,7 @@ import type { Command, Reply } from './reply.js'
 import type { RespConnection } from './resp-connection.js'
 import type { ReplyHandler, SendOptions } from './transport.js'
 
-/** New commands are refused while the waiting commands together take more than 512 MiB. */
+/** New commands are rejected while the in-flight commands total more than 512 MiB. */
 const MAX_BYTES = 512 * 1024 * 1024
 
 export class CommandTracker {
@@ -42,7 +45,7 @@ export class CommandTracker {
     return pending
   }
 
-  /** Sends a command to one server, and to no other. */
+  /** Sends a command directly to the given server, bypassing routing and redirects. */
   request(server: Pick<Server, 'name' | 'dispatch'>, command: Command, options: SendOptions): Promise<Reply> {
     return new Promise((onReply, onError) => {
       server.dispatch(this.track(server.name, command, options, { onReply, onError }))
@@ -100,7 +103,8 @@ export class CommandTracker {
     if (at >= this.checkAt) return
     this.cancelCheck?.()
     this.checkAt = at
-    // Timers run before sockets are read: replies that arrived while the loop was busy are read first.
+    // Node.js runs timers before it reads sockets. Deferring the check with `setImmediate` lets us read replies that
+    // arrived while the event loop was busy, so their commands don't time out.
     this.cancelCheck = this.clock.setTimer(() => realSetImmediate(this.check), Math.max(0, at - this.clock.now()))
   }
 

@@ -1,4 +1,4 @@
-/** The real network: sockets and the user's clients, and the clock for deadlines. */
+/** Creates the production transport, which uses sockets or user-supplied clients, and the clock for its deadlines. */
 import type { Clock } from '@mtaio/core'
 import { LoopClock } from '../../front/loop-clock.js'
 import type { NodeAddress } from './node-address.js'
@@ -6,9 +6,9 @@ import { RespTransport } from './resp-transport.js'
 import type { NetworkTransport } from './transport.js'
 
 /**
- * Creates the transport without opening a connection. The first command to a node opens one.
+ * Creates the transport. Connections open lazily, on the first command to each node.
  *
- * @param namespace - the prefix of the keys that the user may access. The probe of a node uses keys with this prefix.
+ * @param namespace - The key prefix for topology probes, because ACLs may restrict the Redis user to that prefix.
  */
 export function connect(
   nodes: readonly NodeAddress[],

@@ -1,8 +1,9 @@
 /**
- * Keeps a connection to one address, and opens it with the first command.
+ * Maintains a connection to one address, opening it on the first command.
  *
- * The connection is replaced if it is lost, falls silent, is congested (large replies hold up the others), or leads to
- * a server that cannot serve. The host name is then looked up again, and commands that may run twice are sent again.
+ * The connection is replaced if it drops, stops responding, is congested (large replies block the others), or reaches a
+ * server that can't serve requests. The host name is then resolved again, and commands that are safe to repeat are
+ * resent.
  */
 import { runDetached } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
@@ -19,45 +20,51 @@ import { mayBeTooLarge, SizeLimit } from './size-limit.js'
 export interface EndpointEvents {
   /** Called when a connection has opened. The connection may lead to a restarted server, or to a different server. */
   onConnected?(): void
-  /** Called when the connection for new commands was lost, was given up, or could not be opened. */
+  /** Called when the current connection drops, is replaced, or fails to open. */
   onDisconnected?(reason: CacheError): void
-  /** Called before a command gets a reply that is not an error. */
+  /** Called just before a successful reply is delivered to its command. */
   onReply?(pending: PendingReply): void
 }
 
-/** A connection that closes within 50 ms counts as failed even if it has answered, so that reconnects back off. */
+/**
+ * A connection that closes within 50 ms of opening counts as a failure even if it received replies, so that reconnects
+ * back off.
+ */
 const SHORT_LIFE = 50
 /**
- * If a connection has not opened after 1 second, another attempt starts beside it. The wait doubles each time, up to 8
- * seconds. The operating system retries only after 1, 3, 7 and 15 seconds, and never repeats a lost handshake, so
- * without these attempts a recovered server would be found late.
+ * If a connection hasn't opened after 1 second, another attempt starts in parallel. The delay doubles each time, up to
+ * 8 seconds. This detects a recovered server sooner than the operating system would: it only retries after 1, 3, 7, and
+ * 15 seconds, and never repeats a lost handshake.
  */
 const CONNECT_AGAIN = { base: 1000, cap: 8000 }
-/** A command is sent again after at most 2 lost connections, because the command itself may be the cause. */
+/**
+ * How many times a command is resent after losing its connection. It's limited because the command itself may be
+ * causing the disconnects.
+ */
 const MAX_LOSSES = 2
 /** Error replies which may mean that the host name now points to another server, as after a failover. */
 const REPLACED = new Set(['READONLY', 'MASTERDOWN', 'LOADING', 'CLUSTERDOWN'])
 /** A server that keeps sending one of the `REPLACED` errors gets a new connection at most every 250 ms. */
 const RENEW_AFTER = 250
 /**
- * The assumed speed of a slow network, in bytes per ms. A server is silent while it receives a large command, so the
- * allowed silence grows with the bytes to send.
+ * The assumed throughput of a slow network, in bytes per ms. A server can't respond while it's still receiving a large
+ * command, so we allow extra time in proportion to the bytes being sent.
  */
 const SLOW_LINE = 2000
 /**
- * A connection must be silent for at least 50 ms before it is replaced, so that a call with a very short timeout does
- * not cost other calls their connection.
+ * A connection must be unresponsive for at least 50 ms before it's replaced, so that one call with a very short timeout
+ * can't force a reconnect for all the others.
  */
 const MIN_SILENCE = 50
-/** A connection must be silent for at least 500 ms before it is replaced for the sake of a background command. */
+/** A background command only triggers a reconnect after the connection has been unresponsive for at least 500 ms. */
 const MIN_BACKGROUND_SILENCE = 500
-/** A replaced connection is closed at the latest 100 ms after the last deadline of its commands. */
+/** A replaced connection is closed no later than 100 ms after the last deadline of its commands. */
 const CLOSE_AFTER = 100
 /** A reply counts as still arriving if bytes were received within the last 250 ms. */
 const ARRIVING = 250
 /**
- * Commands stay on a congested connection if together they take more than 256 KiB. That is either about a thousand
- * reads, which more commands would slow down further, or large writes, which must not be overtaken.
+ * Commands aren't moved off a congested connection if they total more than 256 KiB. That means either about a thousand
+ * reads, which extra commands would only slow down, or large writes, which must stay in order.
  */
 const MAX_RESCUED_BYTES = 256 * 1024
 
@@ -69,10 +76,11 @@ export class Endpoint implements Server {
   /** All connections that have not closed, including the replaced ones. */
   private readonly connections = new Set<RespConnection>()
   /**
-   * The moving average of the time that a reply takes, in ms. A connection counts as silent only after 3 times as long.
+   * The moving average of the response time, in ms. A connection is only considered unresponsive after three times this
+   * long.
    */
   private latency = 0
-  /** How many attempts to connect were given up in a row because they took too long. */
+  /** The number of consecutive connection attempts that were abandoned for taking too long. */
   private attempts = 0
   private readonly retry = new Retry()
   private readonly sizeLimit: SizeLimit
@@ -144,9 +152,9 @@ export class Endpoint implements Server {
   }
 
   /**
-   * Replaces the connection if it is silent or congested, and returns when to check again. A silent connection may be
-   * dead without a sign, for example after a load balancer has forgotten it. So the commands that may run twice are
-   * also sent over a new connection.
+   * Replaces the connection if it's unresponsive or congested, and returns when to check again. A connection can die
+   * without an error, for example when a load balancer drops it, so commands that are safe to repeat are also sent over
+   * the new connection.
    */
   check(pending: PendingReply, now: number): number {
     const { connection } = this
@@ -157,7 +165,8 @@ export class Endpoint implements Server {
       return now + quarter
     }
     const { isOpen, openedAt, receivedAt, waitingSince } = connection
-    // A background command may have a short timeout, which must not cost other commands their connection.
+    // Background commands get a higher minimum, so that their short timeouts don't force a reconnect for other
+    // commands.
     const maxSilence = Math.max(quarter, 3 * this.latency, options.background ? MIN_BACKGROUND_SILENCE : MIN_SILENCE)
     const silentUntil = isOpen
       ? Math.max(receivedAt, waitingSince) + maxSilence + bytesToSend / SLOW_LINE
@@ -178,14 +187,14 @@ export class Endpoint implements Server {
   }
 
   private timeToOpen({ isWaitingForPassword }: RespConnection): number {
-    // The server has accepted this connection. A new one would only wait for the user's `password` function, too.
+    // The delay is in the user's `password` function, not the server, so a new connection wouldn't open any faster.
     if (isWaitingForPassword) return CONNECT_AGAIN.cap
     return Math.min(CONNECT_AGAIN.base * 2 ** this.attempts, CONNECT_AGAIN.cap)
   }
 
   /**
-   * Moves small commands to a new connection, which gets its own share of the bandwidth, so that they pass large
-   * replies.
+   * Moves small commands to a new connection, which gets its own share of the bandwidth, so that they aren't stuck
+   * behind large replies.
    */
   private leaveCongested(connection: RespConnection): void {
     const waiting = repeatableOn(connection)
@@ -200,7 +209,7 @@ export class Endpoint implements Server {
 
   private refusalOf(pending: PendingReply): CacheError | undefined {
     if (this.isClosed) return closedError(this.name)
-    // A server that could not be reached a moment ago is not tried again at once.
+    // Fail fast during the backoff that follows a failed connection attempt.
     const failure = this.connection === undefined ? this.retry.failureAt(this.tracker.clock.now()) : undefined
     return failure ?? this.sizeLimit.knownRefusalOf(pending)
   }
@@ -211,13 +220,13 @@ export class Endpoint implements Server {
   }
 
   private open(): RespConnection {
-    // The connection outlives the call that opens it, and must not keep that call's AsyncLocalStorage.
+    // The connection outlives the call that opens it, so it must not retain that call's AsyncLocalStorage context.
     const connection: RespConnection = runDetached(
       () =>
         new RespConnection(this.address, this.tracker.clock.now, {
           onOpen: () => {
-            // Only the current connection resets the count. If an attempt opens after it was given up, connecting is
-            // slow, and the newer attempt needs its longer time limit.
+            // Only the current connection resets the count. If an abandoned attempt eventually opens, connecting is
+            // just slow, and the newer attempt needs its longer timeout.
             if (this.connection === connection) this.attempts = 0
             this.connectionCount++
             this.events.onConnected?.()
@@ -246,12 +255,13 @@ export class Endpoint implements Server {
     const isCurrent = this.connection === connection
     const isOld = this.tracker.clock.now() >= connection.openedAt + RENEW_AFTER
     const isTooLarge = error.code === 'TOO_LARGE'
-    // After a command that is too large the server closes the connection, which is no failure of its own.
+    // The server disconnects after an oversized command. Replace the connection first, so that this doesn't count as a
+    // server failure.
     if (isCurrent && (isTooLarge || (isOld && REPLACED.has(error.code)))) this.renew(error)
     this.answered(connection, pending)
     if (isTooLarge) this.sizeLimit.refuse(pending)
     else if (pending.route?.redirect === undefined || !isRedirect(error) || mayNotRunAgain(pending)) pending.fail(error)
-    // A command that was sent again over another connection follows the reply that it gets there.
+    // Ignore the redirect if the command has been resent over another connection, where it gets its own reply.
     else if (!pending.isSettled && pending.connection === connection) pending.route.redirect(pending, reply)
   }
 
@@ -259,10 +269,11 @@ export class Endpoint implements Server {
     this.connections.delete(connection)
     const waiting = unanswered.filter((pending) => !pending.isSettled && pending.connection === connection)
     const large = error.code === 'HANG_UP' ? waiting.filter((each) => each.isSent && mayBeTooLarge(each)) : []
-    // A server hangs up on a command that is too large. The suspects are the first large command, and the large ones
-    // that cannot be resent. Any other becomes a suspect if the server hangs up again after it is resent.
+    // The server may have disconnected because a command was too large. Check the first large command, and any large
+    // ones that can't be resent. The rest are checked if resending them causes another disconnect.
     const suspects = large.filter((each, i) => i === 0 || each.options.once)
-    // What becomes of a connection that was replaced says nothing about the server.
+    // Only the current connection affects the backoff, because closing a replaced one says nothing about the server's
+    // health.
     if (this.connection === connection) {
       this.connection = undefined
       const now = this.tracker.clock.now()
@@ -299,7 +310,7 @@ function mayNotRunAgain({ options, isSent }: PendingReply): boolean {
   return options.once === true && isSent
 }
 
-/** Returns the commands that wait on a connection and may run twice. */
+/** Returns the connection's pending commands that are safe to run twice. */
 function repeatableOn(connection: RespConnection): PendingReply[] {
   return connection.unanswered.filter((each) => !each.isSettled && !each.options.once && each.connection === connection)
 }

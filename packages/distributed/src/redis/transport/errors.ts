@@ -1,4 +1,4 @@
-/** Turns failures of nodes and connections into typed errors that say what to do. */
+/** Converts server and connection failures into typed errors whose messages suggest a fix. */
 import {
   CacheConnectionError,
   type CacheError,
@@ -10,7 +10,7 @@ import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
 import type { NodeAddress } from './node-address.js'
 import type { ReplyError } from './reply.js'
 
-/** What to do about an error reply, by its code. `NODE` stands for the node's id. */
+/** The message and suggested fix for each Redis error code. `NODE` is replaced with the node's ID. */
 const WAYS_OUT: Record<string, string> = {
   NOAUTH: "NODE needs a password: write it into the node's URL, redis://user:password@host:port, or pass `password`",
   WRONGPASS:
@@ -40,22 +40,22 @@ const WAYS_OUT: Record<string, string> = {
 }
 WAYS_OUT.ASK = WAYS_OUT.MOVED!
 
-/** What Upstash answers where Redis has `OOM`: https://upstash.com/docs/redis/troubleshooting/db_capacity_quota_exceeded */
+/** Upstash's equivalent of `OOM`: https://upstash.com/docs/redis/troubleshooting/db_capacity_quota_exceeded */
 const OVER_CAPACITY = /capacity quota exceeded/i
 const ENABLE_EVICTION = "NODE is full: enable eviction for this database in the service's console, or give it more room"
-/** How Lua reports that a script uses a library or a function that the server lacks. The group is its name. */
+/** Matches the Lua error for a library or function that the server lacks, and captures its name. */
 const MISSING_IN_LUA =
   /(?:nonexistent global variable|attempt to (?:index|call)).*?'(struct|bit|pack|unpack|read|band|bxor|bnot|rshift)'/
 /**
- * Replies about the command itself that have no code of their own: the size limits of Upstash, a command that Redis Enterprise forbids,
- * and refusals of a `CacheNode`.
+ * Matches errors that are caused by the command itself but don't have a distinct code: Upstash size limits, commands
+ * that Redis Enterprise forbids, and `CacheNode` rejections.
  */
 const ABOUT_THE_COMMAND =
   /max (key|request|single record) size exceeded|ERR command is not allowed|cannot fit into this node|runs no Lua/
 
 const NO_ACCESS = new Set(['NOAUTH', 'WRONGPASS', 'DENIED', 'CERTIFICATE', 'TLS', 'DATABASE'])
 
-/** Codes of errors that only a change of settings can fix; trying again does not help. */
+/** Error codes that need a configuration change, so retrying doesn't help. */
 const LASTING = new Set([
   ...NO_ACCESS,
   ...['NOPERM', 'OOM', 'MOVED', 'ASK', 'CROSSSLOT', 'MISCONF', 'UNKNOWN_COMMAND'],
@@ -68,57 +68,63 @@ export function isTransient(error: unknown): boolean {
 }
 
 /**
- * Whether the same command may succeed later, though perhaps not soon. A refusal may pass whatever its words, because hosted services
- * answer `ERR` where Redis says `LOADING` or `OOM`. A missing right does not count: a user who may only read never gets it.
+ * Whether the same command may eventually succeed. Unrecognized errors count as temporary, because hosted services
+ * return a generic `ERR` where Redis returns `LOADING` or `OOM`. Permission errors don't, because a read-only user will
+ * never be allowed to write.
  */
 export function mayPass(error: unknown): boolean {
   return error instanceof CacheConnectionError && !isForbidden(error) && !concernsCommand(error)
 }
 
-/** Whether the error is known to concern the command itself, so that the same command would always fail. */
+/** Whether the command itself is known to have caused the error, so that retrying it would always fail. */
 export function concernsCommand(error: CacheError): boolean {
   return ['WRONGTYPE', 'TOO_LARGE', 'CROSSSLOT'].includes(error.code) || ABOUT_THE_COMMAND.test(error.message)
 }
 
-/** Whether the node refuses every command of this client, until somebody corrects a setting such as the password. */
+/**
+ * Whether the server will reject every command from this client until a setting, such as the password, is corrected.
+ */
 export function deniesAccess({ code }: CacheError): boolean {
   return NO_ACCESS.has(code)
 }
 
-/** Whether the node refuses writes for now. The node still serves reads. */
+/** Whether the server is temporarily rejecting writes while still serving reads. */
 export function isWriteRefusal({ code }: CacheError): boolean {
   return code === 'READONLY' || code === 'NOREPLICAS'
 }
 
-/** Whether the node refuses writes because its memory or its disk is full. It serves reads, and an operator has to make room. */
+/**
+ * Whether the server is rejecting writes because its memory or disk is full. Reads still work, but an operator has to
+ * free up space.
+ */
 export function lacksRoom(error: CacheError): boolean {
   return error.code === 'OOM' || cannotSave(error)
 }
 
-/** Whether the node cannot save to disk. It then refuses all writes, even deletions, and PING. */
+/** Whether the server can't save to disk. In that state, it rejects PING and all writes, including deletes. */
 export function cannotSave({ code }: CacheError): boolean {
   return code === 'MISCONF'
 }
 
 /**
- * Whether a script was stopped halfway. In a slot that is being migrated, a key that the script has deleted counts as moved,
- * and the script cannot use it again.
+ * Whether a script was aborted partway through by a slot migration. Once a script deletes a key in a migrating slot,
+ * Redis treats the key as moved and doesn't let the script access it again.
  */
 export function isInterruptedScript(message: string): boolean {
   return /attempted to access a non local key|accessed during rehashing of the slot/i.test(message)
 }
 
-/** Whether a Redis Cluster has refused the command because its keys are elsewhere, or on their way there. */
+/** Whether Redis Cluster rejected the command because its keys are on another server or are being migrated. */
 export function isRedirect({ code }: CacheError): boolean {
   return code === 'MOVED' || code === 'ASK' || code === 'TRYAGAIN'
 }
 
-/** Whether the server does not know the command, or does not allow it to this user. */
+/** Whether the server doesn't recognize the command, or the user lacks permission to run it. */
 export function isForbidden({ code }: CacheError): boolean {
   return code === 'NOPERM' || code === 'UNKNOWN_COMMAND'
 }
 
-/** @param what - the question, such as `'the first checks'` */
+/** @param what - The request that timed out, such as `'the first checks'`. */
 export function notAnsweredError(node: string, what: string, ms: number): CacheTimeoutError {
   return new CacheTimeoutError(`${node} did not answer ${what} in ${aboutMs(ms)}; ${LIMIT_ADVICE}`, { node })
 }
@@ -128,9 +134,9 @@ export function closedError(node: string): CacheConnectionError {
 }
 
 /**
- * Returns the error with which a connection is given up although it may still work.
+ * Returns the error for deliberately abandoning a connection that may still work.
  *
- * @param what - what has happened to the node, such as `'has fallen silent'`
+ * @param what - What happened to the node, phrased to follow its name, such as `'has a new slot map'`.
  */
 export function changedError(node: string, what: string): CacheConnectionError {
   return new CacheConnectionError(`${node} ${what}`, { node, code: 'TOPOLOGY_CHANGED' })
@@ -151,7 +157,7 @@ export function databaseError({ id, db }: NodeAddress, reply: ReplyError): Cache
   return new CacheConnectionError(text, { node: id, code: 'DATABASE' })
 }
 
-/** Returns the error for a refused AUTH. It names no user, because that may be a password in the wrong place. */
+/** Returns the error for a failed AUTH. The message omits the user name, which may be a misplaced password. */
 export function loginError({ id, username, password }: NodeAddress, reply: ReplyError): CacheError {
   const error = errorOfReply(reply, id)
   const lacksPassword = username !== undefined && password === ''
@@ -171,7 +177,8 @@ export function errorOfReply({ message }: ReplyError, node: string): CacheError 
   }
   if (code === 'TOO_LARGE') return tooLargeError(node)
   const way = adviceFor(code, message)?.replace('NODE', node) ?? `${node} refused a command`
-  // The arguments of an unknown command may be a password or a value.
+  // Redis echoes the arguments of an unknown command. Strip them, because they may include a password or a cached
+  // value.
   const answer = message.replace(/, with args beginning with.*/s, '')
   return new CacheConnectionError(`${way} (it answered: ${answer})`, { node, code })
 }
@@ -191,14 +198,14 @@ function codeOf(message: string): string {
   if (message.startsWith('ERR CROSSSLOT')) return 'CROSSSLOT'
   if (/max number of clients/.test(message)) return 'MAXCLIENTS'
   if (/Protocol error: invalid bulk length/.test(message)) return 'TOO_LARGE'
-  // How Redis 7 and Valkey 9 refuse a command within a script.
+  // Redis 7 and Valkey 9 use these messages when ACLs deny a command inside a script.
   if (/user executing the script can't|ACL failure in script/i.test(message)) return 'NOPERM'
   if (/unknown (sub|redis )?command/i.test(message) || MISSING_IN_LUA.test(message)) return 'UNKNOWN_COMMAND'
-  // The error of a command within a script.
+  // When a command fails inside a script, its error code appears in the middle of the message.
   return /: -?([A-Z][A-Z0-9]+) /.exec(message)?.[1] ?? code
 }
 
-/** What to do about an error of the operating system or of TLS, by its code. */
+/** The explanation and suggested fix for each socket error code. */
 const SOCKET_WAYS_OUT: Record<string, string> = {
   ECONNREFUSED: 'nothing listens there: is the server running, and is the port right?',
   ENOTFOUND: 'its host name does not resolve: check the name, and the DNS of this machine or container',
@@ -231,7 +238,7 @@ function reasonOf(
   isTls: boolean,
   hasAnswered: boolean,
 ): [code: string | undefined, way: string] {
-  // A host with several addresses has an error for each, and none of its own.
+  // If a host has several IP addresses, Node.js reports an `AggregateError` with the details in one error per address.
   const { code = '', message = '' } = (cause as Partial<AggregateError> | undefined)?.errors?.[0] ?? cause ?? {}
   if (isTls && /wrong version number|packet length too long|EPROTO/i.test(`${code} ${message}`)) {
     return ['TLS', `${TLS_PORT_HINT} (${message.trim()})`]
@@ -253,7 +260,7 @@ function reasonOf(
   return ['HANG_UP', `it closed the connection before it answered: ${guess}`]
 }
 
-/** Returns the error for a reply that does not fit its command. */
+/** Returns the error for a reply that doesn't have the shape its command expects. */
 export function wrongReply(node: string, cause?: unknown): CacheConnectionError {
   const text = `${node} answered something else than it was asked: the reply was damaged on the way, or comes from another service`
   return new CacheConnectionError(text, { node, cause, code: 'PROTOCOL' })
@@ -261,7 +268,7 @@ export function wrongReply(node: string, cause?: unknown): CacheConnectionError 
 
 /** Returns the error for bytes that are not a valid reply. */
 export function protocolError(id: string, cause: Error, first: number | undefined): CacheConnectionError {
-  // An alert or a handshake record of TLS.
+  // TLS alert records start with 0x15, and TLS handshake records with 0x16.
   const isTls = first === 0x15 || first === 0x16
   const way = isTls ? SPEAKS_TLS : `another service answers there, not Redis: check host and port (${cause.message})`
   return new CacheConnectionError(`cannot use ${id}: ${way}`, { node: id, cause, code: isTls ? 'TLS' : 'PROTOCOL' })

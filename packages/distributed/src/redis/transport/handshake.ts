@@ -1,4 +1,7 @@
-/** What a new connection sends before its first command: the credentials, the database, and a check of who answers. */
+/**
+ * The handshake that a new connection sends before its first command: authentication, database selection, and a server
+ * identity check.
+ */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { databaseError, loginError } from './errors.js'
 import type { HandshakeStep, NodeAddress } from './node-address.js'
@@ -6,14 +9,17 @@ import { ReplyError } from './reply.js'
 
 type PasswordFunction = () => unknown
 
-/** A password that no connection has used may go to another connection for 30 seconds after its function was called. */
+/**
+ * If a connection closes before it can use the result of a `password` function, another connection may use that result
+ * within 30 seconds of the call.
+ */
 const UNUSED_PASSWORD_TTL = 30_000
 /** The last call of each `password` function whose connection was closed before the function returned. */
 const unusedPasswords = new WeakMap<PasswordFunction, PasswordCall>()
 
 /**
- * One call of a `password` function. If the function takes longer than a connection may wait, a later connection takes
- * over the result. Otherwise each attempt would call the function again, and no attempt would succeed.
+ * One call to a `password` function. If the connection attempt times out before the function returns, a later attempt
+ * reuses the result. Otherwise, a slow function would make every attempt time out.
  */
 export class PasswordCall {
   private readonly calledAt = performance.now()
@@ -29,7 +35,7 @@ export class PasswordCall {
     return unused && performance.now() - unused.calledAt < UNUSED_PASSWORD_TTL ? unused : new PasswordCall(password)
   }
 
-  /** Leaves the password to a later connection, once the function has returned it. */
+  /** Makes the password available to a later connection once the function returns it. */
   abandon(): void {
     this.result.then(
       () => unusedPasswords.set(this.password, this),
@@ -37,7 +43,7 @@ export class PasswordCall {
     )
   }
 
-  /** @throws CacheConnectionError if the function fails or returns no string */
+  /** @throws CacheConnectionError if the `password` function throws or doesn't return a string */
   async passwordFor(node: string): Promise<string> {
     try {
       const secret = await this.result
@@ -60,7 +66,7 @@ export function loginStep(address: NodeAddress, password: string): HandshakeStep
   return {
     command: username === undefined ? ['AUTH', password] : ['AUTH', username, password],
     refusalIn(reply) {
-      // A server without a password accepts every client.
+      // A server without a password returns an error for AUTH, but the connection is still usable.
       const isRefused =
         reply instanceof ReplyError && !/without any password configured|no password is set/.test(reply.message)
       return isRefused ? loginError(address, reply) : undefined
@@ -69,8 +75,8 @@ export function loginStep(address: NodeAddress, password: string): HandshakeStep
 }
 
 /**
- * Returns the steps whose replies commands must wait for. Otherwise the commands could run in database 0, or on someone
- * else's server.
+ * Returns the handshake steps that must succeed before any command is sent. Otherwise, commands could run against
+ * database 0 or someone else's server.
  */
 export function checkedSteps(address: NodeAddress): HandshakeStep[] {
   const { db, identityCheck } = address

@@ -1,4 +1,7 @@
-/** The push connection of a node. It is handed out at once, and opened with its first command, when the node has answered. */
+/**
+ * A lazy connection for a node's push messages. Callers get it synchronously, but it only connects after its first
+ * command is issued and the node has responded.
+ */
 import type { CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from './command-tracker.js'
 import { closedError } from './errors.js'
@@ -15,9 +18,12 @@ export interface PushOwner {
 
 export class NodePushes implements PushConnection {
   private connection: PushConnection | undefined
-  /** Commands that wait for the connection. */
+  /** Commands waiting for the connection to open. */
   private waiting: PendingReply[] = []
-  /** Whether the servers to listen to have been chosen. An earlier change of servers does not end this connection. */
+  /**
+   * Whether we've chosen which servers to listen to. Until then, a topology change doesn't need to close this
+   * connection.
+   */
   private hasServers = false
   private endedBy: CacheError | undefined
 
@@ -39,7 +45,7 @@ export class NodePushes implements PushConnection {
     this.stop(closedError(this.node))
   }
 
-  /** Called when the node's commands may go to other servers from now on. */
+  /** Called when a topology change may route the node's commands to different servers. */
   onChanged(reason: CacheError): void {
     if (this.hasServers) this.end(reason)
   }

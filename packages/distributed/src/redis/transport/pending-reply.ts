@@ -1,4 +1,6 @@
-/** A command that waits for its reply, and the two things that carry it: the server that it goes to, and the route that chose it. */
+/**
+ * Defines an in-flight command (`PendingReply`), the `Server` it's sent to, and the `Route` that chooses that server.
+ */
 import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import { runInMicrotask } from '../../event-loop.js'
 import { aboutMs, LIMIT_ADVICE } from '../../store/timeouts.js'
@@ -6,26 +8,25 @@ import { wrongReply } from './errors.js'
 import type { Command, Reply, ReplyError } from './reply.js'
 import type { ReplyHandler, SendOptions } from './transport.js'
 
-/** One server, over sockets or over the user's client. */
+/** A single server, reached through our own sockets or a user-supplied client. */
 export interface Server {
   /** The name of the server in error messages. */
   readonly name: string
-  /** This count grows with each new connection, which may lead to another server process. */
+  /** The number of connections opened so far. A change means that we may be talking to a different server process. */
   readonly connectionCount: number
   /** Sends a command. The command never settles before this method returns. */
   dispatch(pending: PendingReply): void
-  /** Checks the connection of a command that has used a quarter of its time. Returns when to check again. */
+  /** Checks the connection's health once a command has used a quarter of its timeout. Returns when to check again. */
   check?(pending: PendingReply, now: number): number
   /** Whether the connection works, and the command only waits for bytes that are still being transferred. */
   isCongested?(pending: PendingReply, now: number): boolean
 }
 
 /**
- * A route chooses the server of a command, and may later choose another. A command without a route stays with its
- * server.
+ * Chooses the server for a command, and can reroute it later. A command without a route always goes to the same server.
  */
 export interface Route {
-  /** Sends a command again after its connection was lost or has fallen silent. */
+  /** Resends a command after its connection dropped or stopped responding. */
   resend(pending: PendingReply): void
   /** Follows MOVED, ASK or TRYAGAIN. */
   redirect?(pending: PendingReply, reply: ReplyError): void
@@ -33,16 +34,25 @@ export interface Route {
   onSettled?(pending: PendingReply): void
 }
 
-/** A connection, or a queue in front of one. The waiting place explains why an unsent command has timed out. */
+/**
+ * The connection or queue that a command is waiting in. It supplies the explanation if the command times out before
+ * being sent.
+ */
 export interface WaitingPlace {
   readonly obstacle: string | undefined
-  /** The error of the last attempt to reach the server. A command that times out fails with this more helpful error. */
+  /**
+   * The error from the last attempt to reach the server. It's reported instead of a timeout error because it's more
+   * helpful.
+   */
   readonly lastFailure?: CacheError | undefined
 }
 
-/** Each command counts as 200 bytes of overhead in addition to the length of its words. */
+/** The estimated overhead per command, in bytes, which is added to the length of its arguments. */
 const BYTES_EACH = 200
-/** What the commands of ordinary calls are to a user. Only writes wait while a server has paused them, as in a failover. */
+/**
+ * Describes common commands in timeout messages. Telling reads from writes helps with diagnosis, because a server can
+ * pause just the writes, for example during a failover.
+ */
 const PURPOSES: Readonly<Record<string, string>> = {
   MGET: 'a read',
   GET: 'a read',
@@ -57,27 +67,27 @@ const PURPOSES: Readonly<Record<string, string>> = {
 
 export class PendingReply {
   isSettled = false
-  /** How often the command was sent without being refused. */
+  /** How many times the command may have run: the number of sends that the server didn't reject. */
   possibleRuns = 0
   route: Route | undefined
   /** The server that the command was last sent to, or `undefined` while its route holds the command back. */
   server: Server | undefined
   /** The connection that carries the command, or the queue in which the command waits. */
   connection: WaitingPlace | undefined
-  /** How many connections were lost while they carried the command. */
+  /** How many times the connection dropped while this command was pending. */
   losses = 0
-  /** In a Redis Cluster, these are the slot of the command's keys and the number of its redirects. */
+  /** The hash slot of the command's keys. Like `redirects`, it's only used for Redis Cluster. */
   slot = -1
   redirects = 0
   /** The index of the command in the tracker's list. */
   place = 0
   /** The position of the command in the order of sending. A later command has a higher number. */
   sequence = 0
-  /** How many bytes the connection had to send before the command's reply could come. */
+  /** The size of the connection's backlog when this command was queued, including the command itself, in bytes. */
   bytesToSend = 0
   /** When to check whether the connection still works. */
   checkAt: number
-  /** The time from which the command counts as slow. */
+  /** When to report the command as slow if it's still pending. */
   slowAt: number
   readonly bytes: number
 
@@ -109,7 +119,7 @@ export class PendingReply {
   /**
    * Passes the reply to the handler.
    *
-   * @throws whatever the handler throws if the reply does not fit the command, as when bytes were damaged on the way
+   * @throws Any error that the handler throws for an unexpected reply, such as one that was corrupted in transit.
    */
   succeed(reply: Reply): void {
     if (!this.settle()) return
@@ -133,7 +143,7 @@ export class PendingReply {
   /** Settles the command with the outcome of other commands that were sent in its place. */
   settleWith(outcome: Promise<Reply>): void {
     this.possibleRuns++
-    // After a reply that the handler has refused, the command is settled, and `fail` does nothing.
+    // If `succeed` throws because the handler rejected the reply, the command is already settled, so `fail` is a no-op.
     outcome.then((reply) => this.succeed(reply)).catch((error: CacheError) => this.fail(error))
   }
 

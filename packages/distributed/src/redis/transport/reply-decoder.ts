@@ -1,16 +1,16 @@
 /**
- * Decodes replies from a stream of bytes that may be split anywhere. All sizes are bounded, and invalid bytes are an error
- * at once. Of RESP3 it reads what the commands of this package are answered: null, maps and pushes.
+ * Decodes RESP replies from a byte stream that may be split at any point. All sizes are bounded, and invalid input
+ * throws immediately. It supports only the RESP3 types that this package needs: nulls, maps, and pushes.
  *
- * Byte strings are views of the chunks that were written, which therefore must not change. An incomplete line or string is
- * kept in pieces and joined once when it is complete.
+ * Decoded byte strings are views into the input chunks, so callers must not modify those chunks. An incomplete line or
+ * string is buffered in pieces and concatenated once it's complete.
  */
 
 import { decodeUtf8 } from '../../codec/utf8.js'
 import { type Reply, ReplyError } from './reply.js'
 import { CR, DOLLAR, LF, STAR } from './resp-writer.js'
 
-/** A string can have 512 MiB, which is what servers allow by default (`proto-max-bulk-len`). */
+/** Matches the default `proto-max-bulk-len` in Redis, 512 MiB. */
 const MAX_STRING_BYTES = 512 * 1024 * 1024
 const MAX_LINE_BYTES = 64 * 1024
 const MAX_ELEMENTS = 1024 * 1024
@@ -60,13 +60,14 @@ export class ReplyDecoder {
         return
       }
     }
-    // The connection may be idle from now on. Smaller ones are kept until the next: reads of 10 kB then take half of the time.
+    // Release a large buffer now, because the connection may go idle. Smaller buffers are kept until the next chunk
+    // arrives, which makes 10 kB reads twice as fast.
     if (this.bytes.length > MAX_KEPT_BYTES) this.bytes = NOTHING
   }
 
   /**
-   * Reads one line, and the string that the line announces. Returns 0 on success. If the input is incomplete, consumes
-   * nothing and returns the minimum number of missing bytes.
+   * Reads one line and, if it's a bulk string header, the string that follows. Returns 0 on success. If the input is
+   * incomplete, consumes nothing and returns the minimum number of missing bytes.
    */
   private readNext(): number {
     const { bytes, at: start } = this
@@ -132,7 +133,7 @@ export class ReplyDecoder {
   }
 }
 
-/** Returns a plain `Uint8Array` view, because `slice` of a `Buffer` does not copy. */
+/** Returns a plain `Uint8Array` view, so that callers can copy with `slice`. On a `Buffer`, `slice` doesn't copy. */
 function plain(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
 }

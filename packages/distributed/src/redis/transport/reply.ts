@@ -1,4 +1,4 @@
-/** Commands and replies as values. */
+/** Types and helpers for Redis commands and replies. */
 
 /**
  * An error reply: the text after `-`, such as `ERR unknown command 'FOO'`. The error is a value rather than an
@@ -11,7 +11,7 @@ export class ReplyError {
 /** One reply. Simple strings are `string`s, bulk strings are bytes, maps are arrays of keys and values. */
 export type Reply = null | number | string | Uint8Array | ReplyError | Reply[]
 
-/** The words of a command. Strings are sent as UTF-8. */
+/** A command name followed by its arguments. Strings are sent as UTF-8. */
 export type Command = readonly (string | Uint8Array)[]
 
 /** Returns a simple string or a bulk string as text. */
@@ -23,7 +23,7 @@ export function textOf(reply: Reply | undefined): string {
 /**
  * Returns the byte strings of an array reply.
  *
- * @throws TypeError for any other reply, because bytes can be damaged on the way
+ * @throws TypeError if the reply has any other shape, which can happen if it was corrupted in transit
  */
 export function stringsOf(reply: Reply | undefined, count?: number): (Uint8Array | null)[] {
   const isString = (each: Reply) => each === null || each instanceof Uint8Array

@@ -1,4 +1,7 @@
-/** One connection to one node: commands are sent together at the end of a tick, and replies arrive in the same order. */
+/**
+ * A pipelined connection to one server. Commands are sent in a batch at the end of each tick, and replies arrive in the
+ * same order.
+ */
 
 import { connect as connectTcp, isIP, Socket } from 'node:net'
 import { LONG_AGO } from '@mtaio/core/engine'
@@ -19,7 +22,7 @@ export interface ConnectionEvents {
   onOpen?(): void
   /** Called once the connection has closed. `unanswered` lists the commands that got no reply, in order. */
   onClosed(error: CacheError, unanswered: readonly PendingReply[]): void
-  /** Called just before a command is resolved with a reply that is no error. */
+  /** Called just before a successful reply is delivered to its command. */
   onReply?(pending: PendingReply): void
   /** Called when the server answers a command with an error. Without this handler, the command fails with the error. */
   onRefused?(pending: PendingReply, error: CacheError, reply: ReplyError): void
@@ -83,7 +86,8 @@ export class RespConnection {
     this.socket.unref()
     this.socket.on(address.tls ? 'secureConnect' : 'connect', () => void this.connected())
     this.socket.on('error', (error) => this.lost(error))
-    // `end` comes before `close`. Reacting to it keeps a process that was frozen from writing to a dead connection.
+    // `end` fires before `close`. Handling it stops a process that resumes after being suspended from writing to a dead
+    // connection.
     this.socket.on('end', () => this.lost(undefined))
     this.socket.on('close', () => this.lost(undefined))
   }
@@ -101,7 +105,10 @@ export class RespConnection {
     return [...(this.queue.slice(this.answered) as PendingReply[]), ...this.unsent]
   }
 
-  /** When the oldest sent command without a reply was issued, even if it has timed out since. Without one, the current time. */
+  /**
+   * When the oldest command that's been sent but not answered was issued, even if it has since timed out. Returns the
+   * current time if there isn't one.
+   */
   get waitingSince(): number {
     return this.queue[this.answered]?.sentAt ?? this.now()
   }
@@ -177,11 +184,12 @@ export class RespConnection {
       // The TLS server name must not be an IP address (RFC 6066).
       socket = builtin('node:tls').connect({ ...to, ...(isIP(host) === 0 && { servername: host }), ...tls })
     } catch (error) {
-      // Node has refused a TLS option. The destroyed socket reports that like any other failure to connect.
+      // Node.js rejected a TLS option. Return a destroyed socket, so that the error is reported like any other
+      // connection failure.
       return new Socket().destroy(error as Error)
     }
     socket.on('connect', () => {
-      // A Redis without TLS takes the TLS handshake for an unfinished command, and stays silent.
+      // A Redis server without TLS mistakes the TLS handshake for an incomplete command and never responds.
       this.obstacle = `the TLS handshake has not ended; ${TLS_PORT_HINT}`
     })
     return socket.on('data', (chunk: Buffer) => this.received(chunk))
@@ -194,7 +202,8 @@ export class RespConnection {
     const checked = checkedSteps(address)
     this.handshake = password === undefined ? checked : [loginStep(address, password), ...checked]
     for (const { command } of this.handshake) this.outgoing.command(command)
-    // AUTH is sent in one write with the first commands, because a server that refuses this client closes before a second write.
+    // Send AUTH in the same write as the first commands, because a server that rejects this client would disconnect
+    // before a second write.
     if (checked.length === 0) return this.opened()
     this.obstacle = `it has not answered ${checked[0]!.command[0]}`
     this.write()

@@ -29,7 +29,7 @@ export class RespTransport implements NetworkTransport {
   private readonly pushes = new Set<NodePushes>()
   private onConnected: (node: string) => void = () => undefined
 
-  /** @param namespace - the prefix of the keys that the user may access */
+  /** @param namespace - The key prefix for topology probes, because ACLs may restrict the Redis user to that prefix. */
   constructor(nodes: readonly NodeAddress[], clock: Required<Clock>, namespace = 'mtaio') {
     this.tracker = new CommandTracker(clock)
     this.topologies = new NodeTopologies(this.tracker, namespace, {
@@ -111,9 +111,7 @@ export class RespTransport implements NetworkTransport {
     this.tracker.close()
   }
 
-  /**
-   * Returns the topology of a node once the node has answered. Only then is it known which servers take its commands.
-   */
+  /** Pings a node and returns its topology, which isn't known until the node has responded. */
   private async reach(node: string, options: SendOptions): Promise<Topology> {
     await request(this, node, ['PING'], options)
     const topology = this.topologies.detected(node)

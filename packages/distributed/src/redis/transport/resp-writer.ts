@@ -1,11 +1,14 @@
-/** RESP as bytes: the commands of clients and the replies of nodes. */
+/** Encodes client commands and server replies in RESP, the Redis protocol. */
 import type { Command } from './reply.js'
 
 export const [CR, LF, STAR, DOLLAR] = [13, 10, 0x2a, 0x24]
 const FIRST_BYTES = 2 ** 16
 /** Up to 40 bytes, copying in a loop is faster than creating a view. */
 const MAX_LOOP_BYTES = 40
-/** A binary word of 4,096 bytes or more is sent as a chunk of its own, because copying the word would cost more. */
+/**
+ * Binary arguments of 4,096 bytes or more are sent as separate chunks, which is cheaper than copying them into the
+ * buffer.
+ */
 const LARGE = 4096
 
 /**
@@ -23,19 +26,20 @@ export function copyBytes(from: Uint8Array, start: number, length: number, to: U
   else for (let i = 0; i < length; i++) to[at + i] = from[start + i]!
 }
 
-/** Writes one value after another into one buffer, so that many commands or replies are sent by one write. */
+/** Appends RESP values to one buffer, so that many commands or replies can be sent in a single socket write. */
 export class RespWriter {
   /** The RESP version that the peer understands. The versions encode nulls and maps differently. */
   protocol: 2 | 3 = 2
   /** Bytes written since the last `take`. */
   length = 0
   private buffer = new Uint8Array(FIRST_BYTES)
-  /**
-   * The chunks that are sent before the buffer: large words of commands, and whatever was written before those words.
-   */
+  /** Chunks to send ahead of `buffer`: large command arguments, and everything that was written before them. */
   private chunks: Uint8Array[] = []
 
-  /** @param maxBytes - the most bytes between two calls of `take`. Writing more throws a `ProtocolError`. */
+  /**
+   * @param maxBytes - The maximum number of bytes to buffer between calls to `take`. Writing more throws a
+   *   `ProtocolError`.
+   */
   constructor(private readonly maxBytes = Number.POSITIVE_INFINITY) {}
 
   ok(): void {
@@ -60,7 +64,7 @@ export class RespWriter {
     this.header(this.protocol === 3 ? 0x25 : STAR, this.protocol === 3 ? count : 2 * count)
   }
 
-  /** Begins a push, which is a RESP3 message that answers no command. The caller writes the elements next. */
+  /** Begins a push, which is an out-of-band RESP3 message. The caller writes the elements next. */
   push(count: number): void {
     this.header(0x3e, count)
   }
@@ -77,14 +81,17 @@ export class RespWriter {
   /** Writes a bulk string in UTF-8. */
   text(text: string): void {
     const start = this.length
-    // One byte a character, unless it turns out otherwise.
+    // Assume ASCII, at one byte per character. If that's wrong, rewind and encode the text as UTF-8.
     this.header(DOLLAR, text.length)
     if (this.raw(text)) return void this.raw('\r\n')
     this.length = start
     this.bulk(Buffer.from(text))
   }
 
-  /** Writes a command. Binary words of 4,096 bytes or more are not copied, and must not change until they are sent. */
+  /**
+   * Writes a command. Binary arguments of 4,096 bytes or more aren't copied, so don't modify them until they've been
+   * sent.
+   */
   command(command: Command): void {
     this.array(command.length)
     for (const part of command) {
@@ -100,7 +107,7 @@ export class RespWriter {
 
   /** Writes an error reply. The message must begin with its code, as in `ERR …`. */
   error(message: string): void {
-    // A line break would end the reply, and the rest be read as another.
+    // A line break would end the reply early, and the client would parse the rest as another reply.
     this.raw(`-${message.replace(/[\r\n]/g, ' ')}\r\n`)
   }
 

@@ -1,12 +1,13 @@
 /**
- * Rescues the short values of reads that wait behind large replies on a slow line. Sending the reads again would only repeat
- * the large replies, so GETRANGE first tells which values are short, at the cost of one byte for each that is not.
+ * Fetches small values for reads that are stuck behind large replies on a slow connection. Simply resending the reads
+ * would transfer the large values again, so we first use GETRANGE to find out which values are small. That returns just
+ * one byte per large value.
  */
 import type { CommandTracker } from './command-tracker.js'
 import type { PendingReply, Server } from './pending-reply.js'
 import { type Command, stringsOf } from './reply.js'
 
-/** A value is short if it has at most 16 KiB, so that GETRANGE finds no byte at this offset. */
+/** The maximum size of a short value, 16 KiB. GETRANGE at this offset returns an empty string for such a value. */
 const SHORT_BYTES = String(16 * 1024)
 
 /** Whether a command returns values whose size is not known. */
@@ -33,6 +34,6 @@ export async function readShortValues(pending: PendingReply, server: Server, tra
     const values = stringsOf(await tracker.request(server, ['MGET', ...shortKeys], options), shortKeys.length)
     if (!pending.isSettled) handler.onShortValues(isShort.map((each) => (each ? values.shift() : undefined)))
   } catch {
-    // The command still waits for its own reply.
+    // Safe to ignore, because the original command is still waiting for its own reply.
   }
 }

@@ -1,4 +1,7 @@
-/** A connection beside the one for commands, as for pushes. Nothing is sent again when it is lost, and it does not open again. */
+/**
+ * An auxiliary connection, used for push messages and probes. Unlike the main command connection, it never reconnects
+ * or resends commands.
+ */
 import { runDetached } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from './command-tracker.js'
@@ -26,9 +29,9 @@ export class SideConnection implements PushConnection {
       for (const pending of unanswered) pending.fail(error)
       if (isLost) listener?.onClosed(error)
     }
-    // Pushes are about the whole server, whichever database is selected.
+    // Skip SELECT, because push messages cover the whole server regardless of the selected database.
     const server = { ...address, db: undefined }
-    // The connection outlives the call that opens it, and must not keep that call's AsyncLocalStorage.
+    // The connection outlives the call that opens it, so it must not retain that call's AsyncLocalStorage context.
     this.connection = runDetached(
       () => new RespConnection(server, tracker.clock.now, { onClosed, onPush: (push) => listener?.onPush(push) }),
     )

@@ -1,6 +1,7 @@
 /**
- * Recognises commands that are larger than a server accepts. Above `client-query-buffer-limit` it closes the connection without
- * a word. Above `proto-max-bulk-len` it says so first, but the reset that follows often discards that reply.
+ * Detects commands that exceed a server's size limits. Above `client-query-buffer-limit`, Redis closes the connection
+ * without an error. Above `proto-max-bulk-len`, it sends an error first, but the TCP reset that follows often discards
+ * it.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from './command-tracker.js'
@@ -9,11 +10,11 @@ import type { NodeAddress } from './node-address.js'
 import type { PendingReply } from './pending-reply.js'
 import { SideConnection } from './side-connection.js'
 
-/** Redis does not allow either limit to be set below 1 MiB. */
+/** Redis doesn't allow `client-query-buffer-limit` or `proto-max-bulk-len` to be set below 1 MiB. */
 const LOWEST_LIMIT = 2 ** 20
 /**
- * For 10 seconds after a refusal, commands that are at least as large fail without being sent. Sending one would cost
- * all other commands their connection.
+ * For 10 seconds after an oversized command is rejected, commands that are at least as large fail without being sent.
+ * Sending one would make the server drop the connection that other commands share.
  */
 const REMEMBER_FOR = 10_000
 
@@ -22,7 +23,10 @@ export function mayBeTooLarge({ bytes }: PendingReply): boolean {
 }
 
 export class SizeLimit {
-  /** The sizes of the last refused command. Redis limits the largest word, and a CacheNode limits the whole command. */
+  /**
+   * The size of the last rejected command. Both measures are needed, because Redis limits the largest argument and
+   * `CacheNode` limits the whole command.
+   */
   private refused: { readonly bytes: number; readonly largestWord: number; readonly until: number } | undefined
 
   constructor(
@@ -37,7 +41,7 @@ export class SizeLimit {
     return largestWordOf(pending) < refused.largestWord ? undefined : tooLargeError(this.address.id, pending.bytes)
   }
 
-  /** Fails a command that the server has refused. */
+  /** Fails an oversized command and remembers its size, so that similar commands can fail fast. */
   refuse(pending: PendingReply): void {
     const { bytes } = pending
     const until = this.tracker.clock.now() + REMEMBER_FOR

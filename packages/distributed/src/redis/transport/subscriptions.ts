@@ -1,6 +1,6 @@
 /**
- * Tells replies from pushes on a connection that may subscribe. The protocols differ: RESP3 confirms SUBSCRIBE by pushes, one for
- * each channel, and sends no reply; RESP2 sends messages as if they were replies, and answers PING with an array.
+ * Separates command replies from push messages on a pub/sub connection. RESP3 confirms SUBSCRIBE with one push per
+ * channel instead of a reply. RESP2 delivers messages as if they were replies, and responds to PING with an array.
  */
 import { type Command, type Reply, textOf } from './reply.js'
 
@@ -21,7 +21,7 @@ export function changesSubscriptions([name]: Command): boolean {
 export class Subscriptions {
   /** How many channels and patterns the connection is subscribed to. */
   private count = 0
-  /** How many channels of the waiting command the server has confirmed. */
+  /** How many channels the server has confirmed for the pending subscribe or unsubscribe command. */
   private confirmed = 0
 
   constructor(private readonly events: SubscriptionEvents) {}

@@ -1,13 +1,13 @@
 /**
- * The network as replication sees it: commands to nodes, and pushes from them. Implemented over sockets, over the user's
- * own clients, and by the simulator.
+ * The network interface that the replication layer uses to send commands and receive push messages. It's implemented
+ * over sockets, over user-supplied clients, and by the simulator.
  *
- * The handler of a command gets exactly one outcome, never before `send` returns and not later than its deadline (time in which
- * the event loop was blocked does not count). A command may run more than once unless it is sent with `once`. Commands to one
- * node take effect in the order sent while one connection lasts; in a Redis Cluster, those for one slot.
+ * A command's handler gets exactly one outcome, never before `send` returns and no later than the deadline (excluding
+ * time when the event loop was blocked). A command may run more than once unless it's sent with `once`. Commands to a
+ * node take effect in order for as long as the connection lasts. In Redis Cluster, that only holds within each slot.
  *
- * A whole Redis Cluster is one node, and so is a master with its Sentinels. The cursors of SCAN are opaque: a walk misses no key
- * that exists throughout, also where slots move or a master is replaced, and may return a key several times.
+ * An entire cluster counts as one node, as does a master with its Sentinels. SCAN cursors are opaque. A full scan
+ * returns every key that exists throughout it, even if slots move or a master is replaced, but may return duplicates.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import type { NodeAddress } from './node-address.js'
@@ -20,13 +20,14 @@ export interface SendOptions {
    */
   readonly deadline: number
   /**
-   * Marks a command that must not run twice. If its connection falls silent, the command keeps waiting until its
-   * deadline. Other commands are resent over a new connection after a silence of at least a quarter of their time.
+   * Marks a command that must not run twice. If its connection stops responding, the command keeps waiting until its
+   * deadline. Other commands are resent over a new connection after at least a quarter of their timeout passes without
+   * a response.
    */
   readonly once?: boolean | undefined
   /**
-   * Marks a command whose sender can ask for the keys one by one. The command fails at once with `'TRYAGAIN'` if its
-   * keys are on two servers of a Redis Cluster.
+   * Marks a multi-key command that the caller can retry one key at a time. It fails immediately with `'TRYAGAIN'` if a
+   * slot migration has split its keys across two servers.
    */
   readonly isSplittable?: boolean | undefined
   /** Marks a command that does not keep the process alive. */
@@ -41,16 +42,16 @@ export interface ReplyHandler {
    */
   onReply(reply: Reply): void
   /**
-   * @param error - typed, and says what to do; `isTransient(error)` tells whether to try again. An error reply has its
-   * first word as `code`: `'NOSCRIPT'`, `'NOPERM'`, …
-   * @param mayHaveRun - whether the node may have run the command
+   * @param error - The failure. Use `isTransient(error)` to decide whether to retry. For a Redis error reply, `code` is
+   *   usually its first word, such as `'NOSCRIPT'` or `'NOPERM'`.
+   * @param mayHaveRun - Whether the server may have run the command.
    */
   onError(error: CacheError, mayHaveRun: boolean): void
   /** If the command has no outcome by this time, in ms on the transport's clock, `onSlow` is called once. */
   readonly slowAt?: number
   /**
-   * Called when the command has become slow. `isCongested` means that the server is alive and the connection is busy
-   * with other bytes. A command that times out for this reason fails with the code `'CONGESTED'`.
+   * Called if the command is still pending at `slowAt`. `isCongested` means that the server is alive, but the
+   * connection is busy transferring data. A command that times out for this reason fails with the code `'CONGESTED'`.
    */
   readonly onSlow?: ((isCongested?: boolean) => void) | undefined
   /**
@@ -61,15 +62,17 @@ export interface ReplyHandler {
   readonly onShortValues?: ((values: readonly (Uint8Array | null | undefined)[]) => void) | undefined
 }
 
-/** What a node answered to a command. Byte strings are views of a larger buffer. */
+/** The outcome of a command: a reply or an error. Byte strings are views into a larger buffer. */
 export type Answer =
   | { readonly reply: Reply; readonly error?: undefined }
   | { readonly reply?: undefined; readonly error: CacheError; readonly mayHaveRun: boolean }
 
 export interface PushListener {
-  /** Receives each RESP3 push, and each `['message', channel, text]` of a subscription, in their order with the replies. */
+  /**
+   * Receives RESP3 pushes and pub/sub messages (`['message', channel, text]`), in order relative to command replies.
+   */
   onPush(push: readonly Reply[]): void
-  /** Called once, when the connection has ended for any reason but its own `close`. */
+  /** Called once when the connection ends, unless it was ended by calling `close`. */
   onClosed(error: CacheError): void
 }
 
@@ -110,18 +113,24 @@ export interface Transport {
   beforeFlush(run: () => void): void
   /** Writes a node's commands immediately, instead of at the end of the tick. */
   flush(node: string): void
-  /** @throws CacheConnectionError for a node that was removed */
+  /** @throws CacheConnectionError if the node has been removed */
   openPushes(node: string, listener: PushListener): PushConnection
-  /** @param onConnected - called for each new connection to a server of the node, and after a failover: data may be lost */
+  /**
+   * @param onConnected - Called for each new connection to one of a node's servers, and after a failover. In both
+   *   cases, the node may have lost data.
+   */
   watch(onConnected: (node: string) => void): void
   addNode(address: NodeAddress): void
-  /** Closes the node's connection. Its commands under way fail. */
+  /** Closes the node's connection and fails its in-flight commands. */
   removeNode(node: string): void
-  /** Closes all connections that this package opened. Commands under way fail with the code `'CLOSED'`. */
+  /** Closes all connections that this package opened. In-flight commands fail with the code `'CLOSED'`. */
   close(): void
 }
 
-/** The kind of a node. A `'slotted'` node is one endpoint that enforces slots and shows no servers behind it. */
+/**
+ * The kind of deployment behind a node. `'slotted'` is a single endpoint that enforces hash slots but hides the servers
+ * behind it.
+ */
 export type TopologyKind = 'server' | 'slotted' | 'sentinel' | 'cluster'
 
 /** One of the servers behind a node. */
@@ -136,8 +145,8 @@ export interface NodeServer {
    */
   readonly slots: readonly (readonly [first: number, last: number])[]
   /**
-   * Sends a command to this server, and follows no redirect. Keys get no `keyPrefix` if the server is not one of the
-   * client's own.
+   * Sends a command directly to this server, without following redirects. A user-supplied client's `keyPrefix` may not
+   * be applied if that client doesn't know this server.
    */
   request(command: Command, options: SendOptions): Promise<Reply>
 }
@@ -147,7 +156,7 @@ export interface NodeDescription {
   readonly servers: readonly NodeServer[]
 }
 
-/** The transport over real servers. */
+/** A transport that talks to real servers rather than the simulator. */
 export interface NetworkTransport extends Transport {
   readonly distinctNodes: readonly string[]
   slotOf(key: string): number
@@ -156,7 +165,7 @@ export interface NetworkTransport extends Transport {
 }
 
 /**
- * Sends a command, and returns its reply as a promise. Code that sends thousands of commands per second calls `send`.
+ * Sends a command and returns a promise for its reply. Hot paths call `send` directly to avoid allocating the promise.
  */
 export function request(transport: Transport, node: string, command: Command, options: SendOptions): Promise<Reply> {
   return new Promise((onReply, onError) => transport.send(node, command, options, { onReply, onError }))

@@ -20,9 +20,10 @@ export function splitAddress(address: string): HostAndPort {
 }
 
 /**
- * Returns the address of an announced server, with the credentials and settings of the address that the user gave.
+ * Builds the connection settings for a discovered server, reusing the credentials and settings of the configured
+ * address.
  *
- * @param hostname - the name that the server announces beside its IP address
+ * @param hostname - The host name that the server announces in addition to its IP address.
  */
 export function announcedAddress(address: string, given: NodeAddress, hostname?: string): NodeAddress {
   const { host, port } = splitAddress(address)

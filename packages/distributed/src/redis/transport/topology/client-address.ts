@@ -1,6 +1,7 @@
 /**
- * Where and how a user's client connects, for connections of our own beside it. A duplicate of the client would not do for
- * pushes: it reconnects and subscribes again by itself, which hides the gap, and ioredis 5 does not speak RESP3.
+ * Extracts the address and credentials from a user-supplied client, so that we can open our own connections to the same
+ * server. Duplicating the client wouldn't work for push messages: it reconnects and resubscribes automatically, which
+ * hides that messages were missed, and ioredis 5 doesn't support RESP3.
  */
 import { isIP } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
@@ -64,7 +65,7 @@ export async function addressOfClient(client: RedisClient, node: string): Promis
   throw new CacheConfigError(text, { node, code: 'NEAR_REFUSED' })
 }
 
-/** Reads the address from the client's socket, because DNS or the Sentinels may name another server by now. */
+/** Reads the address from the client's socket, because DNS or the Sentinels may now point to a different server. */
 function ofIoredis({ options, stream }: IoredisClient): NodeAddress | undefined {
   const hasSentinels = Boolean(options.sentinels?.length)
   if (options.path && !hasSentinels) return fromIoredisOptions(options)
@@ -79,7 +80,7 @@ function ofIoredis({ options, stream }: IoredisClient): NodeAddress | undefined 
 async function ofNodeRedis(client: NodeRedisClient): Promise<NodeAddress | undefined> {
   const optionsOf = (inner: NodeRedisClient): NodeRedisOptions | undefined => inner.options
   const options = await ('acquire' in client ? client._execute?.(false, optionsOf) : client.execute?.(optionsOf))
-  // A plain client that was created without options has none.
+  // `client.options` is `undefined` if a standalone client was created without options.
   const own = options ?? ('options' in client ? (client.options ?? {}) : undefined)
   return own && fromNodeRedisOptions(own)
 }
@@ -89,9 +90,9 @@ export function fromIoredisOptions(options: IoredisOptions): NodeAddress {
   return addressOf(options, tls === true ? {} : tls || undefined, options)
 }
 
-/** @throws CacheConnectionError if the client's provider of credentials fails */
+/** @throws CacheConnectionError if the client's `credentialsProvider` fails */
 export async function fromNodeRedisOptions(options: NodeRedisOptions): Promise<NodeAddress> {
-  // The socket's other settings are those of TLS.
+  // node-redis keeps its TLS options in `socket`, alongside the address.
   const { host, port, path, family, tls, ...settings } = options.socket ?? {}
   return addressOf({ host, port, path, family }, tls ? settings : undefined, await loginOf(options))
 }
@@ -101,7 +102,8 @@ async function loginOf(options: NodeRedisOptions): Promise<Login> {
   try {
     if (provider?.credentials) return await provider.credentials()
     if (!provider?.subscribe) return options
-    // The server closes a connection whose token has expired, and the next one gets a new token.
+    // We don't need token updates: the server closes the connection when its token expires, and the next connection
+    // fetches a new one.
     const [login, subscription] = await provider.subscribe({ onNext: () => {}, onError: () => {} })
     subscription.dispose()
     return login

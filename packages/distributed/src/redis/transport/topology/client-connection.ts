@@ -1,4 +1,7 @@
-/** Sends commands over the user's own client. The client manages connections, topology and pipelining; the transport keeps the deadlines. */
+/**
+ * Sends commands through a user-supplied client. The client manages connections, topology, and pipelining, while the
+ * transport enforces deadlines.
+ */
 import types from 'node:util/types'
 import { CacheConnectionError, CacheError } from '@mtaio/exceptions'
 import { realSetImmediate, runInMicrotask } from '../../../event-loop.js'
@@ -9,13 +12,13 @@ import { type ClientTraits, isSlottedClient, type RedisClient } from '../redis-c
 import { type Command, type Reply, ReplyError, textOf } from '../reply.js'
 import type { KeyPrefix } from './key-prefix.js'
 
-/** Sends a command, and resolves with the client's form of the reply. */
+/** Sends a command and resolves to the reply in the client library's own format. */
 export type Send = (command: Command) => Promise<unknown>
 
 export interface ClientConnectionEvents {
   /** Returns how many connections the client has opened. */
   connectionCount(): number
-  /** Called before a command gets a reply that is not an error. */
+  /** Called just before a successful reply is delivered to its command. */
   onReply?(pending: PendingReply): void
 }
 
@@ -42,12 +45,12 @@ export class ClientConnection implements Server {
     try {
       const reply = plain(await this.send(this.prefix?.addTo(command) ?? command))
       this.events.onReply?.(pending)
-      // Some clients return simple strings as bytes, too, when they are to return bytes.
+      // In binary mode, some clients return even simple strings such as PONG as bytes.
       if (command[0] === 'PING') pending.succeed(textOf(reply))
       else pending.succeed(command[0] === 'SCAN' && this.prefix ? this.prefix.removeFromPage(reply) : reply)
     } catch (cause) {
       const [error, mayHaveRun] = this.errorOf(cause)
-      // The client may have thrown at once.
+      // The client may have thrown synchronously, and a command must not settle before `dispatch` returns.
       runInMicrotask(() => pending.fail(error, mayHaveRun))
     }
   }
@@ -57,27 +60,26 @@ export class ClientConnection implements Server {
     const node = this.name
     const message =
       cause instanceof Error || types.isNativeError(cause) ? cause.message || cause.constructor.name : String(cause)
-    // The server's answer begins with capitals, as in `NOSCRIPT No matching script`.
+    // Errors from the server start with an uppercase code, as in `NOSCRIPT No matching script`.
     if (/^[A-Z][A-Z0-9]{2,} /.test(message)) {
       return [errorOfReply(new ReplyError(message), node), isInterruptedScript(message)]
     }
     const way = /^(the client|connection) is closed/i.test(message)
       ? ' (connect it before you use the cache, close it after the cache)'
       : ''
-    // Clients without a queue refuse commands while they connect.
+    // A client that's closed, or is connecting with its offline queue disabled, rejects commands without sending them.
     const isUnsent = /^the client is (closed|offline)|enableOfflineQueue/i.test(message)
     return [new CacheConnectionError(`your client for ${node} failed${way}: ${message}`, { node, cause }), !isUnsent]
   }
 }
 
-/**
- * These options make node-redis return strings as bytes: `typeMapping` from version 5 on, `returnBuffers` in version 4.
- */
+/** Makes node-redis return strings as bytes. Version 4 reads `returnBuffers`, and later versions read `typeMapping`. */
 const AS_BYTES = { typeMapping: { 36: Buffer }, returnBuffers: true }
 
 export function sendTo(client: RedisClient): Send {
   if ('callBuffer' in client) {
-    // Its other methods obey `enableAutoPipelining`, which sends scripts for keys of different slots together.
+    // The regular ioredis methods honor `enableAutoPipelining`, which would batch scripts for different hash slots
+    // together. `createBuiltinCommand` bypasses it.
     const { createBuiltinCommand } = client as ClientTraits
     return ([name, ...words]) =>
       createBuiltinCommand!((name as string).toLowerCase()).buffer.apply(client, words.map(wordOf))
@@ -85,12 +87,12 @@ export function sendTo(client: RedisClient): Send {
   const sending = client as { sendCommand(...args: unknown[]): Promise<unknown> }
   if (isSlottedClient(client)) {
     return inOrder((command) => {
-      // node-redis does not look for the key itself.
+      // The node-redis Cluster client needs the routing key as a separate argument.
       const key = firstKeyOf(command)
       return sending.sendCommand(key && wordOf(key), false, command.map(wordOf), AS_BYTES)
     })
   }
-  // Through Sentinels, reads go to the master, too: its replica may lag behind.
+  // Pass `isReadonly: false` so that a Sentinel client sends even reads to the master, because replicas may lag.
   if (typeof (client as ClientTraits).acquire === 'function') {
     return (command) => sending.sendCommand(false, command.map(wordOf), AS_BYTES)
   }

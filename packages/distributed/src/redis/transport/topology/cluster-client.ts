@@ -1,4 +1,4 @@
-/** What the Cluster clients of ioredis, iovalkey and node-redis know of their servers, in one form. */
+/** A common interface to the topology information in ioredis, iovalkey, and node-redis Cluster clients. */
 import type { NodeAddress } from '../node-address.js'
 import type { HostAndPort } from '../node-url.js'
 import { type CallingClient, listenTo, type RedisClient, type SendingClient } from '../redis-client.js'
@@ -20,11 +20,11 @@ export interface ClusterListener {
 
 /** A user's Cluster client. Servers are identified by the client's own names for them, `host:port`. */
 export interface ClusterClient {
-  /** Reports the client's events to `listener`. Returns a function that stops the reports. */
+  /** Forwards the client's events to `listener`. Returns a function that unsubscribes. */
   listen(listener: ClusterListener): () => void
   /** Returns the names of the masters. The list is empty until the client has connected. */
   masters(): string[]
-  /** Returns the master that the client sends the commands of a slot to. */
+  /** Returns the master that the client routes a slot to. */
   ownerOf(slot: number): string | undefined
   /** Returns the client's name for the address that a server announces. */
   nameOf(announced: string): string

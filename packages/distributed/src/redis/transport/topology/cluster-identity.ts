@@ -1,4 +1,7 @@
-/** Checks of who answers at an address. In clouds and containers, the address of a removed server soon belongs to another one. */
+/**
+ * Handshake checks that verify a cluster server's identity. In cloud and container environments, a removed server's
+ * address is quickly reassigned.
+ */
 import { changedError, errorOfReply } from '../errors.js'
 import type { HandshakeStep } from '../node-address.js'
 import { ReplyError, textOf } from '../reply.js'
@@ -7,8 +10,8 @@ import { parseHoldings } from './slot-holdings.js'
 import { parseSlotMap, type SlotMap } from './slot-map.js'
 
 /**
- * Returns a handshake step that refuses a server if the server knows no member of our Cluster. A server that knows no
- * slots yet is refused too, because it may join another Cluster while the connection stays open.
+ * Returns a handshake step that rejects a server unless its slot map includes a member of our cluster. A server with an
+ * empty slot map is rejected too, because it could join a different cluster while the connection is open.
  */
 export function membershipCheck(address: string, knownMap: () => SlotMap): HandshakeStep {
   return {
@@ -24,15 +27,15 @@ export function membershipCheck(address: string, knownMap: () => SlotMap): Hands
 }
 
 /**
- * Returns a handshake step for the host name of a Cluster with one shard. The step refuses a master that has joined the
- * Cluster and has no slots yet. Such a master is in no slot map, and a near cache that listened there would hear of no
- * change.
+ * Returns a handshake step for connecting to a single-shard cluster by host name. It rejects a newly joined master that
+ * doesn't own any slots yet. Such a master isn't in the slot map, and a near cache that subscribed to it would never
+ * receive invalidations.
  */
 export function onlyShardCheck(name: string): HandshakeStep {
   return {
     command: ['CLUSTER', 'NODES'],
     refusalIn(reply) {
-      // The user need not have the right to this command.
+      // Permission to run CLUSTER NODES is optional, so an error passes the check.
       const nodes = reply instanceof ReplyError ? '' : textOf(reply)
       const isEmptyMaster = /myself,master/.test(nodes) && parseHoldings(nodes, name)?.owned === 0n
       return isEmptyMaster ? changedError(name, 'has led to a master without slots') : undefined

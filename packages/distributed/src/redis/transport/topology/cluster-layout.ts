@@ -1,4 +1,7 @@
-/** The servers of a Redis Cluster, and which of them owns which slot. The slot map is read again after each redirect or failure. */
+/**
+ * Tracks the servers in a Redis Cluster and the owner of each slot. MOVED redirects and server failures trigger a
+ * refresh of the slot map.
+ */
 import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { SLOT_COUNT } from '../../format/slot.js'
@@ -12,9 +15,9 @@ import { firstAnswer } from './first-answer.js'
 import { readSlotMap, SlotMap } from './slot-map.js'
 import type { TopologyContext } from './topology.js'
 
-/** How a Cluster was found. */
+/** The seed addresses and initial slot map from cluster discovery. */
 export interface ClusterSeeds {
-  /** The addresses that the user gave. The first seed has sent `map`, and its settings apply to all servers. */
+  /** The configured addresses. `map` came from the first one, whose connection settings apply to all servers. */
   readonly seeds: readonly NodeAddress[]
   readonly map: SlotMap
   /**
@@ -25,13 +28,13 @@ export interface ClusterSeeds {
 }
 
 export interface LayoutEvents {
-  /** Called when a slot map has given a slot to another master. */
+  /** Called when a new slot map assigns a slot to a different master. */
   onMoved(slot: number): void
   /** Called before a command with keys gets its reply from the server at `address`. */
   onServed(address: string): void
 }
 
-/** At least 100 ms pass between two background refreshes of the slot map. */
+/** The minimum time between background refreshes of the slot map, in ms. */
 const REFRESH_INTERVAL = 100
 const REFRESH_TIMEOUT = 2000
 /**
@@ -39,7 +42,7 @@ const REFRESH_TIMEOUT = 2000
  * keep the commands until their deadlines.
  */
 const DEMOTION_GRACE = 500
-/** A server outside the slot map is forgotten once nothing has named it for 60 seconds. */
+/** A server that isn't in the slot map is dropped after 60 seconds without being referenced. */
 const FORGET_AFTER = 60_000
 
 export class ClusterLayout {
@@ -53,7 +56,9 @@ export class ClusterLayout {
   /** The master of each slot. MOVED updates this array before `map` is read again. */
   private readonly owners = new Array<ClusterServer | undefined>(SLOT_COUNT).fill(undefined)
   private readonly seeds: readonly ClusterServer[]
-  /** The master that is reached by the given address, for as long as the Cluster has no other. */
+  /**
+   * In a single-shard cluster, the master that we reach through the configured address instead of its announced one.
+   */
   private onlyMaster: ClusterServer | undefined
   private refreshedAt = LONG_AGO
   private isRefreshing = false
@@ -112,7 +117,7 @@ export class ClusterLayout {
   private addressOf(address: string): NodeAddress {
     const given = this.seeds[0]!
     const announced = announcedAddress(address, given.address, this.map.members.get(address)?.hostname)
-    // An address that the user gave is trusted, whichever Cluster answers there.
+    // Configured addresses are trusted, so they skip the cluster membership check.
     if (this.seeds.some(({ name }) => name === address)) return announced
     return {
       ...announced,
@@ -134,8 +139,8 @@ export class ClusterLayout {
   }
 
   /**
-   * Gives an address a new connection, because the old one may lead to another server than the address does now. A
-   * server that redirects to its own address is a sign of this.
+   * Reconnects to an address that may now point to a different server than the existing connection does. One symptom is
+   * a server that redirects to its own address.
    */
   reconnect(address: string): void {
     const reason = changedError(address, 'leads to another server now')
@@ -146,7 +151,8 @@ export class ClusterLayout {
   moveSlot(slot: number, owner: ClusterServer): void {
     this.refreshSoon()
     if (this.owners[slot] === owner) return
-    // A promoted replica may be connected already, and then answers before the slot map shows the failover.
+    // Report the failover here. We may already be connected to the promoted replica, in which case it serves commands
+    // before the slot map shows the change.
     if (!this.owners.includes(owner)) this.context.onConnected()
     this.owners[slot] = owner
     this.context.onChanged(changedError(this.context.node, `has moved slot ${slot} to ${owner.name}`))
@@ -157,7 +163,7 @@ export class ClusterLayout {
     this.isRefreshing = true
     const { tracker } = this.context
     const refresh = async (): Promise<void> => {
-      // The commands that need a better map report their own errors, and call this again.
+      // Ignore a failed refresh. Commands that need a newer map report their own errors and trigger another refresh.
       await this.readMap(tracker.within(REFRESH_TIMEOUT)).catch(() => undefined)
       this.refreshedAt = tracker.clock.now()
       this.isRefreshing = false
@@ -165,10 +171,11 @@ export class ClusterLayout {
     tracker.clock.setTimer(refresh, Math.max(0, this.refreshedAt + REFRESH_INTERVAL - tracker.clock.now()))
   }
 
-  /** Reads the slot map, and routes by it from then on. */
+  /** Fetches the slot map and starts using it for routing. */
   async readMap(options: SendOptions): Promise<SlotMap> {
     const { tracker } = this.context
-    // By chance among the connected ones, which spreads the load and gets past a server that is cut off from the others.
+    // Try connected servers first, in random order. This spreads the load and avoids always asking a server that's
+    // partitioned from the rest.
     const members = [...this.map.members.keys()]
       .map((address) => this.serverAt(address))
       .map((server) => ({ server, rank: Number(server.isOpen) + Math.random() }))
@@ -176,7 +183,7 @@ export class ClusterLayout {
       .map(({ server }) => server)
     const ask = async (server: ClusterServer): Promise<SlotMap> => {
       const map = await readSlotMap(server, options, tracker)
-      // A server that has restarted empty knows no other.
+      // A server that restarted without its cluster state returns an empty map, so try the next one.
       if (map.masters.length === 0) throw unassignedError(server.name)
       return map
     }
@@ -207,7 +214,8 @@ export class ClusterLayout {
   }
 
   /**
-   * Reconnects to the first master by its announced address, because the user's host name may now lead to any master.
+   * Switches the original master to its announced address once the cluster has several shards, because the configured
+   * host name may now resolve to any of them.
    */
   private leaveGivenAddress(): void {
     const { onlyMaster } = this

@@ -1,7 +1,7 @@
 /**
- * The push connections of a Redis Cluster. Each master reports changes of its own keys only, so each of these is a connection to
- * every master. One that cannot be reached is left out, and all end as soon as it serves a key: changes of that key would go
- * unreported.
+ * Manages push connections to a Redis Cluster. A master only reports changes to its own keys, so each push connection
+ * consists of one socket per master. Unreachable masters are skipped. If a skipped master later serves a key, all push
+ * connections are closed, because they would miss that key's invalidations.
  */
 import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
@@ -63,7 +63,7 @@ export class ClusterPushes {
     return {
       send: (command, each, handler) => {
         this.checkMapIfDue()
-        // Also SUBSCRIBE: a message that one master passes to another can be lost without notice.
+        // Even SUBSCRIBE goes to every master, because messages relayed between masters can be silently lost.
         sendToAll(connections, command, each, handler)
       },
       close: () => {

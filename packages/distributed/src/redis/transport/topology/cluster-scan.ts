@@ -1,21 +1,25 @@
 /**
- * SCAN over a Redis Cluster. A server's SCAN returns the keys that it had from the first page to the last, so a key that moves
- * from a master that comes later to one that is done would be missed. The walk therefore keeps account of slots, not of servers.
+ * Implements SCAN across a Redis Cluster. SCAN only guarantees to return keys that stay on a server from the first page
+ * to the last, so scanning each master in turn would miss keys that migrate to one that's already been scanned. A
+ * cluster-wide scan (a *walk*) therefore tracks progress by slot instead of by server.
  *
- * A *pass* is one complete SCAN of one server, which says with each page which slots it holds. After the pass:
+ * A *pass* is one complete SCAN of one server. With each page, we also ask the server which slots it holds. After the
+ * pass:
  *
- * - A slot that it owned all the time and is not giving away is done.
- * - A slot that it owned all the time and is giving away is *half done*: each key was found, or is on the target by now. A later
- *   pass over the target completes it, if the target imports or owns the slot all the time.
+ * - A slot that the server owned throughout and isn't migrating away is done.
+ * - A slot that the server owned throughout but is migrating away is *half done*: each key was either returned or is
+ *   now on the target. A later pass over the target completes the slot, provided that the target imports or owns it
+ *   throughout.
  * - Any other slot is left for a pass over its new owner.
  *
- * A pass does not count for a slot whose migration has begun and ended at the same owner: its keys may have been away while
- * their page was read. It counts for no slot if its cursor may have gone to another process.
+ * A pass doesn't count for a slot whose migration ended back at the same owner, because its keys may have been
+ * elsewhere when their page was read. The whole pass is discarded if its cursor may have been sent to a different
+ * server process.
  *
- * Without CLUSTER NODES, migrations under way are invisible. The walk then goes over all slots twice: a key that moves once
- * stays in place during one of the two rounds.
+ * Without CLUSTER NODES, we can't see migrations in progress. The walk then covers all slots twice, because a key that
+ * moves once stays in place during one of the two rounds.
  *
- * The whole state is in the cursor, so that a walk that is abandoned leaves nothing behind, and a failed page can be repeated.
+ * All state is encoded in the cursor, so an abandoned walk needs no cleanup and a failed page can be retried.
  */
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
 import { isForbidden, isTransient } from '../errors.js'
@@ -35,7 +39,7 @@ import {
 import { readSlotMap, type SlotMap } from './slot-map.js'
 import type { TopologyContext } from './topology.js'
 
-/** What a walk needs of a Cluster. */
+/** The cluster operations that a scan depends on. */
 export interface ScannedCluster {
   readMap(options: SendOptions): Promise<SlotMap>
   /** Returns the server at an announced address. That address is also the server's name. */
@@ -43,14 +47,22 @@ export interface ScannedCluster {
 }
 
 interface Walk {
-  /** The slots that are not done. */
+  /** The slots that haven't been fully scanned yet. */
   left: Slots
-  /** The slots in `left` that are half done, each with the address of the server that the slot is moving to. */
+  /**
+   * Migrating slots that have been scanned on their source server but not on their target, mapped to the target's
+   * address.
+   */
   halfDone: Record<number, string>
   pass?: Pass | undefined
-  /** How many passes in a row have completed no slot. The walk fails after more than 32. */
+  /**
+   * The number of consecutive server scans that didn't complete any slot. The cluster scan fails if this exceeds 32.
+   */
   futilePasses: number
-  /** This becomes `'due'` if a pass cannot see migrations, and `'begun'` when the walk starts over for that reason. */
+  /**
+   * If a server doesn't report migrations, all slots are scanned twice. This is `'due'` once we find that out, and
+   * `'begun'` during the second round.
+   */
   secondRound?: 'due' | 'begun'
 }
 
@@ -62,12 +74,12 @@ interface Pass {
   cursor: string
   /** The slots that this pass can complete, because the server has held them at every page so far. */
   held: Slots
-  /** The slots that the server was giving away at the last page. */
+  /** The slots that were migrating away from the server as of the previous page. */
   leaving: Slots
 }
 
 const MAX_FUTILE_PASSES = 32
-/** Servers can disagree for a moment about the owner of a slot. The walk then waits 20 ms before it asks again. */
+/** How long to wait before asking again when servers briefly disagree about a slot's owner, in ms. */
 const PAUSE = 20
 
 export class ClusterScan {
@@ -78,7 +90,7 @@ export class ClusterScan {
     private readonly cluster: ScannedCluster,
   ) {}
 
-  /** Answers one SCAN. */
+  /** Handles one SCAN command and returns the next cursor and page of keys. */
   async next([, cursor, ...filters]: Command, options: SendOptions): Promise<Reply> {
     const walk = decodeWalk(textOf(cursor), this.context.node)
     if (walk.futilePasses > MAX_FUTILE_PASSES) throw this.unsettledError('its slots or masters keep changing')
@@ -98,7 +110,8 @@ export class ClusterScan {
       const server = this.cluster.serverAt(address)
       const holdings = await this.readHoldings(server, options).catch((error: CacheError) => {
         if (walk.halfDone[slot] === undefined || !isTransient(error)) throw error
-        // The target may have been replaced. A walk that fails here would fail at each attempt.
+        // Only fail if the migration target is still a master. If it's been replaced, every retry with this cursor
+        // would fail too.
         if (map.masters.includes(address)) throw error
         return undefined
       })
@@ -112,7 +125,7 @@ export class ClusterScan {
       if (walk.halfDone[slot] !== undefined) delete walk.halfDone[slot]
       else {
         await tracker.pause(PAUSE)
-        // The server that has given a slot away is the first to know where it is.
+        // Ask the slot's previous owner, which is the first to know where the slot went.
         map = await readSlotMap(server, options, tracker)
       }
     }
@@ -122,7 +135,7 @@ export class ClusterScan {
   private async readPage(walk: Walk, pass: Pass, filters: Command, options: SendOptions): Promise<Reply[]> {
     const { tracker } = this.context
     const server = this.cluster.serverAt(pass.address)
-    // Time remains to find out that a server that hangs has been replaced.
+    // Use only half of the remaining time, so that if the server hangs, we can still check whether it's been replaced.
     const halfway = { ...options, deadline: (tracker.clock.now() + options.deadline) / 2 }
     let answers: [Reply, Holdings]
     try {
@@ -168,7 +181,10 @@ function leavingIn({ migrating }: Holdings): Slots {
   return [...(migrating?.keys() ?? [])].reduce((slots, slot) => slots | slotsFrom(slot), 0n)
 }
 
-/** Returns the slots that a server owns, and the half-done slots that the server imports. */
+/**
+ * Returns the slots that scanning this server can complete: those it owns, and those it's importing from a server
+ * that's already been scanned.
+ */
 function completableBy({ owned, importing }: Holdings, address: string, { halfDone }: Walk): Slots {
   let expected = 0n
   for (const [slot, target] of Object.entries(halfDone)) if (target === address) expected |= slotsFrom(Number(slot))

@@ -1,6 +1,6 @@
 /**
- * One server of a Redis Cluster. While it hangs, its commands fail at once: the layers above see the whole Cluster as one node,
- * which is up, and would wait for each command until its deadline.
+ * One server in a Redis Cluster. Commands fail fast while it's unresponsive. Higher layers see the whole cluster as a
+ * single healthy node, so they would otherwise wait for each command to time out.
  */
 import { CacheConnectionError, type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import { runInMicrotask } from '../../../event-loop.js'
@@ -10,11 +10,13 @@ import type { NodeAddress } from '../node-address.js'
 import type { PendingReply, Server } from '../pending-reply.js'
 
 export interface ClusterServerEvents extends Required<Pick<EndpointEvents, 'onConnected' | 'onReply'>> {
-  /** Called when the server has failed, so that another server may be taking over its slots. */
+  /** Called when the server fails, which means that another server may be taking over its slots. */
   onTrouble(): void
 }
 
-/** A server counts as hanging if it loses its connection or falls silent, and then answers no PING within 1 second. */
+/**
+ * After a connection drops or stalls, the server has 1 second to respond to a PING before it's considered unresponsive.
+ */
 const PROBE_TIMEOUT = 1000
 
 export class ClusterServer implements Server {
@@ -23,7 +25,7 @@ export class ClusterServer implements Server {
   /** When a slot map or a redirect last named this server. */
   namedAt = 0
   private readonly endpoint: Endpoint
-  /** The error with which commands fail while the server hangs. */
+  /** The error that commands fail with while the server is unresponsive. */
   private failure: CacheError | undefined
   private isProbing = false
 
@@ -40,7 +42,7 @@ export class ClusterServer implements Server {
       },
       onDisconnected: () => {
         events.onTrouble()
-        // Not within the call: the commands of the lost connection go first.
+        // Defer the PING so that the lost connection's commands are resent first.
         runInMicrotask(() => void this.probe())
       },
     })

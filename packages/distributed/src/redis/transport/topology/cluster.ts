@@ -1,5 +1,6 @@
 /**
- * A Redis Cluster by any of its addresses. Commands go to the master of their slot, and follow MOVED, ASK and TRYAGAIN.
+ * Connects to a Redis Cluster through any of its addresses. Each command is routed to the master for its slot, and
+ * MOVED, ASK, and TRYAGAIN replies are handled automatically.
  *
  * @see Redis cluster specification, "Redirection and resharding"
  */
@@ -111,7 +112,8 @@ export class RedisCluster implements Topology, Route {
     if (askAt !== undefined) return this.ask(pending, this.layout.serverAt(askAt))
     const owner = this.layout.ownerOf(pending.slot)
     if (owner !== undefined) return owner.dispatch(pending)
-    // Any server knows better, or says that the slot has no owner.
+    // We don't know the slot's owner, so try any master. It will redirect the command or report that the slot is
+    // unassigned.
     this.layout.refreshSoon()
     this.layout.anyMasters()[0]!.dispatch(pending)
   }
@@ -122,7 +124,7 @@ export class RedisCluster implements Topology, Route {
     const onError = (error: CacheError): void => {
       if (isForbidden(error)) pending.fail(error, false)
     }
-    // It holds for the next command of its connection only, so it is never sent again by itself.
+    // ASKING only applies to the next command on the same connection, so it must never be resent on its own.
     const options = { ...pending.options, once: true }
     server.dispatch(this.context.tracker.track(pending.node, ['ASKING'], options, { onReply: () => {}, onError }))
     server.dispatch(pending)

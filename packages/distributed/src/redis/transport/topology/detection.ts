@@ -1,4 +1,7 @@
-/** A node of which it is not known yet what it is. It holds the node's commands, and probes it when the first one comes. */
+/**
+ * A placeholder for a node whose topology isn't known yet. The first command triggers a probe, and commands are queued
+ * until the probe finishes.
+ */
 import { type CacheError, CacheTimeoutError } from '@mtaio/exceptions'
 import { Retry } from '../backoff.js'
 import { Endpoint } from '../endpoint.js'
@@ -22,11 +25,12 @@ export class Detection implements Dispatcher {
   /** The topology to use if the node turns out to be a single server. */
   readonly single: SingleServer | UserClient
   /**
-   * The endpoint that the probe uses if the address names a database, because Sentinels and proxies do not know SELECT.
+   * A separate endpoint for probing an address that specifies a database, because Sentinels and proxies don't support
+   * SELECT.
    */
   private readonly withoutDatabase: Endpoint | undefined
   private readonly held = new HeldCommands(() => this.obstacle)
-  /** The replies to held commands that were sent right behind the probe, so that the probe costs them no round trip. */
+  /** Replies to queued commands that were pipelined with the probe to save a round trip. */
   private readonly early = new Map<PendingReply, Promise<Reply | undefined>>()
   private finding: Promise<Finding> | undefined
   private isRunning = false
@@ -72,7 +76,7 @@ export class Detection implements Dispatcher {
     return this.finding
   }
 
-  /** Passes the held commands on, and closes what the topology does not use. */
+  /** Hands the queued commands to the detected topology, and closes any connections that it doesn't need. */
   handOver(topology: Topology): void {
     for (const pending of this.held.take()) {
       // A Sentinel's PONG says nothing about its master.
@@ -92,8 +96,8 @@ export class Detection implements Dispatcher {
   }
 
   /**
-   * Whether a command may be sent before the probe has ended. Nothing goes early over a user's client, which would send
-   * TIME again and again to a proxy that closes the connection on that command.
+   * Whether a command may be sent before the probe finishes. This is never allowed with a user-supplied client, which
+   * would keep resending TIME to a proxy that disconnects on that command.
    */
   private mayGoEarly([name]: Command): boolean {
     return (name === 'TIME' || name === 'PING') && this.withoutDatabase === undefined && !this.address.client
@@ -109,7 +113,7 @@ export class Detection implements Dispatcher {
       this.isRunning = false
       this.early.clear()
       this.held.lastFailure = error instanceof CacheTimeoutError ? undefined : (error as CacheError)
-      // Commands that came later have time left.
+      // If the probe timed out, probe again for any commands that haven't reached their own deadlines.
       if (error instanceof CacheTimeoutError) for (const pending of this.held.take()) this.dispatch(pending)
       else {
         this.retry.failed(error as CacheError, tracker.clock.now())

@@ -1,17 +1,18 @@
-/** Asks servers of which any one can answer, so that none that is down or hangs delays the answer by much. */
+/** Sends hedged requests to interchangeable servers, so that one that's down or unresponsive adds little delay. */
 import type { CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from '../command-tracker.js'
 import { isForbidden } from '../errors.js'
 
-/** If a server has not answered after at most 200 ms, the next server is asked too. */
+/** The maximum time to wait for a server before also trying the next one, in ms. */
 const HEDGE_AFTER = 200
 
 /**
- * Asks the servers in order, and returns the first answer. Each server is asked when the one before has failed or is
- * slow.
+ * Tries the servers in order and returns the first successful response. The next server is tried as soon as the
+ * previous one fails or is slow.
  *
- * @param servers - at least one
- * @throws CacheError the first error if all servers fail, or at once the error of a server that forbids the command
+ * @param servers - Must not be empty.
+ * @throws CacheError The first error, if all servers fail. If a server forbids the command, its error is thrown
+ *   immediately.
  */
 export function firstAnswer<S, A>(
   servers: readonly S[],

@@ -1,10 +1,12 @@
 /**
- * Finds out which hashing policy a server with hash slots has. For each policy in turn, the server gets an empty script whose keys
- * share a slot under that policy, and under none of those that follow.
+ * Detects a server's hashing policy, which decides what part of a key determines its hash slot. For each policy in
+ * turn, we send a no-op script whose keys share a slot under that policy but not under any later one.
  */
 import type { HashingPolicy } from '../../format/slot.js'
 
-/** Returns the end of the key with this number. */
+/**
+ * For each policy, a function that generates numbered key suffixes that all hash to the same slot under that policy.
+ */
 const SHARING_A_SLOT: readonly (readonly [HashingPolicy, (number: number) => string])[] = [
   ['redis', (number) => `{a}{${number}}`],
   ['last-braces', (number) => `{${number}}{a}`],
@@ -12,9 +14,10 @@ const SHARING_A_SLOT: readonly (readonly [HashingPolicy, (number: number) => str
 ]
 
 /**
- * A server with an unknown policy counts as Redis. Its writes then fail with `CROSSSLOT`, whose message names the way out.
+ * Returns the server's hashing policy, or `'redis'` if it isn't recognized. In that case, writes fail with a
+ * `CROSSSLOT` error that explains the fix.
  *
- * @param crossesSlots - sends the script, and resolves with whether the server has answered `CROSSSLOT`
+ * @param crossesSlots - Sends the test script and resolves to whether the server returned `CROSSSLOT`.
  */
 export async function findHashingPolicy(
   crossesSlots: (endOfKey: (number: number) => string) => Promise<boolean>,

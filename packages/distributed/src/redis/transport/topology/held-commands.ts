@@ -1,4 +1,4 @@
-/** Commands that wait until it is known where they go. They still end by their deadlines. */
+/** A queue for commands whose destination server isn't known yet. Their deadlines still apply while they wait. */
 import type { CacheError } from '@mtaio/exceptions'
 import type { PendingReply, WaitingPlace } from '../pending-reply.js'
 
@@ -6,7 +6,7 @@ export class HeldCommands implements WaitingPlace {
   lastFailure: CacheError | undefined
   private commands: PendingReply[] = []
 
-  /** @param reason - returns what the commands wait for, worded for the message of a timeout */
+  /** @param reason - Describes what the commands are waiting for, for use in timeout messages. */
   constructor(private readonly reason: () => string | undefined) {}
 
   get obstacle(): string | undefined {

@@ -1,6 +1,7 @@
 /**
- * The `keyPrefix` of a user's client, which the layers above never see. ioredis puts it before keys, and neither before the
- * patterns of SCAN nor before the prefixes of tracking; `sendCommand` of node-redis puts it nowhere.
+ * Handles the `keyPrefix` option of a user-supplied client, so that higher layers never see the prefix. ioredis adds it
+ * to keys, but not to SCAN patterns or CLIENT TRACKING prefixes. The node-redis `sendCommand` method doesn't add it at
+ * all.
  */
 import { keyRangeOf } from '../command-keys.js'
 import { keyPrefixOf, type RedisClient } from '../redis-client.js'
@@ -25,7 +26,7 @@ export class KeyPrefix {
     return text === '' ? undefined : new KeyPrefix(text, 'callBuffer' in client)
   }
 
-  /** Returns the command to pass to the client, with the prefix in every place that the client does not add it to. */
+  /** Adds the prefix to a command wherever the client won't add it itself. */
   addTo(command: Command): Command {
     if (command[0] === 'SCAN') return this.addToPattern(command)
     if (this.isAddedByClient) return command

@@ -1,8 +1,9 @@
 /**
- * Chooses the topology of each node: by its address where that tells, and else by what a probe finds.
+ * Determines each node's topology, from its address if possible and otherwise by probing it.
  *
- * Several addresses are replicas of each other if they are plain servers. If one belongs to a Redis Cluster or is a Sentinel, all
- * are taken for ways to that one node, also those that do not answer, unless one turns out to be something else.
+ * Standalone servers are separate nodes that the cache replicates across. If one address belongs to a Redis Cluster or
+ * a Sentinel, all addresses are treated as seeds for that one node, even those that don't respond. It's a configuration
+ * error if one of them turns out to be something else.
  */
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import type { HashingPolicy } from '../../format/slot.js'
@@ -20,7 +21,7 @@ import { UserCluster } from './user-cluster.js'
 
 export interface NodeEvents {
   onConnected(node: string): void
-  /** Called when the node's commands may go to other servers than before. */
+  /** Called when a topology change may route the node's commands to different servers. */
   onChanged(node: string, reason: CacheError): void
 }
 
@@ -61,7 +62,7 @@ export class NodeTopologies {
     return topology instanceof Detection ? undefined : topology
   }
 
-  /** @throws CacheConfigError if a Redis Cluster would not be the only node */
+  /** @throws CacheConfigError if this would combine a Redis Cluster with other nodes */
   add(address: NodeAddress): void {
     const { id, client, sentinel } = address
     if (this.nodes.has(id)) return
@@ -93,7 +94,7 @@ export class NodeTopologies {
 
   private async decide(detection: Detection, finding: Finding, options: SendOptions): Promise<void> {
     const { id } = detection.address
-    // It was removed, or another address has decided for it.
+    // Detection is over if the node was removed, or if probing another address has already determined its topology.
     const isOver = (): boolean => this.nodes.get(id) !== detection
     if (isOver()) return
     if (finding.kind === 'server') return this.use(detection.single, [detection])
@@ -109,7 +110,7 @@ export class NodeTopologies {
     this.use(this.create(finding, detections), detections)
   }
 
-  /** @throws CacheConfigError if one of the other nodes cannot be a further address of this one */
+  /** @throws CacheConfigError if one of the other nodes can't be a seed address for the same deployment */
   private othersThan(detection: Detection, { kind }: Finding): Detection[] {
     const others = [...this.nodes.values()].filter((other) => other !== detection)
     const isAddress = (other: Dispatcher): other is Detection => other instanceof Detection && !other.address.client
@@ -117,7 +118,7 @@ export class NodeTopologies {
     throw notAloneError(detection.address.id, kind)
   }
 
-  /** @param detections - the detections of all addresses of the node, beginning with the one that made the finding */
+  /** @param detections - One per address of the node, starting with the one whose probe produced `finding`. */
   private create(finding: Finding, detections: readonly Detection[]): Topology {
     const addresses = detections.map(({ address }) => address)
     const first = addresses[0]!
@@ -140,7 +141,7 @@ export class NodeTopologies {
     return this.ids.filter((id) => this.nodes.get(id) === topology)
   }
 
-  /** @param ids - returns the ids that the node has at the time */
+  /** @param ids - Returns all IDs that currently refer to the node. */
   private contextOf(node: string, ids: () => readonly string[]): TopologyContext {
     return {
       node,
@@ -158,7 +159,8 @@ export class NodeTopologies {
 
 function isSameNode(one: Finding, other: Finding): boolean {
   if (one.kind === 'cluster' && other.kind === 'cluster') {
-    // A server that has restarted empty, or is about to join, has no map.
+    // A server that restarted without its state, or is about to join, has an empty slot map. Assume that it's in the
+    // same cluster.
     return one.map.sharesMemberWith(other.map) || one.map.masters.length === 0 || other.map.masters.length === 0
   }
   if (one.kind !== 'sentinel' || other.kind !== 'sentinel') return false

@@ -1,14 +1,19 @@
 /**
- * Finds out what answers at an address, by commands that change nothing and need no right beyond EVAL and EVALSHA:
+ * Detects what kind of server is at an address. These commands have no side effects, and the only required permissions
+ * are EVAL and EVALSHA:
  *
- * - EVAL of an empty script with keys of many slots. CROSSSLOT means that slots are enforced. MGET would not show it: Redis
- *   Enterprise allows that across slots.
- * - CLUSTER SLOTS, for the servers of a Redis Cluster. A plain server refuses it in known words, which ends the probe.
- * - Otherwise, in a second round trip, EVALSHA of the same script with single keys. MOVED means that there are other masters. NOSCRIPT
- *   means that the key has led to another server than the first did, as behind a proxy.
- * - If slots are enforced, that round trip also has keys with several braces, which show the hashing policy.
+ * - EVAL runs a no-op script with keys in many slots. CROSSSLOT means that the server enforces slots. MGET wouldn't
+ *   reveal this, because Redis Enterprise allows it across slots.
+ * - CLUSTER SLOTS lists the servers in a Redis Cluster. A standalone server returns a recognizable error, which ends
+ *   the probe.
+ * - Otherwise, a second round trip runs the same script with EVALSHA, one key at a time. MOVED means that there are
+ *   other masters. NOSCRIPT means that the key was routed to a different server than the first one, which suggests a
+ *   proxy.
+ * - If slots are enforced, that round trip also includes keys with several pairs of braces, which reveal the hashing
+ *   policy.
  *
- * Only Sentinels, proxies and Redis Enterprise take further round trips, and only a proxy is written to.
+ * Only Sentinels, proxies, and Redis Enterprise need more round trips, and the probe only writes keys to a suspected
+ * proxy.
  */
 import { createHash } from 'node:crypto'
 import { CacheConfigError, CacheError } from '@mtaio/exceptions'
@@ -32,24 +37,27 @@ export type Finding =
 type ReplyOrError = Reply | CacheError
 
 /**
- * The probe uses 12 keys. Behind a proxy that spreads keys evenly over two servers, all 12 lead to the same server in
- * only one of 2,048 namespaces.
+ * With 12 probe keys, there's only a 1 in 2,048 chance that a proxy in front of two servers routes them all to the same
+ * one and goes undetected.
  */
 const KEY_COUNT = 12
 /**
- * The first EVAL has 7 keys, which makes 10 words. A server that wants a password closes the connection on a longer
- * command, instead of answering NOAUTH.
+ * The first EVAL has 7 keys, for a total of 10 elements. If an unauthenticated client sends more than that, a server
+ * that requires a password disconnects instead of returning NOAUTH.
  */
 const KEYS_TOGETHER = 7
 /** The keys that are written to test a proxy expire after 10 seconds. */
 const PROOF_TTL = 10_000
 const PROOF_SCRIPT = `for _, key in ipairs(KEYS) do redis.call('SET', key, '1', 'PX', ${PROOF_TTL}) end return 1`
-/** Transient errors that a server sends only after it has looked at the keys, so that the probe can go on. */
+/**
+ * Transient errors that a server only returns after checking the keys' slots. They still tell us about routing, so the
+ * probe can continue.
+ */
 const CONCLUSIVE = new Set(['CLUSTERDOWN', 'TRYAGAIN', 'READONLY', 'NOREPLICAS'])
 
-/** What Redis, Valkey and Kvrocks answer to CLUSTER without cluster mode. */
+/** The errors that Redis, Valkey, and Kvrocks return for CLUSTER commands when cluster mode is off. */
 const NO_CLUSTER = /cluster support disabled|cluster mode is not enabled/i
-/** Words of an `ERR` that refuses scripts for good. */
+/** Matches `ERR` messages that indicate a permanent rejection of the script rather than a temporary failure. */
 const NO_SCRIPTS = /script|lua|slot|not allowed|support|disabled/i
 
 export class Probe {
@@ -67,18 +75,20 @@ export class Probe {
   async run(host?: string): Promise<Finding> {
     const keys = this.keys()
     const together = keys.slice(0, KEYS_TOGETHER)
-    // Each namespace has a script of its own, which is only ever sent to the server of its first key.
+    // The script is unique to the namespace, so a proxy only ever loads it on the server for the first probe key. Other
+    // servers then return NOSCRIPT.
     const script = `return 1 -- ${sha1Of(this.namespace)}`
     const [evaluated, slots] = await Promise.all([
       this.ask(['EVAL', script, String(together.length), ...together]),
       host === undefined ? null : this.ask(['CLUSTER', 'SLOTS']),
     ])
-    // Proxies refuse CLUSTER in words of their own. A lost connection also fails the commands behind it.
+    // Only check the EVAL result here, because proxies reject CLUSTER with nonstandard errors. A lost connection also
+    // fails the commands queued behind it.
     if (isInconclusive(evaluated)) throw evaluated
     if (isSingleServer(evaluated, slots)) return { kind: 'server' }
     if (isPassingRefusal(evaluated) && !(slots instanceof CacheError && NO_CLUSTER.test(slots.message))) throw evaluated
     const map = slots instanceof CacheError ? undefined : parseSlotMap(slots, host ?? '')
-    // Some servers answer CLUSTER SLOTS for the sake of Cluster clients, and enforce nothing.
+    // Some servers implement CLUSTER SLOTS for compatibility with Cluster clients, but don't enforce slots.
     const crossesSlots = codeOf(evaluated) === undefined && new Set(together.map(slotOf)).size > 1
     const isCluster = map !== undefined && !crossesSlots
     const routedKeys = isCluster ? keysOfTwoMasters(map, keys) : keys.slice(1)
@@ -123,7 +133,10 @@ export class Probe {
     return Promise.all(lists.map((keys) => this.ask(['EVALSHA', sha1Of(script), String(keys.length), ...keys])))
   }
 
-  /** Each key is replaced by keys that have its slot under the policy of Redis only, so a Redis Cluster gets no further command. */
+  /**
+   * Tests routing and the hashing policy together, which saves a round trip on Redis Cluster. Each key is replaced with
+   * a group of keys that share its slot only under the Redis hashing policy.
+   */
   private async routeInCluster(script: string, keys: readonly string[]): Promise<[ReplyOrError[], HashingPolicy]> {
     const routed = await this.route(
       script,
@@ -170,7 +183,7 @@ export class Probe {
   }
 
   /**
-   * Returns what a Sentinel knows of its master, or `undefined` if the server is not a Sentinel.
+   * Returns the name and servers of the master that a Sentinel monitors, or `undefined` if the server isn't a Sentinel.
    *
    * @throws CacheConfigError unless the Sentinel monitors exactly one master
    */
@@ -208,7 +221,7 @@ export class Probe {
   }
 }
 
-/** @param fault - what the proxy does */
+/** @param fault - The proxy's unsupported behavior, phrased to follow "which" in the message. */
 export function proxyError(node: string, fault: string): CacheConfigError {
   const text = `${node} is a proxy such as twemproxy, which ${fault}: list the servers behind it in \`nodes\`, and the cache spreads the keys itself`
   return new CacheConfigError(text, { node, code: 'UNSUPPORTED_PROXY' })
@@ -222,7 +235,10 @@ function hiddenClusterError(node: string, slots: ReplyOrError): CacheConfigError
   return new CacheConfigError(`${node} belongs to a Redis Cluster: ${way}`, { node, code: 'MOVED' })
 }
 
-/** True if the script has run, and a server itself has refused CLUSTER SLOTS. No single key could then show anything new. */
+/**
+ * Whether the script ran and CLUSTER SLOTS was rejected by a real server rather than a proxy. If so, probing individual
+ * keys wouldn't reveal anything more.
+ */
 function isSingleServer(evaluated: ReplyOrError, slots: ReplyOrError): boolean {
   if (evaluated instanceof CacheError || !(slots instanceof CacheError)) return false
   return slots.code === 'NOPERM' || NO_CLUSTER.test(slots.message)
@@ -242,12 +258,15 @@ function codeOf(outcome: ReplyOrError): string | undefined {
 
 function isInconclusive(outcome: ReplyOrError): boolean {
   if (!(outcome instanceof CacheError)) return false
-  // Every command gets these errors, so they tell nothing about the server.
+  // These errors would occur for any command, so they don't reveal the topology.
   if (deniesAccess(outcome) || outcome.code === 'PROTOCOL' || outcome.code === 'CLOSED') return true
   return isTransient(outcome) && !CONCLUSIVE.has(outcome.code)
 }
 
-/** True for an `ERR` as hosted services send it for a while. What the probe finds is final, so it must not rest on such an answer. */
+/**
+ * Whether this is a generic `ERR` that a hosted service may return temporarily. The probe's result is final, so it must
+ * not be based on such a reply.
+ */
 function isPassingRefusal(outcome: ReplyOrError): boolean {
   if (!(outcome instanceof CacheError) || outcome.code !== 'ERR') return false
   return mayPass(outcome) && !NO_SCRIPTS.test(outcome.message)

@@ -1,6 +1,6 @@
 /**
- * The Sentinels of one master: what they say about it, and their events. All of them are asked and listened to, because only the
- * one that leads a failover knows of it until the replica is promoted.
+ * Queries the Sentinels that monitor one master and subscribes to their events. We use all of them, because only the
+ * Sentinel that leads a failover knows about it until the replica is promoted.
  *
  * @see Redis Sentinel client specification
  */
@@ -14,7 +14,7 @@ import { SideConnection } from '../side-connection.js'
 import type { SendOptions } from '../transport.js'
 import { announcedAddress, isPort } from './announced-address.js'
 
-/** What the Sentinels know of the master. */
+/** The master's address and failover state, as reported by the Sentinels. */
 export interface MasterLocation {
   /** The address of the master, as `host:port`. */
   readonly address: string
@@ -28,16 +28,16 @@ export interface MasterLocation {
   /** Whether a replica is about to replace the master. Anything written to the master from then on is lost. */
   readonly isBeingReplaced: boolean
   /**
-   * Whether all Sentinels that know of each other have answered and have named this server. At least half of the former
-   * group must have answered, because a Sentinel that has restarted from an old file knows no others and agrees with
-   * itself.
+   * Whether every Sentinel in the group responded and reported this server as the master. At least half of the
+   * previously known group must also have responded, because a Sentinel that restarts from an old configuration file
+   * has no peers and would be unanimous on its own.
    */
   readonly isUnanimous: boolean
 }
 
 interface Sentinel {
   readonly endpoint: Endpoint
-  /** Whether the user has named this Sentinel. Otherwise the Sentinel was discovered. */
+  /** Whether this Sentinel was configured by the user rather than discovered. */
   readonly isGiven: boolean
   subscription?: SideConnection | undefined
 }
@@ -66,19 +66,19 @@ const EVENTS = [
 /** The states of a failover from the leader's election until it names the new master. */
 const REPLACING = new Set(['select_slave', 'send_slaveof_noone', 'wait_promotion'])
 const TIMEOUT = 1000
-/** After the first answer that is not outdated, the other Sentinels get 100 ms to answer. */
+/** Once one Sentinel has responded with an up-to-date epoch, the others have 100 ms to respond. */
 const GRACE = 100
-/** At most 16 Sentinels are taken from a report, because Sentinels never forget those that have left the group. */
+/** Caps the number of discovered Sentinels, because Sentinels keep listing peers that have left the group. */
 const MAX_DISCOVERED = 16
 
 export class SentinelGroup {
-  /** The given and the discovered Sentinels, by address. */
+  /** The configured and discovered Sentinels, by address. */
   private readonly sentinels = new Map<string, Sentinel>()
-  /** The Sentinel that last reported a failover. A search always waits for its answer. */
+  /** The Sentinel that most recently reported a failover. Master lookups always wait for its response. */
   private leader: Sentinel | undefined
   /** The last known master and the ids of the known Sentinels. A discovered Sentinel is checked against them. */
   private known: { readonly master: string; readonly ids: ReadonlySet<string> } | undefined
-  /** How many Sentinels there were, by the last report that was not outdated. */
+  /** The number of Sentinels, according to the last report with an up-to-date epoch. */
   private groupSize = 0
   private isClosed = false
 
@@ -103,7 +103,7 @@ export class SentinelGroup {
    */
   async locate(knownEpoch: number): Promise<MasterLocation> {
     const newest = await this.askAll(knownEpoch)
-    // One that was not known yet may be in the middle of a failover.
+    // Ask again if we discovered a new Sentinel, because it may be leading a failover.
     return this.discover(newest) ? this.askAll(knownEpoch) : newest
   }
 
@@ -147,7 +147,7 @@ export class SentinelGroup {
     const options = this.tracker.within(TIMEOUT)
     const ask = (question: string): Promise<Reply> =>
       this.tracker.request(from.endpoint, ['SENTINEL', question, name], options)
-    // In this order the address is at least as new as the epoch.
+    // Request the epoch (MASTER) before the address, so that the address is at least as recent as the epoch.
     const [state, master, others] = await Promise.all([
       ask('MASTER').catch(() => null),
       ask('GET-MASTER-ADDR-BY-NAME'),
@@ -160,7 +160,8 @@ export class SentinelGroup {
     const address = `${host}:${port}`
     const report: SentinelReport = {
       address,
-      // In a failover, the state still describes the old master when the address is already that of the new one.
+      // During a failover, SENTINEL MASTER can still describe the old master after the address has changed. Only use
+      // its run ID if the addresses match.
       runId: (address === `${fields.get('ip')}:${fields.get('port')}` && fields.get('runid')) || undefined,
       epoch: Number(fields.get('config-epoch')) || 0,
       isBeingReplaced: REPLACING.has(fields.get('failover-state') ?? ''),
@@ -276,7 +277,10 @@ function instancesIn(reply: Reply): string[] {
     .map((fields) => `${fields.get('ip')}:${fields.get('port')}`)
 }
 
-/** Events read `master <name> …`, `slave … @ <name> …`, or `<name> <old ip> <old port> <new ip> <new port>`. */
+/**
+ * Extracts the master's name from a Sentinel event. The formats are `master <name> …`, `slave … @ <name> …`, and
+ * `<name> <old ip> <old port> <new ip> <new port>`.
+ */
 function masterNamedIn(message: string): string | undefined {
   const words = message.split(' ')
   if (words.includes('@')) return words[words.indexOf('@') + 1]

@@ -1,13 +1,14 @@
 /**
- * A master that Sentinels watch over. Commands go to the server that they name, once it has confirmed its role. They are asked
- * again after each lost connection, with each of their events, and every two seconds.
+ * Routes commands to the master that the Sentinels report, once that server has confirmed its role. The Sentinels are
+ * queried again after each lost connection, on each failover event, and every two seconds.
  *
- * In a planned failover the old master stays up, and acknowledges writes for ten seconds after the replica has stopped copying
- * them. Clients that move at `+switch-master` still lose the writes of about a second, and deleted entries come back. So commands
- * are held back from the moment that a Sentinel begins to choose the replica until it has promoted one.
+ * In a planned failover, the old master stays up and acknowledges writes for ten seconds after the replica has stopped
+ * replicating them. Even clients that switch on `+switch-master` lose about a second of writes, so deleted entries
+ * reappear. We therefore queue commands from when a Sentinel starts selecting a replica until it has promoted one.
  *
- * Only a failover raises the epoch. If Sentinels name another server without that, they were set up anew, or have restarted from a
- * configuration that names a former master. The known master is then left only for a server that confirms its role.
+ * Only a failover increments the configuration epoch. If the Sentinels report a different server without a higher
+ * epoch, they were either recreated or restarted from a configuration that lists a former master. In that case, we only
+ * switch if that server confirms that it's a master.
  */
 import type { CancelTimer } from '@mtaio/core'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
@@ -42,13 +43,13 @@ export class SentinelMaster implements Topology, Route {
   private runId: string | undefined
   /** Whether the master has confirmed its role since its connection was opened. */
   private isConfirmed = false
-  /** Whether commands go to the master. Otherwise the commands are held. */
+  /** Whether commands are sent to the master. While this is `false`, they're queued in `held`. */
   private isOpen = false
   private readonly held = new HeldCommands(() => this.obstacle)
   private obstacle: string | undefined
   /** When a Sentinel was first seen replacing the master, or `undefined` outside a failover. */
   private failoverSince: number | undefined
-  /** Counts the searches for the master. Only the latest search takes effect. */
+  /** A sequence number for master lookups, so that only the latest one takes effect. */
   private searches = 0
   private isSearching = false
   private cancelPoll: CancelTimer | undefined
@@ -129,7 +130,7 @@ export class SentinelMaster implements Topology, Route {
     this.cancelPoll?.()
     try {
       this.obstacle ??= 'its Sentinels have not named the master yet'
-      // A master that is known goes on to serve while all Sentinels are down.
+      // If all Sentinels are down, keep using the last known master.
       let found = await this.group.locate(this.epoch).catch((error: CacheError) => {
         if (this.master === undefined) throw error
         return undefined
@@ -151,9 +152,9 @@ export class SentinelMaster implements Topology, Route {
   }
 
   /**
-   * Lets commands go to the master.
+   * Verifies the master's role if necessary, then sends it the queued commands and stops queuing new ones.
    *
-   * @throws CacheError if the master does not confirm its role
+   * @throws CacheError if the master doesn't confirm its role
    */
   private async open(isOutdated: () => boolean): Promise<void> {
     const master = this.master!
@@ -168,15 +169,19 @@ export class SentinelMaster implements Topology, Route {
     for (const pending of this.held.take()) master.dispatch(pending)
   }
 
-  /** Whether the Sentinels name another server than the known master, although they know of no later failover. */
+  /**
+   * Whether the Sentinels report a different master without a higher epoch, meaning that no failover explains the
+   * change.
+   */
   private contradictsMaster({ address, runId, epoch }: MasterLocation): boolean {
     if (this.master === undefined || epoch > this.epoch) return false
     return address !== this.master.name && (runId === undefined || runId !== this.runId)
   }
 
-  /** Whether to follow Sentinels that contradict the known master, and move to the server that they name. */
+  /** Decides whether to switch masters when the Sentinels report a different one without a higher epoch. */
   private async isBelievable(found: MasterLocation, isOutdated: () => boolean): Promise<boolean> {
-    // With the same epoch commands stay held: it may be a failover, because the epoch is always 0 if ACLs hide it.
+    // Only resume commands if the reported epoch is older. An equal epoch may still mean a failover, because the epoch
+    // is always 0 when ACLs hide it.
     if (found.epoch < this.epoch) {
       if (!isOutdated()) await this.open(isOutdated).catch(() => undefined)
       if (this.isConfirmed && !found.isUnanimous) return false
@@ -202,7 +207,7 @@ export class SentinelMaster implements Topology, Route {
     this.cancelPoll = this.context.tracker.clock.setTimer(() => void this.search(), delay)
   }
 
-  /** Whether commands are held for a failover that is under way. */
+  /** Whether commands must stay queued because a failover is in progress. */
   private isWaitingFor(found: MasterLocation | undefined): boolean {
     const now = this.context.tracker.clock.now()
     this.failoverSince = found?.isBeingReplaced ? (this.failoverSince ?? now) : undefined
@@ -214,9 +219,10 @@ export class SentinelMaster implements Topology, Route {
 
   private follow(found: MasterLocation): void {
     const { address, runId, epoch, isUnanimous } = found
-    // An older epoch comes from a Sentinel that has missed a failover. If all agree on it, they were set up anew.
+    // Ignore an older epoch, which comes from a Sentinel that missed a failover. The exception is when all Sentinels
+    // agree, which means that they were recreated.
     if (epoch < this.epoch && this.isConfirmed && !isUnanimous) return
-    // Sentinels may spell the address of one server differently.
+    // Compare run IDs, because Sentinels may report different addresses for the same server.
     const isSameServer = this.isConfirmed && runId !== undefined && runId === this.runId
     const old = this.master
     this.epoch = epoch
@@ -233,7 +239,8 @@ export class SentinelMaster implements Topology, Route {
     this.master = master
     const reason = changedError(this.context.node, `has a new master, ${address}`)
     this.doubtMaster(reason)
-    // What the old one acknowledges from now on is lost, so its commands go to the new one.
+    // Any further writes that the old master acknowledges would be lost. Closing it reroutes its retryable commands to
+    // the new master.
     old?.close(reason)
   }
 

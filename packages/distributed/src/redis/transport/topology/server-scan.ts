@@ -1,6 +1,7 @@
 /**
- * SCAN on a node with one master. A cursor means nothing to another process, because each hashes its keys with a seed of its
- * own. So the walk begins again after a new connection, which may lead to the successor of the master.
+ * Implements SCAN for a node with a single master. A cursor is only valid in the server process that issued it, because
+ * each process uses its own hash seed. The scan therefore restarts after a reconnect, which may have reached a new
+ * master.
  */
 import type { CommandTracker } from '../command-tracker.js'
 import { wrongReply } from '../errors.js'
@@ -8,8 +9,8 @@ import type { PendingReply, Server } from '../pending-reply.js'
 import { type Reply, textOf } from '../reply.js'
 
 /**
- * A walk restarts at most 4 times, and then keeps its cursor across new connections. By then the likely cause is the
- * network, not a failover.
+ * A scan restarts at most 4 times. After that, it keeps its cursor across reconnects, because an unstable network is a
+ * more likely cause than repeated failovers.
  */
 const MAX_RESTARTS = 4
 
@@ -25,12 +26,13 @@ export function pageOf(reply: Reply, node: string): ScanPage {
   return { next: textOf(next), keys }
 }
 
-/** Answers one SCAN. The cursor that callers see has the form `server's cursor/connection count/restarts`. */
+/** Handles one SCAN command. The cursor that callers see has the form `server's cursor/connection count/restarts`. */
 export function scanServer(pending: PendingReply, server: Server, tracker: CommandTracker): void {
   const [, cursor, ...filters] = pending.command
   const [position = '0', count = server.connectionCount, restarts = 0] = textOf(cursor).split('/')
   const { slowAt, onSlow } = pending.handler
-  // Only the command on the wire knows whether the line is congested.
+  // Leave slowness reporting to the inner SCAN below. Only that command has a connection, so only it can detect
+  // congestion.
   pending.slowAt = Number.POSITIVE_INFINITY
   const onReply = (reply: Reply): void => {
     const { next, keys } = pageOf(reply, server.name)

@@ -15,7 +15,10 @@ import type { NodeDescription, PushConnection, PushListener } from '../transport
 import { scanServer } from './server-scan.js'
 import { describeServer, type Topology, type TopologyContext } from './topology.js'
 
-/** While a push connection is in use, the host name is looked up this often, in ms. DNS records for failover have this TTL. */
+/**
+ * How often to resolve the host name again while a push connection is in use, in ms. This matches the TTL of DNS
+ * records used for failover.
+ */
 const LOOKUP_INTERVAL = 5000
 
 export class SingleServer implements Topology {

@@ -1,4 +1,7 @@
-/** Which slots one server of a Redis Cluster holds by its own account, and sets of slots. */
+/**
+ * Parses the slots that a cluster server reports owning, importing, or migrating, and represents sets of slots as
+ * bitmasks.
+ */
 import { isIP } from 'node:net'
 import { SLOT_COUNT } from '../../format/slot.js'
 import { splitAddress } from './announced-address.js'
@@ -22,13 +25,13 @@ export function anySlotOf(slots: Slots): number {
 const FIELDS_BEFORE_SLOTS = 8
 
 export interface Holdings {
-  /** The server's name within the Cluster. */
+  /** The server's cluster node ID. */
   readonly id: string
   readonly owned: Slots
   readonly importing: Slots
   /**
-   * The slots that the server is giving away, each with the address of its target if that is known. The whole map is
-   * `undefined` if the server does not report migrations.
+   * The slots that are migrating away from this server, mapped to the target's address if it's known. The whole map is
+   * `undefined` if the server doesn't report migrations.
    */
   readonly migrating: ReadonlyMap<number, string | undefined> | undefined
 }
@@ -57,7 +60,8 @@ export function parseHoldings(text: string, asked: string): Holdings | undefined
 }
 
 /**
- * Parses `ip:port@bus,hostname`. If the asked server is addressed by a host name, the host name is preferred here too.
+ * Parses an `ip:port@bus,hostname` field. Prefers the host name over the IP address if we reached the queried server by
+ * host name.
  */
 function addressIn(field: string | undefined, asked: string): string | undefined {
   if (field === undefined) return undefined
@@ -67,7 +71,7 @@ function addressIn(field: string | undefined, asked: string): string | undefined
   return port > 0 ? `${(isIP(askedHost) === 0 && hostname) || host || askedHost}:${port}` : undefined
 }
 
-/** Returns a server's holdings according to its own slot map. This is the fallback if CLUSTER NODES is not allowed. */
+/** Derives the slots that a server owns from its slot map. This is the fallback when CLUSTER NODES isn't allowed. */
 export function holdingsIn(map: SlotMap, address: string): Holdings {
   let owned = 0n
   for (const { first, last, master } of map.ranges) if (master.address === address) owned |= slotsFrom(first, last)

@@ -1,4 +1,4 @@
-/** Which servers of a Redis Cluster have which slots, from the reply to CLUSTER SLOTS. */
+/** Parses the CLUSTER SLOTS reply into a map from hash slots to servers. */
 import { SLOT_COUNT } from '../../format/slot.js'
 import type { CommandTracker } from '../command-tracker.js'
 import { wrongReply } from '../errors.js'

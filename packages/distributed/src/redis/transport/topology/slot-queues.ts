@@ -1,12 +1,13 @@
 /**
- * Keeps the commands of each slot in order across redirects. Without it:
+ * Keeps each slot's commands in order across redirects. Otherwise, this could happen:
  *
- *   1. `SET k 1` and `SET k 2` go to server A.
- *   2. A answers the first with MOVED, so it goes to B, and so does a new `SET k 3`.
- *   3. A answers the second with MOVED, and B runs it last.
+ *   1. `SET k 1` and `SET k 2` are sent to server A.
+ *   2. A returns MOVED for the first, so it's resent to B, followed by a new `SET k 3`.
+ *   3. A returns MOVED for the second, so B runs it last.
  *
- * So a slot gets a queue with its first redirect. Its commands leave the queue, in their order, only while none of the slot
- * is in flight, and together only if they go to the same server. A slot without a queue costs one counter.
+ * To prevent this, a slot gets a queue on its first redirect. Queued commands are released in order, and only when the
+ * slot has no commands in flight. They're only released together if they go to the same server. For a slot without a
+ * queue, the only overhead is a counter.
  */
 import type { Clock } from '@mtaio/core'
 import type { CacheError } from '@mtaio/exceptions'
@@ -14,13 +15,14 @@ import { runInMicrotask } from '../../../event-loop.js'
 import { SLOT_COUNT } from '../../format/slot.js'
 import type { PendingReply } from '../pending-reply.js'
 
-/** A command in a queue. */
+/** A command that's waiting in its slot's queue, with any routing instructions from its last redirect. */
 export interface Queued {
   readonly pending: PendingReply
-  /** The server that an ASK redirect has named. If this is absent, the command goes to the owner of the slot. */
+  /** The target of an ASK redirect. If omitted, the command goes to the slot's owner. */
   readonly askAt?: string
   /**
-   * A command that keeps being refused is sent alone at `until`. If that is too late, the command fails with `error`.
+   * The backoff for a command that keeps being rejected. It's retried on its own at `until`, or fails with `error` if
+   * it can't wait that long.
    */
   readonly pause?: { readonly until: number; readonly error: CacheError }
 }
@@ -28,10 +30,10 @@ export interface Queued {
 const WAITING = { obstacle: 'its slot is being moved to another server' }
 
 export class SlotQueues {
-  /** For each slot, the number of commands that were passed to a server and have not come back. */
+  /** The number of in-flight commands for each slot. */
   private readonly inFlight = new Uint32Array(SLOT_COUNT)
   private readonly queues = new Map<number, Queued[]>()
-  /** The slots that wait for the end of a pause. */
+  /** The slots whose queues are waiting for a backoff to end. */
   private readonly paused = new Set<number>()
 
   /** @param send - sends a command to a server */
@@ -46,15 +48,15 @@ export class SlotQueues {
     else this.release(pending)
   }
 
-  /** Takes back a command that a server has redirected. */
+  /** Requeues a command that a server has redirected. */
   redirect(queued: Queued): void {
     this.inFlight[queued.pending.slot]!--
     this.enqueue(queued)
   }
 
   /**
-   * Takes back a command whose connection was lost. The command does not wait for the other commands on that
-   * connection, which may never end.
+   * Resends a command whose connection was lost. It doesn't wait for the other commands on that connection, which may
+   * never complete.
    */
   resend(pending: PendingReply): void {
     this.inFlight[pending.slot]!--
@@ -107,7 +109,8 @@ export class SlotQueues {
     const { pending, askAt, pause } = queue[0]!
     const { slot, sentAt, quarter, options } = pending
     const delay = pause!.until - this.clock.now()
-    // A resharding that was interrupted can refuse it forever. Those behind it keep at least half of their time.
+    // After an interrupted resharding, a command can be rejected indefinitely. If others are queued behind it, give up
+    // halfway to its deadline so that they still have time to run.
     const giveUpAt = queue.length > 1 ? sentAt + 2 * quarter : options.deadline
     if (pause!.until < giveUpAt && delay <= 1) {
       queue.shift()

@@ -1,4 +1,7 @@
-/** How the commands of one node reach servers: one server, a master with Sentinels, a Redis Cluster, or the user's client. */
+/**
+ * Interfaces for routing a node's commands. A topology is a single server, a master with Sentinels, a Redis Cluster, or
+ * a user-supplied client.
+ */
 import type { CacheError } from '@mtaio/exceptions'
 import type { CommandTracker } from '../command-tracker.js'
 import type { PendingReply, Server } from '../pending-reply.js'
@@ -15,7 +18,7 @@ export interface Dispatcher {
 
 /** `openPushes` and `describe` are called only after the node has answered a command. */
 export interface Topology extends Dispatcher {
-  /** See `Transport.isConnected`. A Redis Cluster has many connections, and does not tell. */
+  /** See `Transport.isConnected`. This is `undefined` for a Redis Cluster, which has many connections. */
   readonly isConnected?: boolean
   openPushes(listener: PushListener, options: SendOptions): PushConnection | Promise<PushConnection>
   describe(options: SendOptions): Promise<NodeDescription>
@@ -23,16 +26,15 @@ export interface Topology extends Dispatcher {
   masterOf?(key: string | Uint8Array): string | undefined
 }
 
-/** What a topology gets from the transport. */
+/** The shared state and callbacks that the transport provides to a topology. */
 export interface TopologyContext {
   /** The id of the node. */
   readonly node: string
   readonly tracker: CommandTracker
-  /** The topology calls this for each new connection to a server with data, and after a failover. */
+  /** Called by the topology for each new connection to a data server (not a Sentinel), and after a failover. */
   onConnected(): void
   /**
-   * The topology calls this when commands may go to other servers than before. The call ends the node's push
-   * connections.
+   * Called by the topology when commands may be routed to different servers. This closes the node's push connections.
    */
   onChanged(reason: CacheError): void
 }

@@ -1,4 +1,7 @@
-/** A client of the user's for one server or for Sentinels. Pushes come over a connection of our own to the same server. */
+/**
+ * The topology for a user-supplied standalone or Sentinel client. We open a separate connection to the same server for
+ * push messages.
+ */
 import { changedError } from '../errors.js'
 import type { PendingReply } from '../pending-reply.js'
 import { type ClientTraits, listenTo, type RedisClient } from '../redis-client.js'
@@ -25,7 +28,8 @@ export class UserClient implements Topology {
     this.server = new ClientConnection(context.node, sendTo(client), this.prefix, {
       connectionCount: () => this.connectionCount,
       onReply: () => {
-        // The client was connected before this cache was created, or reports no connections.
+        // A reply can arrive without a `ready` event if the client connected before this cache was created, or doesn't
+        // emit connection events.
         if (!this.isConnected) this.connected()
       },
     })
@@ -54,7 +58,7 @@ export class UserClient implements Topology {
     return this.prefix?.track(listener, open) ?? open(listener)
   }
 
-  /** Describes only the master, because the client shows no other server even if it uses Sentinels. */
+  /** Describes only the master, because the client doesn't expose other servers even if it uses Sentinel. */
   async describe(): Promise<NodeDescription> {
     const { node, tracker } = this.context
     const { options, acquire } = this.client as ClientTraits

@@ -1,6 +1,7 @@
 /**
- * A Cluster client of the user's. It routes the commands with keys. Those without go to its masters one by one, because the
- * clients send them to any server or to all, dead or not. Pushes come over connections of our own.
+ * The topology for a user-supplied Cluster client. The client routes commands that have keys. For keyless commands, we
+ * try the masters one by one, because the client would send them to an arbitrary server or to all servers, including
+ * dead ones. We open separate connections for push messages.
  */
 import { SLOT_COUNT, slotOf } from '../../format/slot.js'
 import { firstKeyOf } from '../command-keys.js'
@@ -50,7 +51,7 @@ export class UserCluster implements Topology {
     this.prefix = KeyPrefix.of(client)
     this.routing = this.connectionOver(context.node, sendTo(client))
     this.pushes = new ClusterPushes(context, () => {
-      // Without an answer the push connections fail by themselves.
+      // Ignore errors: if the masters don't respond, the push connections will fail anyway.
       this.readMap(context.tracker.within(MAP_TIMEOUT)).catch(() => undefined)
     })
     this.scan = new ClusterScan(context, {
@@ -98,7 +99,7 @@ export class UserCluster implements Topology {
 
   private async askAny<A>(ask: (server: Server) => Promise<A>, options: SendOptions): Promise<A> {
     const { tracker } = this.context
-    // A client that has not connected yet knows no masters, and connects with its first command.
+    // A client that hasn't connected yet doesn't know its masters, so send a PING to make it connect.
     if (this.cluster.masters().length === 0) await tracker.request(this.routing, ['PING'], options)
     const masters = this.cluster.masters().sort((a, b) => Number(b === this.preferred) - Number(a === this.preferred))
     if (masters.length === 0) return ask(this.routing)
@@ -150,7 +151,7 @@ export class UserCluster implements Topology {
   }
 
   private answered(command: Command): void {
-    // The client was connected before this cache was created.
+    // If the client connected before this cache was created, we missed its connection event.
     if (this.connectionCount === 0) this.connected()
     const key = this.pushes.isInUse ? firstKeyOf(command) : undefined
     if (key !== undefined) this.pushes.onServed(this.masterOf(key))
@@ -164,7 +165,8 @@ export class UserCluster implements Topology {
 
   private checkMasters(): void {
     const before = this.knownMasters
-    // ioredis drops a dead master and adds it again with each attempt, while its slots go on to name it.
+    // Include the slot owners to keep the set stable. ioredis removes and re-adds a dead master on every connection
+    // attempt, but keeps it in its slot table.
     const masters = new Set<string | undefined>(this.cluster.masters())
     for (let slot = 0; slot < SLOT_COUNT; slot++) masters.add(this.cluster.ownerOf(slot))
     masters.delete(undefined)
