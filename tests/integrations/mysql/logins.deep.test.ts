@@ -61,7 +61,7 @@ onBothServers(({ kind, server, open }) => {
     expect(await readName(following, database)).toBe('Ada')
 
     // By default, MySQL makes up a certificate, and MariaDB has no TLS.
-    const cure = kind === 'mysql' ? /pass ssl: \{ ca \}/ : /switch on TLS in the server/
+    const cure = kind === 'mysql' ? /pass ssl: \{ ca \}/ : /enable TLS on the server/
     proxy.target = server().port
     await eventually(() => following.errors.map(({ message }) => message).join()).toMatch(cure)
     await eventually(() => readName(following, { value: async () => 'Countess' })).toBe('Countess')
@@ -103,7 +103,7 @@ onBothServers(({ kind, server, open }) => {
           skip(20_000)
         }
         expect(proxy.accepted - before, label).toBeLessThan(25)
-        await expect(following.db.sync(), label).rejects.toThrow(/broken off the login.*pass ssl/)
+        await expect(following.db.sync(), label).rejects.toThrow(/aborted the login.*pass ssl/)
 
         options = {}
         skip(300_000)
@@ -121,10 +121,10 @@ onBothServers(({ kind, server, open }) => {
     const { db } = await database.follow({ connect })
     const skip = takeClock({ isFrozen: true })
     const expectPause = async (ms: number) => {
-      await expect(db.sync()).rejects.toThrow(/broken off the login/)
+      await expect(db.sync()).rejects.toThrow(/aborted the login/)
       const logins = connect.mock.calls.length
       skip(ms - 1)
-      await expect(db.sync()).rejects.toThrow(/broken off the login/)
+      await expect(db.sync()).rejects.toThrow(/aborted the login/)
       expect(connect).toHaveBeenCalledTimes(logins)
     }
 
@@ -159,7 +159,7 @@ onBothServers(({ kind, server, open }) => {
         const { db } = await database.follow({ connect })
         address = faulty
         proxy.reset()
-        expect((await failureOf(db.sync())).message, `${cut}, ${driverName}`).not.toMatch(/broken off/)
+        expect((await failureOf(db.sync())).message, `${cut}, ${driverName}`).not.toMatch(/aborted the login/)
         address = proxy
         await db.sync()
       }
@@ -191,7 +191,7 @@ onBothServers(({ kind, server, open }) => {
       // A server tells when it has started, in whole seconds.
       await database.query('do sleep(1)')
       await secure.restart({ whileDown: () => eventually(() => codesOf(following)).toContain('MYSQL_LAG') })
-      await eventually(() => following.errors.at(-1).message).toMatch(/broken off the login.*pass ssl/)
+      await eventually(() => following.errors.at(-1).message).toMatch(/aborted the login.*pass ssl/)
 
       await loginWithTls()
       await eventually(gone).toEqual(ALL_FOLLOWED)

@@ -94,7 +94,7 @@ describe.runIf(CAN_RUN).each(['memory', 'a file', 'Redis', 'a near cache'])('in 
     const { db } = await database.follow(BY_SYNC, cache)
     const tenant = cache!.namespace('tenant')
     const tags = db.rows('users', { id: 1 })
-    await expect(readName({ cache: tenant, db, errors: [] }, database)).rejects.toThrow('nobody invalidates')
+    await expect(readName({ cache: tenant, db, errors: [] }, database)).rejects.toThrow('no follower invalidates')
     await expect(tenant.set('name', 'Ada', { tags })).rejects.toThrow(CacheConfigError)
     await expect(tenant.transaction((staged) => staged.set('name', 'Ada', { tags }))).rejects.toThrow(CacheConfigError)
     await expect(new TTLCache().getOrSet('name', () => 'Ada', { tags })).rejects.toThrow(CacheConfigError)

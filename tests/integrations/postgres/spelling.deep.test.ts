@@ -93,7 +93,7 @@ describe.runIf(HAS_POSTGRES)('keys', () => {
     const { rows, table } = (await (await postgres.open()).follow()).db
     expect(() => table('comments')).toThrow(CacheConfigError)
     expect(() => rows('constructor', { id: 1 })).toThrow("the table 'constructor' is not followed")
-    expect(() => rows('users', { name: 'Ada' })).toThrow("not followed by the column 'name'")
+    expect(() => rows('users', { name: 'Ada' })).toThrow("the column 'name' of users is not followed")
     expect(() => rows('users', {})).toThrow(CacheKeyError)
     for (const id of [
       undefined,

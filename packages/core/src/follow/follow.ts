@@ -144,7 +144,8 @@ export async function follow<Tables extends FollowedTables, State extends TableS
 ): Promise<Started<Tables, S>> {
   const namespace = namespaceOf(cache, dialect.caller)
   const description = describeCache(cache)
-  if (description === undefined) throw new CacheConfigError(`${dialect.caller} takes the cache, not its sync`)
+  if (description === undefined)
+    throw new CacheConfigError(`${dialect.caller} expects the cache itself, not cache.sync`)
   checkKnownOptions(options, ['tables', dialect.serverOption, 'interval', 'maxLag'], dialect.caller)
   const tables = checkTables(options.tables)
   const timing = checkTiming(options)
@@ -176,7 +177,7 @@ export async function follow<Tables extends FollowedTables, State extends TableS
     checkOpen()
     const table = tables.find((each) => each.name === name)
     if (table !== undefined) return table
-    throw new CacheConfigError(`the table ${quoted(name)} is not followed: add it to the option tables`)
+    throw new CacheConfigError(`the table ${quoted(name)} is not followed: add it to the tables option`)
   }
   const follower: Follower<Tables> = {
     rows: (name, where) => tagsOfRows(dialect, followed(name), invalidator.catalog.get(name)!, where),
@@ -201,7 +202,7 @@ function checkTiming(options: FollowOptions): Timing {
   valid(
     maxLag >= leastLag && maxLag < FOREVER,
     'maxLag',
-    `finite and three intervals (${leastLag} ms) or more`,
+    `finite and at least three intervals (${leastLag} ms)`,
     options.maxLag,
   )
   return { interval, maxLag }
@@ -210,11 +211,11 @@ function checkTiming(options: FollowOptions): Timing {
 function tagsOfRows(dialect: Dialect, { name, columns }: Table, state: TableState, where: RowFilter): string[] {
   const conditions = isRecord(where) ? Object.entries(where) : []
   if (conditions.length === 0) {
-    throw invalid('the rows', 'named by a column, as in { id: 7 } (table() stands for all rows)', where, CacheKeyError)
+    throw invalid('the row filter', 'an object such as { id: 7 } (use table() for all rows)', where, CacheKeyError)
   }
   const unknown = conditions.find(([column]) => !columns.includes(column))?.[0]
   if (unknown !== undefined) {
-    throw new CacheConfigError(`${name} is not followed by the column ${quoted(unknown)}: add it to the option tables`)
+    throw new CacheConfigError(`the column ${quoted(unknown)} of ${name} is not followed: add it to the tables option`)
   }
   // If the table is misconfigured, its row tags may not match what the database logs. The whole table's tag is always
   // safe, and keeps the application working.

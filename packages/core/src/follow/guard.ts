@@ -179,5 +179,5 @@ function concerns({ tables }: Registration, tags: readonly string[] = []): boole
 
 function notFollowed(tag: string, path: string, caller: string): CacheConfigError {
   const where = path === '' ? 'this cache' : `the namespace ${quoted(path)}`
-  return new CacheConfigError(`nobody invalidates the tags of ${quoted(tag)} in ${where}: pass it to ${caller}`)
+  return new CacheConfigError(`no follower invalidates ${quoted(tag)} tags in ${where}: pass ${where} to ${caller}`)
 }

@@ -187,7 +187,7 @@ function driverOf(given: unknown): Driver {
     // Reject pooled connections: the follower would hold two permanently, and `pool.end()` would hang on the one that
     // streams the log.
     driver.release()
-    throw unsuitable('a connection of a pool')
+    throw unsuitable('a pooled connection')
   }
   const missing =
     NEEDED_METHODS.find((name) => typeof driver[name] !== 'function') ?? (driver.stream ? undefined : 'stream')
@@ -197,7 +197,7 @@ function driverOf(given: unknown): Driver {
     } catch {
       // Ignore cleanup failures, because the configuration error below is more helpful.
     }
-    throw unsuitable(missing === undefined ? 'a connection with compress' : `something that lacks ${missing}`)
+    throw unsuitable(missing === undefined ? 'a connection with compress enabled' : `something that lacks ${missing}`)
   }
   taken.add(driver)
   return driver
@@ -205,7 +205,7 @@ function driverOf(given: unknown): Driver {
 
 function unsuitable(what: string): CacheConfigError {
   return new CacheConfigError(
-    `connect has returned ${what}: let it call createConnection of mysql2 3.x, without compress`,
+    `connect returned ${what}: return a new connection from createConnection (mysql2 3.x), with compress disabled`,
   )
 }
 

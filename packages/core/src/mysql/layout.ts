@@ -156,13 +156,13 @@ function followTable({ name, columns }: Table, watched: Watched): MysqlTable {
 /** Starts tracking a column's values, or returns an error that explains why it's unsupported. */
 function followColumn(table: string, { columns, followed }: Watched, name: string): Error | undefined {
   const refused = (why: string): Error =>
-    new CacheConfigError(`${quoted(table)} cannot be followed by ${quoted(name)}, because ${why}`)
+    new CacheConfigError(`cannot follow the column ${quoted(name)} of ${quoted(table)} because ${why}`)
   const place = columns.findIndex((column) => column.name === name)
   const column = columns[place]
-  if (column === undefined) return refused('it has no such column: correct the option tables')
-  if (column.isVirtual) return refused('the log may lack a virtual column: make it stored')
+  if (column === undefined) return refused('the table has no such column: correct the tables option')
+  if (column.isVirtual) return refused('the binary log may omit a virtual column: make it a stored column')
   const speller = spellerOf(column.type, column.collation)
-  if (speller === undefined) return refused('of its type or collation: leave the column out')
+  if (speller === undefined) return refused('its type or collation is unsupported: leave the column out')
   followed.set(name, { name, place, speller })
   return undefined
 }

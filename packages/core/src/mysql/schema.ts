@@ -95,6 +95,6 @@ export class Schema implements SchemaObserver {
 function nameOnServer({ name }: Table, { database, fold }: Server): TableName {
   const table = tableNameOf(partsOf(name), database, fold)
   if (table.database !== '') return table
-  const wayOut = "give connect a database, or name the table as 'database.table'"
+  const wayOut = "specify a database in connect, or write the name as 'database.table'"
   throw new CacheConfigError(`the connection has no default database in which to find ${quoted(name)}: ${wayOut}`)
 }

@@ -64,7 +64,7 @@ export async function identify(connection: Queryable): Promise<Identity> {
   const imitation = /Vitess|PlanetScale|TiDB/i.exec(`${version} ${comment}`)?.[0]
   if (imitation !== undefined) {
     throw new MysqlSetupError(
-      `${imitation} offers no binary log to follow: invalidate by tags where the application writes`,
+      `${imitation} does not provide a binary log to follow: call deleteByTag after your writes instead`,
     )
   }
   if (!isMariaDb && Number.parseInt(version, 10) < 8) {
@@ -169,7 +169,7 @@ export async function preparedXids(connection: Queryable): Promise<string[]> {
 }
 
 function positionOf([file, offset]: readonly string[]): Position {
-  if (!file || !(Number(offset) > 0)) throw new Error('the server does not say where its binary log ends')
+  if (!file || !(Number(offset) > 0)) throw new Error('the server did not report where its binary log ends')
   return { file, offset: Number(offset) }
 }
 
@@ -195,7 +195,7 @@ export async function countUnfinished(connection: Queryable): Promise<number> {
 
 async function firstRow(connection: Queryable, sql: string): Promise<string[]> {
   const [row] = await connection.query(sql)
-  if (row === undefined) throw new Error(`the server has no answer to: ${sql}`)
+  if (row === undefined) throw new Error(`the server returned no rows for: ${sql}`)
   return row
 }
 

@@ -189,7 +189,7 @@ export class Session {
     const connection = await this.connect()
     this.#stream = new LogStream(connection, reader)
     if ((await identify(connection)).source !== this.server.source) {
-      throw new Error('connect reaches several servers: give it the address of one, not that of a load balancer')
+      throw new Error('connect reaches several servers: point it at a single server instead of a load balancer')
     }
     await connection.requestLog(from)
     return this.#stream

@@ -174,14 +174,14 @@ function explain(cause: unknown): Error {
   // If a host has several addresses and all refuse the connection, Node's error has a code but no message.
   const { message, code } = Object(cause)
   const reason = message || code || String(cause)
-  const text = isAbandonedLogin(cause) ? `mysql2 has broken off the login (${reason}): ${cureOfLogin(code)}` : reason
+  const text = isAbandonedLogin(cause) ? `mysql2 aborted the login (${reason}): ${cureOfLogin(code)}` : reason
   return new CacheConnectionError(`MySQL cannot be polled: ${text}`, { code: 'MYSQL_QUERY', cause })
 }
 
 function cureOfLogin(code: string): string {
-  if (code === 'HANDSHAKE_NO_SSL_SUPPORT') return 'switch on TLS in the server, or let connect pass no ssl'
-  const tls = "let connect pass ssl: { ca } with the authority of the server's certificate"
+  if (code === 'HANDSHAKE_NO_SSL_SUPPORT') return 'enable TLS on the server, or remove the ssl option in connect'
+  const tls = "in connect, pass ssl: { ca } with the CA that issued the server's certificate"
   return code.includes('SSL')
-    ? `${tls}, and the host name that is in that certificate`
+    ? `${tls}, and use the host name on that certificate`
     : `${tls}, and use an account whose authentication plugin mysql2 supports`
 }

@@ -48,18 +48,16 @@ function problemOf(table: Table, description: Description): Error | undefined {
   const { relation, kind, parent, columns, virtual, followed, untriggered } = description
   const refused = (why: string): Error => new CacheConfigError(`${quoted(table.name)} ${why}`)
   if (!FOLLOWED_KINDS.includes(kind))
-    return refused('is no table or materialized view: follow the tables that it reads')
+    return refused('is not a table or materialized view: follow the tables that it reads')
   // A statement on the parent fires only the parent's triggers.
   if (parent !== null) return refused(`is part of ${parent}: follow that table`)
   for (const column of table.columns) {
-    if (!Object.hasOwn(columns, column)) return refused(`has no column ${quoted(column)}: correct the option tables`)
+    if (!Object.hasOwn(columns, column)) return refused(`has no column ${quoted(column)}: correct the tables option`)
     if (virtual.includes(column)) {
-      return refused(
-        `cannot be followed by ${quoted(column)}, because triggers cannot see a virtual column: make it stored`,
-      )
+      return refused(`has a virtual column ${quoted(column)}, which triggers cannot read: make it a stored column`)
     }
     if (columns[column] === null) {
-      return refused(`cannot be followed by ${quoted(column)}, because of its type or collation: leave the column out`)
+      return refused(`has a column ${quoted(column)} with an unsupported type or collation: leave the column out`)
     }
   }
   if (followed === null || untriggered.includes(relation)) return needsFollow(table, 'has missing or disabled triggers')
