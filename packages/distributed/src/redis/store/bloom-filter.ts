@@ -1,15 +1,15 @@
 /**
- * A set of any number of keys in 4 MiB (Bloom, 1970). It finds every key that was added, and by chance some others: fewer than one in
- * a billion after 100,000 keys, one in 100,000 after a million, and one in 200 after three million.
+ * A Bloom filter with a fixed size of 4 MiB (Bloom, 1970). It has no false negatives. Its false positive rate is below
+ * one in a billion with 100,000 keys, one in 100,000 with a million, and one in 200 with three million.
  *
- * The bits of a key are derived from two hashes (Kirsch and Mitzenmacher, 2006).
+ * A key's bit positions are derived from two hashes (Kirsch and Mitzenmacher, 2006).
  */
 import { murmur3 } from '../format/hash.js'
 
 const BITS = 2 ** 25
-/** The best number for about three million keys. */
+/** The number of bits set per key, chosen to minimize false positives at about three million keys. */
 const BITS_PER_KEY = 7
-/** Any seed but that of the first hash will do. */
+/** The seed of the second hash. It's arbitrary, but must differ from the first hash's seed. */
 const STRIDE_SEED = 0x9e3779b9
 
 export class BloomFilter {
@@ -26,7 +26,7 @@ export class BloomFilter {
 
 function bitsOf(key: string): number[] {
   const first = murmur3(key, 0)
-  // An odd stride reaches no bit twice.
+  // The filter's size is a power of two, so an odd stride never lands on the same bit twice.
   const stride = murmur3(key, STRIDE_SEED) | 1
   const bits: number[] = []
   for (let i = 0; i < BITS_PER_KEY; i++) bits.push((first + i * stride) & (BITS - 1))

@@ -1,4 +1,4 @@
-/** Reports the changes of all clients, from one subscription per server. */
+/** Notifies a near cache of changes made by any client, using one subscription per server. */
 
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { ChangeFeed, ChangeListener } from '../../store/cache-store.js'
@@ -21,7 +21,8 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
   async verify(isRoutine = false): Promise<Error | undefined> {
     const { replicas } = this
     const servers = replicas.all
-    // A near cache that only has hits makes no call that would read the notes.
+    // Refresh the notes that say which servers have missed changes. Ordinary calls do this, but a near cache that only
+    // has hits never makes one.
     if (replicas.readiness.isReady) replicas.notes.refresh()
     const before = this.#subscriptions
     this.#subscriptions = new Map(
@@ -41,7 +42,8 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
   }
 
   onVerified(isGap: boolean): void {
-    // Every server that is read has to report its changes. Servers that are down are not read.
+    // The near cache is only as current as the subscription that's furthest behind. Ignore servers that are down,
+    // because they aren't being read.
     const read = this.replicas.all.filter(({ isUp }) => isUp)
     const until = Math.min(...read.map((replica) => this.#subscriptions.get(replica)?.completeUntil ?? LONG_AGO))
     this.listener.onVerified(Number.isFinite(until) ? until : LONG_AGO, isGap)
@@ -56,7 +58,10 @@ export class RedisFeed implements ChangeFeed, SubscriptionEvents {
     this.listener.onRefused(error)
   }
 
-  /** Entries may have been read from a server before it was known to be behind. After a blip, the server itself reports the delivery. */
+  /**
+   * Clears the near cache on learning that a server has missed changes, because stale entries may already have been
+   * read from it. A brief outage doesn't need this: the server reports the queued changes as they're delivered.
+   */
   readonly #onNotes = (isNews: boolean): void => {
     if (isNews) this.listener.onClear('')
   }

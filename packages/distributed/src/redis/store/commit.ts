@@ -1,6 +1,7 @@
 /**
- * The commit of a transaction. One replica checks what was read and writes everything in one step, or nothing. So one script must
- * reach all keys of a transaction: on several servers, and in a Redis Cluster, a hash tag in their names ensures that.
+ * Commits a transaction. One replica atomically validates the reads and applies either all of the writes or none. A
+ * single script must therefore be able to access every key, so with multiple servers or a Redis Cluster, the keys must
+ * share a hash tag.
  */
 
 import { quoted } from '@mtaio/core/engine'
@@ -32,18 +33,18 @@ interface Transaction {
   readonly reads: ReadonlyMap<string, RedisLookup>
   readonly writes: ReadonlyMap<string, StoredEntry | undefined>
   readonly touched: ReadonlySet<string> | undefined
-  /** The version that each key which was read must still have. */
+  /** For each key that was read, the version that it must still have for the commit to succeed. */
   readonly expected: ReadonlyMap<string, Version>
 }
 
 /** The limit bounds how long a commit blocks the server's other clients. */
 const MAX_WRITES = 1024
-/** How often a commit is tried with a newer version, if nothing that it has read has changed. */
+/** The maximum number of commit attempts when the reads are still valid but the commit's own version is too old. */
 const MAX_VERSION_ATTEMPTS = 5
 
 /**
- * A renewal or the start of a forced load gives a key a new version, and is no change. The commit is then sent again, and expects
- * the new version.
+ * Commits a transaction. A TTL renewal or the start of a forced load changes a key's version but not its value, so in
+ * those cases the commit is retried against the new version.
  *
  * @returns `undefined` if the transaction was applied, and otherwise the keys that have changed
  */
@@ -59,7 +60,7 @@ export async function commit(
   const expected = new Map([...reads].map(([name, { version }]) => [name, version]))
   const isUnchanged = async (name: string): Promise<boolean> => {
     const found = reads.get(name)!
-    // Nothing is applied so far, so a read that fails must not make the outcome unknown.
+    // Nothing has been applied yet, so treat a failed read as a conflict instead of an unknown outcome.
     const later = await compareCopies(replicas, space, name, call).catch(() => undefined)
     if (later === undefined) return false
     const hasMoved = compareVersions(later.version, expected.get(name)!) > 0
@@ -83,7 +84,8 @@ async function tryCommit(
 ): Promise<readonly string[] | undefined> {
   const { replicas, lastSeenTags } = context
   const place = placeOf(replicas, space, reads, writes)
-  // The invalidations since these reads may be in keys that the current format does not check.
+  // Treat reads from before a record format switch as conflicts. They may have been invalidated through keys that the
+  // current format doesn't check.
   const outdated = [...reads].filter(([, found]) => found.isLive && replicas.formats.hasChangedSince(found.at))
   if (outdated.length > 0) return outdated.map(([name]) => name)
   if (replicas.all.length > 1) await observeUnread(context, space, reads, writes, call)
@@ -98,11 +100,13 @@ async function tryCommit(
   const run = async (deciders: readonly Replica[]): Promise<{ changed: readonly string[] | undefined }> => {
     for (let attempt = 1; ; attempt++) {
       const version = replicas.time.nextVersion()
-      // The write of a key checks the expected version itself, and recognizes its own record if it is sent twice.
+      // For keys that are also written, leave the version check to the write, which recognizes its own record if the
+      // commit is sent twice.
       const checks = [...reads].map((read) => checkOf(read, writes.has(read[0])))
       const stores = [...writes].map(([name, entry = DELETION]): NamedWrite => {
         const expected = versions.get(name)
-        // A new lifetime gets the version of a renewal, which loads under way pass. A further attempt needs a newer version.
+        // A TTL-only change gets a renewal version, which doesn't block in-flight loads. That only works on the first
+        // attempt, because retries need a newer version.
         const isRenewal = attempt === 1 && expected !== undefined && touched?.has(name)
         const own = isRenewal ? successorOf(expected, replicas.deps.random(), 'renewal') : version
         return { ...writeOf(replicas, space, space.keyOf(name), entry, own, { expected }), name }
@@ -132,8 +136,8 @@ async function tryCommit(
 }
 
 /**
- * Reads the keys that are only written. The replica that decides may have missed newer records, and the commit's
- * version must exceed theirs.
+ * Reads the keys that the transaction writes without reading. The replica that runs the commit may have missed newer
+ * records, and the commit's version must exceed theirs.
  */
 async function observeUnread(
   context: RedisContext,
@@ -155,7 +159,10 @@ async function observeUnread(
   await Promise.all([...writes].map(observe))
 }
 
-/** The names of the entries that have changed since they were read. Other conflicts only ask for a newer version. */
+/**
+ * Returns the names of the entries that have changed since they were read. Any other conflict only requires a retry
+ * with a newer version.
+ */
 function changedIn(replicas: ReplicaSet, steps: readonly NamedWrite[], conflicts: Conflicts = []): string[] {
   const changed = steps.filter(({ action, expected }, i) => {
     const outcome = conflicts[i]
@@ -168,7 +175,7 @@ function changedIn(replicas: ReplicaSet, steps: readonly NamedWrite[], conflicts
 
 async function spread(replicas: ReplicaSet, space: KeySpace, stores: readonly NamedWrite[], call: Call): Promise<void> {
   const { quorums } = call
-  // A majority must store the writes, so that no later decision can miss them.
+  // A majority must store the writes, so that later commits are sure to see them.
   const most = { ...call, quorums: { ...quorums, write: Math.max(quorums.write, majorityOf(quorums.copies)) } }
   try {
     await Promise.all(stores.map((store) => spreadDecided(replicas, space, store.name, store, most)))
@@ -180,9 +187,9 @@ async function spread(replicas: ReplicaSet, space: KeySpace, stores: readonly Na
 }
 
 /**
- * Returns the key by which the transaction is routed.
+ * Returns the key that determines which servers handle the transaction.
  *
- * @throws CacheTransactionError if the keys are too many, or may be on different servers
+ * @throws CacheTransactionError if there are too many writes, or if the keys may be on different servers
  */
 function placeOf(
   replicas: ReplicaSet,

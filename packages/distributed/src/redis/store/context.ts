@@ -1,4 +1,4 @@
-/** What all namespaces of one Redis store share. */
+/** The state shared by all namespaces of one Redis store. */
 
 import type { StoreCall } from '../../store/cache-store.js'
 import type { Sweeper } from '../replicas/repair/sweep.js'
@@ -30,8 +30,9 @@ export function callOf(replicas: ReplicaSet, { deadline, sendBy, timeout, isOpti
 }
 
 /**
- * Returns the limits for the next step of a scan, which gets a timeout of its own. @throws the reason of the call's
- * signal
+ * Returns the settings for the next step of a multi-step call, such as a scan. Each step gets a fresh timeout.
+ *
+ * @throws the abort reason, if the call's signal has been aborted
  */
 export function nextStepOf(replicas: ReplicaSet, call: StoreCall): Call {
   if (call.signal?.aborted) throw call.signal.reason

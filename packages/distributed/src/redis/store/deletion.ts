@@ -13,14 +13,18 @@ import { overwrite, writeOf } from './new-record.js'
 import { queueDeletion, queueForUnreachableOwners, queueTombstone } from './outage-queue.js'
 import { HEAD_ONLY, readEntry } from './reads.js'
 
-/** The fraction of a call's time that is kept for the tombstone, unless a slow network needs more. */
+/**
+ * The fraction of a deletion's remaining time that's reserved for writing the tombstone, unless a slow network needs
+ * more.
+ */
 const WRITE_FRACTION = 1 / 8
 
 /**
- * Returns whether the key held a live entry. The key is read first, so that the result is right even if the write has to be repeated.
- * If only the read fails, the key is deleted all the same. The result is `false` then, because callers redeem tokens by it.
+ * Deletes a key and returns whether it held a live entry. The key is read first, so that the result is correct even if
+ * the write is retried. If only the read fails, the key is still deleted, but the result is `false` because callers
+ * rely on `true` to redeem single-use tokens.
  *
- * @param isWanted - decides whether what was found needs a tombstone
+ * @param isWanted - receives the result of the read, and returns `false` to skip the deletion
  */
 export async function removeEntry(
   context: RedisContext,
@@ -32,7 +36,7 @@ export async function removeEntry(
   const { replicas, sweeper } = context
   try {
     const forRead = { ...call, deadline: call.deadline - timeForWrite(replicas, call) }
-    // Without the servers' time, a version could be wrong by hours.
+    // Wait for the servers' time, because a version based on the local clock could be off by hours.
     const ready = replicas.readiness.wait(call)
     if (ready !== undefined) await ready
     const found = await readEntry(context, space, name, HEAD_ONLY, forRead).catch(ignore)
@@ -53,7 +57,10 @@ export async function removeEntry(
   }
 }
 
-/** Cleans up after a rejected write. A key that no owner can hold a value for gets no tombstone, so a full server doesn't grow. */
+/**
+ * Cleans up after a rejected write. It skips the tombstone if the read finds no sign of a value, so that a server
+ * that's out of memory doesn't keep growing.
+ */
 export function removeIfPresent(context: RedisContext, space: KeySpace, name: string, call: Call): Promise<boolean> {
   return removeEntry(context, space, name, call, (found) => {
     if (mayHoldValue(found)) return true
@@ -62,7 +69,10 @@ export function removeIfPresent(context: RedisContext, space: KeySpace, name: st
   })
 }
 
-/** A full Upstash database deletes the value and refuses its tombstone. Among several servers, a copy would bring the value back. */
+/**
+ * Whether the cache's only server is out of memory. In that state, Upstash deletes the value but rejects the tombstone.
+ * That's only tolerable with a single server, because another replica would restore the value.
+ */
 function isFullOnlyServer({ all }: ReplicaSet, error: unknown): boolean {
   return all.length === 1 && error instanceof CacheConnectionError && error.code === 'OOM'
 }
@@ -72,7 +82,10 @@ async function isGone(context: RedisContext, space: KeySpace, name: string, call
   return found !== undefined && !holdsValue(found)
 }
 
-/** The read gets the rest, so that it outlasts nearly every stall that the call does. */
+/**
+ * Returns how many ms to reserve for writing the tombstone. The preceding read gets all the rest, so that it survives
+ * almost any stall that fits within the call's timeout.
+ */
 function timeForWrite(replicas: ReplicaSet, { deadline }: Call): number {
   const left = deadline - replicas.deps.clock.now()
   let time = left * WRITE_FRACTION
@@ -82,10 +95,16 @@ function timeForWrite(replicas: ReplicaSet, { deadline }: Call): number {
 
 function ignore(): undefined {}
 
-/** One for all: an overloaded client fails thousands of these deletions, and a stack takes kilobytes. */
+/**
+ * A shared error instance, because an overloaded client defers thousands of deletions and each stack trace takes
+ * kilobytes.
+ */
 let noTimeError: CacheTimeoutError | undefined
 
-/** For the clean-up of a refused change that has no time left. Commands would only add to the load that has caused that. */
+/**
+ * Queues the cleanup deletion for a rejected write whose deadline has passed, and rejects. Sending it now would only
+ * add to the overload that caused the delay.
+ */
 export function deferRemoval(replicas: ReplicaSet, space: KeySpace, name: string): Promise<never> {
   noTimeError ??= new CacheTimeoutError('the deletion has no time left, and is queued')
   queueDeletion(replicas, space, name, noTimeError)
@@ -97,7 +116,10 @@ function holdsValue({ record, error }: RedisLookup): boolean {
   return error !== undefined || record?.isTombstone === false
 }
 
-/** Whether a read has found a value or a gap. A gap stands for a value that another server has, which may be away now. */
+/**
+ * Whether a read found a value or a *gap*: a placeholder for a value that's held by another, possibly unreachable,
+ * server.
+ */
 function mayHoldValue(found: RedisLookup): boolean {
   return holdsValue(found) || (found.record !== undefined && isGap(found.record.bytes))
 }

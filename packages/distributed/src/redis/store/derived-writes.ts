@@ -1,4 +1,7 @@
-/** Changes that follow from a read, and apply only if the key is still as it was found. `../format/version.ts` orders them. */
+/**
+ * Conditional writes that are based on a read, and apply only if the key hasn't changed since. See
+ * `../format/version.ts` for how they're ordered.
+ */
 
 import type { Lifetime, StoredEntry } from '../../store/cache-store.js'
 import { DELETION, encodeRecord, NO_TAGS, NUMBER_CODEC } from '../format/envelope.js'
@@ -17,8 +20,8 @@ import { spreadDecided, writeOf } from './new-record.js'
 import { removeAmongForcedLoads } from './overlapping-loads.js'
 
 /**
- * How often a commit or deletion is sent again because the entry has only got a new lifetime. Without a limit, a key that is
- * renewed all the time would keep the call busy until its timeout.
+ * How many times a conditional write is retried when its only conflict is a TTL renewal. Without a limit, a constantly
+ * renewed key would keep the call busy until it times out.
  */
 export const MAX_RENEWALS_PASSED = 5
 
@@ -32,8 +35,8 @@ export async function replace(
 ): Promise<boolean> {
   if (found.startError !== undefined) throw found.startError
   const key = space.keyOf(name)
-  // What is made of the old value must not replace later writes, nor outlive the invalidation of that value. Of a stale value only
-  // `expire` makes something, and the result is stale, too.
+  // A value derived from the previous one must not overwrite later writes or survive the previous value's invalidation.
+  // Only `expire` derives an entry from a stale value, and its result is stale too.
   const isDerived =
     entry !== undefined && found.entry !== undefined && (found.isLive || entry.expiresAt <= replicas.time.now())
   const after = successorOf(
@@ -42,8 +45,9 @@ export async function replace(
     'change',
   )
   replicas.time.observe(after)
-  // Two clients that add to one number make the same record if they derive the same version, and each would take it for its own.
-  // A plain counter gets a version of this client's own, as from `INCREMENT`. A tagged one must stay older than the invalidations.
+  // If two clients increment a counter and derive the same version, their records can be identical, and both would
+  // think they had succeeded. An untagged counter therefore gets a version unique to this client, as in `INCREMENT`. A
+  // tagged counter keeps the derived version, so that it stays older than later invalidations.
   const isSum = isDerived && entry.codec === NUMBER_CODEC && !entry.seal && entry.expiresAt > replicas.time.now()
   const version = isDerived && !(isSum && entry.tags.length === 0) ? after : replicas.time.nextVersion()
   const flags = isSum && version === after ? Flag.ONCE : undefined
@@ -56,12 +60,13 @@ export async function replace(
       return true
     }
     if ('version' in conflict) replicas.time.observe(conflict.version)
-    // A new entry would carry the old lifetime, but a deletion loses nothing by passing a renewal.
+    // Only deletions are retried after a concurrent TTL renewal. A replacement entry would bring back the old TTL.
     const isRenewed = conflict.kind === 'newer' && isWithinRenewals(conflict.version, found.version)
     const mayPass = entry === undefined && passed < MAX_RENEWALS_PASSED && isRenewed
     if (entry === undefined && found.isForced && !mayPass) break
     if (conflict.kind !== 'newer') return false
-    // The replica that decides may have a newer record than the one that was read, which the comparison spreads.
+    // The replica that rejected the write may have a newer record than the one that was read. `compareCopies`
+    // propagates it to the others.
     const later =
       mayPass || replicas.deps.quorums.copies > 1 ? await compareCopies(replicas, space, name, call) : undefined
     if (mayPass && later?.isRenewalOf(found)) expected = later.version
@@ -98,16 +103,16 @@ export async function touch(
 }
 
 interface Rewrite {
-  /** Has the payload and the tags of the entry that was found. */
+  /** The entry to store. Its payload and tags must match those of the entry that was read. */
   readonly entry: StoredEntry
   readonly version: Version
-  /** Those that a patch checks and prolongs. */
+  /** The invalidation markers to check, and whose TTLs to extend, when the record is patched in place. */
   readonly markers: MarkerGroup
-  /** See `WriteRequest`. */
+  /** Whether the first replica decides the order of concurrent writes. See `WriteRequest`. */
   readonly isOrdered?: boolean
 }
 
-/** Stores the value that was found under a new version: by replacing the head of its record, if the format allows that. */
+/** Stores the value that was read under a new version. If the format allows, only the record's header is replaced. */
 export function rewrite(
   replicas: ReplicaSet,
   space: KeySpace,
@@ -130,7 +135,10 @@ export function rewrite(
   return replicate(replicas, { kind: 'change', space, name, version, make, isOrdered }, call)
 }
 
-/** The newest version that a read has seen of a key and of its markers. A successor of it loses to any later change. */
+/**
+ * Returns the newest version that a read saw for a key and its invalidation markers. A write that uses the next version
+ * loses to any later change.
+ */
 export function newestSeen(
   replicas: ReplicaSet,
   space: KeySpace,

@@ -24,7 +24,12 @@ import { removeAmongForcedLoads, storeAmongForcedLoads } from './overlapping-loa
 import { readEntry } from './reads.js'
 import { mayHaveMissedWrite } from './slow-loads.js'
 
-/** @param isOriginal - a full server that refuses the entry keeps the old one, also after a forced load */
+/**
+ * Stores a loaded value, unless the key has changed since the read `found`.
+ *
+ * @param isOriginal - true in an `originals` namespace, where a server that's out of memory keeps the previous value
+ *   even after a forced load
+ */
 export async function fill(
   context: RedisContext,
   space: KeySpace,
@@ -37,11 +42,13 @@ export async function fill(
   const { replicas, slowLoads } = context
   if (found.startError !== undefined) throw found.startError
   if (replicas.time.isInDoubt) await replicas.readiness.wait(call)
-  // After `'invalidated'` a forced load removes the value that it has outdated. After `'changed'` it takes that value to be gone.
+  // The result to return if a concurrent change can't be ruled out. A forced load needs `'invalidated'`, which makes it
+  // remove the previous value. With `'changed'`, it would assume that value is already gone.
   const inDoubt = found.isForced ? 'invalidated' : 'changed'
   if (replicas.time.wasSuspendedSince(found.at)) return 'invalidated'
   const now = replicas.time.now()
-  // Deletions since the read may be forgotten after that TTL. If the format has changed, they are in keys that the read has not seen.
+  // After `INVALIDATION_TTL`, servers may have forgotten deletions made since the read. After a format switch,
+  // deletions are recorded in keys that the read didn't fetch.
   if (now - found.at >= INVALIDATION_TTL || replicas.formats.hasChangedSince(found.at)) return inDoubt
   if (mayHaveMissedWrite(found, now) && !(await slowLoads.check({ space, name, found }, call))) return inDoubt
 
@@ -52,7 +59,8 @@ export async function fill(
   let base = seen
   if (found.isForced) base = newest(seen, afterUnseenValues(replicas, name, found.at))!
   else if (!found.isLive) base = newest(seen, afterMissedChanges(replicas, found.at))!
-  // Only a forced load outdates the older value. A full server that refuses any other load goes on serving that value.
+  // Only a forced load makes the previous value obsolete. If a server is out of memory and rejects an ordinary load, it
+  // keeps serving that value.
   const flags = found.isForced && !isOriginal ? undefined : Flag.KEEPS_OLDER
   const writeFor = (version: Version, expected: Version): Write =>
     writeOf(replicas, space, key, entry, version, { expected, fence, flags }, watched)
@@ -67,7 +75,7 @@ export async function fill(
     )
     if (kind !== 'changed') return kind
 
-    // The replicas that had accepted the value must have dropped it before they are read.
+    // Flush the rollbacks, so that replicas that accepted the value drop it before they're read again.
     for (const replica of replicas.all) replica.flushWrites()
     if (!found.isForced && (found.entry === undefined || passed === MAX_RENEWALS_PASSED)) {
       // A replica that was not read may have something newer.
@@ -79,7 +87,8 @@ export async function fill(
       if (!found.isForced) return kind
       const load = { space, name, found }
       const result = await storeAmongForcedLoads(replicas, load, { after: seen, make: writeFor }, later, call)
-      // Earlier loads now wait for this one's result. A removal by the caller could be queued behind one of them.
+      // Earlier forced loads are now waiting for this one's result, so remove the previous value here. If the caller
+      // did it, the removal could be queued behind one of those loads.
       if (result === 'invalidated') await removeAmongForcedLoads(replicas, load, call)
       return result
     }
@@ -88,8 +97,8 @@ export async function fill(
 }
 
 /**
- * Reads a key and gives it a new version. The fills of all earlier reads expect an older one, and are refused from now on.
- * Only the earlier forced loads get past that: see `overlapping-loads.ts`.
+ * Starts a forced load by reading the key and giving it a new version. Loads that started earlier expect an older
+ * version, so their results will be rejected. Earlier forced loads are the exception: see `overlapping-loads.ts`.
  */
 export async function readForForcedLoad(
   context: RedisContext,
@@ -100,11 +109,11 @@ export async function readForForcedLoad(
 ): Promise<RedisLookup> {
   const { replicas } = context
   const { clock } = replicas.deps
-  // The caller has allowed the time of a read, so each step gets that time.
+  // The caller's timeout is meant for a single read, so each round trip gets the full timeout.
   const timeout = call.deadline - clock.now()
   const nextStep = (): Call => ({ ...call, deadline: clock.now() + timeout })
   let found = await readEntry(context, space, name, options, call)
-  // A value that cannot be read stays until there is one to replace it with.
+  // Leave an unreadable record in place until the load produces a replacement.
   for (let passed = 0; found.error === undefined && passed < MAX_RENEWALS_PASSED; passed++) {
     const result = await supersede(replicas, space, name, found, nextStep()).catch((error: unknown) => {
       if (outcomeOf(error) !== 'refused') throw error
@@ -114,7 +123,7 @@ export async function readForForcedLoad(
     if (result?.kind !== 'changed') break
     const earlier = found
     found = await readEntry(context, space, name, options, nextStep())
-    // Another change has done the job.
+    // Another write has already advanced the version, which blocks earlier loads just as well.
     if (found.showsWriteSince(earlier)) break
   }
   found.isForced = true
@@ -130,12 +139,12 @@ function supersede(
 ): Promise<WriteResult> {
   const { entry, state, version: expected } = found
   const version = successorOf(expected, replicas.deps.random(), 'forced-load')
-  // The record keeps its instant, stamps and lifetime, so its markers go on judging it as before.
+  // The new version keeps the record's timestamp, marker stamps, and TTL, so invalidations apply to it as before.
   if (entry !== undefined)
     return rewrite(replicas, space, name, found, { entry, version, markers: NO_MARKERS, isOrdered: true }, call)
   const key = space.keyOf(name)
   const tombstoneOf = state === 'deleted' ? deletionOf : gapOf
-  // A full server must not grow with each load.
+  // `KEEPS_OLDER` lets a server that's out of memory reject the tombstone, so that it doesn't grow with every load.
   const make = (): Write => ({ ...tombstoneOf(replicas, key, version, expected), flags: Flag.KEEPS_OLDER })
   return replicate(replicas, { kind: 'change', space, name, version, make, isOrdered: true }, call)
 }

@@ -1,4 +1,7 @@
-/** `deleteByTag`, `expireByTag` and `clear`: one write to the marker on every server, whatever the number of entries. */
+/**
+ * Implements `deleteByTag`, `expireByTag`, and `clear`. Each updates the tag's or namespace's marker key on every
+ * server instead of touching the entries.
+ */
 
 import { isPartTag, keyOfPart } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
@@ -18,7 +21,7 @@ import { callOf, nextStepOf, type RedisContext } from './context.js'
 import { FailedChange } from './failed-change.js'
 import { isDeliverableLater } from './outage-queue.js'
 
-/** The tags that are invalidated in one step. Each step gets the timeout of a call. */
+/** The maximum number of tags invalidated per batch. Each batch gets the call's full timeout. */
 const TAGS_PER_STEP = 4096
 const CLEAR: Subject = { kind: 'clear' }
 
@@ -55,14 +58,17 @@ export async function invalidateTags(
     }
     for (const { replica, tags: again } of early) {
       queuePartTags(context, space, again, isExpiry, [replica])
-      // The delivery that would have taken these along may have ended meanwhile.
+      // The retry queue may have drained in the meantime, so start another delivery for the tags just queued.
       if (again.length > 0 && replica.isUp && !replica.missedWrites.hasEarlierWrites) replica.missedWrites.deliver()
     }
   }
   if (refusals.length > 0) throw refusals[0]
 }
 
-/** Returns the tags whose invalidation comes too early for this server, because the change of their part may still be queued for it. */
+/**
+ * Returns the internal child entry tags (`inheritTags`) that must be invalidated again later on this server, because
+ * the change to the child entry may still be in its retry queue.
+ */
 function earlyTagsOn(replica: Replica, space: KeySpace, tags: readonly string[]): { replica: Replica; tags: string[] } {
   const { missedWrites } = replica
   const isEarly = (tag: string): boolean => {
@@ -120,9 +126,10 @@ function queueTags(context: RedisContext, space: KeySpace, tags: readonly string
 }
 
 /**
- * Queues invalidations of the application's tags, which pages may have inherited. Other clients build pages from the old parts until
- * such an invalidation arrives, so it acts as if it was called then. It keeps the time of its first arrival for the other servers and
- * for repetitions, which may come hours later: entries that nothing can load again may have these tags, too.
+ * Queues invalidations of application tags, which parent entries may have inherited. Other clients can build parents
+ * from stale child entries until the invalidation arrives, so it takes effect as of its first delivery. Other servers
+ * and retries, possibly hours later, reuse that timestamp, because entries that can't be reloaded may have these tags
+ * too.
  */
 function queueInheritedTags(context: RedisContext, space: KeySpace, tags: readonly string[], isExpiry: boolean): void {
   const { replicas } = context
@@ -143,8 +150,9 @@ function queueInheritedTags(context: RedisContext, space: KeySpace, tags: readon
 }
 
 /**
- * Queues invalidations of the internal tags of parts. Other clients build pages from the old parts until a server has all that it
- * missed. So these are sent last, and cover what was stored until then. Only pages have these tags, so that costs only misses.
+ * Queues invalidations of the internal tags that link parent entries to their child entries. Other clients can build
+ * parents from stale children until a server has caught up, so these are sent last and cover everything stored until
+ * then. Only parent entries have these tags, so the worst case is extra cache misses.
  */
 function queuePartTags(
   context: RedisContext,
@@ -162,7 +170,7 @@ function queuePartTags(
       sendTag(context, replica, { space, tag, target }, datedNow(replicas, space))
     return { ...missedTag(target, queued, send), isLast: true, isDatedWhenSent: true }
   }
-  // A page that was built from the parts on one server may be stored on any other.
+  // A parent entry built from one server's stale child entries may be stored on any other server.
   const repeatOnOthers = (replica: Replica, tag: string): void => {
     for (const other of replicas.all) {
       if (other === replica) continue
@@ -178,7 +186,9 @@ function queuePartTags(
   }
 }
 
-/** The time up to which a queued invalidation removes entries, in the terms of each format. */
+/**
+ * The cutoff time of a queued invalidation, for both the current record format (`change`) and older ones (`deferred`).
+ */
 interface Dated {
   readonly change: FailedChange
   readonly deferred: DeferredInvalidation
@@ -189,7 +199,11 @@ function datedNow(replicas: ReplicaSet, space: KeySpace): Dated {
   return { change, deferred: replicas.formats.current.invalidations.defer(space, change.limit) }
 }
 
-/** @param queued - decides which reads wait for it, and which writes it stands for */
+/**
+ * Builds the retry queue item for a tag invalidation.
+ *
+ * @param queued - determines which reads it blocks and which queued writes it supersedes
+ */
 function missedTag({ id, marker }: MarkerTarget, queued: Dated, send: MissedWrite['send']): MissedWrite {
   return { id, coversUpTo: queued.change.limit, ...queued.deferred.blockedReads(() => marker), send }
 }
@@ -209,7 +223,10 @@ async function sendTag(
   return rest && replica.store(rest)
 }
 
-/** It keeps the time of its failure also with `inheritTags`. A later time would remove the sessions and counters of other clients. */
+/**
+ * Queues a failed `clear`. Its cutoff is the time of the failure, even with `inheritTags`, because a later one would
+ * remove sessions and counters that other clients have stored since.
+ */
 function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progress: ClearProgress): void {
   const version = versionOfFailure(replicas.time, MAX_LEAD)
   const deferred = replicas.formats.current.invalidations.defer(space, version)
@@ -226,7 +243,10 @@ function queueClear({ replicas, sweeper }: RedisContext, space: KeySpace, progre
   }
 }
 
-/** `write` asks for the layout each time, because an invalidation can be queued before any server has answered. */
+/**
+ * Describes a tag invalidation. `write` looks up the layout on each call, because the invalidation may be queued before
+ * the layout has been detected.
+ */
 function tagTarget(replicas: ReplicaSet, space: KeySpace, tag: string, isExpiry: boolean): MarkerTarget {
   return {
     id: space.tagSignalOf(isExpiry ? 'tag-expired' : 'tag-deleted', tag),

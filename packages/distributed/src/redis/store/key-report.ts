@@ -1,4 +1,4 @@
-/** Explains a key by ordinary reads without read repair: one of all replicas together, and one of each server alone. */
+/** Implements `explain` using ordinary reads without read repair: one across all replicas, and one per server. */
 
 import type { InvalidatedBy, KeyReport, ReplicaReport, ReportOptions } from '../../store/key-report.js'
 import { FORMAT, type StoredRecord, VERSION_AT } from '../format/envelope.js'
@@ -20,8 +20,8 @@ type RecordReport = KeyReport<StoredRecord>
  */
 const MAX_PREFIX_DELETION_DELAY = 60_000
 /**
- * The times of two steps of one client may be out of order by this much, ms: versions are rounded down, and clocks are
- * corrected.
+ * How far two consecutive timestamps from one client can be out of order, in ms, due to version rounding and clock
+ * corrections.
  */
 const CLOCK_JITTER = 1
 
@@ -109,18 +109,21 @@ function reportOf(replicas: ReplicaSet, { space, key }: ReadRequest, found: Redi
   }
   if (state === 'live') return { ...stored, state }
   const endedAt = state === 'invalidated' ? invalidatedAt(found) : (found.staleSince ?? Math.min(at, record.expiresAt))
-  // The TTL may have ended before a tag was expired.
+  // Don't blame `expireByTag` if the entry had already expired by its TTL.
   const by = state === 'invalidated' || endedAt < record.expiresAt ? owner : undefined
   const remark = by !== undefined && cause?.kind === 'tag' ? cause.remark : undefined
   return { ...stored, state, by, endedAt, remark }
 }
 
-/** Describes the last `clear`. The sweep after a `clear` removes the records that would otherwise show it. */
+/**
+ * Describes the last `clear` as a possible reason for a missing key. The record itself can't show this, because a
+ * background sweep removes cleared records.
+ */
 function lastClearOf(space: KeySpace, { copies, at }: RedisLookup): string | undefined {
   const instants = space.markers.map((marker) => Math.max(...copies.map((copy) => copy.marker(marker)?.deleted ?? 0)))
   const latest = Math.max(...instants)
   if (latest === 0) return undefined
-  // The version of a `clear` is a little ahead of its time.
+  // A `clear` is versioned slightly in the future, so subtract that lead to get the time of the call.
   const time = new Date(Math.min(at, timeOf(versionAt(latest)) - RESERVED_MS))
   return `The namespace '${pathAt(space, instants.indexOf(latest))}' was cleared at ${time.toISOString()}.`
 }
@@ -136,15 +139,15 @@ function holdersOf({ copies, version }: RedisLookup): Copy[] {
 }
 
 /**
- * True if the restart check has yet to discard the server's entries, which a client without the right to write cannot
- * do.
+ * True if the server has restarted but its entries haven't been discarded yet. A read-only client can detect a restart
+ * but can't discard them.
  */
 function hasRestarted(copy: Copy, space: KeySpace): boolean {
   const run = copy.marker(space.markers[0]!)?.run ?? 0
   return run !== 0 && copy.server.run !== 0 && run !== copy.server.run
 }
 
-/** The tag or namespace that one of the record's ruling keys stands for. */
+/** Maps the key of the marker that invalidated a record (`rulingKey`) to its tag or namespace. */
 function causeOf(
   { layout, formats }: ReplicaSet,
   space: KeySpace,
@@ -164,12 +167,14 @@ function invalidatedBy(space: KeySpace, cause: Cause): InvalidatedBy {
     : { kind: 'clear', namespace: pathAt(space, cause.depth) }
 }
 
-/** The last invalidation of the marker that has invalidated the record. */
+/** Returns when the marker that invalidated the record last changed, in ms since the epoch. */
 function invalidatedAt({ copies, by, at }: RedisLookup): number {
   return Math.min(at, Math.max(...copies.map((copy) => copy.marker(by!)?.changed ?? 0)) / 1000)
 }
 
-/** Returns the prefix of the `deleteByPrefix` that has written a tombstone, judging by their times. */
+/**
+ * Returns the prefix of the `deleteByPrefix` call that probably wrote the key's tombstone, judging by their timestamps.
+ */
 async function deletedPrefixOf(
   { space, name }: ReadRequest,
   found: RedisLookup,
@@ -182,7 +187,8 @@ async function deletedPrefixOf(
   const number = log.lastDeletionOf(name)
   const delay = timeOf(found.version) - number / 1000
   if (number === log.lastDeletionOf('') || delay < -CLOCK_JITTER || delay > MAX_PREFIX_DELETION_DELAY) return undefined
-  // The log holds only hashes. The prefix is the shortest start of the name that this deletion concerns.
+  // The log stores only hashes, so recover the prefix by finding the shortest prefix of the name that matches this
+  // deletion.
   let length = 1
   while (log.lastDeletionOf(name.slice(0, length)) !== number) length++
   return name.slice(0, length)

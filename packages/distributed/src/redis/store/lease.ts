@@ -1,6 +1,7 @@
 /**
- * A lease is the right to load a key for all clients: a record that only one client can store, on the first reachable
- * replica. A lease only saves loads, so it has no copies.
+ * A lease lets one client load a key on behalf of all clients, which prevents cache stampedes. It's a record on the
+ * first reachable replica that only one client can create. It isn't replicated, because losing it only causes a
+ * duplicate load.
  */
 
 import type { KeySpace } from '../format/keys.js'
@@ -11,7 +12,11 @@ import { firstAnswer } from '../replicas/retry.js'
 import type { Call } from '../server/call.js'
 import { preferUp, type Replica } from '../server/replica.js'
 
-/** Returns a function that releases the lease, or `undefined` if another client holds it. @param ttl - ms */
+/**
+ * Returns a function that releases the lease, or `undefined` if another client holds it.
+ *
+ * @param ttl - the lease duration, in ms
+ */
 export async function takeLease(
   replicas: ReplicaSet,
   space: KeySpace,
@@ -23,7 +28,7 @@ export async function takeLease(
   const version = replicas.time.nextVersion()
   const asked = new Set<Replica>()
   const release = async (): Promise<void> => {
-    // The lease of another client stays.
+    // The removal is conditional, so it won't release a lease that another client now holds.
     const remove = () => removalOf(replicas, key, version, NO_VERSION)
     await Promise.all([...asked].filter(({ isUp }) => isUp).map((replica) => replica.store(remove)))
   }

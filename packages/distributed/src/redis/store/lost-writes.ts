@@ -1,13 +1,15 @@
 /**
- * Makes room in the full outage queue of one server, and makes up for the writes that it drops: the entries that they may concern
- * are removed when the server is back. Until then this client does not read those entries there.
+ * Handles an overflow of one server's retry queue. It drops writes to make room, and when the server recovers, removes
+ * all entries that those writes may have affected. Until then, this client doesn't read those entries from that server.
  *
- * A Bloom filter remembers the dropped keys, so the other entries stay. A dropped tag or prefix may concern any entry of its namespace.
+ * A Bloom filter remembers the dropped keys, so that other entries can be kept. A dropped tag or prefix invalidation
+ * may affect any entry in its namespace.
  *
- * Deleting the marker of a namespace would take one command. But that marker also vouches for the namespaces within it, which may
- * hold sessions. So a walk removes the namespace's own entries, and only a dropped `clear` costs the marker.
+ * Deleting the namespace's marker would take just one command, but would also invalidate nested namespaces, which may
+ * hold sessions. A scan therefore removes the namespace's own entries, and the marker is normally deleted only for a
+ * dropped `clear`.
  *
- * Among independent servers, the others then hold the only copies of what was dropped or removed. So a refill follows.
+ * With standalone servers, the other replicas then hold the only copies of the affected entries, so a resync follows.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { groupsToDrop, MAX_LOST_NAMESPACES } from '../../store/overflow.js'
@@ -27,44 +29,59 @@ import { BloomFilter } from './bloom-filter.js'
 import { FailedChange } from './failed-change.js'
 import { belongsToAnotherCache, fenceLoadsOn, headOn } from './prefix-deletion.js'
 
-/** What a missed write removes: one key, any entries of its namespace, or also those of the namespaces within that. */
+/**
+ * The scope of a queued write: one key (`'key'`), any entries in its namespace (`'entries'`), or nested namespaces as
+ * well (`'clear'`).
+ */
 interface Reach {
   readonly kind: 'key' | 'entries' | 'clear'
   readonly path: string
 }
 
-/** What is left of the dropped writes of one namespace. */
+/** A summary of one namespace's writes that were dropped from the retry queue. */
 interface Loss {
-  /** Dates the latest overflow. Entries that were written after it stay. */
+  /** Records the time of the latest queue overflow. Entries written after that are kept. */
   readonly change: FailedChange
-  /** The newest version among the writes, which may be ahead of that date. */
+  /** The newest version among the dropped writes, which may be later than the time of the overflow. */
   readonly version: Version | undefined
-  /** True if a tag or a prefix was dropped, and not only keys. */
+  /** True if a tag or prefix invalidation was dropped, so that any key in the namespace may be stale. */
   readonly concernsAllKeys: boolean
-  /** In a Redis Cluster, the slots of the dropped keys. A shard that stays down fills any filter, which must not cost the other shards. */
+  /**
+   * The Redis Cluster slots of the dropped keys. A long outage of one shard saturates the Bloom filter, and this keeps
+   * its false positives from removing entries on other shards.
+   */
   readonly slots: ClearProgress
-  /** True if other servers may lack the changes, too, so that a read would copy a removed value back. Otherwise their copies stay valid. */
+  /**
+   * True if other servers may have missed the changes too, so that without a tombstone, read repair would restore a
+   * removed value. Otherwise, their copies stay valid.
+   */
   readonly needsTombstones: boolean
-  /** True if invalidations of pages were dropped. Other clients build pages from old parts during a walk, so a second one follows. */
+  /**
+   * True if invalidations of parent entries (`inheritTags`) were dropped. Other clients can rebuild parents from stale
+   * child entries during the scan, so a second scan is needed.
+   */
   readonly hasPages: boolean
 }
 
-/** One step handles so many namespaces. In a Redis Cluster, each may need a command for every slot. */
+/** The number of namespaces cleaned up per step. In a Redis Cluster, each may need one command per slot. */
 const NAMESPACES_PER_STEP = 16
-/** One step handles so many pages of a scan. The other missed writes are delivered between two steps. */
+/** The number of SCAN pages processed per step. Other queued writes are delivered between steps. */
 const PAGES_PER_STEP = 8
 
 export class LostWrites implements MissedWrite {
   readonly id: string
-  /** Both by the path of the namespace. */
+  /** `#losses` and `#clears` hold the pending cleanup, keyed by namespace path. */
   readonly #losses = new Map<string, Loss>()
   readonly #clears = new Map<string, ClearProgress>()
-  /** The keys of all losses. The filter exists only until they are made up for. */
+  /** The keys of dropped writes in all namespaces. The filter is freed once the cleanup is complete. */
   #droppedKeys: BloomFilter | undefined
-  /** One of the dropped writes. While that write fails, as on a shard that is down, a walk would fail after much more work. */
+  /**
+   * One of the dropped writes, sent as a cheap test before scanning. If it fails, for example because a shard is down,
+   * the scan would fail too, after much more work.
+   */
   #probe: MissedWrite | undefined
   #walk: AsyncGenerator<void> | undefined
-  /** The other servers whose refill waits until this one is finished. */
+  /** The other servers whose resync must wait until this server's cleanup is complete. */
   readonly #waitingRefills = new Set<LostWrites>()
 
   constructor(
@@ -78,7 +95,7 @@ export class LostWrites implements MissedWrite {
     return this.#losses.size + this.#clears.size > 0
   }
 
-  /** Drops the largest groups of writes from the server's queue, and takes their place. */
+  /** Drops the largest groups of writes from the server's retry queue, and queues this cleanup in their place. */
   makeRoom(): void {
     const { missedWrites } = this.replica
     const groupOf = (write: MissedWrite): string => {
@@ -108,7 +125,10 @@ export class LostWrites implements MissedWrite {
     return paths.some((path) => isLeft(this.#clears.get(path), key))
   }
 
-  /** Takes the next step. After a failure the walk begins again, because its cursor may mean nothing to a server that has restarted. */
+  /**
+   * Runs the next cleanup step. After a failure, the scan starts over, because its cursor may be invalid if the server
+   * has restarted.
+   */
   async send(): Promise<CacheError | undefined> {
     try {
       this.#walk ??= this.#makeUp()
@@ -128,7 +148,10 @@ export class LostWrites implements MissedWrite {
     this.#waitingRefills.clear()
   }
 
-  /** As a missed write, the request is repeated after a failure, and this client's note stands until the request has arrived. */
+  /**
+   * Requests a resync through the retry queue. That way, the request is retried on failure, and this client keeps
+   * flagging the server as behind until the request arrives.
+   */
   #queueRefill(): void {
     const { replicas, replica } = this
     if (!replica.hasCopies || !replicas.all.includes(replica)) return
@@ -139,8 +162,8 @@ export class LostWrites implements MissedWrite {
   }
 
   /**
-   * Whether a refill could copy deleted entries back from this server. Elsewhere a dropped `clear` leaves no evidence, and the
-   * tombstones of changes that all servers have missed may expire before this server is back.
+   * Whether a resync could restore deleted entries from this server. A dropped `clear` leaves no trace on other
+   * servers, and the tombstones for changes that all servers missed may expire before this one recovers.
    */
   get #isUnsafeSource(): boolean {
     return this.#clears.size > 0 || [...this.#losses.values()].some(({ needsTombstones }) => needsTombstones)
@@ -152,7 +175,7 @@ export class LostWrites implements MissedWrite {
     const parsed = parseKey(this.replicas.deps.root, id)
     if (parsed?.kind === 'entry') return { kind: 'key', path: parsed.path }
     if (parsed !== undefined) return { kind: parsed.kind === 'clear' ? 'clear' : 'entries', path: parsed.path }
-    // An older format invalidates by keys of its own.
+    // The ID may be an invalidation key of an older record format, which `parseKey` doesn't recognize.
     const { invalidations } = this.replicas.formats.current
     const path = invalidations.pathInvalidatedBy(id)
     if (path === undefined) return undefined
@@ -174,13 +197,17 @@ export class LostWrites implements MissedWrite {
       version: newest(earlier?.version, write.version),
       concernsAllKeys: earlier?.concernsAllKeys || reach.kind !== 'key',
       slots: this.replicas.layout.withLostKey(earlier?.slots, reach.kind === 'key' ? write.id : undefined),
-      // A write gets its version when a server stores it.
+      // A queued write without a version wasn't stored by any server, so other replicas may still hold the stale value.
       needsTombstones: earlier?.needsTombstones || write.version === undefined,
       hasPages: earlier?.hasPages || write.isLast === true,
     })
   }
 
-  /** Makes up for what has been dropped until now, and yields after each step. @throws CacheError */
+  /**
+   * Removes the entries affected by the writes dropped so far, yielding after each step.
+   *
+   * @throws CacheError
+   */
   async *#makeUp(): AsyncGenerator<void> {
     yield* inSteps([...this.#clears], ([path, progress]) => this.#forget(path, progress))
     const losses = new Map(this.#losses)
@@ -191,11 +218,12 @@ export class LostWrites implements MissedWrite {
       yield* this.#removeEntries(losses)
     } catch (error) {
       if (!isForbidden(error as CacheError) && !concernsCommand(error as CacheError)) throw error
-      // A server that does not allow SCAN leaves only the markers.
+      // If the server doesn't allow SCAN, fall back to deleting the namespace markers, which invalidates all of their
+      // entries.
       for (const path of losses.keys()) this.#clears.set(path, {})
     }
     for (const [path, loss] of losses) {
-      // A namespace that has lost further writes meanwhile needs another walk.
+      // If more of this namespace's writes were dropped in the meantime, it needs another scan.
       if (this.#losses.get(path) !== loss) continue
       if (loss.hasPages) this.#losses.set(path, { ...loss, change: new FailedChange(this.replicas), hasPages: false })
       else this.#losses.delete(path)
@@ -206,14 +234,17 @@ export class LostWrites implements MissedWrite {
     const { layout, formats, time } = this.replicas
     const space = this.#spaceAt(path)
     throwUnlessHopeless(await layout.forgetOn(this.replica, space, progress))
-    // Records of an older format have no markers to lose, so the namespace is cleared in that format.
+    // Records in an older format don't depend on markers, so also clear the namespace using that format.
     const deferred = formats.current.invalidations.defer(space, () => time.nextVersion())
     const clear = deferred.writeAfterMarker({ kind: 'clear' })
     if (clear !== undefined) throwUnlessHopeless(await this.replica.store(clear))
     if (this.#clears.get(path) === progress) this.#clears.delete(path)
   }
 
-  /** The dropped writes would have kept out the loads that are under way, whose keys no walk finds. */
+  /**
+   * Stops in-flight loads from caching their results, as the dropped writes would have. The scan can't find keys that
+   * haven't been stored yet.
+   */
   #fenceLoads(space: KeySpace): Promise<void> {
     const { replicas, replica } = this
     const call = this.#call()
@@ -226,7 +257,8 @@ export class LostWrites implements MissedWrite {
   async *#removeEntries(losses: ReadonlyMap<string, Loss>): AsyncGenerator<void> {
     const [first] = losses.keys()
     const pattern = losses.size === 1 ? this.#spaceAt(first!).patternOf() : this.#spaceAt('').patternBelow
-    // A page has few dropped keys, so the scan does not wait for their removal until the step ends.
+    // Each SCAN page contains few dropped keys, so keep scanning and await the removals together at the end of the
+    // step.
     const pages: Promise<CacheError | undefined>[] = []
     const endStep = async (): Promise<void> => {
       for (const error of await Promise.all(pages.splice(0))) throwUnlessHopeless(error)
@@ -240,7 +272,7 @@ export class LostWrites implements MissedWrite {
     await endStep()
   }
 
-  /** Resolves with the error that has kept an entry from being removed. */
+  /** Removes those of `keys` that a dropped write may affect. Resolves to an error on failure. */
   async #removeLostAmong(keys: readonly string[], losses: ReadonlyMap<string, Loss>): Promise<CacheError | undefined> {
     try {
       await Promise.all(keys.map((key) => this.#removeIfLost(key, losses).catch(throwUnlessHopeless)))
@@ -264,7 +296,11 @@ export class LostWrites implements MissedWrite {
     if ('error' in outcome) throw outcome.error
   }
 
-  /** Whether a dropped write may concern the key. @param loss - of the key's namespace */
+  /**
+   * Whether a dropped write may affect the key.
+   *
+   * @param loss - the summary of dropped writes for the key's namespace
+   */
   #isLost(key: string, loss: Loss | undefined): boolean {
     if (loss === undefined || !isLeft(loss.slots, key)) return false
     return loss.concernsAllKeys || this.#droppedKeys?.mayHave(key) === true
@@ -281,7 +317,9 @@ function isLeft(progress: ClearProgress | undefined, key: string): boolean {
   return progress !== undefined && !progress.hasReached?.(key)
 }
 
-/** A command that would always fail must not keep the rest of the work from being done. */
+/**
+ * Throws `error` unless it's specific to the command and would recur on every retry, blocking the rest of the cleanup.
+ */
 function throwUnlessHopeless(error: CacheError | undefined): void {
   if (error !== undefined && !concernsCommand(error)) throw error
 }

@@ -1,4 +1,4 @@
-/** Makes the new record of an entry, in the current record format, and hands it to the replicas. */
+/** Encodes entries in the current record format and sends them to the replicas. */
 
 import type { StoredEntry } from '../../store/cache-store.js'
 import { DELETION, VERSION_AT } from '../format/envelope.js'
@@ -12,8 +12,9 @@ import type { Call } from '../server/call.js'
 import type { Write } from '../server/format.js'
 
 /**
- * The flags of a `set`, for a value that can be loaded again (a *copy* of its source) and for one that cannot (an
- * *original*). `REPLACES_ANYWAY` concerns invalidations, and `KEEPS_OLDER` concerns a full server.
+ * The flags for `set`: `AS_COPY` for reloadable values, and `AS_ORIGINAL` in `originals` namespaces. `REPLACES_ANYWAY`
+ * overwrites the previous record even if the new one has already been invalidated. `KEEPS_OLDER` keeps the previous
+ * record if the server is out of memory.
  */
 const AS_COPY = { flags: Flag.REPLACES_ANYWAY }
 const AS_ORIGINAL = { flags: Flag.REPLACES_ANYWAY | Flag.KEEPS_OLDER }

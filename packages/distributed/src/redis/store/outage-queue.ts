@@ -1,6 +1,6 @@
 /**
- * A deletion or invalidation that reaches no server rejects, and is also queued for each server as a missed write.
- * Reads that it concerns skip a server until the server has it.
+ * When a deletion or invalidation can't reach any server, the call rejects and the change is added to each server's
+ * retry queue. Reads of the affected keys skip a server until it has received the change.
  */
 
 import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
@@ -12,10 +12,10 @@ import type { Replica } from '../server/replica.js'
 import { mayPass } from '../transport/errors.js'
 import { FailedChange } from './failed-change.js'
 
-/** How often a closing cache checks that a delivery still makes progress, ms. One write of a delivery may take as long. */
+/** How long `close` waits for the retry queue to make progress, in ms. A single queued write can take this long. */
 const CLOSING_PATIENCE = 5000
 
-/** True if a deletion has failed because the servers are unreachable, or have refused it for a reason that may pass. */
+/** True if a deletion failed because the servers are unreachable or rejected it for a possibly temporary reason. */
 export function isDeliverableLater(error: unknown): boolean {
   // After a quorum error some servers have stored the change, and it is already queued for the others.
   return !(error instanceof CacheQuorumError) && mayPass(error)
@@ -32,8 +32,9 @@ export function queueDeletion(replicas: ReplicaSet, space: KeySpace, name: strin
 }
 
 /**
- * Queues a deletion for the owners that a read couldn't reach, because they may hold a value that the other servers lack.
- * It leaves no note, because other clients would then discard every entry that only those owners hold, including sessions.
+ * Queues a deletion for the key's replicas that a read couldn't reach, because they may hold a value that the others
+ * lack. It doesn't flag them as behind (with a note), because other clients would then discard every entry that only
+ * those replicas hold, including sessions.
  */
 export function queueForUnreachableOwners(
   replicas: ReplicaSet,
@@ -83,8 +84,9 @@ export function queueTombstone(replicas: ReplicaSet, replica: Replica, key: stri
 }
 
 /**
- * Lets the deliveries to servers that are back run to their end, because the queue ends with this client. After an overflow a delivery
- * includes a scan, so only the time without progress is limited. Returns a promise if a delivery is under way.
+ * Waits for in-flight retry queue deliveries to reachable servers, because the queue is lost when this client closes.
+ * After an overflow, delivery includes a scan, so it only times out if it stops making progress. Returns `undefined` if
+ * there's nothing to wait for.
  */
 export function finishDeliveries({ withFormer, timers, deps }: ReplicaSet): Promise<unknown> | undefined {
   const finish = async ({ missedWrites }: Replica): Promise<void> => {

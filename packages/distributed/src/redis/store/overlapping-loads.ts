@@ -1,22 +1,26 @@
 /**
- * Forced loads of one key that overlap. Each one that ends replaces the values of those that began before it, and never the value of
- * one that began later.
+ * Orders overlapping forced loads of one key. A load's result replaces those of loads that started earlier, but never
+ * that of a load that started later.
  *
- * A forced load begins by giving the key a new version, its *start* (`fills.ts`). So the starts put the loads in order without a clock.
- * A load that meets no other one stores its value as any fill does, and never comes here. The others do this:
+ * A forced load begins by giving the key a new version, its *start* (`fills.ts`), which orders the loads without a
+ * clock. A load that doesn't overlap another stores its value normally and never gets here. Overlapping loads work as
+ * follows:
  *
- * 1. A begins, and B begins.
- * 2. A ends, and its fill is refused because of B's start. The key's version shows that only forced loads have moved it.
- * 3. A writes its start to the key `…//refreshed:NAME`, which takes only newer versions. That would refuse A if B had ended.
- * 4. A stores its value, with a step that looks like one more start. A fill's step would refuse B.
+ * 1. A starts, and then B starts.
+ * 2. A finishes, and its write is rejected because of B's start. The key's version shows that only forced loads have
+ *    advanced it.
+ * 3. A writes its start to the key `…//refreshed:NAME`, which accepts only newer versions. This would fail if B had
+ *    finished.
+ * 4. A stores its value with a version that looks like another start. An ordinary load's version would block B.
  * 5. A writes its start to the key `…//replaced:NAME` in the same way.
- * 6. B ends, and does the same.
+ * 6. B finishes and does the same.
  *
- * A load reads the key before step 3 and expects that version in step 4, so a later value that arrives in between is not replaced.
- * With several replicas, the first one puts the starts and the values in order (`isOrdered`).
+ * A load reads the key before step 3 and expects that version in step 4, so it can't overwrite a later value that
+ * arrives in between. With multiple replicas, the first one orders the starts and the values (`isOrdered`).
  *
- * No load returns while the key holds a value from before its start. A load that step 3 refuses therefore waits until a later one has
- * done step 5. If that takes too long, as when the other process has died, the waiting load deletes the old value.
+ * A load never returns while the key holds a value from before its start. If it's rejected in step 3, it therefore
+ * waits for a later load to complete step 5. If that takes too long, for example because the other process has died, it
+ * deletes the stale value.
  */
 import type { FillResult } from '../../store/cache-store.js'
 import { DELETION, NO_TAGS, VERSION_AT } from '../format/envelope.js'
@@ -48,25 +52,32 @@ export interface BegunLoad {
   readonly found: RedisLookup
 }
 
-/** What a load has ended with: a value, or the removal of the old one. */
+/** The write that a finished load needs to make: either its value or a deletion of the previous one. */
 export interface LoadResult {
-  /** Its version has to be newer than this one. */
+  /** The result must be stored with a version newer than this. */
   readonly after: Version
   make(version: Version, expected: Version): Write
 }
 
-/** How often a result is sent, if other loads keep beginning or ending just before it arrives. */
+/** The maximum number of attempts to store a result while other forced loads keep changing the key's version. */
 const MAX_ATTEMPTS = 20
-/** The share of a call's remaining time for attempts and waits. The rest is for deleting the old value. */
+/**
+ * The fraction of a call's remaining time that's spent retrying and waiting. The rest is reserved for deleting the
+ * stale value.
+ */
 const TRYING_FRACTION = 3 / 4
-/** The pauses between looks at a later result that is on its way, ms. They add up to a second, after which its process counts as dead. */
+/**
+ * The polling delays while waiting for a later load to store its result, in ms. They add up to one second, after which
+ * that load's process is presumed dead.
+ */
 const PAUSES = [1, 2, 4, 8, 15, 20, 50, 50, 50, 100, 100, 200, 200, 200]
 
 /**
- * Stores the result of a forced load whose ordinary write was refused, unless a later load has ended or the key has really changed.
- * Unless the result is `'invalidated'`, the key then holds no value from before the load.
+ * Stores the result of a forced load whose first write was rejected, unless a later load has finished or another
+ * operation has changed the key. Afterward, the key holds no value from before the load, unless the result is
+ * `'invalidated'`.
  *
- * @param refusedBy - a read of the key after that refusal
+ * @param refusedBy - a read of the key made after the rejection
  */
 export async function storeAmongForcedLoads(
   replicas: ReplicaSet,
@@ -102,7 +113,10 @@ export async function storeAmongForcedLoads(
   return 'changed'
 }
 
-/** For a forced load that has no value to store, and whose ordinary deletion was refused. Returns whether its deletion is stored. */
+/**
+ * Deletes the previous value for a forced load that has nothing to store and whose first write was rejected. Returns
+ * whether the deletion was applied.
+ */
 export async function removeAmongForcedLoads(replicas: ReplicaSet, load: BegunLoad, call: Call): Promise<boolean> {
   const later = await compareCopies(replicas, load.space, load.name, call)
   return (await storeAmongForcedLoads(replicas, load, removalBy(replicas, load), later, call)) === 'stored'
@@ -114,7 +128,10 @@ function removalBy(replicas: ReplicaSet, { space, name, found }: BegunLoad): Loa
   return { after: found.version, make }
 }
 
-/** Steps 4 and 5: stores a result if the key is still as `later` has found it. */
+/**
+ * Stores a load's result if the key hasn't changed since the read `later`, and signals that to waiting loads (steps 4
+ * and 5 in the file header).
+ */
 async function storeOver(
   replicas: ReplicaSet,
   load: BegunLoad,
@@ -129,16 +146,17 @@ async function storeOver(
   const make = (own: Version): Write => result.make(own, expected)
   const request = { kind: 'fill', space, name, version, make, derivation, isOrdered: true } as const
   const { kind } = await replicate(replicas, request, call)
-  // The result is stored all the same if the note fails. At worst, a waiting load deletes it.
+  // Ignore a failure to update the `replaced` key, because the result is already stored. At worst, a waiting load
+  // deletes it.
   if (kind === 'stored') await note(replicas, load, space.replacedOf(name), call).catch(() => false)
-  // The replicas that had accepted the result must have dropped it before they are read.
+  // Flush the rollbacks, so that replicas that accepted the result drop it before they're read again.
   else for (const replica of replicas.all) replica.flushWrites()
   return kind
 }
 
-/** The last resort of a load that cannot show that the old value is gone. */
+/** Deletes the key as a last resort, when a forced load can't confirm that the stale value is gone. */
 async function deleteOldValue(replicas: ReplicaSet, load: BegunLoad, later: RedisLookup, call: Call): Promise<void> {
-  // With the step of a forced load, the deletion does not keep the later loads from being stored.
+  // Try a forced-load version first, so that the deletion doesn't stop later loads from storing their results.
   if (showsOnlyForcedLoads(replicas, load, later)) {
     if ((await storeOver(replicas, load, removalBy(replicas, load), later, call)) === 'stored') return
   }
@@ -151,12 +169,15 @@ async function isReplaced(replicas: ReplicaSet, { space, name, found }: BegunLoa
   return compareVersions(stored.version, found.version) >= 0
 }
 
-/** Whether a read has found a value whose version does not prove a change since the load began. */
+/** Whether the value that a read found could predate the load, judging by its version. */
 function mayBeOld({ found }: BegunLoad, { entry, version }: RedisLookup): boolean {
   return entry !== undefined && mayBeUnchanged(version, found.version)
 }
 
-/** Whether the change that a read has found has yet to reach one of the key's replicas. The read has begun to repair that one. */
+/**
+ * Whether one of the key's replicas still lacks the change that the read `later` found. If so, that read has already
+ * started repairing it.
+ */
 function hasLaggingOwner(replicas: ReplicaSet, { name, found }: BegunLoad, later: RedisLookup): boolean {
   return replicas.routing.routeOf(name).owners.some((owner) => {
     const record = later.copyOn(owner)?.record
@@ -169,7 +190,10 @@ function mayBeUnchanged(version: Version, start: Version): boolean {
   return compareVersions(version, start) <= 0 || isWithinForcedLoads(version, start) || mayBeRenewedFrom(version, start)
 }
 
-/** Whether a load that is still running could store its result over what a later read has found. Changes nothing. */
+/**
+ * Whether an in-flight forced load could still overwrite the record that a later read found. This doesn't write
+ * anything.
+ */
 export async function mayStillStore(
   replicas: ReplicaSet,
   load: BegunLoad,
@@ -186,7 +210,8 @@ export async function mayStillStore(
 function showsOnlyForcedLoads(replicas: ReplicaSet, { space, name, found }: BegunLoad, later: RedisLookup): boolean {
   if (!found.isForced) return false
   if (later.isRenewalOf(found)) return true
-  // A value that was loaded after an invalidation follows the version of that invalidation, and no longer that of the key.
+  // A value loaded after an invalidation derives its version from the invalidation instead of the key, so check those
+  // versions too.
   const format = replicas.formats.current
   const tags = [...found.tags, ...(found.record?.tags ?? NO_TAGS), ...(later.record?.tags ?? NO_TAGS)]
   const markers = [...format.keysToRead(space, space.keyOf(name)), ...format.tagKeysToRead(space, tags)]
@@ -197,7 +222,10 @@ function showsOnlyForcedLoads(replicas: ReplicaSet, { space, name, found }: Begu
   return [found.version, ...invalidations].some((origin) => isWithinForcedLoads(later.version, origin))
 }
 
-/** Writes the load's start to a key, for the loads that began earlier. Returns `false` if one that began later has done so already. */
+/**
+ * Writes the load's start version to `key`, where earlier loads can see it. Returns `false` if a load that started
+ * later has already done so.
+ */
 async function note(
   replicas: ReplicaSet,
   { space, name, found }: BegunLoad,

@@ -1,5 +1,6 @@
 /**
- * `deleteByPrefix` first fences the loads under way on every server, and then scans for the entries and deletes them.
+ * Implements `deleteByPrefix`. It first logs the prefix on every server, which stops matching in-flight loads from
+ * caching their results, and then scans for the entries and deletes them.
  */
 
 import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
@@ -32,7 +33,7 @@ export async function deleteByPrefix(
   progress: InvalidationProgress | undefined,
 ): Promise<void> {
   const { replicas } = context
-  // A server that is away may hold the only copy of an entry, so it has to be scanned when it is back.
+  // An unreachable server may hold the only copy of an entry, so it must be scanned when it recovers.
   const away = new Set<Replica>()
   const beganAt = replicas.time.clock.now()
   const onMissed = (replica: Replica): void => {
@@ -53,13 +54,13 @@ export async function deleteByPrefix(
     const seen = new Set<string>()
     for await (const { keys } of scan(replicas, space.patternOf(prefix), () => nextStepOf(replicas, call), onMissed)) {
       const names = [...new Set(keys.flatMap((key) => space.nameOf(key) ?? []))].filter((name) => !seen.has(name))
-      // Remembering the names pays only on independent servers, where each copy of an entry is found.
+      // Deduplicating only pays off with multiple standalone servers, where the scan returns an entry once per replica.
       if (replicas.all.length > 1) for (const name of names) seen.add(name)
       const step = nextStepOf(replicas, call)
       await Promise.all(names.map((name) => visit(name, () => remove(name, step))))
     }
   } catch (error) {
-    // Unlike other changes, a walk that has missed its quorum is incomplete on the servers that did answer, too.
+    // Unlike other changes, a scan that fails with a quorum error is incomplete even on the servers that responded.
     const isUnfinished = isDeliverableLater(error) || error instanceof CacheQuorumError
     if (isUnfinished) for (const replica of replicas.all) onMissed(replica)
     throw error
@@ -71,18 +72,23 @@ export async function deleteByPrefix(
 }
 
 /**
- * A key that is deleted already needs none, because the log of prefixes keeps loads out. The keys of other caches stay.
+ * Whether a scanned key needs a tombstone. One that's already deleted normally doesn't, because the prefix log blocks
+ * in-flight loads. Other caches' keys are left alone.
  *
- * @param isServerAway - that server may hold a value that is newer than the tombstone which was found
+ * @param isServerAway - true if a server is unreachable, since it may hold a value that's newer than the existing
+ *   tombstone
  */
 function needsTombstone(space: KeySpace, name: string, { record, error }: RedisLookup, isServerAway: boolean): boolean {
   if (error !== undefined) return !mayBeBookkeeping(name)
-  // If there is no record, the server that has listed the key may just have failed.
+  // Delete the key even if no record was found, because the server that listed it may have just failed.
   if (record === undefined) return !mayBeBookkeeping(name)
   return record.isTombstone ? isServerAway && !mayBeBookkeeping(name) : record.owner === space.owner
 }
 
-/** Logs the prefix on as many servers as any invalidation needs. The other servers get it when they are back. */
+/**
+ * Adds the prefix to each server's prefix log, which stops matching in-flight loads from caching their results. This
+ * needs the same quorum as other invalidations. Servers that miss it receive it when they recover.
+ */
 async function fenceLoads(
   replicas: ReplicaSet,
   space: KeySpace,
@@ -93,7 +99,8 @@ async function fenceLoads(
   const { read, write, isStrict } = call.quorums
   const needed = isStrict ? replicas.all.length - Math.min(read, write) + 1 : 1
   const errors = new Map<string, CacheError>()
-  // The number is the same on all servers, so a load that has seen it on one recognizes it on the others.
+  // Use the same sequence number on all servers, so that a load that saw this deletion on one recognizes it on the
+  // others.
   const number = replicas.time.now() * 1000
   const fence = async (replica: Replica): Promise<void> => {
     try {
@@ -113,7 +120,10 @@ async function fenceLoads(
     throw tooFew(replicas, `${done} of ${needed} nodes have taken note of the prefix`, needed, done, errors)
 }
 
-/** Logs the prefix on one server. Resolves with the error that prevents it. */
+/**
+ * Adds the prefix to one server's prefix log, which stops matching in-flight loads from caching their results. Resolves
+ * to an error on failure.
+ */
 export async function fenceLoadsOn(
   replicas: ReplicaSet,
   replica: Replica,
@@ -131,7 +141,7 @@ export async function fenceLoadsOn(
   }
   const logged = await replica.apply(entry, call.deadline)
   if ('error' in logged) return logged.error
-  // The format has changed, and the new one fences the loads in its own way.
+  // The record format has changed, and the new format has its own way to block in-flight loads.
   if (logged.kind !== 'done' || logged.number === undefined) return undefined
   const mark = async (markers: readonly string[], { deadline }: Call): Promise<CacheError | undefined> => {
     const group = { spaces: [markers[0]!, markers.at(-1)!], tags: NO_TAGS, watched: NO_TAGS }
@@ -173,7 +183,12 @@ function queueOn(replicas: ReplicaSet, replica: Replica, space: KeySpace, prefix
   })
 }
 
-/** Looks at the bytes themselves, because ordinary reads of this server wait for the queued deletion. @throws CacheError */
+/**
+ * Reads a record's header directly, because ordinary reads from this server are blocked until the queued deletion
+ * completes.
+ *
+ * @throws CacheError
+ */
 export async function headOn(replica: Replica, key: string, call: Call): Promise<Uint8Array | null> {
   const head = await requestHead(replica, { key, headBytes: HEAD_BYTES, deadline: call.deadline })
   if (head instanceof Error) throw head

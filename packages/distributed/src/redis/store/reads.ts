@@ -35,7 +35,7 @@ export function readEntry(
   }
 
   const finish = (found: RedisLookup): RedisLookup | Promise<RedisLookup> => {
-    // After a deletion the key is likely to get the same tags again.
+    // Keep the remembered tags after a deletion, because the key is likely to get the same ones again.
     if (found.record?.isTombstone === false) lastSeenTags.note(key, found.record.tags)
     found.tags = tags ?? NO_TAGS
     found.learned = replicas.known.learned
@@ -57,8 +57,8 @@ function prepareLoad(
 }
 
 /**
- * Notes the last recent `deleteByPrefix` of the key, because a caller must not share a load that began before that
- * deletion.
+ * Records the last recent `deleteByPrefix` that matched the key, because a caller must not join an in-flight load that
+ * started before that deletion.
  */
 function withPrefixDeletions(
   replicas: ReplicaSet,
@@ -88,7 +88,8 @@ export function hasChanged(
   earlier: RedisLookup,
   later: RedisLookup,
 ): boolean {
-  // The traces of a change may have expired during a suspend.
+  // Assume a change if the machine was suspended, because tombstones and invalidation markers may have expired in the
+  // meantime.
   if (later.showsWriteSince(earlier) || replicas.time.wasSuspendedSince(earlier.at)) return true
   const key = space.keyOf(name)
   const fence = new Fence(earlier, space, name, replicas.known, 0)

@@ -1,4 +1,4 @@
-/** The `StoreNamespace` on Redis. It hands each call to the module that carries it out. */
+/** The Redis implementation of `StoreNamespace`. It delegates each operation to the module that implements it. */
 
 import type {
   Counter,
@@ -30,7 +30,9 @@ import { overwrite } from './new-record.js'
 import { deleteByPrefix } from './prefix-deletion.js'
 import { hasChanged, readEntry } from './reads.js'
 
-/** A sweep for tag markers that no entry uses follows after at least 10,000 writes of tagged entries without a TTL. */
+/**
+ * The minimum number of writes of tagged, non-expiring entries that triggers a background sweep for unused tag markers.
+ */
 const MIN_WRITES_PER_SWEEP = 10_000
 
 export class RedisNamespace implements StoreNamespace<RedisLookup> {
@@ -70,7 +72,7 @@ export class RedisNamespace implements StoreNamespace<RedisLookup> {
   }
 
   remove(name: string, call: StoreCall, options?: RemoveOptions): Promise<boolean> {
-    // The clean-up of a refused change has no time left, so the deletion is queued instead of sent.
+    // If the cleanup after a rejected write is already past its deadline, queue the deletion instead of sending it.
     if (options?.ifPresent && call.deadline <= this.#replicas.deps.clock.now())
       return deferRemoval(this.#replicas, this.space, name)
     const remove = options?.ifPresent ? removeIfPresent : removeEntry

@@ -1,6 +1,6 @@
 /**
- * The `CacheStore` on Redis, Valkey and embedded servers: one server, a Redis Cluster, or independent servers with
- * copies.
+ * The `CacheStore` for Redis, Valkey, and embedded servers. It supports a single server, a Redis Cluster, or standalone
+ * servers with client-side replication.
  */
 
 import { CacheConnectionError } from '@mtaio/exceptions'

@@ -1,8 +1,8 @@
 /**
- * A second connection to a server, on which the server reports changes by client tracking (`CLIENT TRACKING ON BCAST`,
- * RESP3). If the server refuses that, the connection receives the messages that writers publish
- * (`../server/announcer.ts`). Reports and replies share the connection in order, so an answered PING proves that every
- * earlier report has arrived.
+ * A second connection to a server, which receives change notifications through client tracking
+ * (`CLIENT TRACKING ON BCAST`, RESP3). If the server doesn't allow tracking, it subscribes to the messages that writers
+ * publish instead (`../server/announcer.ts`). Notifications and replies arrive in order, so a reply to PING proves that
+ * all earlier notifications have arrived.
  */
 
 import { createHash } from 'node:crypto'
@@ -17,20 +17,29 @@ import type { Replica } from '../server/replica.js'
 import { type Command, type Reply, textOf } from '../transport/reply.js'
 import type { PushConnection, SendOptions } from '../transport/transport.js'
 
-/** ms */
+/** How long to wait before retrying a server that rejected both client tracking and pub/sub, in ms. */
 const RETRY_AFTER_REFUSAL = 10_000
-/** The least time between two attempts to connect, ms. Each lock asks for a check, and a full server turns each attempt away. */
+/**
+ * The minimum time between connection attempts, in ms. Every lock triggers a subscription check, which would otherwise
+ * flood a server that's at its connection limit.
+ */
 const CONNECT_INTERVAL = 250
 /** How long writers go on publishing after the last near cache has stopped listening, ms. */
 const LISTENERS_TTL = 10_000
-/** How often their key is renewed, ms. The checks in between only read it. */
+/**
+ * How often to renew the listeners key, which tells writers to publish their changes, in ms. Checks in between only
+ * read it.
+ */
 const RENEW_LISTENERS_EVERY = 4000
 /**
- * Without client tracking a check takes two commands, and some services bill each. So a routine check waits until the last check is about to run
- * out, ms. A near cache asks twice a second, which makes one check in 1.5 s.
+ * Without client tracking, a routine subscription check is skipped until the previous one is within this many ms of
+ * expiring. Each check takes two commands, and some services bill per command. A near cache asks twice a second, so
+ * this results in one check every 1.5 seconds.
  */
 const CHECK_MARGIN = 750
-/** The error codes of servers that lack a command or forbid it. Other errors are transient, or hit every call. */
+/**
+ * Error codes that mean a command is unsupported or forbidden. Other errors are either transient or affect every call.
+ */
 const REFUSALS = new Set(['ERR', 'UNKNOWN_COMMAND', 'NOPERM', 'NOPROTO', 'NEAR_REFUSED'])
 
 /** Creates or renews the listeners' key, and returns its value: the time of its creation, and a random number. */
@@ -42,16 +51,19 @@ const LISTEN = { text: LISTEN_TEXT, sha1: createHash('sha1').update(LISTEN_TEXT)
 export interface SubscriptionEvents {
   /** @param keys - `undefined` if any key may have changed */
   onChanged(keys: readonly string[] | undefined): void
-  /** @param isGap - reports may have been missed before */
+  /** @param isGap - true if change notifications may have been missed */
   onVerified(isGap: boolean): void
   onRefused(error: CacheConfigError): void
 }
 
 export class Subscription {
-  /** No report is missing up to this time, ms on the machine's monotonic clock; `-Infinity` if that is not known. */
+  /**
+   * The time until which this subscription is trusted not to have missed notifications, in ms on the machine's
+   * monotonic clock. It's `-Infinity` while the subscription is unverified.
+   */
   completeUntil = LONG_AGO
   refusal: CacheConfigError | undefined
-  /** Why the server has refused client tracking. If set, the subscription listens to the writers instead. */
+  /** Why the server rejected client tracking. If set, the subscription uses pub/sub messages from writers instead. */
   #trackingRefusal: CacheError | undefined
   #connection: PushConnection | undefined
   #openedAt = LONG_AGO
@@ -66,7 +78,10 @@ export class Subscription {
     private readonly events: SubscriptionEvents,
   ) {}
 
-  /** Subscribes, or checks that no report is missing. Resolves when that is known, or the connection was given up. */
+  /**
+   * Subscribes, or verifies that no change notification has been missed. Resolves once that's confirmed or the
+   * connection has been abandoned.
+   */
   async verify(isRoutine: boolean): Promise<void> {
     const wasTracking = this.#trackingRefusal === undefined
     if (isRoutine && !wasTracking && this.completeUntil - this.replicas.time.clock.now() > CHECK_MARGIN) return
@@ -88,7 +103,8 @@ export class Subscription {
       const answers = Promise.all([...(isNew ? this.#subscribe(ask) : []), ask(['PING'])])
       // Writers are not asked to publish before the server has accepted the subscription.
       if (this.completeUntil === LONG_AGO) await answers
-      // Later checks take one round trip, like the commit of a lock. All reads miss the near cache while a holder's check is late.
+      // Run both concurrently, so that later checks take one round trip, like a lock's commit. All reads bypass the
+      // near cache while a lock holder's check is overdue.
       await Promise.all([answers, this.#trackingRefusal && this.#tellWriters(options)])
       if (this.#connection !== connection) return
       const left = this.#listeners.noticedAt - sentAt
@@ -112,8 +128,9 @@ export class Subscription {
     return [
       ask(['HELLO', '3']),
       ask(['CLIENT', 'TRACKING', 'ON', 'BCAST', 'PREFIX', `${root}:`, 'PREFIX', `${root}/`]),
-      // A server buffers the reports for a frozen process without limit, and evicts entries to make room. Only subscribers have a limit
-      // by default, so this subscribes to a channel on which nothing is published. Tracking works without it.
+      // Redis buffers tracking notifications for a frozen client without limit, and evicts entries to make room. By
+      // default, only pub/sub clients have a buffer limit, so subscribe to an unused channel. Tracking still works if
+      // this fails.
       ask(['SUBSCRIBE', `${channelOf(root)}/none`]).catch(() => undefined),
     ]
   }
@@ -129,7 +146,7 @@ export class Subscription {
   }
 
   #received([kind, first, second]: readonly Reply[]): void {
-    // FLUSHALL and the like name no keys.
+    // Notifications for commands such as FLUSHALL have no key list, which means that any key may have changed.
     if (textOf(kind) === 'invalidate') this.events.onChanged(Array.isArray(first) ? first.map(textOf) : undefined)
     else if (textOf(kind) === 'message') this.events.onChanged(keysIn(textOf(second)))
   }
@@ -138,7 +155,8 @@ export class Subscription {
   async #tellWriters(options: SendOptions): Promise<void> {
     const { replicas, server } = this
     const { time, formats } = replicas
-    // Only the first check needs the time and the format. Later ones would make an idle client poll for both.
+    // Only the first check waits for the servers' time and record format. Doing so every time would make an idle client
+    // poll for both.
     if (this.completeUntil === LONG_AGO) {
       await replicas.readiness.wait({ ...replicas.call(), deadline: options.deadline, maxWaitWhileDown: 0 })
     }

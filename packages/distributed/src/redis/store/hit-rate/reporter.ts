@@ -20,15 +20,18 @@ export const REPORT_INTERVAL = 2000
 const JITTER = 500
 /** With fewer reads than this, a report waits for `SLOW_INTERVAL`: its two commands should be a small part of the traffic. */
 export const MIN_READS = 50
-/** ms. Also the pause after a report that was refused or found no room. */
+/**
+ * The reporting interval when traffic is low, in ms. It also applies after a report is rejected or `MAX_REPORTS` is
+ * reached.
+ */
 export const SLOW_INTERVAL = 60_000
-/** Counts that were gathered over a longer time say nothing about the present, and are dropped. */
+/** Counts gathered over more than this many ms are dropped, because they don't reflect the current hit rate. */
 const MAX_DURATION = 2 * SLOW_INTERVAL
 
 export class HitReporter {
-  /** ms on the monotonic clock. */
+  /** When the next report is due, in ms on the monotonic clock. */
   #dueAt = LONG_AGO
-  /** What has not been reported yet. */
+  /** The hits and misses that haven't been reported yet. */
   #open = { since: LONG_AGO, hits: 0, misses: 0 }
   readonly #seen = new WeakMap<Counts, Counts>()
 
@@ -44,7 +47,8 @@ export class HitReporter {
   }
 
   #reportIfWorthIt(now: number): void {
-    // Of two clients that always report at the same moment, one would always be overwritten.
+    // Add jitter, because if two clients always reported at the same moment, one would keep overwriting the other's
+    // report.
     this.#dueAt = now + REPORT_INTERVAL + JITTER * this.replicas.deps.random()
     this.#gather()
     const { since, hits, misses } = this.#open
@@ -69,8 +73,8 @@ export class HitReporter {
   }
 
   /**
-   * Bypasses the `Replica`, whose errors and latency are about entries. Resolves with `false` if the next report would
-   * be refused, too.
+   * Stores a report using the transport directly, so that it doesn't affect the server's error and latency statistics.
+   * Resolves to `false` if the next report is likely to be rejected too.
    */
   async #send(report: HitReport): Promise<boolean> {
     const { transport, root } = this.replicas.deps

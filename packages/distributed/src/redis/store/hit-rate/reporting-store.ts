@@ -1,4 +1,6 @@
-/** The Redis store of an application: it also reports the cache's hits and misses. */
+/**
+ * The `RedisStore` that applications use. It also writes the cache's hit and miss counts to a server for monitoring.
+ */
 
 import type { ChangeFeed, ChangeListener, StoreCall } from '../../../store/cache-store.js'
 import { RedisStore, type RedisStoreDependencies } from '../redis-store.js'
@@ -14,12 +16,15 @@ export class ReportingStore extends RedisStore {
   }
 
   override ready(call: StoreCall): Promise<void> | undefined {
-    // The difference is the time when the call began, and saves a read of the clock.
+    // `deadline - timeout` is the call's start time, which avoids reading the clock.
     this.#reporter.onCall(call.deadline - call.timeout)
     return super.ready(call)
   }
 
-  /** Hits of a near cache make no call, but a near cache verifies its feed for as long as it is read. */
+  /**
+   * Also triggers reports from the change feed's periodic checks. Near cache hits never reach the store, but those
+   * checks run for as long as the near cache is in use.
+   */
   override watch(listener: ChangeListener): ChangeFeed {
     const feed = super.watch(listener)
     return {

@@ -1,9 +1,9 @@
 /**
- * The hits and misses that clients leave on a server for `mtaio top` and the dashboard. A server cannot count them: it does not know
- * which keys are entries or whether a record is valid, and it never sees a hit of a near cache.
+ * The hit and miss counts that clients store on a server for `mtaio top` and the dashboard. The server can't count them
+ * itself: it doesn't know which keys are entries or whether a record is valid, and it never sees near cache hits.
  *
- * All clients of a cache share one key, `mtaio#//hits`, with a line each: `client at duration hits misses`. A client replaces its line
- * by GET and SET. Of two that do so at once, one report is lost until the next.
+ * All clients of a cache share the key `mtaio#//hits`, with one line each: `client at duration hits misses`. A client
+ * updates its line with GET and SET, so if two report concurrently, one update is lost until that client's next report.
  */
 
 /** What one client has counted since its last report. */
@@ -11,15 +11,17 @@ export interface HitReport {
   readonly client: number
   /** When the counted period ended, ms since the epoch by the servers' clock. */
   readonly at: number
-  /** ms */
+  /** The length of the reporting period, in ms. */
   readonly duration: number
   readonly hits: number
   readonly misses: number
 }
 
-/** The maximum number of clients that report. With more clients, the hit rate is that of a sample. */
+/** The maximum number of clients that report. With more clients, the hit rate is based on a sample. */
 export const MAX_REPORTS = 64
-/** A report counts until the next one is overdue, within these limits, ms. */
+/**
+ * The bounds on how long a report stays valid, in ms. Within them, it expires when the client's next report is overdue.
+ */
 export const REPORT_LIFE = { min: 10_000, max: 90_000 }
 
 export function reportsKeyOf(root: string): string {
@@ -31,7 +33,7 @@ export function encodeReports(reports: readonly HitReport[]): string {
   return lines.map((numbers) => numbers.map(Math.round).join(' ')).join('\n')
 }
 
-/** The reports that still count at `now`. Other lines are skipped, and so are further fields. */
+/** Parses the reports that are still valid at `now`, ignoring malformed lines and extra fields. */
 export function decodeReports(text: string, now: number): HitReport[] {
   return text.split('\n', MAX_REPORTS).flatMap((line) => {
     if (!/^\d{1,15}( \d{1,15}){4}( |$)/.test(line)) return []
