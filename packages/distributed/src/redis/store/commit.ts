@@ -205,6 +205,6 @@ function placeOf(
   const isOnOneServer = (): boolean =>
     replicas.all.length === 1 && replicas.layout.groupsOf(keys.map((name) => space.keyOf(name))).length === 1
   if (keys.length === 1 || isOnOneServer()) return keys[0]!
-  const text = `the keys of a transaction on several servers or in a Redis Cluster must share a tag in braces, as '{cart:7}items' and '{cart:7}total' do: ${keys.slice(0, 3).map(quoted).join(', ')} do not`
+  const text = `the keys ${keys.slice(0, 3).map(quoted).join(', ')} do not share a hash tag, which a transaction requires with multiple servers or a Redis Cluster: use keys such as '{cart:7}items' and '{cart:7}total'`
   throw new CacheTransactionError(text, { code: 'CROSS_PLACEMENT', keys })
 }

@@ -106,7 +106,7 @@ let noTimeError: CacheTimeoutError | undefined
  * add to the overload that caused the delay.
  */
 export function deferRemoval(replicas: ReplicaSet, space: KeySpace, name: string): Promise<never> {
-  noTimeError ??= new CacheTimeoutError('the deletion has no time left, and is queued')
+  noTimeError ??= new CacheTimeoutError('the deletion timed out before it could be sent, and was queued for retry')
   queueDeletion(replicas, space, name, noTimeError)
   return Promise.reject(noTimeError)
 }

@@ -117,7 +117,7 @@ async function fenceLoads(
   await Promise.all(replicas.all.map(fence))
   const done = replicas.all.length - errors.size
   if (done < needed)
-    throw tooFew(replicas, `${done} of ${needed} nodes have taken note of the prefix`, needed, done, errors)
+    throw tooFew(replicas, `deleteByPrefix reached only ${done} of ${needed} required servers`, needed, done, errors)
 }
 
 /**

@@ -103,7 +103,7 @@ export class RedisStore implements CacheStore<RedisLookup> {
     this.#lostWrites.set(replica, lostWrites)
     lostWrites.makeRoom()
     if (isRepeated) return
-    const text = `${server} has missed more than ${MAX_MISSED_WRITES} deletions and writes, which is all that is queued for a node, so a scan removes their keys there when it is back; a flood of tags or prefixes costs all entries of its namespace`
+    const text = `the retry queue for ${server} is full because the server has missed more than ${MAX_MISSED_WRITES} deletions and writes; when it recovers, a scan will remove the affected keys from it, or all older entries in a namespace whose tag or prefix invalidations were dropped`
     replicas.deps.events.onError(new CacheConnectionError(text, { node: server, code: 'QUEUE_FULL' }))
   }
 }

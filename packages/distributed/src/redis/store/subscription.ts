@@ -236,6 +236,6 @@ function refusalOf(server: string, root: string, tracking: CacheError, messages:
   const facts = { node: server, code: 'NEAR_REFUSED', cause: tracking }
   // This code means that a second connection to the server cannot be opened at all.
   if (tracking.code === 'NEAR_REFUSED') return new CacheConfigError(tracking.message, facts)
-  const text = `nearCache needs CLIENT TRACKING or SUBSCRIBE, and ${server} gives neither (${tracking.message}; ${messages.message}): allow its user +hello +client|tracking, or +subscribe +publish &${root}*, or leave nearCache out`
+  const text = `nearCache needs CLIENT TRACKING or SUBSCRIBE, but neither can be used on ${server} (${tracking.message}; ${messages.message}): grant the ACL user +hello +client|tracking, or +subscribe +publish &${root}*, or remove the nearCache option`
   return new CacheConfigError(text, facts)
 }
