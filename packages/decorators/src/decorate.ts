@@ -1,6 +1,6 @@
 /**
- * Wraps a function, or a method or getter under standard decorators or `experimentalDecorators`. What the original
- * carried stays on the wrapper.
+ * Wraps functions, and decorates methods and getters with standard decorators or `experimentalDecorators`. The wrapper
+ * keeps the original's properties and metadata.
  */
 import { checkFunction, checkOptions, type OptionChecks, parseDuration, quoted, valid } from '@mtaio/core/engine'
 import { CacheConfigError } from '@mtaio/exceptions'
@@ -9,12 +9,15 @@ import type { AnyFunction, CallOptions } from './types.js'
 
 type CommonName = Exclude<keyof CallOptions, 'ttl' | 'unless'>
 
-/** The options of `O` beside those that all decorators have. Unlike an array, a record does not compile if it lacks one. */
+/**
+ * The option names in `O` that aren't common to all decorators. It's a record instead of an array so that a missing
+ * name is a compile error.
+ */
 export type FurtherOptions<O> = Readonly<Record<Exclude<keyof O, CommonName>, true>>
 
 const COMMON: Readonly<Record<CommonName, true>> = { namespace: true, key: true, keyThis: true, tags: true, when: true }
 const CHECKS: OptionChecks<Record<string, any>> = {
-  // The first `:` of a key ends its namespace.
+  // A namespace can't contain `:`, because the first `:` in a key marks where the namespace ends.
   namespace: (value, name) =>
     valid(typeof value === 'string' && /^[^:]+$/.test(value), name, "a non-empty string without ':'", value),
   key: checkFunction,
@@ -26,14 +29,15 @@ const CHECKS: OptionChecks<Record<string, any>> = {
   ttl: (value, name) => typeof value === 'function' || parseDuration(value, name),
 }
 
-/** What a wrapper does, by the `this` and the arguments that it is called with; `self` is `undefined` for plain functions. */
+/** Implements a wrapper call, given its `this` and arguments. `self` is `undefined` for plain functions. */
 export type Call = (self: unknown, args: unknown[]) => unknown
 
 /**
- * Returns a decorator that also wraps plain functions.
+ * Returns a decorator that can also wrap plain functions.
  *
- * @param further - the options beside those that all decorators have
- * @param callsOf - returns what the wrapper does when it is `call`ed, and functions that become its properties
+ * @param further - The options that this decorator accepts in addition to the common ones.
+ * @param callsOf - Returns the wrapper's implementation as `call`. Any other functions become properties of the
+ *   wrapper.
  */
 export function decorator(
   what: string,
@@ -68,7 +72,7 @@ export function decorator(
       const { kind, name } = context
       if (kind !== 'method' && kind !== 'getter') throw misplaced(what, name)
       if (context.private) {
-        // Private methods of a class and of its subclass may have one name; only a namespace tells them apart.
+        // Private members need a `namespace`, because a class and its subclass can each have one with the same name.
         if (options.namespace !== undefined) return wrap(target as AnyFunction).wrapper
         throw new CacheConfigError(`${what} needs a \`namespace\` for the private member ${String(name)}`)
       }
@@ -88,7 +92,8 @@ function wrapperOf({ original, member }: Decorated, { call, ...controls }: { cal
   if (/Generator/.test(Object.prototype.toString.call(original))) {
     throw new CacheConfigError(`${original.name}() is a generator, whose items can be read only once: return an array`)
   }
-  // An async function would wrap the promise of each hit in another one. A method, like an async function, is no constructor.
+  // The wrapper isn't `async`, which would add an extra promise to every hit. Method syntax ensures that, like an async
+  // function, it can't be called with `new`.
   const { wrapper } = {
     wrapper(this: unknown, ...args: unknown[]): Promise<unknown> {
       try {
@@ -111,11 +116,14 @@ function wrapperOf({ original, member }: Decorated, { call, ...controls }: { cal
   return wrapper
 }
 
-/** Copies own properties, name and length among them, and what `reflect-metadata` keeps by function. */
+/**
+ * Copies the original's own properties, including `name` and `length`, and its `reflect-metadata` entries to the
+ * wrapper.
+ */
 function carryOver(original: object, wrapper: object): void {
   Object.setPrototypeOf(wrapper, Object.getPrototypeOf(original))
   Object.defineProperties(wrapper, Object.getOwnPropertyDescriptors(original))
-  // What the package `reflect-metadata` adds to `Reflect`, where it is loaded.
+  // These functions only exist if the application has loaded `reflect-metadata`.
   const { getOwnMetadataKeys, getOwnMetadata, defineMetadata } = Reflect as any
   for (const key of getOwnMetadataKeys?.(original) ?? []) {
     defineMetadata(key, getOwnMetadata(key, original), wrapper)

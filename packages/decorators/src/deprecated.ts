@@ -49,7 +49,9 @@ export interface WholeKeyEvictOptions extends Pick<CallOptions, 'when' | 'unless
   tags?: OfResult<readonly string[]> | undefined
   all?: boolean | undefined
   /**
-   * Invalidates before the function runs, so `keys` and `tags` receive `undefined` as the result. @defaultValue false
+   * Invalidates before the function runs, so `keys` and `tags` receive `undefined` as the result.
+   *
+   * @defaultValue false
    */
   before?: boolean | undefined
 }

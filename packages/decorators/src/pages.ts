@@ -1,6 +1,7 @@
 /**
- * With `inheritTags`, keeps pages up to date with the results that they are made of. A page is any load that calls a function with
- * `withCache`. It follows the result through internal tags, which `part-tags.ts` in the core describes.
+ * With `inheritTags`, invalidates parent entries when a memoized result that they depend on changes. A parent entry (a
+ * "page" in the code) is any entry whose loader calls a `withCache` function. It's linked to the result (a "part") by
+ * internal tags, as described in core's `part-tags.ts`.
  */
 import type { Cache } from '@mtaio/core'
 import { findNamespace, scopes, tagsOfPart } from '@mtaio/core/engine'
@@ -10,7 +11,9 @@ export function inheritsTags(cache: Cache): boolean {
   return scopes.inheritsTags && findNamespace(cache)?.shared.inheritsTags === true
 }
 
-/** Makes the page that the caller is loading, if there is one, follow the result under this key. */
+/**
+ * If a parent entry is being loaded, links it to this key so that invalidating the result also invalidates the parent.
+ */
 export function followResult(cache: Cache, key: string): void {
   const page = scopes.load
   const namespace = page && findNamespace(cache)
@@ -18,10 +21,11 @@ export function followResult(cache: Cache, key: string): void {
 }
 
 /**
- * Waits for a change of results, and then removes the pages that are made of them. The pages are also removed if the change fails.
+ * Waits for a cache write or delete, then invalidates the parent entries that depend on the changed results, even if
+ * the change failed.
  *
- * @param tagsOfPages - returns the internal tags of those results
- * @throws the error of the change, or else that of the removal
+ * @param tagsOfPages - Returns the internal tags that link parent entries to those results.
+ * @throws The error from `change` if it failed, and otherwise any error from the invalidation.
  */
 export function thenRemovePages<R>(cache: Cache, change: Promise<R>, tagsOfPages: () => readonly string[]): Promise<R> {
   if (!inheritsTags(cache)) return change
@@ -34,7 +38,10 @@ export function thenRemovePages<R>(cache: Cache, change: Promise<R>, tagsOfPages
     .then(() => change)
 }
 
-/** Removes pages after `refresh`, which returns its result also while the cache is down. The removal is queued then, and reported. */
+/**
+ * Invalidates parent entries without rejecting, because `refresh` must return its result even during a cache outage. In
+ * that case, the invalidation is queued and the error is reported.
+ */
 export async function removePagesQuietly(cache: Cache, tags: readonly string[]): Promise<void> {
   await cache.deleteByTag(tags).catch((error: unknown) => findNamespace(cache)?.reportError(error))
 }

@@ -1,6 +1,6 @@
-/** Whether the type that a function returns still describes the result once a schema has been applied to it. */
+/** Type-level checks for whether a function's return type is still accurate after a schema is applied. */
 
-/** Whether a result `R` is an `O`. `undefined` does not count, as no schema sees it. */
+/** Whether the result type `R` is assignable to `O`, ignoring `undefined`, which is never validated. */
 export type Fits<R, O> = [Exclude<R, undefined>] extends [O]
   ? true
   : [Literal<Exclude<R, undefined>>] extends [O]
@@ -10,7 +10,10 @@ export type Fits<R, O> = [Exclude<R, undefined>] extends [O]
 /** Whether a schema with the output `O` leaves a result `R` as it is: it transforms nothing and strips no property. */
 export type Keeps<O, R> = [Fits<R, O>, Shape<O>] extends [true, Shape<R>] ? true : false
 
-/** `T` without interfaces, which do not fit the index signature of a schema that allows further properties. */
+/**
+ * Converts the interfaces in `T` to object types, because interfaces aren't assignable to the index signature of a
+ * schema that allows extra properties.
+ */
 type Literal<T> = T extends (...args: never[]) => unknown ? T : { [K in keyof T]: Literal<T[K]> }
 
 /** The names of the properties of `T`, at every depth. An index signature stands for all names. */

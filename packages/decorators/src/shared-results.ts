@@ -1,6 +1,6 @@
 /**
- * Warns when a second instance gets the results of a method. The memoizers of Python and of most packages keep instances
- * apart, so a method such as `me()` that has moved from there would give one user the result of another.
+ * Warns when a second instance shares a method's cached results. Most memoizers, including Python's, cache per
+ * instance, so a method such as `me()` that's ported from one of them would leak one user's result to another.
  */
 import type { Cache } from '@mtaio/core'
 import { warn } from '@mtaio/core/engine'
@@ -12,8 +12,8 @@ import { identityOf, type Prefix, type Subject } from './names/naming.js'
 export class SharingWarning {
   readonly #subject: Subject
   /**
-   * The first instance, by the cache and by the class whose name is in the keys. A `WeakSet` of one member keeps no instance
-   * alive. A `WeakRef` would keep it until the event loop turns, and some Workers have none.
+   * The first instance that called the method, by cache and class. A single-member `WeakSet` doesn't keep the instance
+   * alive. A `WeakRef` would keep it until the next event loop turn, and isn't available in some Workers runtimes.
    */
   readonly #firstInstances = new WeakMap<object, WeakMap<object, WeakSet<object>>>()
 
@@ -21,19 +21,19 @@ export class SharingWarning {
     this.#subject = subject
   }
 
-  /** Notes a call that uses the cache. Returns whether it has warned. */
+  /** Warns if the call comes from a second instance, and returns whether it did. */
   check(cache: Cache, self: unknown, prefix: Prefix): boolean {
-    // Most calls come from the first instance, and a hit should pay for no more than this lookup.
+    // Fast path: most calls come from the first instance and only need this one lookup.
     return !prefix.firstInstance?.has(self as object) && this.#checkUnknown(cache, self, prefix)
   }
 
   #checkUnknown(cache: Cache, self: unknown, prefix: Prefix): boolean {
-    // The `this` of a static method is a class, and classes share no results.
+    // Skip static methods. Their `this` is a class, and classes don't share results.
     if (!isObject(self)) return false
     prefix.firstInstance ??= this.#firstInstanceOf(cache, self, prefix)
     if (prefix.firstInstance.has(self)) return false
     const { member, original } = this.#subject
-    // A class may have no name, or a static member called `name`.
+    // The class may be anonymous, or a static member may shadow its `name`.
     const name: unknown = self.constructor?.name
     const owner = typeof name === 'string' && name !== '' ? name : 'a class'
     const text = `instances of ${owner} share the results of ${String(member ?? original.name)}()`
@@ -51,10 +51,14 @@ export class SharingWarning {
   }
 }
 
-/** Whether a result may depend on the instance, while no option says what the key has to do with the instance. */
+/**
+ * Whether instances could share results by accident: the result may depend on `this`, and neither `key` nor `keyThis`
+ * is set.
+ */
 export function mayShareByMistake({ options, member, original }: Subject): boolean {
   if (options.key !== undefined || options.keyThis !== undefined) return false
   if (member !== undefined) return true
-  // A wrapped function may be a method, too. One that ignores its `this` gets one by chance, as in `api.findUser()`.
+  // Treat a wrapped function as a method only if it reads `this`. Others can receive one incidentally, as in
+  // `api.findUser()`.
   return readsThis(unwrapped(original))
 }

@@ -1,11 +1,15 @@
-/** Changes to the cache after a write to the source. Each change that is skipped would leave an old result behind. */
+/**
+ * Runs the cache updates that follow a database write. All of them must be attempted, because skipping one would leave
+ * a stale result.
+ */
 import type { Cache } from '@mtaio/core'
 import { findNamespace, IGNORES_RESULT, scopes } from '@mtaio/core/engine'
 
 /**
- * Begins all steps at once, so that in an outage each is queued and none waits for the timeout of another.
+ * Runs all steps concurrently, so that during an outage, each is queued for retry without waiting for another to time
+ * out.
  *
- * @throws the error of the first step that has failed, once all steps are over
+ * @throws The first failed step's error, after all steps have settled.
  */
 export async function takeAllSteps(steps: readonly (() => unknown)[]): Promise<void> {
   const outcomes = await Promise.allSettled(steps.map(async (step) => step()))
@@ -13,13 +17,16 @@ export async function takeAllSteps(steps: readonly (() => unknown)[]): Promise<v
   if (failure !== undefined) throw failure.reason
 }
 
-/** Whether the caller is within `aroundTransaction`, where every write is a deletion. */
+/** Whether the caller is inside `aroundTransaction`, which turns every cache write into a delete. */
 export function isInTransaction(cache: Cache): boolean {
   const namespace = scopes.transactions > 0 ? findNamespace(cache) : undefined
   return namespace !== undefined && scopes.transactionOver?.(namespace) !== undefined
 }
 
-/** Returns the steps that delete the keys. Within a transaction they read nothing, so a cache that is down cannot hold it up. */
+/**
+ * Returns the steps that delete the keys. Inside a transaction, they skip checking whether the keys exist, so a cache
+ * outage can't delay the transaction.
+ */
 export function deletionsOf(cache: Cache, keys: Iterable<string>): (() => unknown)[] {
   if (isInTransaction(cache))
     return [() => cache.deleteMany(keys, { each: false, [IGNORES_RESULT]: true } as { each: false })]

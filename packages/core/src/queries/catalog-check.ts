@@ -47,8 +47,9 @@ export function ifCommitted(expression: string): string {
 }
 
 /**
- * Builds the catalog check query. @param more - Additional result fields, as SQL expressions whose parameters start at
- * `$3`.
+ * Builds the catalog check query.
+ *
+ * @param more - Additional result fields, as SQL expressions whose parameters start at `$3`.
  */
 export function checkQuery(more: Readonly<Record<string, string>>): string {
   const members = Object.entries({

@@ -7,8 +7,9 @@ import { type Bytes, parseBytes } from '../input/memory-limit.js'
 /** Query caching options for `cacheQueries` and `cachedDriver`. */
 export interface CacheQueriesOptions {
   /**
-   * How long a result stays cached if its tables don't change, in seconds or as a string such as `'5m'`. @defaultValue
-   * the cache's `defaultTtl`
+   * How long a result stays cached if its tables don't change, in seconds or as a string such as `'5m'`.
+   *
+   * @defaultValue the cache's `defaultTtl`
    */
   ttl?: Duration | undefined
   /**

@@ -1,11 +1,11 @@
-/** What identifies a Date, a Map, a typed array and the other built-in objects in a key. */
+/** Encodes built-in objects, such as dates, maps, and typed arrays, for cache keys. */
 
 import { isDatePrototype, typeTagOf } from '@mtaio/core/engine'
 import { nodeModule } from './node-modules.js'
 
 export type Encode = (value: unknown) => string
 
-/** Up to this many elements, listing the properties of a typed array is cheaper than finding that it has no others. */
+/** Up to this length, listing a typed array's keys is cheaper than the deep comparison in `isBareTypedArray`. */
 const FEW_ELEMENTS = 1024
 const HEX_DIGITS = /* @__PURE__ */ Uint8Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0))
 
@@ -14,7 +14,7 @@ function members(value: Iterable<unknown>, encode: Encode, ignoresOrder: boolean
   return (ignoresOrder ? texts.sort() : texts).join()
 }
 
-/** Makes one string: a string for each byte would take thirty times the memory. */
+/** Hex-encodes bytes through one buffer, because a string per byte would use 30 times as much memory. */
 function hexOf(bytes: Uint8Array): string {
   const digits = new Uint8Array(2 * bytes.length)
   for (let index = 0; index < bytes.length; index++) {
@@ -30,7 +30,7 @@ const hexOfView = ({ buffer, byteOffset, byteLength }: ArrayBufferView): string 
 const INTEGERS = [Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array]
 const VIEWS = [...INTEGERS, Float32Array, Float64Array, BigInt64Array, BigUint64Array, DataView]
 
-/** What instances hold, by the result of `builtInNameOf`. */
+/** The encoder for each built-in class, keyed by the result of `builtInNameOf`. */
 export const BUILT_IN = new Map<string, (value: never, encode: Encode, ignoresOrder: boolean) => string>([
   ['Date', (date: Date) => `${date.getTime()}`],
   ['RegExp', (regexp: RegExp, encode) => encode([regexp.source, regexp.flags, regexp.lastIndex])],
@@ -43,11 +43,11 @@ export const BUILT_IN = new Map<string, (value: never, encode: Encode, ignoresOr
   ...VIEWS.map(({ name }) => [name, hexOfView] as const),
 ])
 
-/** Node and jsdom each write these classes in JavaScript, so their source does not show that they are built in. */
+/** Node.js and jsdom implement these built-in classes in JavaScript, so they can't be detected by `[native code]`. */
 const WEB_CLASSES = ['URL', 'URLSearchParams']
 const NATIVE_CLASS = /^function (\w+)\(\) \{\s*\[native code\]/
 
-/** The results of `builtInNameOf`. It begins with the classes that browsers may have as polyfills. */
+/** Memoizes `builtInNameOf`. It's prefilled with classes that browsers may polyfill, which wouldn't look native. */
 const builtInNames = new WeakMap<object, string | undefined>([
   [URL.prototype, 'URL'],
   [URLSearchParams.prototype, 'URLSearchParams'],
@@ -58,7 +58,10 @@ const builtInNames = new WeakMap<object, string | undefined>([
   [globalThis.Buffer?.prototype ?? {}, 'Buffer'],
 ])
 
-/** Returns which class of `BUILT_IN` has this prototype, in any realm. A subclass is none of them, because it may hold more. */
+/**
+ * Returns the name of the built-in class with this prototype, in any realm. Subclasses don't match, because they may
+ * have additional state.
+ */
 export function builtInNameOf(prototype: object): string | undefined {
   if (!builtInNames.has(prototype)) builtInNames.set(prototype, findBuiltInName(prototype))
   return builtInNames.get(prototype)
@@ -73,12 +76,14 @@ function findBuiltInName(prototype: object): string | undefined {
   return name !== undefined && BUILT_IN.has(name) ? name : undefined
 }
 
-/** Whether a non-enumerable property comes with the class of a built-in object, and adds nothing to what its key says. */
+/**
+ * Whether a non-enumerable property is an implementation detail of a built-in object, and can be left out of the key.
+ */
 export function isInternalProperty(value: object, name: string | symbol): boolean {
   if (Array.isArray(value)) return name === 'length'
   const type = typeTagOf(value)
   if (type === 'RegExp') return name === 'lastIndex'
-  // Fake timers give each date the real class as a property.
+  // Fake timer libraries give each date its own `constructor` property.
   if (type === 'Date') return name === 'constructor' && typeof value.constructor === 'function'
   // jsdom keeps the state of its objects under this symbol.
   return WEB_CLASSES.includes(type) && typeof name === 'symbol' && name.description === 'impl'
@@ -90,8 +95,8 @@ export function countElements(value: object): number {
 }
 
 /**
- * Whether the value is a large typed array without further properties. The language can tell that only by making a string of
- * each index. Node's comparison skips the indices; it sees enumerable properties only.
+ * Whether the value is a large typed array with no extra enumerable properties. `Object.keys` would allocate a string
+ * for each index, so this compares the array to a fresh view with `isDeepStrictEqual`, which doesn't.
  */
 export function isBareTypedArray(value: object): boolean {
   if (countElements(value) <= FEW_ELEMENTS || Object.getOwnPropertySymbols(value).length > 0) return false

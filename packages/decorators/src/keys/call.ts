@@ -1,13 +1,13 @@
-/** What of the arguments identifies a call: those that the function can see, without the caller's signals. */
+/** Selects the arguments that belong in a cache key: those that the function can read, excluding abort signals. */
 
 import type { AnyFunction } from '../types.js'
 import { hasFixedParameters } from './function-source.js'
 import { isPlainObject, withHiddenOf } from './plain-objects.js'
 
 /**
- * How many arguments the function can see. `ids.map(find)` passes three and NestJS passes request and response to every
- * handler; what `find(id)` cannot see is no part of its key. Rest parameters, defaults, `arguments` and functions
- * whose source is not known may see all.
+ * Returns how many arguments the function can read. The rest are left out of the key, such as the index that
+ * `ids.map(find)` passes, or the request and response that NestJS passes to every handler. Returns `Infinity` if the
+ * function uses rest parameters, defaults, or `arguments`, or if its source is unavailable.
  */
 export function countVisibleArguments(given: AnyFunction): number {
   const original = unwrapped(given)
@@ -21,12 +21,12 @@ export function isArrayCallback(args: readonly unknown[]): boolean {
   return Array.isArray(array) && typeof index === 'number' && index in array && Object.is(array[index], element)
 }
 
-/** Returns the function that other decorators of this package have wrapped, or else the given one. */
+/** Returns the original function beneath any wrappers from this package. */
 export function unwrapped(given: AnyFunction & { original?: unknown }): AnyFunction {
   return typeof given.original === 'function' ? unwrapped(given.original as AnyFunction) : given
 }
 
-/** The caller's signals: among the arguments, or as `signal` of an options object. */
+/** Returns the abort signals that were passed as arguments or as the `signal` property of an options object. */
 export function signalsOf(args: readonly unknown[]): AbortSignal[] {
   const signals: AbortSignal[] = []
   for (const arg of args) {
@@ -36,12 +36,18 @@ export function signalsOf(args: readonly unknown[]): AbortSignal[] {
   return signals
 }
 
-/** The arguments with the caller's signals replaced by one that all callers share. */
+/**
+ * Replaces the caller's abort signals with the shared load's signal, so that one caller can't abort the load for
+ * others.
+ */
 export function withSignal(args: readonly unknown[], signal: AbortSignal): unknown[] {
   return args.map((arg) => (isSignal(arg) ? signal : hasSignal(arg) ? withHiddenOf(arg, { ...arg, signal }) : arg))
 }
 
-/** The arguments as if no signal had been passed: `find(id, { signal })` is `find(id)`, and so is `find(id, undefined)`. */
+/**
+ * Removes abort signals and trailing `undefined` arguments, so `find(id, { signal })` and `find(id, undefined)` have
+ * the same key as `find(id)`.
+ */
 export function withoutSignals(args: readonly unknown[]): readonly unknown[] {
   if (args.at(-1) !== undefined && !args.some(bringsSignal)) return args
   const others = args.map((arg) => {
@@ -58,7 +64,7 @@ function bringsSignal(arg: unknown): boolean {
   return isSignal(arg) || hasSignal(arg)
 }
 
-// By its shape: a signal may come from another realm or a polyfill.
+// Uses duck typing instead of `instanceof`, because a signal may come from another realm or a polyfill.
 export function isSignal(value: unknown): value is AbortSignal {
   const signal = value as Partial<AbortSignal> | null
   return typeof signal === 'object' && typeof signal?.aborted === 'boolean' && 'addEventListener' in signal

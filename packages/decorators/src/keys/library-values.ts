@@ -1,24 +1,26 @@
 /**
- * Value classes of well-known libraries, whose instances hide their state or keep caches in it. Each is recognised by its
- * brand, which survives minifying and second copies of the library, and is identified by what its own API tells.
+ * Supports value classes from popular libraries in cache keys. Their properties can't be encoded directly, because they
+ * hide state or cache derived data. Each class is detected by a marker property (its brand), which survives
+ * minification and duplicate installs, and is read through its own API.
  */
 
-/** The name that keys give the class, and what identifies the instance. */
+/** The class's label in a key, followed by the values that identify the instance. */
 export type LibraryValue = readonly [name: string, ...parts: unknown[]]
 
-/** An instance of one of these libraries, none of which this package depends on. */
+/** An instance of a supported library's class. It's untyped because this package doesn't depend on those libraries. */
 type Instance = any
 
-/** The defaults of decimal.js. A clone with other settings computes other results. */
+/** The decimal.js defaults. Other settings become part of the key, because they change the results of calculations. */
 const DECIMAL_PRECISION = 20
 const DECIMAL_ROUNDING = 4
 
 /**
- * By a method that the class itself defines. A subclass only inherits it, and may hold more.
- * Each returns `undefined` for an instance without the brand.
+ * Functions that extract an instance's identifying values, or return `undefined` if it isn't from the expected library.
+ * Each is keyed by a method that the class itself must define, which excludes subclasses with additional state.
  */
 const READERS: Readonly<Record<string, (value: Instance) => LibraryValue | undefined>> = {
-  // bson. Its other classes hide nothing.
+  // BSON IDs, binary data, and 64-bit integers. Other BSON classes have no hidden state, so the general encoder handles
+  // them.
   toHexString: (value) => {
     if (value._bsontype === 'Binary') return ['UUID', value.toHexString()]
     return /^ObjectI[dD]$/.test(value._bsontype) ? ['ObjectId', value.toHexString()] : undefined
@@ -35,12 +37,12 @@ const READERS: Readonly<Record<string, (value: Instance) => LibraryValue | undef
     const isDefault = precision === DECIMAL_PRECISION && rounding === DECIMAL_ROUNDING
     return isDefault ? ['Decimal', value.valueOf()] : ['Decimal', value.valueOf(), precision, rounding]
   },
-  // big.js.
+  // A big.js number, with its decimal places (`DP`) and rounding mode (`RM`) settings.
   prec: (value) => {
     const { DP, RM } = value.constructor
     return DP === undefined ? undefined : ['Big', value.s, value.e, value.c.join(''), DP, RM]
   },
-  // Luxon.
+  // Luxon's `Interval`, `Duration`, and `DateTime`.
   toISO: (value) => {
     if (value.isLuxonInterval) return ['Interval', value.start, value.end, value.invalidExplanation]
     const settings = [value.locale, value.numberingSystem, value.invalidReason, value.invalidExplanation]
@@ -49,19 +51,19 @@ const READERS: Readonly<Record<string, (value: Instance) => LibraryValue | undef
     const calendar = [value.outputCalendar, value.loc?.weekSettings]
     return ['DateTime', value.toMillis(), value.zoneName, value.offset, ...calendar, ...settings]
   },
-  // Moment, with the zone of moment-timezone.
+  // A Moment date. `_z` is the time zone that moment-timezone adds.
   isUtcOffset: (value) => {
     if (!value._isAMomentObject) return undefined
     return ['Moment', value.valueOf(), value.utcOffset(), value.isLocal(), value.locale(), value._z?.name]
   },
-  // Temporal, whose text has the calendar and the zone.
+  // Temporal values, whose JSON form includes the calendar and time zone.
   toJSON: (value) => {
     const name = Object.prototype.toString.call(value).slice(8, -1)
     return name.startsWith('Temporal.') ? [name, value.toJSON()] : undefined
   },
 }
 
-/** Returns what identifies an instance of one of these classes, else `undefined`. */
+/** Returns the identifying values of an instance from a supported library, or `undefined` for any other object. */
 export function libraryValueOf(value: object, prototype: object): LibraryValue | undefined {
   for (const method in READERS) {
     const found = Object.hasOwn(prototype, method) ? READERS[method]!(value) : undefined

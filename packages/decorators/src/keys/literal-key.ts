@@ -1,35 +1,36 @@
 /**
- * The fast path of `argument-key.ts`, for what most calls pass: small trees of object literals, arrays and primitives. It writes
- * the same text as the general encoder, and gives up on everything else, such as symbols, holes and hidden properties.
+ * The fast path for `argument-key.ts`, which handles small trees of object literals, arrays, and primitives. It
+ * produces the same output as the general encoder, and falls back to it for anything else, such as symbols, sparse
+ * arrays, and non-enumerable properties.
  */
 
 /** An object or array among the arguments, and a shallow copy of it. */
 export type Copy = readonly [original: object, copy: object]
 
-/** Far below the limits of the general encoder, which so decides on all that is large or circular. */
+/** These limits are far below the general encoder's, so large or circular structures always fall back to it. */
 const MAX_OBJECTS = 64
 const MAX_WIDTH = 64
 const MAX_STRING_LENGTH = 512
 
-/** What `JSON.stringify` may escape. */
+/** Matches the characters that `JSON.stringify` may escape. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: JSON escapes them
 const ESCAPED = /["\\\x00-\x1f\ud800-\udfff]/
 
-/** Names of properties that were written lately, in quotes and with their colon. A program passes the same few again and again. */
+/** Caches encoded property names (`"name":`), because applications pass the same few names repeatedly. */
 const labels = new Map<string, string>()
 const MAX_LABELS = 500
 const MAX_LABEL_LENGTH = 64
 
-/** The state of writing one list. */
+/** The traversal state while encoding one argument list. */
 interface Walk {
   objects: number
   readonly copies: Copy[] | undefined
 }
 
 /**
- * Returns the values separated by commas, or `undefined` if the general encoder is needed.
+ * Encodes values as a comma-separated list, or returns `undefined` if the general encoder is needed.
  *
- * @param copies - receives the objects as they are now, which spares a `Snapshot` its own walk
+ * @param copies - Receives a shallow copy of each object, so that `Snapshot` doesn't need a second traversal.
  */
 export function encodeLiterals(values: readonly unknown[], copies?: Copy[]): string | undefined {
   return encodeItems(values, { objects: 0, copies }, true)
@@ -56,7 +57,8 @@ function encodeValue(value: unknown, walk: Walk, isArgument: boolean): string | 
 }
 
 function encodeArray(array: readonly unknown[], walk: Walk): string | undefined {
-  // Its keys are the indices and `length`. Another key could make up for a hole, so each index is asked for.
+  // A dense array's only keys are its indices and `length`. An extra property could offset a hole in that count, so
+  // each index is checked too.
   if (array.length > MAX_WIDTH || Reflect.ownKeys(array).length !== array.length + 1) return undefined
   for (let index = 0; index < array.length; index++) {
     if (!Object.prototype.propertyIsEnumerable.call(array, index)) return undefined
@@ -69,7 +71,7 @@ function encodeArray(array: readonly unknown[], walk: Walk): string | undefined 
 
 function encodeObject(object: object, walk: Walk, isArgument: boolean): string | undefined {
   const names = Object.keys(object)
-  // Together these two are faster than `Reflect.ownKeys`.
+  // Calling both `getOwnPropertyNames` and `getOwnPropertySymbols` is faster than calling `Reflect.ownKeys`.
   if (names.length > MAX_WIDTH || Object.getOwnPropertyNames(object).length !== names.length) return undefined
   if (Object.getOwnPropertySymbols(object).length > 0) return undefined
   if (Object.prototype.toString.call(object) !== '[object Object]') return undefined

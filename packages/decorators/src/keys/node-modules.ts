@@ -1,4 +1,7 @@
-/** Modules of Node, where the runtime has them. They are not imported, so that browsers can load this package. */
+/**
+ * Loads Node.js built-in modules if they're available. Static imports would prevent this package from loading in
+ * browsers.
+ */
 import type { createHash } from 'node:crypto'
 import type { readFileSync, statSync } from 'node:fs'
 import type { dirname, join } from 'node:path'
@@ -13,7 +16,9 @@ interface NodeModules {
   'node:util': { isDeepStrictEqual: typeof isDeepStrictEqual }
 }
 
-/** Node has `getBuiltinModule` from 20.16 on. */
+/**
+ * Returns a built-in module, or `undefined` if the runtime lacks `process.getBuiltinModule` (added in Node.js 20.16).
+ */
 export function nodeModule<N extends keyof NodeModules>(name: N): NodeModules[N] | undefined {
   const { process: host } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } }
   return host?.getBuiltinModule?.(name) as NodeModules[N] | undefined

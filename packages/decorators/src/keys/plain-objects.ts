@@ -1,21 +1,21 @@
-/** Which objects hold nothing but their properties, so that these can identify and rebuild them. */
+/** Detects objects that are fully described by their properties, and so can be encoded in keys and copied. */
 import { privateStateOf } from '@mtaio/core/engine'
 
-/** Whether it was made by `{}` or `Object.create(null)`, in this realm or in another one, such as a vm context. */
+/** Whether a value was created by `{}` or `Object.create(null)`, even in another realm, such as a `vm` context. */
 export function isPlainObject(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false
   const prototype: object | null = Object.getPrototypeOf(value)
   if (prototype === null) return true
   if (Object.getPrototypeOf(prototype) !== null) return false
-  // An empty prototype is a faster `Object.create(null)`, such as that of the queries and parameters of Fastify.
+  // Also accept an empty prototype, which Fastify uses for queries and parameters as a faster `Object.create(null)`.
   return Object.hasOwn(prototype, 'isPrototypeOf') || Reflect.ownKeys(prototype).length === 0
 }
 
 const verdicts = new WeakMap<object, boolean>()
 
 /**
- * Whether the class of a prototype, or one above it, is native or may have private fields. A doubt counts, because
- * instances that differ only in such fields would share a key, and get each other's results.
+ * Whether a prototype's class, or any base class, is native or may have private fields. It returns `true` when in
+ * doubt, because instances that differ only in private state would share a key and get each other's results.
  */
 export function mayHideState(prototype: object): boolean {
   let verdict = verdicts.get(prototype)
@@ -37,7 +37,9 @@ export function hiddenKeysOf(value: object): (string | symbol)[] {
   return Reflect.ownKeys(value).filter((name) => !Object.prototype.propertyIsEnumerable.call(value, name))
 }
 
-/** Gives a copy, which spreading has made, those properties of the original that are not enumerable and that it lacks. */
+/**
+ * Adds the original's non-enumerable properties to a copy made with spread syntax, unless the copy already has them.
+ */
 export function withHiddenOf<C extends object>(original: object, copy: C): C {
   for (const name of hiddenKeysOf(original)) {
     if (!Object.hasOwn(copy, name)) Object.defineProperty(copy, name, Object.getOwnPropertyDescriptor(original, name)!)
@@ -45,7 +47,7 @@ export function withHiddenOf<C extends object>(original: object, copy: C): C {
   return copy
 }
 
-/** Returns the symbols that name enumerable properties, as Sequelize's operators do. */
+/** Returns an object's enumerable symbol keys, such as Sequelize operators. */
 export function symbolsOf(value: object): symbol[] {
   return Object.getOwnPropertySymbols(value).filter((symbol) =>
     Object.prototype.propertyIsEnumerable.call(value, symbol),

@@ -1,8 +1,10 @@
-/** SHA-256 (FIPS 180-4), synchronous and for every runtime: WebCrypto's is asynchronous, and a key is needed at once. */
+/**
+ * A synchronous SHA-256 (FIPS 180-4) for all runtimes. Web Crypto is asynchronous, so it can't be used to compute keys.
+ */
 import { nodeModule } from './node-modules.js'
 
-// The first 32 bits of the fractional parts of the cube roots of the first 64 primes, and of the square roots of the
-// first 8. A double holds at least 17 bits more than these need, so that every engine computes the same.
+// SHA-256's constants are the first 32 fractional bits of the cube roots of the first 64 primes and the square roots of
+// the first 8. A double has at least 17 bits to spare, so every engine computes the same values.
 const ROUND_CONSTANTS: number[] = []
 const INITIAL_HASH: number[] = []
 const fraction = (root: number) => (root % 1) * 2 ** 32
@@ -12,15 +14,15 @@ for (let candidate = 2, primes: number[] = []; primes.length < 64; candidate++) 
   ROUND_CONSTANTS.push(fraction(candidate ** (1 / 3)) | 0)
 }
 
-/** Returns the digest of the text's UTF-8 as 64 hexadecimal digits. */
+/** Returns the SHA-256 of the UTF-8 encoded text, as 64 hexadecimal digits. */
 export function sha256(text: string): string {
   return nodeModule('node:crypto')?.createHash('sha256').update(text).digest('hex') ?? portableSha256(text)
 }
 
-/** The same for runtimes without `node:crypto`. */
+/** A pure JavaScript SHA-256 for runtimes without `node:crypto`. */
 export function portableSha256(text: string): string {
   const content = new TextEncoder().encode(text)
-  // A one bit, zeros, and the length in bits fill the last block of 64 bytes.
+  // Pad to a multiple of 64 bytes with a 1 bit, zeros, and the message length in bits.
   const padded = new Uint8Array((((content.length + 8) >> 6) + 1) << 6)
   padded.set(content)
   padded[content.length] = 0x80

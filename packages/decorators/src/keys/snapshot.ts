@@ -1,11 +1,11 @@
-/** Arguments as they were when a function was called, for a caller that changes them while the cache is read. */
+/** Captures a call's arguments, so they can be restored if the caller mutates them during the cache lookup. */
 
 import { builtInNameOf } from './built-in-values.js'
 import { isSignal } from './call.js'
 import type { Copy } from './literal-key.js'
 import { hiddenKeysOf, isPlainObject, mayHideState } from './plain-objects.js'
 
-/** How one kind of object is taken apart, one level deep, and made again. */
+/** Describes how to split one kind of object into its immediate contents, and how to rebuild it from them. */
 interface Kind<V = any> {
   partsOf(value: V): unknown[]
   rebuild(parts: any[], like: V): V
@@ -30,7 +30,7 @@ const PROPERTIES: Kind<Record<PropertyKey, unknown>> = {
     return copy
   },
 }
-/** Unlike the dates of other libraries, these are changed in place. */
+/** Moment dates need to be captured because, unlike those of other date libraries, they're mutable. */
 const MOMENT: Kind = {
   partsOf: (moment) => [moment.valueOf()],
   rebuild: ([time], like) => like.clone().add(time - like.valueOf(), 'ms'),
@@ -43,18 +43,25 @@ const BUILT_IN = new Map<string | undefined, Kind>([
   ['URLSearchParams', { partsOf: (query) => [`${query}`], rebuild: ([text]) => new URLSearchParams(text) }],
 ])
 
-/** How many parts are saved. Arguments that make up the key have been walked for it already. */
+/**
+ * The maximum number of values in a snapshot. It can be high because computing the key has already traversed these
+ * arguments.
+ */
 const MAX_PARTS = 1_000_000
-/** Where `key` picks what counts, the arguments may be whole requests, and every hit would pay for walking them. */
+/**
+ * The snapshot limit for functions with a `key` option. It's low because their arguments may be entire requests, which
+ * every hit would have to traverse.
+ */
 const MAX_FOREIGN_PARTS = 256
 
 export class Snapshot {
   readonly #saved = new Map<object, { readonly kind: Kind; readonly parts: unknown[] }>()
 
   /**
-   * Saves the objects among the arguments, the outer ones first. What it cannot take apart is left as it is.
+   * Captures the objects in the arguments, breadth first. Unsupported objects are skipped.
    *
-   * @param areForeign - whether they may hold anything, such as connections. Then only data is saved, and no getter runs.
+   * @param areForeign - Whether the arguments may contain arbitrary objects, such as connections. If so, only plain
+   *   data is captured and getters aren't called.
    */
   static take(args: readonly unknown[], areForeign: boolean): Snapshot {
     const snapshot = new Snapshot()
@@ -73,7 +80,7 @@ export class Snapshot {
     return snapshot
   }
 
-  /** Returns the snapshot of the moment at which the copies were made. */
+  /** Builds a snapshot from the shallow copies that were made while encoding the key. */
   static ofCopies(copies: readonly Copy[]): Snapshot {
     const snapshot = new Snapshot()
     for (const [original, copy] of copies) {
@@ -84,10 +91,10 @@ export class Snapshot {
   }
 
   /**
-   * Returns the arguments as they were. Objects that have not changed are the originals, because a function may compare
-   * them with a constant.
+   * Returns the arguments as they were when captured. Unchanged objects keep their identity, because the function may
+   * compare them to a constant.
    *
-   * @param copiesAll - whether those are copied, too
+   * @param copiesAll - Whether to copy unchanged objects too.
    */
   restore(args: readonly unknown[], copiesAll: boolean): unknown[] {
     const restored = new Map<object, object>()
@@ -95,7 +102,7 @@ export class Snapshot {
       if (!isObject(value)) return value
       const saved = this.#saved.get(value)
       if (saved === undefined || restored.has(value)) return restored.get(value) ?? value
-      // A cycle ends at the original.
+      // Register the object before recursing, so that a circular reference resolves to the original.
       restored.set(value, value)
       const parts = saved.parts.map(restore)
       if (copiesAll || !areSame(parts, saved.kind.partsOf(value))) restored.set(value, saved.kind.rebuild(parts, value))

@@ -1,30 +1,37 @@
 /**
- * Fingerprints for results whose key has a name that a minifier chose. The next build may give that name to another function.
+ * Computes fingerprints for results whose key contains a minified name, because the next build may give that name to a
+ * different function.
  *
- * The source of the function does not tell them apart: `async t=>n(t)` is another function wherever `n` is. So such a result
- * belongs to the build, which is known by the contents of the scripts that were running when the function was wrapped. Where
- * these cannot be read, it belongs to this process.
+ * A function's source isn't enough to identify it: what `async t=>n(t)` does depends on `n`. The fingerprint therefore
+ * identifies the build, by hashing the scripts that were on the stack when the function was wrapped. If they can't be
+ * read, it identifies the process.
  *
- * The fingerprint is stored beside the result and not in the key, so a deletion reaches the results of every build.
+ * The fingerprint is stored with the result instead of in the key, so deleting the key invalidates the result for every
+ * build.
  */
 import { bareCodeOf } from '@mtaio/core/engine'
 import { nodeModule } from '../keys/node-modules.js'
 import { sha256 } from '../keys/sha256.js'
 
-/** 64 bits. Only the few builds that share a cache at one time must differ. */
+/** The length in hex digits. 64 bits is enough to distinguish the few builds that share a cache at any time. */
 const FINGERPRINT_LENGTH = 16
-/** Enough frames to get from here to the code that calls `withCache` through helpers of its own. */
+/**
+ * Enough stack frames to reach the application code, even if it calls `withCache` through its own wrapper functions.
+ */
 const STACK_FRAMES = 16
 
 export interface Fingerprint {
   readonly text: string
-  /** Whether the build is not known, so that no other process shares the results. */
+  /**
+   * Whether the fingerprint is specific to this process because the build couldn't be identified. Other processes can't
+   * use its results.
+   */
   readonly isOfProcess: boolean
 }
 
 /**
- * Whether a minifier may have chosen the name of a function or class. Minifiers need up to three characters. People choose
- * names of three, too, such as `get`: those are told by the space before the body.
+ * Whether a function or class name looks minified, meaning that it has at most three characters. Real names such as
+ * `get` can have three too, so those only count if the source also lacks whitespace before the body.
  */
 export function hasMinifiedName(named: object): boolean {
   let verdict = verdicts.get(named)
@@ -42,12 +49,15 @@ function hasSpaceBeforeBody(source: string): boolean {
   return pattern.test(source) || pattern.test(bareCodeOf(source))
 }
 
-/** The build that wraps a function. It is made when that happens, and reads the scripts when it is first asked. */
+/**
+ * Identifies the application build that wrapped a function. It captures the stack at that point, and reads the script
+ * files lazily.
+ */
 export class Build {
-  /** Those on the stack, the innermost first. */
+  /** The scripts that were on the stack when the function was wrapped, innermost first. */
   readonly scripts = runningScripts()
   readonly #loadedAt = Date.now()
-  /** By function or class. `undefined`: it is in none of the scripts. */
+  /** The build digest for each function or class, or `undefined` if its source wasn't found in the scripts. */
   readonly #digests = new WeakMap<object, string | undefined>()
 
   /** Returns the fingerprint of a function or class with a minified name. */
@@ -57,8 +67,8 @@ export class Build {
   }
 
   /**
-   * Returns the fingerprint of an argument's class with a minified name. One from another script, such as that of dayjs, is
-   * known by its source: it was minified once, and not with each build.
+   * Returns the fingerprint for an argument's class that has a minified name. A class from another script, such as
+   * Day.js, is identified by its source alone, because it isn't minified again with each build.
    */
   fingerprintOfArgument(named: object): string {
     return this.#digestOf(named) ?? digestOfSource(named)
@@ -79,7 +89,7 @@ export class Build {
         const path = script.startsWith('file:') ? new URL(script) : script
         const content = files.readFileSync(path)
         const { ctimeMs } = files.statSync(path)
-        // A deployment has replaced the file, and this process still runs the old one.
+        // A deployment has replaced the file, so it no longer matches the code that this process is running.
         if (Math.floor(ctimeMs) > this.#loadedAt) return undefined
         const version = `${ctimeMs} ${content.length} ${script}`
         const digest = scriptDigests.get(version) ?? crypto.createHash('sha256').update(content).digest('hex')
@@ -89,7 +99,7 @@ export class Build {
       }
       return hasSource ? shortDigest([...digests.sort(), source].join()) : undefined
     } catch {
-      // The file is gone, or the runtime denies reading it.
+      // The script was deleted, or the runtime doesn't allow reading it.
       return undefined
     }
   }
@@ -99,7 +109,7 @@ const verdicts = new WeakMap<object, boolean>()
 const scriptDigests = new Map<string, string>()
 const sourceDigests = new WeakMap<object, string>()
 
-/** Returns the paths and file URLs of the scripts on the stack. Only V8 and Bun tell them. */
+/** Returns the paths and file URLs of the scripts on the stack. Only V8 and Bun expose them. */
 function runningScripts(): string[] {
   if (nodeModule('node:fs') === undefined) return []
   const { prepareStackTrace, stackTraceLimit } = Error
@@ -111,7 +121,7 @@ function runningScripts(): string[] {
       ? [...new Set<string>(names)].filter((name) => /^(file:|[/\\]|\w:[/\\])/.test(name))
       : []
   } catch {
-    // `Error` is frozen.
+    // The stack can't be inspected if `Error` is frozen.
     return []
   } finally {
     Reflect.set(Error, 'prepareStackTrace', prepareStackTrace)
@@ -121,7 +131,10 @@ function runningScripts(): string[] {
 
 let idOfProcess: string | undefined
 
-/** Drawn on first use: Cloudflare Workers allow no random number at module scope. */
+/**
+ * Returns a random ID for this process. It's generated lazily because Cloudflare Workers don't allow random numbers at
+ * module scope.
+ */
 function processId(): string {
   idOfProcess ??= shortDigest(`${Math.random()} ${Math.random()} ${Date.now()}`)
   return idOfProcess

@@ -1,9 +1,10 @@
 /**
- * Which function a result comes from. Two services that share a cache may each have a `findById`, and so the same keys.
+ * Identifies the function that produced a result. Two services that share a cache may each have a `findById`, which
+ * gives them the same keys.
  *
- * The origin is a digest of the function's source and of the name of the package that wraps it, so it outlasts deployments
- * that leave the function alone. It is stored in the result's fingerprint and not in the key: `invalidate` and `cacheEvict` of
- * any release and any version of the function then remove the result that all the others read.
+ * The _origin_ is a hash of the function's source and the name of the package that wraps it, so it survives deployments
+ * that don't change the function. It's stored in the result's fingerprint instead of the key, so `invalidate` and
+ * `cacheEvict` work across versions of the function and of mtaio.
  */
 
 import { nodeModule } from '../keys/node-modules.js'
@@ -11,12 +12,14 @@ import { shortDigest, sourceOf } from './fingerprint.js'
 
 const OWN_PACKAGE = '@mtaio/decorators'
 
-/** By folder. It has as many items as there are folders above the scripts that wrap functions. */
+/** Caches package names by directory. It only grows with the ancestor directories of scripts that wrap functions. */
 const packageNames = new Map<string, string | undefined>()
 
 /**
- * @param code - the function, and the class that a method is called on
- * @param scripts - those that were running when the function was wrapped, the innermost first
+ * Hashes a function's source together with the name of the package that wrapped it.
+ *
+ * @param code - The function and, for a method, the class that it's called on.
+ * @param scripts - The scripts that were on the stack when the function was wrapped, innermost first.
  */
 export function originOf(code: readonly object[], scripts: readonly string[]): string {
   return shortDigest(JSON.stringify([packageOf(scripts), ...code.map(sourceOf)]))
@@ -26,7 +29,7 @@ export function originOf(code: readonly object[], scripts: readonly string[]): s
 function packageOf(scripts: readonly string[]): string | undefined {
   const [path, url] = [nodeModule('node:path'), nodeModule('node:url')]
   if (path === undefined || url === undefined || !mayReadFiles()) return undefined
-  // Libraries on the stack, such as tslib, only apply the decorator.
+  // Skip libraries on the stack, such as tslib, which only apply the decorator on the application's behalf.
   for (const script of scripts.filter((each) => !/[/\\]node_modules[/\\]/.test(each))) {
     const name = packageNameAt(path.dirname(script.startsWith('file:') ? url.fileURLToPath(script) : script))
     if (name !== OWN_PACKAGE) return name
@@ -48,12 +51,12 @@ function nameIn(folder: string): string | undefined {
     const manifest = nodeModule('node:fs')!.readFileSync(nodeModule('node:path')!.join(folder, 'package.json'), 'utf8')
     return (JSON.parse(manifest) as { name?: string }).name
   } catch {
-    // There is no such file, or the runtime denies reading it.
+    // The directory has no readable `package.json`.
     return undefined
   }
 }
 
-/** Deno would stop and ask the user. */
+/** Checks Deno's read permission first, because reading without it would block on a permission prompt. */
 function mayReadFiles(): boolean {
   type Permissions = { querySync?(asked: { name: string }): { state: string } }
   const { Deno } = globalThis as { Deno?: { permissions?: Permissions } }

@@ -97,8 +97,9 @@ export class Schedule {
   }
 
   /**
-   * Records the start of a poll. @param isConnected - If `false`, reads don't wait for the poll, because connecting
-   * takes several round trips.
+   * Records the start of a poll.
+   *
+   * @param isConnected - If `false`, reads don't wait for the poll, because connecting takes several round trips.
    */
   begin(isConnected: boolean): Attempt {
     const began = this.now()
@@ -107,8 +108,10 @@ export class Schedule {
   }
 
   /**
-   * Records a successful poll. @param ageOfOther - If the attempt relied on another process's poll, how many
-   * milliseconds earlier that poll started.
+   * Records a successful poll.
+   *
+   * @param ageOfOther - If the attempt relied on another process's poll, how many milliseconds earlier that poll
+   *   started.
    */
   succeed({ began, checksCatalog, expectedEnd, epoch }: Attempt, ageOfOther: number | undefined): void {
     const now = this.now()
