@@ -138,7 +138,7 @@ describe.runIf(requireRedis())('a server with passwords', () => {
       [() => Promise.reject(new Error('the vault is sealed')), /^PASSWORD: .*the vault is sealed/],
       [() => Promise.reject(), /^PASSWORD: /],
       [() => 7, /^PASSWORD: .*it returned number/],
-      [() => new Promise(() => undefined), /^TIMEOUT: .*`password` has not returned/],
+      [() => new Promise(() => undefined), /^TIMEOUT: .*`password` function has not returned/],
     ] as const
     for (const [password, message] of failures) {
       expect(await failure(['127.0.0.1', port], { password: password as never })).toMatch(message)

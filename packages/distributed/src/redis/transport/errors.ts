@@ -164,7 +164,7 @@ export function loginError({ id, username, password }: NodeAddress, reply: Reply
   if (error.code !== 'WRONGPASS' || !(lacksPassword || typeof password === 'function')) return error
   const way = lacksPassword
     ? 'refused a user name without a password: if the text before the @ is the password, a colon is missing: write redis://:password@host; otherwise pass `password`'
-    : 'refused what the function `password` returned: check the user name, and that the function returns a token that has not expired'
+    : 'rejected the value returned by the `password` function: check the user name, and that the function returns a token that has not expired'
   return new CacheConnectionError(`${id} ${way} (it answered: ${reply.message})`, { node: id, code: error.code })
 }
 

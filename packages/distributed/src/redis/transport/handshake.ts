@@ -51,7 +51,7 @@ export class PasswordCall {
       throw new TypeError(`it returned ${secret && typeof secret}`)
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause)
-      const text = `cannot connect to ${node}: the function \`password\` failed: ${reason}`
+      const text = `cannot connect to ${node}: the \`password\` function failed: ${reason}`
       throw new CacheConnectionError(text, { node, cause, code: 'PASSWORD' })
     }
   }

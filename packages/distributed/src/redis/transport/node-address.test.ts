@@ -29,15 +29,15 @@ describe('a node URL', () => {
   })
 
   it.each([
-    ['redis://:hunter2@h/x', /no number/],
-    ['redis://:hunter2@h/1/2', /no number/],
+    ['redis://:hunter2@h/x', /not a number/],
+    ['redis://:hunter2@h/1/2', /not a number/],
     ['redis://:hunter2@h?family=5', /0, 4 or 6/],
     ['redis://h?password=hunter2', /options are db, family/],
     ['redis+sentinel://:hunter2@h', /name the master/],
     ['redis+sentinel://h/m?sentinelPassword=a&hunter2', /unknown option/],
     ['redis+sentinel://h/m?sentinelPassword=hunter2@x', /%40/],
     ['h:6380,password=hunter2,ssl=True', /rediss:/],
-    ['u:hunter2,x@h:1', /no node/],
+    ['u:hunter2,x@h:1', /not a valid node/],
     ['https://:hunter2@h', /write redis:/],
     ['https://eu1-example.upstash.io', /Upstash .* rediss:\/\/default:password@/],
   ])('%j is refused with the way out, and without its password', (url, way) => {
@@ -53,7 +53,7 @@ describe('a node URL', () => {
     [['h', 6379, 'hunter2']],
     ['redis-cli -h h -a hunter2'],
   ])('%j is refused without the password that is in the wrong place', (node) => {
-    expect(() => parseNodes(node)).toThrow(/is no (host|node)/)
+    expect(() => parseNodes(node)).toThrow(/is not a valid (host|node)/)
     expect(() => parseNodes(node)).not.toThrow(/hunter2/)
   })
 })

@@ -181,7 +181,7 @@ export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress
   }
   // An invalid node may still contain a password.
   const what = isRecord(input) ? `an object with ${Object.keys(input)}` : quoted(withoutCredentials(input))
-  throw new CacheConfigError(`${what} is no node: ${FORMS}`)
+  throw new CacheConfigError(`${what} is not a valid node: ${FORMS}`)
 }
 
 /** Whether an object has one of the shapes that `parseNode` takes. */
@@ -213,7 +213,7 @@ export function parseNodes(input: unknown, shared: Credentials = {}): readonly N
   const ids = nodes.map(({ id }) => id)
   const twice = ids.find((id, i) => ids.indexOf(id) < i)
   if (twice !== undefined) {
-    const message = `nodes names ${twice} twice, and two copies on one node are no replicas; give different clients ids of their own: { id, client }`
+    const message = `nodes names ${twice} twice: remove the duplicate, or if these are different clients, give each a unique id: { id, client }`
     throw new CacheConfigError(message, { node: twice })
   }
   return nodes
@@ -231,15 +231,15 @@ function nameOf(client: RedisClient): string | undefined {
 
 function clientAddress(id: unknown, client: unknown): NodeAddress {
   if (!isRedisClient(client)) {
-    throw new CacheConfigError(`${quoted(client)} is no client of node-redis, ioredis or iovalkey`)
+    throw new CacheConfigError(`${quoted(client)} is not a node-redis, ioredis, or iovalkey client`)
   }
   const { scaleReads = 'master' } = (client as ClientTraits).options ?? {}
   if (keyPrefixOf(client).includes('\ufffd')) {
-    throw new CacheConfigError('the keyPrefix of this client is no UTF-8 text: pass a client without it')
+    throw new CacheConfigError('the keyPrefix of this client is not valid UTF-8: pass a client without it')
   }
   if (scaleReads !== 'master') {
     throw new CacheConfigError(
-      'this client has `scaleReads`, and replicas still return what was deleted: pass one without it',
+      'this client has `scaleReads`, so it could read deleted entries from lagging replicas: pass a client without it',
     )
   }
   if (typeof id !== 'string' || id === '') {
@@ -253,7 +253,7 @@ function urlAddress(input: string, shared: Credentials): NodeAddress {
   const first = hosts[0]!
   if (!isTls && shared.tls) {
     const node = `${first.host}:${first.port}`
-    const message = `the node URL for ${node} says plain text beside the option \`tls\`: write rediss://, or leave out \`tls\``
+    const message = `the node URL for ${node} specifies an unencrypted connection, but the \`tls\` option is set: write rediss://, or leave out \`tls\``
     throw new CacheConfigError(message, { node })
   }
   const settings = { ...rest, tls: isTls ? shared.tls || true : undefined }
@@ -264,7 +264,7 @@ function urlAddress(input: string, shared: Credentials): NodeAddress {
 function sentinelAddress(options: SentinelOptions, shared: Credentials): NodeAddress {
   const { sentinels, name, sentinelUsername, sentinelPassword, ...settings } = options
   if (typeof name !== 'string' || name === '')
-    throw invalid('name', 'the name by which Sentinels know the master', name)
+    throw invalid('name', 'the master name from the Sentinel configuration', name)
   if (!Array.isArray(sentinels) || sentinels.length === 0 || !sentinels.every(isRecord)) {
     throw new CacheConfigError(`the sentinels of ${name} must be a non-empty array of { host, port }`)
   }
@@ -302,7 +302,7 @@ function addressOf(own: NodeOptions, shared: Credentials): NodeAddress {
   check('id', id, 'string')
   check('username', username, 'string')
   check('password', password, 'string', 'function')
-  check('option tls', tls, 'boolean', 'object')
+  check('tls option', tls, 'boolean', 'object')
   if (db !== undefined && !(Number.isSafeInteger(db) && db >= 0)) throw invalid(`the db of ${id}`, '0, 1, 2, …', db)
   if (family !== undefined && ![0, 4, 6].includes(family)) throw invalid(`the family of ${id}`, '0, 4 or 6', family)
   const secure = tls === true ? {} : tls || undefined
@@ -325,7 +325,7 @@ export function checkTls(tls: SecureContextOptions): void {
   try {
     builtin('node:tls').createSecureContext(tls)
   } catch (cause) {
-    const text = `tls cannot be used: ${(cause as Error).message}; key, cert and ca have to be PEM, and key and cert a pair`
+    const text = `tls cannot be used: ${(cause as Error).message}; key, cert, and ca must be in PEM format, and key must match cert`
     throw new CacheConfigError(text, { cause })
   }
 }
@@ -340,5 +340,5 @@ function hostOf(host: unknown): string {
       return new URL(`http://${bare.includes(':') ? `[${bare}]` : bare}`).hostname.replace(/\.$/, '')
     } catch {}
   }
-  throw new CacheConfigError(`${quoted(withoutCredentials(host))} is no host: ${FORMS}`)
+  throw new CacheConfigError(`${quoted(withoutCredentials(host))} is not a valid host: ${FORMS}`)
 }

@@ -211,7 +211,7 @@ export class RespConnection {
 
   /** Calls the user's `password` function. If that function fails, closes the connection and returns `undefined`. */
   private async askFor(password: () => unknown): Promise<string | undefined> {
-    this.obstacle = 'the function `password` has not returned yet'
+    this.obstacle = 'the `password` function has not returned yet'
     this.passwordCall = PasswordCall.of(password)
     const result = await this.passwordCall.passwordFor(this.address.id).catch((error: CacheError) => error)
     this.passwordCall = undefined

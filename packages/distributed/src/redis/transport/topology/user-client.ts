@@ -35,7 +35,7 @@ export class UserClient implements Topology {
     })
     const onLost = (): void => {
       this.isConnected = false
-      context.onChanged(changedError(context.node, 'has lost the connection of your client'))
+      context.onChanged(changedError(context.node, 'was disconnected from your client'))
     }
     this.stopListening = [
       listenTo(client, ['ready'], () => this.connected()),
@@ -75,7 +75,7 @@ export class UserClient implements Topology {
   private connected(): void {
     this.isConnected = true
     this.connectionCount++
-    this.context.onChanged(changedError(this.context.node, 'has a new connection of your client'))
+    this.context.onChanged(changedError(this.context.node, 'has a new connection from your client'))
     this.context.onConnected()
   }
 }

@@ -172,7 +172,7 @@ export class UserCluster implements Topology {
     masters.delete(undefined)
     this.knownMasters = [...masters].sort().join()
     if (this.knownMasters === before) return
-    this.context.onChanged(changedError(this.context.node, 'has other masters'))
+    this.context.onChanged(changedError(this.context.node, 'has a new set of masters'))
     if (before !== '') this.context.onConnected()
   }
 }
