@@ -171,7 +171,7 @@ describe.each(conventions)('$name', ({ run, isLegacy }) => {
     for (const own of [cache, cache, other]) await new Service(own).find!('7')
     expect(calls).toEqual(['7', '7'])
     expect([keys(), [...other.sync.keys()]]).toEqual([['Service.find:7'], ['Service.find:7']])
-    await expect(new Service().find!('7')).rejects.toThrow(/the cache of find\(\) returned none/)
+    await expect(new Service().find!('7')).rejects.toThrow(/the cache callback for find\(\) did not return a cache/)
   })
 
   it('works when a method is taken off its instance', async () => {
@@ -437,6 +437,8 @@ describe('a method and its override that other decorators hide, under standard d
 
   it('are refused where other processes share the cache', async () => {
     const { Admins } = load(shared())
-    await expect(new Admins().find!()).rejects.toThrow(/which class declares find\(\) is not known.*put them below/)
+    await expect(new Admins().find!()).rejects.toThrow(
+      /other decorators hide which class declares find\(\).*put them below/,
+    )
   })
 })

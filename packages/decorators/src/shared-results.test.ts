@@ -41,7 +41,7 @@ describe.each(conventions)('$name', ({ run, isLegacy }) => {
     expect(await play(me(), calls)).toEqual(['Ada', 'Ada', 'Ada', 'Ada'])
     expect(warnings).toEqual([
       `instances of Session${classes} share the results of me(): ` +
-        'pass `keyThis` to tell them apart, or `keyThis: null` if sharing is meant',
+        'pass `keyThis` to tell them apart, or `keyThis: null` to allow sharing',
     ])
   })
 

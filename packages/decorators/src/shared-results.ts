@@ -37,7 +37,7 @@ export class SharingWarning {
     const name: unknown = self.constructor?.name
     const owner = typeof name === 'string' && name !== '' ? name : 'a class'
     const text = `instances of ${owner} share the results of ${String(member ?? original.name)}()`
-    warn(text, `${text}: pass \`keyThis\` to tell them apart, or \`keyThis: null\` if sharing is meant`)
+    warn(text, `${text}: pass \`keyThis\` to tell them apart, or \`keyThis: null\` to allow sharing`)
     return true
   }
 

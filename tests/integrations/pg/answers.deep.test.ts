@@ -342,7 +342,7 @@ describe.runIf(HAS_POSTGRES)('cacheQueries', () => {
     const { db, cache } = await (await postgres.open()).follow()
     expect(() => cacheQueries(cache as never, pg)).toThrow('the awaited result of followPostgres')
     for (const wrong of [undefined, new pg.Pool(), { ...pg, utils: undefined }, { ...pg, Client: class {} }]) {
-      expect(() => cacheQueries(db, wrong)).toThrow('pg, in version 8.16 or later')
+      expect(() => cacheQueries(db, wrong)).toThrow('pg module, version 8.16 or later')
     }
     for (const options of [
       { ttl: 0 },

@@ -156,7 +156,9 @@ describe.runIf(HAS_POSTGRES)('a session', () => {
     )
     await db.sync()
     expect(await database.value('select is_called from witness')).toBe(false)
-    expect(errors).toMatchObject([{ message: expect.stringContaining('follow with the role of the readers') }])
+    expect(errors).toMatchObject([
+      { message: expect.stringContaining('use the same role for the follower and the pool') },
+    ])
   })
 
   it('cannot make the analysis use an operator of its path', async () => {

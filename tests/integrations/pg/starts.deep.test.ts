@@ -215,12 +215,12 @@ describe('cachedDriver refuses', () => {
   it.each<[unknown, string]>([
     [undefined, 'must be an object'],
     [null, 'options'],
-    [{}, 'one of the options connectionString and connection'],
+    [{}, 'exactly one of the connectionString and connection options'],
     [connectionString, 'options'],
-    [{ connectionString, connection: {} }, 'one of the options connectionString and connection'],
+    [{ connectionString, connection: {} }, 'exactly one of the connectionString and connection options'],
     [{ connectionString: new URL(connectionString) }, 'must be a string'],
-    [{ connection: connectionString }, 'a config of pg'],
-    [{ connectionString, cache: new Map() }, 'a cache of mtaio'],
+    [{ connection: connectionString }, 'a pg client config'],
+    [{ connectionString, cache: new Map() }, 'an mtaio cache'],
     [{ connectionString, tables: [] }, 'tables'],
     [{ connectionString, tables: { users: [] } }, 'tables'],
     [{ connectionString, tables: ['a.b.c'] }, "'schema.table'"],
@@ -238,7 +238,7 @@ describe('cachedDriver refuses', () => {
   })
 
   it('anything but the module pg', () => {
-    expect(() => cachedDriver(pg.Pool, { connectionString })).toThrow('must be the module pg')
+    expect(() => cachedDriver(pg.Pool, { connectionString })).toThrow('must be the pg module')
   })
 
   it('no address that is undefined, as in a build without its variable', async () => {

@@ -122,10 +122,11 @@ const DEFAULTS = {
 const CHECKS: OptionChecks<typeof DEFAULTS> = {
   ...RESULT_CHECKS,
   connectionString: (value, name) => validUnquoted(typeof value === 'string', name, 'a string', value),
-  connection: (value, name) => validUnquoted(isRecord(value), name, 'a config of pg, such as { host, user }', value),
+  connection: (value, name) =>
+    validUnquoted(isRecord(value), name, 'a pg client config, such as { host, user }', value),
   cache(value, name) {
     const isCache = findNamespace(value) !== undefined && describeCache(value) !== undefined
-    return validUnquoted(isCache, name, 'a cache of mtaio, or a namespace of one', value)
+    return validUnquoted(isCache, name, 'an mtaio cache or namespace', value)
   },
   tables(value, name) {
     valid(Array.isArray(value) && value.length > 0 && value.every(isText), name, "names, such as ['posts']", value)
@@ -163,7 +164,7 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
   // defaults, as it does for the application's pool.
   const hasAddress = config !== undefined || 'connectionString' in options || 'connection' in options
   if (!hasAddress || (config !== undefined && connectionString !== undefined)) {
-    throw new CacheConfigError('cachedDriver needs one of the options connectionString and connection')
+    throw new CacheConfigError('cachedDriver needs exactly one of the connectionString and connection options')
   }
 
   const problems = new Problems(namespaceOf(cache, 'cachedDriver'))
@@ -219,5 +220,5 @@ function defaultCache(): Cache {
 /** Like `valid`, but omits the value from the error because it may contain a password. */
 function validUnquoted<T>(isValid: boolean, name: string, expected: string, value: T): T {
   if (isValid) return value
-  throw new CacheConfigError(`the option ${name} of cachedDriver must be ${expected}`)
+  throw new CacheConfigError(`the ${name} option of cachedDriver must be ${expected}`)
 }

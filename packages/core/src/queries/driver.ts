@@ -160,7 +160,7 @@ export function checkDriver(pg: PgModule, argument: string): Driver {
   const isJavaScript = typeof driver.Client?.prototype?._handleReadyForQuery === 'function'
   if (isJavaScript && typeof driver.Result === 'function' && typeof driver.utils?.prepareValue === 'function')
     return driver
-  const text = `${argument} must be the module pg, in version ${LEAST_VERSION} or later`
+  const text = `${argument} must be the pg module, version ${LEAST_VERSION} or later`
   throw new CacheConfigError(`${text}, and not pg.native`)
 }
 

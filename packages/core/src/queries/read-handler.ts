@@ -25,7 +25,7 @@ export class ReadHandler implements Handler {
     const call = new QueryCall(args)
     const word = call.firstWord
     if (!WRITES.has(word)) return this.#router.route(call, this.caller)
-    const error = new CacheConfigError(`${this.name} is for reads: send ${word} through the plain pool`)
+    const error = new CacheConfigError(`${this.name} is read-only: send ${word} through the plain pool`)
     return this.connection.refuse(call, error)
   }
 

@@ -58,7 +58,7 @@ export async function checkAnalysis(queries: Queries): Promise<void> {
   }
   const cure =
     code === READ_ONLY_TRANSACTION
-      ? 'Follow and read the primary, and switch default_transaction_read_only off for the follower'
-      : 'If an event trigger refuses DDL, let it pass functions in pg_temp'
+      ? 'Connect the follower and the pool to the primary, and turn default_transaction_read_only off for the follower'
+      : 'If an event trigger rejects DDL, make it allow functions in pg_temp'
   throw new CacheConfigError(`${text}. ${cure}`)
 }

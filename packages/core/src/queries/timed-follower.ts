@@ -85,7 +85,7 @@ export class TimedFollower implements QueryFollower {
     await this.#enqueueCheck()
     const current = this.current()
     if (typeof current === 'string' || current.server === server) return
-    const text = "a connection of cacheQueries does not reach the follower's server and database, so it caches nothing"
+    const text = "a cacheQueries connection does not reach the follower's server and database, so it caches nothing"
     this.problems.report('server', new CacheConfigError(`${text}: give both pools the same address`))
   }
 

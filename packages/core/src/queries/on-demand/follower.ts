@@ -136,7 +136,7 @@ export class OnDemandFollower implements QueryFollower {
     // A previously polled server isn't a configuration error: after a failover, the pool's older connections still use
     // it.
     if (this.#obstacle !== undefined || this.#servers.has(server)) return
-    const text = 'a connection of the pool does not reach the server and database of cachedDriver, so it caches nothing'
+    const text = 'a pool connection does not reach the server and database of cachedDriver, so it caches nothing'
     this.problems.report('server', new CacheConfigError(`${text}: give both the same address`))
   }
 

@@ -99,6 +99,6 @@ export class OwnConnection {
 function notOpened(cause: unknown): CacheConnectionError {
   // If a host has several addresses and all refuse the connection, Node's error has a code but no message.
   const { message, code } = Object(cause)
-  const cure = 'Check that the server runs, and the address and the password in the options of cachedDriver'
+  const cure = 'Check that the server is running, and that the address and the password for cachedDriver are correct'
   return new CacheConnectionError(`${message || code}. ${cure}`, { code: 'POSTGRES_QUERY', cause })
 }
