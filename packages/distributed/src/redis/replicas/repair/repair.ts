@@ -1,6 +1,7 @@
 /**
- * `repair()`: settles the notes, compares all copies of a cache, sends the missing ones, and removes entries from servers where they
- * do not belong. When it resolves, any one server may be stopped. If a server fails, it repairs the others and then rejects.
+ * Implements `repair()`: waits for missed changes to be resolved, compares every entry's replicas, restores missing
+ * copies, and removes entries from servers where they don't belong. Once it resolves, any one server can be stopped. If
+ * a server fails, it repairs the others and then rejects.
  */
 
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
@@ -21,13 +22,16 @@ import { awaitOtherClients, settleNotes } from './settling.js'
 import { slicesOf } from './slices.js'
 import { pauseAfter, scan } from './walk.js'
 
-/** How far a `repair` has come. */
+/** A summary of the work done by a completed `repair()` call. */
 export interface RepairReport {
-  /** Keys that were compared. */
+  /** The number of distinct keys whose replicas were compared. */
   readonly compared: number
-  /** Copies that were missing or out of date and were sent. */
+  /**
+   * The number of copies sent to replicas whose record was missing or outdated. Includes any read repairs that this
+   * client made while `repair()` was running.
+   */
   readonly copied: number
-  /** Entries that were removed from servers where they no longer belong. */
+  /** The number of entries removed from servers that are no longer responsible for them. */
   readonly removed: number
 }
 
@@ -36,7 +40,7 @@ interface Task {
   readonly key: string
   readonly space: KeySpace
   readonly name: string
-  /** Whether it was found on a server that does not own it. */
+  /** Whether the entry was found on a server that isn't one of its replicas. */
   readonly isMisplaced: boolean
 }
 
@@ -60,7 +64,7 @@ export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promis
   const repairKey = async (replica: Replica, { space, name, isMisplaced }: Task): Promise<void> => {
     const error = await restoreCopies(replicas, space, name)
     failure ??= error
-    // A former owner keeps its copy until all owners have theirs.
+    // Keep a misplaced copy until all of the key's current replicas have the entry.
     if (!isMisplaced || error !== undefined) return
     const left = await leaveFormerOwner(replicas, replica, space, name, former)
     if (left === true) removed++
@@ -83,7 +87,7 @@ export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promis
     await pauseAfter(replicas, tasks.length)
   }
   await Promise.all(replicas.all.map((replica) => replica.isUp && afterWrites(replicas, replica)))
-  // A server may have restarted or missed changes during the walk.
+  // Check again, because a server may have restarted or missed changes during the scan.
   failure ??= await settleNotes(replicas, signal)
   if (failure !== undefined) throw unfinished(failure)
   await awaitOtherClients(replicas)
@@ -106,7 +110,7 @@ function afterWrites(replicas: ReplicaSet, replica: Replica): Promise<unknown> {
 }
 
 /**
- * Returns the recent placements of keys on servers, of this client and of others. A placement is recent while the
+ * Returns the key-to-server mappings that this client or others used recently. A mapping counts as recent while the
  * tombstones of all deletions since its last use still exist.
  */
 async function formerPlacements({ all, routing, deps }: ReplicaSet): Promise<readonly FormerPlacement[]> {
@@ -118,17 +122,18 @@ async function formerPlacements({ all, routing, deps }: ReplicaSet): Promise<rea
 }
 
 /**
- * `true` if this call has removed the copy from its server. `false` if there was nothing to remove: the copy is gone
- * already, or the key holds something else. Otherwise the error that has kept the copy there.
+ * The result of removing a misplaced copy: `true` if it was removed, `false` if it was already gone or the key holds
+ * something else, or the error that prevented the removal.
  */
 type Departure = boolean | CacheError
 
 /**
- * Removes a copy from a server that no longer owns its key, after moving it to the owners if it can be trusted.
+ * Removes a copy from a server that no longer owns its key, first moving it to the current replicas if it can be
+ * trusted.
  *
- * A former owner receives no changes of the key, so as with a stand-in, only a copy younger than `EVIDENCE_LASTS`
- * moves. A copy of any age moves if all owners of the key have just been replaced. A copy that a note casts doubt on
- * never moves.
+ * A former owner doesn't receive updates to the key, so the copy is only moved if it's younger than `EVIDENCE_LASTS`,
+ * or if all of the key's replicas were just replaced. It's never moved if a note shows that the server may have missed
+ * a later change.
  */
 export async function leaveFormerOwner(
   replicas: ReplicaSet,
@@ -151,17 +156,18 @@ export async function leaveFormerOwner(
 }
 
 /**
- * Removes a copy from a stand-in after an owner has come back. The copy first moves to the owners if it is younger than
- * `EVIDENCE_LASTS`. An older copy may have been replaced by a change whose record has expired on the owners.
+ * Removes a copy from a fallback server after one of the key's replicas has recovered. The copy is first moved to the
+ * replicas if it's younger than `EVIDENCE_LASTS`. An older copy may have been superseded by a change whose record has
+ * since expired.
  */
 export function leaveStandIn(replicas: ReplicaSet, from: Replica, space: KeySpace, name: string): Promise<Departure> {
   return moveHome(replicas, from, space, name, replicas.time.now() - EVIDENCE_LASTS)
 }
 
 /**
- * Moves an entry to its owners, unless they have a newer one.
+ * Moves an entry to its current replicas, without overwriting newer records.
  *
- * @param notBefore - ms since the epoch. An entry that was written earlier is removed without being moved
+ * @param notBefore - Entries written before this time (ms since the epoch) are removed instead of moved.
  */
 async function moveHome(
   replicas: ReplicaSet,
@@ -177,7 +183,7 @@ async function moveHome(
   const { record, version } = found
   if (record === undefined && (found.copies[0]?.record === undefined || mayBeBookkeeping(name))) return false
   if (record !== undefined && !record.isTombstone && record.owner !== space.owner) return false
-  // An invalid or damaged entry is only removed.
+  // Invalid or corrupt entries are removed without being copied.
   const isKept = found.entry !== undefined && found.by === undefined && timeOf(version) >= notBefore
   const isDeletion = record?.isTombstone === true && !isGap(record.bytes)
   if (isKept || isDeletion) {
