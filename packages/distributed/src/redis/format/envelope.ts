@@ -1,29 +1,34 @@
 /**
- * Record format 2: an entry or a deletion as it is stored on a server. Big endian.
+ * Encodes and decodes record format 2. A *record* is an entry or a deletion (tombstone) as stored on a server. All
+ * numbers are big-endian.
  *
  *   0      format, 0x02
- *   1      flags: bit 0 tombstone, bit 1 compressed, bit 2 sealed, bit 3 extended, bits 4–7 codec
+ *   1      flags: bit 0 tombstone, bit 1 compressed, bit 2 sealed (encrypted), bit 3 extended, bits 4–7 codec
  *   2–15   version
- *   16–17  how long it is kept after its expiry, minutes
- *   18–23  expiry, ms since the epoch; 0 = never
+ *   16–17  how long the entry is kept after it expires, in minutes
+ *   18–23  expiry, in ms since the epoch; 0 = never
  *   24–27  checksum
- *   28     owner: the length of the cache's name, which tells the cache `shop` from `shop:prod` where their keys overlap
- *   29     number of namespaces, from the cache itself down to that of the entry
+ *   28     owner: the length of the cache's name, to distinguish `shop` from `shop:prod` when their keys overlap
+ *   29     number of namespaces, from the cache itself down to the entry's namespace
  *   30     number of tags
- *   31…    a stamp of 4 bytes for each of these namespaces and tags (`marker.ts`)
+ *   31…    a 4-byte stamp for each of these namespaces and tags (`marker.ts`)
  *   …      for each tag: u16 length, UTF-8
- *   …      if extended: u48 sliding window, u48 sliding limit, u48 loaded TTL (0 = none), u16 length and UTF-8 of the fingerprint
+ *   …      if extended: u48 sliding window, u48 sliding limit, u48 loaded TTL (0 = none), and the fingerprint
+ *          (u16 length, UTF-8)
  *   …      if sealed: 40 bytes (`../codec/encryption.ts`)
- *   …      unless it is a tombstone or a plain number: u32 CRC-32 of the payload
+ *   …      except in tombstones and plain numbers: u32 CRC-32 of the payload
  *   …      payload
  *
- * A *wide* record has more than 255 tags. Its byte 29 is 0, byte 30 counts the stamps in blocks of eight (the last block is padded),
- * and a u16 with the number of tags follows the stamps. Clients that know no wide records find the checksum wrong, and refuse them.
+ * A *wide* record has more than 255 tags. Its byte 29 is 0, byte 30 counts the stamps in blocks of eight (the last
+ * block is padded), and a u16 tag count follows the stamps. Clients that don't support wide records see a checksum
+ * mismatch and reject them.
  *
- * All but the payload is the head. It can be read and replaced alone, so `has`, `ttl`, `touch` and `delete` move no value.
+ * Everything before the payload is the header, or *head*. It can be read and replaced separately, so `has`, `ttl`,
+ * `touch`, and `delete` don't need to transfer the value.
  *
- * The checksum is the CRC-32 of the head, begun from a hash of the key, XOR that of the payload. The head repeats the latter,
- * so that it can be checked and replaced alone. The checksum leaves out the stamps, which the server fills in; a damaged stamp matches no marker.
+ * The checksum is the header's CRC-32, seeded with a hash of the key, XOR the payload's CRC-32. The header also stores
+ * the payload's CRC, so it can be verified and replaced without the payload. Stamps are excluded from the checksum
+ * because the server fills them in. A corrupt stamp simply fails to match its marker.
  */
 
 import { FOREVER } from '@mtaio/core/engine'
@@ -34,25 +39,25 @@ import type { SlidingExpiry, StoredEntry } from '../../store/cache-store.js'
 import { murmur3 } from './hash.js'
 import { copyVersion, putWord, timeOf, VERSION_BYTES, type Version, wordAt } from './version.js'
 
-/** A record as it was read. Its byte arrays are views of the reply. */
+/** A record decoded from a server's reply. Its byte arrays are views into the reply buffer. */
 export interface StoredRecord extends StoredEntry {
   readonly format: number
   readonly version: Version
   readonly isTombstone: boolean
   readonly owner: number
-  /** The whole record, or only its head. */
+  /** The encoded record, or just its beginning if only the header was read. */
   readonly bytes: Uint8Array
   readonly hasPayload: boolean
-  /** The payload's part of the checksum. */
+  /** The payload's CRC-32, kept so that the header can be rewritten without the payload. */
   readonly payloadSum: number
 }
 
 /** Where a record is stored. */
 export interface RecordPlace {
-  /** Its key on the servers: under another one it does not decode. */
+  /** The full Redis key. It seeds the checksum, so the record fails to decode under any other key. */
   readonly key: string
   readonly owner: number
-  /** How many namespaces stamp it. */
+  /** The number of enclosing namespaces, including the cache itself. The record stores a stamp for each. */
   readonly depth: number
 }
 
@@ -65,15 +70,15 @@ export const STAMPS_AT = 31
 export const STAMP_BYTES = 4
 export const SEAL_BYTES = 40
 export const MAX_TAGS = 1000
-/** One byte counts the tags of format 1, and those of a record that is not wide. */
+/** The tag limit for records that store the tag count in one byte: format 1, and format 2 without the wide layout. */
 export const MAX_NARROW_TAGS = 255
 export const NO_TAGS: readonly string[] = []
 export const NO_BYTES = new Uint8Array(0)
-/** The codec of counters, which servers add to. */
+/** The codec used for counters. The server-side increment script understands this encoding. */
 export const NUMBER_CODEC = NUMBER
 /**
- * How long a server keeps a value at least, ms, expired or not. A short-lived value must outlast the loads and the repeated writes
- * that began before it, or they would store an older one in its place.
+ * The minimum time that a server keeps a record, in ms, even if the entry has expired. A short-lived record must
+ * outlast any loads and write retries that started before it, or they would replace it with an older value.
  */
 export const MIN_TTL = 30_000
 
@@ -92,15 +97,17 @@ const MAX_TEXT_BYTES = 0xffff
 const MAX_STALE_MINUTES = 0xffff
 const MINUTE = 60_000
 const CHECKSUM_SEED = 0x6d746131
-/** Formats of our own stay below this: text and other applications' bytes are no newer format. */
+/**
+ * mtaio's format numbers stay below this value, so that text and other foreign data aren't mistaken for a newer format.
+ */
 const FIRST_FOREIGN_FORMAT = 0x10
 
-/** What a tombstone holds. */
+/** The placeholder entry that's encoded in a tombstone. */
 export const DELETION: StoredEntry = {
   codec: 0,
   compressed: false,
   payload: NO_BYTES,
-  // Not "never": in format 1 that is an invalidation timestamp.
+  // The expiry must be finite, because format 1 treats a tombstone that never expires as an invalidation timestamp.
   expiresAt: 1,
   staleFor: 0,
   sliding: undefined,
@@ -111,21 +118,22 @@ export const DELETION: StoredEntry = {
 }
 
 /**
- * What a tombstone holds that stands for a write which this server has missed. It replaces older records, as every tombstone does,
- * but a read goes on to ask the other replicas.
+ * The placeholder entry for a *gap*: a tombstone that marks a write this server missed. Like any tombstone, it replaces
+ * older records, but a read that finds one also queries the other replicas.
  */
 export const GAP: StoredEntry = { ...DELETION, codec: 1 }
 
-/** Whether the entry is what a tombstone holds. */
+/** Whether the entry is one of the placeholders that are encoded as tombstones. */
 export function isRemoval(entry: StoredEntry): boolean {
   return entry === DELETION || entry === GAP
 }
 
 /**
- * The record as bytes of its own, with empty stamps. O(size).
+ * Encodes a record into a new array, with zeroed stamps for the server to fill in. O(size).
  *
- * @param replaced - a record on the server that has the payload already: the result is then only a head, as long as its own
- * @throws CacheSerializationError for more than 1,000 tags, and for a tag or fingerprint of more than 65,535 bytes
+ * @param replaced - An existing record on the server with the same payload. If given, only a header is encoded, with
+ *   the same length as the existing header.
+ * @throws CacheSerializationError if there are more than 1,000 tags, or a tag or fingerprint exceeds 65,535 bytes.
  */
 export function encodeRecord(
   entry: StoredEntry,
@@ -171,18 +179,24 @@ export function encodeRecord(
   return bytes
 }
 
-/** Tombstones and plain numbers are so short that they are always read whole. Servers write the latter themselves. */
+/**
+ * Whether the header stores a separate payload checksum. Tombstones and plain numbers don't need one, because they're
+ * short enough to always be read whole. Plain numbers are also written by the server-side increment script.
+ */
 function hasPayloadSum(flags: number, tagCount: number): boolean {
   return (flags & TOMBSTONE) === 0 && (flags !== NUMBER_CODEC << 4 || tagCount > 0)
 }
 
-/** Small arrays share a page: memory of their own would cost several times what is written into it. */
+/**
+ * Allocates uninitialized bytes, using Node.js's buffer pool for small arrays. A dedicated allocation would cost
+ * several times as much as filling the array.
+ */
 export function allocate(length: number): Uint8Array {
   const { buffer, byteOffset } = Buffer.allocUnsafe(length)
   return new Uint8Array(buffer, byteOffset, length)
 }
 
-/** Writes bytes 16 to 23, which are the same in format 1. */
+/** Writes the stale period and the expiry to bytes 16–23, whose layout is the same in formats 1 and 2. */
 export function putLifetime(bytes: Uint8Array, { expiresAt, staleFor }: StoredEntry): void {
   const minutes = staleMinutes(staleFor)
   bytes[STALE_FOR_AT] = minutes >>> 8
@@ -198,7 +212,7 @@ export function staleForIn(bytes: Uint8Array): number {
   return lengthAt(bytes, STALE_FOR_AT) * MINUTE
 }
 
-/** Until when a server has to keep the entry, ms since the epoch. */
+/** Returns when a server may discard the entry (its expiry plus its stale period), in ms since the epoch. */
 export function keptUntil({ expiresAt, staleFor }: StoredEntry): number {
   return expiresAt + staleMinutes(staleFor) * MINUTE
 }
@@ -262,10 +276,10 @@ function headSum(bytes: Uint8Array, key: string, tagsAt: number, end: number): n
 }
 
 /**
- * The record that `bytes` hold. O(size).
+ * Decodes a complete record and verifies its checksum. O(size).
  *
- * @param node - where the bytes come from, for the error
- * @throws CacheSerializationError naming key and node when the bytes are no record of this key
+ * @param node - The server that returned the bytes, for the error message.
+ * @throws CacheSerializationError if the bytes aren't a valid record for this key.
  */
 export function decodeRecord(bytes: Uint8Array, key: string, node?: string): StoredRecord {
   const record = bytes[0] === FORMAT ? parse(bytes, key, true, node) : undefined
@@ -276,12 +290,12 @@ export function decodeRecord(bytes: Uint8Array, key: string, node?: string): Sto
 }
 
 /**
- * The record that begins with `bytes`, without its payload; `undefined` if more of it has to be read.
+ * Decodes a record's header from its leading bytes. Returns `undefined` if more of the record must be read.
  *
- * @throws CacheSerializationError if the head is damaged
+ * @throws CacheSerializationError if the header is corrupt.
  */
 export function decodeHead(bytes: Uint8Array, key: string, node?: string): StoredRecord | undefined {
-  // The script cannot replace the head of a wide record, so a new lifetime needs the payload.
+  // The Lua script can't patch the header of a wide record (over 255 tags), so changing its TTL requires the payload.
   const hasHead = hasPayloadSum(bytes[1]!, bytes[TAG_COUNT_AT]!) && !isWide(bytes)
   return hasHead ? parse(bytes, key, false, node) : undefined
 }
@@ -348,7 +362,10 @@ function parse(
   }
 }
 
-/** Not `subarray`: of a Node Buffer that would be a Buffer again, with methods that differ from Uint8Array's. */
+/**
+ * Returns a plain `Uint8Array` view. Calling `subarray` on a `Buffer` would return another `Buffer`, some of whose
+ * methods behave differently.
+ */
 export function viewOf(bytes: Uint8Array, start: number, end: number): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset + start, end - start)
 }
@@ -357,7 +374,7 @@ function lengthAt(bytes: Uint8Array, at: number): number {
   return bytes[at]! * 0x100 + bytes[at + 1]!
 }
 
-/** Where a text with its length in front ends; `NaN` if the bytes end before the length does. */
+/** Returns the end offset of a length-prefixed string, or `NaN` if the length prefix is truncated. */
 export function endOfText(bytes: Uint8Array, at: number): number {
   return at + 2 + lengthAt(bytes, at)
 }
@@ -366,7 +383,7 @@ export function textAt(bytes: Uint8Array, at: number): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset + at + 2, lengthAt(bytes, at)).toString()
 }
 
-/** The error for bytes that are no record of this key. */
+/** Creates the error for bytes that aren't a valid record for this key, with the most likely cause. */
 export function notARecord(bytes: Uint8Array, key: string, node: string | undefined): CacheSerializationError {
   const [format = 0] = bytes
   const where = node === undefined ? '' : ` on ${node}`
@@ -378,7 +395,10 @@ export function notARecord(bytes: Uint8Array, key: string, node: string | undefi
   return new CacheSerializationError(`the value of ${JSON.stringify(key)}${where} ${what}`, { key, node })
 }
 
-/** Whether the bytes begin as a record of any known format does. The scripts on the servers judge alike. */
+/**
+ * Whether the bytes start with a known format number and are long enough to hold a version. The Lua scripts use the
+ * same test.
+ */
 export function hasVersion(bytes: Uint8Array): boolean {
   return bytes.length >= VERSION_AT + VERSION_BYTES && bytes[0]! >= 1 && bytes[0]! <= FORMAT
 }
@@ -387,12 +407,15 @@ export function isTombstone(bytes: Uint8Array): boolean {
   return (bytes[1]! & TOMBSTONE) !== 0
 }
 
-/** Whether a record says nothing about its key but that older records do not count. See `GAP`. */
+/**
+ * Whether a record is a gap: a tombstone that supersedes older records but doesn't mean that the key was deleted. See
+ * `GAP`.
+ */
 export function isGap(bytes: Uint8Array): boolean {
   return isTombstone(bytes) && (bytes[1]! >>> 4 === GAP.codec || timeOf(bytes, VERSION_AT) === 0)
 }
 
-/** The stamp of the marker at `index` among those of the record's namespaces and tags. */
+/** Returns the record's stamp at `index`. Namespace stamps come first, followed by tag stamps. */
 export function stampIn(bytes: Uint8Array, index: number): number {
   return wordAt(bytes, STAMPS_AT + STAMP_BYTES * index)
 }
@@ -402,7 +425,10 @@ export function stampsEnd(bytes: Uint8Array): number {
   return STAMPS_AT + STAMP_BYTES * (isWide(bytes) ? count * STAMPS_PER_BLOCK : bytes[DEPTH_AT]! + count)
 }
 
-/** True if a record of format 2 has more than 255 tags. Every other record with tags has a namespace, too. */
+/**
+ * Whether a format 2 record has more than 255 tags. A depth of 0 identifies these records, because any other tagged
+ * record has at least one namespace.
+ */
 export function isWide(bytes: Uint8Array): boolean {
   return bytes[DEPTH_AT] === 0 && bytes[TAG_COUNT_AT]! > MAX_NARROW_TAGS / STAMPS_PER_BLOCK
 }

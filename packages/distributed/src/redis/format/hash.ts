@@ -1,15 +1,15 @@
 /**
- * MurmurHash3 x86_32 (Austin Appleby, 2011; public domain) of text, as its UTF-8 bytes. Spreads keys and tells names apart. Not for
- * secrets, and not against adversaries.
+ * MurmurHash3 x86_32 (Austin Appleby, 2011; public domain) over a string's UTF-8 bytes, used to distribute keys and
+ * distinguish names. It isn't cryptographic, so don't use it for secrets or to resist deliberate collisions.
  */
 
 const C1 = 0xcc9e2d51
 const C2 = 0x1b873593
 
 /**
- * An unsigned 32-bit integer. O(length); allocates nothing for ASCII.
+ * Hashes a string to an unsigned 32-bit integer. O(length), and doesn't allocate for ASCII input.
  *
- * @param isBytes - each character stands for a byte
+ * @param isBytes - Treats each character as one byte instead of encoding the string as UTF-8.
  */
 export function murmur3(text: string, seed: number, isBytes = false): number {
   const { length } = text
@@ -30,11 +30,14 @@ export function murmur3(text: string, seed: number, isBytes = false): number {
     if (code > most) return murmur3(Buffer.from(text).toString('latin1'), seed, true)
     block |= code << shift
   }
-  // An empty rest scrambles to 0.
+  // `scramble(0)` is 0, so input without trailing bytes needs no special case.
   return finalise(hash ^ scramble(block) ^ length)
 }
 
-/** MurmurHash3's finaliser: a bijection of 32 bits in which each input bit flips each output bit with odds near 1/2. */
+/**
+ * MurmurHash3's finalizer: a 32-bit bijection in which each input bit flips each output bit with a probability near
+ * 1/2.
+ */
 export function finalise(hash: number): number {
   hash ^= hash >>> 16
   hash = Math.imul(hash, 0x85ebca6b)

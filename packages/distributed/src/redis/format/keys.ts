@@ -1,31 +1,33 @@
 /**
- * Names on the servers. Every key of a cache begins with its name, so that an ACL rule such as `~mtaio*` covers all of them:
+ * Redis key names. Every key starts with the cache's name, so one ACL rule such as `~mtaio*` covers them all:
  *
  *   mtaio:user:1                 the entry `user:1`
- *   mtaio/sessions:42            the entry `42` of the namespace `sessions`
- *   mtaio//loading:user:1        who loads `user:1` for all clients
- *   mtaio//refreshed:user:1      the latest that has ended of forced loads of `user:1` that overlap
- *   mtaio//replaced:user:1       the latest of those whose result is stored
- *   mtaio//commit/t              which transaction of the hash tag `t` is committing
- *   mtaio#//space/sessions       the marker of the namespace `sessions`
- *   mtaio#//spare/sessions       a copy of it, so that one eviction does not take the whole namespace
- *   mtaio#//tag/sessions:user:7  the marker of its tag `user:7`
- *   mtaio#//prefixes/sessions    its latest `deleteByPrefix` calls
- *   mtaio#//format               which record formats are in use
- *   mtaio#//nodes                the nodes that its clients use
- *   mtaio#//{notes}7             which nodes have missed changes (`note.ts`)
- *   mtaio#//hits                 the hits and misses that its clients report
- *   mtaio#//listeners            exists while near caches listen on the channel `mtaio#//changes`
- *   mtaio//clear/sessions        a signal: set and deleted at once, so that near caches hear of a `clear`
- *   mtaio//tag-deleted:user:7    the same for `deleteByTag`, and `tag-expired` for `expireByTag`
- *   mtaio+18f3…:user:1           a large record on its way to its key
+ *   mtaio/sessions:42            the entry `42` in the `sessions` namespace
+ *   mtaio//loading:user:1        the lease held by the client that's loading `user:1` for all clients
+ *   mtaio//refreshed:user:1      among overlapping forced loads of `user:1`, the latest that has finished
+ *   mtaio//replaced:user:1       among those loads, the latest whose result was stored
+ *   mtaio//commit/t              the commit lock for transactions on the hash tag `t`
+ *   mtaio#//space/sessions       the `sessions` namespace's marker (`marker.ts`)
+ *   mtaio#//spare/sessions       a backup of that marker, so that one eviction doesn't invalidate the namespace
+ *   mtaio#//tag/sessions:user:7  the marker for the `user:7` tag in that namespace
+ *   mtaio#//prefixes/sessions    the namespace's recent `deleteByPrefix` calls
+ *   mtaio#//format               the record formats in use
+ *   mtaio#//nodes                the server list that the cache's clients use
+ *   mtaio#//{notes}7             which servers have missed changes (`note.ts`)
+ *   mtaio#//hits                 hit and miss counts reported by clients
+ *   mtaio#//listeners            exists while near caches subscribe to the `mtaio#//changes` channel
+ *   mtaio//clear/sessions        a *signal*: set and immediately deleted to notify near caches of a `clear`
+ *   mtaio//tag-deleted:user:7    the signal for `deleteByTag` (`tag-expired` for `expireByTag`)
+ *   mtaio+18f3…:user:1           a temporary key for a large record, until it's moved into place
  *
- * Near caches track the prefixes `mtaio:` and `mtaio/`. Markers are outside of these, because ordinary writes change them.
+ * Near caches track the `mtaio:` and `mtaio/` prefixes. Markers are kept outside these prefixes because ordinary writes
+ * update them.
  *
- * In a Redis Cluster a script can only use keys of one slot, and no shard may be needed for all keys. There a namespace has a marker
- * in each slot in which it has entries, `mtaio#//{ab}space/sessions`, and a tag's marker shares a hash tag with its signals.
+ * In Redis Cluster, a script can only access keys in one slot, and we don't want every key to depend on one shard. A
+ * namespace therefore has a marker in each slot where it has entries (`mtaio#//{ab}space/sessions`), and a tag's marker
+ * shares a hash tag with its signals.
  *
- * Names of namespaces are never empty and hold neither `/` nor `:`, so no entry is ever named like a key of the cache itself.
+ * Namespace names can't be empty or contain `/` or `:`, so entry keys never collide with internal keys.
  */
 
 import type { RecordPlace } from './envelope.js'
@@ -34,23 +36,23 @@ import { SLOT_COUNT, slotOf } from './slot.js'
 
 export type SignalKind = 'clear' | 'tag-deleted' | 'tag-expired'
 
-/** What a key under the tracked prefixes stands for. `path` is the names of a namespace, joined by `/`. */
+/** The entry or invalidation signal that a Redis key represents. `path` is the namespace path, joined with `/`. */
 export type ParsedKey = { readonly kind: 'entry' | SignalKind; readonly path: string; readonly name: string }
 
 export const TAG_SEED = 0x746167
 
-/** A namespace as it is named on the servers. */
+/** Builds the Redis key names and `SCAN` patterns for one namespace. */
 export class KeySpace {
-  /** What the keys of its entries begin with, up to the colon. */
+  /** The prefix of this namespace's entry keys, without the trailing colon. */
   readonly path: string
-  /** Its own and those of the namespaces above it, the cache itself first, where keys need not share a slot. */
+  /** The marker keys of this namespace and its ancestors, root first. With hash slots, use `markersIn` instead. */
   readonly markers: readonly string[]
   /** `path` without the name of the cache. */
   readonly #suffix: string
   readonly #suffixes: readonly string[]
   readonly #prefix: string
 
-  /** @param names - of the namespace, from the outermost one inward */
+  /** @param names - The namespace path, outermost name first. */
   constructor(
     readonly root: string,
     readonly names: readonly string[] = [],
@@ -76,22 +78,22 @@ export class KeySpace {
     return { key, owner: this.owner, depth: this.markers.length }
   }
 
-  /** The name of an entry; `undefined` for keys that are not of this namespace. */
+  /** Strips the namespace prefix from a Redis key. Returns `undefined` if the key isn't in this namespace. */
   nameOf(key: string): string | undefined {
     return key.startsWith(this.#prefix) ? key.slice(this.#prefix.length) : undefined
   }
 
-  /** Whether the key is that of an entry of this namespace or of one within it. */
+  /** Whether the Redis key belongs to this namespace or a nested one. */
   contains(key: string): boolean {
     return key.startsWith(this.#prefix) || key.startsWith(`${this.path}/`)
   }
 
-  /** `markers` for the entries in one slot of a Redis Cluster. */
+  /** Returns the marker keys of this namespace and its ancestors for one Redis Cluster slot. */
   markersIn(slot: number): string[] {
     return this.#suffixes.map((suffix) => `${this.root}#//{${hashTagOf(slot)}}space${suffix}`)
   }
 
-  /** @param hashTag - in a Redis Cluster: `hashTagForTag(tag)` */
+  /** @param hashTag - In Redis Cluster, pass `hashTagForTag(tag)`. */
   tagMarkerOf(tag: string, hashTag = ''): string {
     return `${this.root}#//${hashTag}tag${this.#suffix}:${tag}`
   }
@@ -120,7 +122,7 @@ export class KeySpace {
     return `${this.path}//replaced:${name}`
   }
 
-  /** @param hashTag - what the keys of the transaction have in common */
+  /** Returns the key of the commit lock for transactions whose keys share `hashTag`. */
   commitOf(hashTag: string): string {
     return `${this.path}//commit/${hashTag}`
   }
@@ -130,22 +132,25 @@ export class KeySpace {
     return `${escapeGlob(this.#prefix + prefix)}*`
   }
 
-  /** A pattern that matches the entries of this namespace and of those within it, and some other keys. */
+  /** A `SCAN` pattern for the entries in this namespace and nested ones. It also matches some other keys. */
   get patternBelow(): string {
     return `${escapeGlob(this.path)}[:/]*`
   }
 
-  /** A pattern that matches the markers of the whole cache, and some other keys. */
+  /** A `SCAN` pattern for all of the cache's markers. It also matches other internal keys. */
   get markerPattern(): string {
     return `${escapeGlob(this.root)}#//*`
   }
 
-  /** A pattern that matches its own markers in a Redis Cluster. */
+  /** A `SCAN` pattern for this namespace's per-slot markers in Redis Cluster. */
   get slotMarkerPattern(): string {
     return `${escapeGlob(this.root)}#//{*}space${escapeGlob(this.#suffix)}`
   }
 
-  /** Whether the key is a marker of this namespace, of one within it, or of one of their tags. Spares are not. */
+  /**
+   * Whether the key is a marker for this namespace, a nested one, or one of their tags. Backup copies (spares) are
+   * excluded.
+   */
   ownsMarker(key: string): boolean {
     const suffix = this.#parseMarker(key)?.[2]
     return suffix !== undefined && `${suffix}/`.startsWith(`${this.#suffix}/`)
@@ -161,16 +166,16 @@ export class KeySpace {
 }
 
 /**
- * True if a key that holds no record may be kept by a cache whose name begins with ours. To the cache `shop`, the marker
- * `shop:prod#//space` looks like its entry `prod#//space`.
+ * Whether a key that doesn't hold a record could be an internal key of another cache whose name starts with ours. For
+ * example, to a cache named `shop`, the marker `shop:prod#//space` looks like the entry `prod#//space`.
  *
- * @param name - the key without our prefix
+ * @param name - The key without our prefix.
  */
 export function mayBeBookkeeping(name: string): boolean {
   return /\/\/|\+[0-9a-f]{28}[:/]/.test(name)
 }
 
-/** The key of the spare of a namespace's marker. */
+/** Returns the key of a namespace marker's backup copy. */
 export function spareOf(marker: string): string {
   return marker.replace('#//space', '#//spare')
 }
@@ -179,7 +184,7 @@ export function isSpare(key: string, root: string): boolean {
   return key.startsWith('#//spare', root.length)
 }
 
-/** A key in the slot of a marker that never exists, for steps that need no key of their own. */
+/** Returns an unused key in the same slot as `marker`, as a placeholder for script steps that only touch markers. */
 export function unusedKeyBeside(marker: string): string {
   return marker.replace('#//', '#//unused')
 }
@@ -196,12 +201,15 @@ export function listenersKeyOf(root: string): string {
   return `${root}#//listeners`
 }
 
-/** Where writers publish the keys that they change. */
+/** Returns the pub/sub channel on which writers publish changed keys. */
 export function channelOf(root: string): string {
   return `${root}#//changes`
 }
 
-/** What a key of the cache `root` stands for; `undefined` if it is neither an entry nor a signal. */
+/**
+ * Parses a Redis key of the cache named `root`. Returns `undefined` if it's neither an entry nor an invalidation
+ * signal.
+ */
 export function parseKey(root: string, key: string): ParsedKey | undefined {
   if (!key.startsWith(root)) return undefined
   const rest = key.slice(root.length)
@@ -212,12 +220,15 @@ export function parseKey(root: string, key: string): ParsedKey | undefined {
   return { kind: signal[1] as SignalKind, path: signal[2]!.slice(1), name: rest.slice(signal[0].length) }
 }
 
-/** The namespace that `parseKey` named. */
+/** Returns the namespace for a `path` from `parseKey`. */
 export function spaceAt(root: string, path: string): KeySpace {
   return new KeySpace(root, path === '' ? [] : path.split('/'))
 }
 
-/** Where a large record waits for the script that moves it to its key. Near caches are not told of such keys. */
+/**
+ * Returns the temporary key that holds a large record until the script moves it into place. Near caches don't track
+ * these keys.
+ */
 export function waitingKeyOf(root: string, key: string, version: Uint8Array): string {
   return `${root}+${Buffer.from(version).toString('hex')}${key.slice(root.length)}`
 }
@@ -233,7 +244,10 @@ export function hashTagForTag(tag: string): string {
 
 let hashTags: readonly string[] | undefined
 
-/** The first number in base 36 that a Redis Cluster places in the slot. Never to be changed: every client must name markers alike. */
+/**
+ * Returns the smallest base-36 number that Redis Cluster hashes to the slot. Never change this, because all clients
+ * must use the same marker keys.
+ */
 function hashTagOf(slot: number): string {
   if (hashTags === undefined) {
     const found = new Array<string>(SLOT_COUNT)

@@ -1,75 +1,94 @@
 /**
- * Markers: the evidence that a record is valid.
+ * A *marker* is a small Redis value that tracks the invalidations of one namespace or tag. Reads use markers to
+ * validate records.
  *
- * Each server has a marker for every namespace and tag of its records. A marker gets a random *stamp* when it is created, and the
- * script that stores a record copies the stamps of its markers into it. An invalidation writes its version into the marker.
+ * Each server has a marker for every namespace and tag that its records use. A marker gets a random *stamp* when it's
+ * created, and the write script copies the stamps of a record's markers into the record. An invalidation writes its
+ * version into the marker.
  *
- * **A record is valid if all its markers exist, have the stamps that it has, and were not invalidated after its version.**
+ * **A record is valid if all its markers exist, match its stamps, and weren't invalidated after its version.**
  *
- * - A marker that is evicted or expires takes the evidence with it: the next one has another stamp. So a loss causes misses.
- * - Stamps belong to one server. Two writers that create a marker at once on different replicas need not agree.
- * - Versions are the same on all servers. An invalidation that only one replica knows of counts for all, and one that arrives late
- *   or twice removes no newer record.
- * - A marker knows the newest version that it has stamped, and an invalidation goes past that. So clocks need not agree.
- * - A write extends the TTL of its markers to its own, so they go when their records have gone.
+ * - An evicted or expired marker is recreated with a different stamp, so losing a marker causes misses rather than
+ *   stale reads.
+ * - Stamps are local to a server. Writers that concurrently create a marker on different replicas don't need to agree.
+ * - Versions are the same on all servers. An invalidation found on one replica applies to all copies, and a late or
+ *   duplicate invalidation doesn't remove newer records.
+ * - A marker tracks the newest version that it has stamped, and an invalidation must exceed that version, so clocks
+ *   don't need to be synchronized.
+ * - A write extends its markers' TTLs to cover the record, so markers expire after their records.
  *
- * Big endian: u32 checksum, u32 sweep, u32 stamp, u32 writer, u32 run; seven float64 in the order of `Marker`; two float64 for
- * each expiration. The checksum is the XOR of the words after it and of the length minus 3, which Lua computes in one call.
+ * Layout (big-endian): u32 checksum, u32 sweep, u32 stamp, u32 writer, u32 run, seven float64 values in the order of
+ * `Marker`, and two float64 values per expiration. The checksum is the XOR of the remaining words and (length - 3),
+ * which Lua can compute in one call.
  */
 import type { Instant } from './version.js'
 
-/** An `expireByTag`. */
+/** One `expireByTag` call, as recorded in the tag's marker. */
 export interface Expiration {
   readonly instant: Instant
-  /** ms since the epoch; 0 if that is no longer known. */
+  /** When the tag was expired, in ms since the epoch, or 0 if that's no longer known. */
   readonly at: number
 }
 
 export interface Marker {
-  /** Set by a sweep that is finding out whether a record still needs the marker, and reset by each write. */
+  /**
+   * The ID of the background sweep that's checking whether any record still needs this marker. Every write resets it to
+   * 0.
+   */
   readonly sweep: number
   readonly stamp: number
   /** The client that made the last invalidation. */
   readonly writer: number
-  /** A hash of the server's run id when the marker was created, or 0. With another one, the server has restarted from a file. */
+  /**
+   * A hash of the server's run ID when the marker was created, or 0. A mismatch means that the server has restarted
+   * from data on disk.
+   */
   readonly run: number
-  /** When the server removes it, ms since the epoch. */
+  /** When the marker expires on the server, in ms since the epoch. */
   readonly keptUntil: number
-  /** No record that it has stamped is newer. */
+  /** An upper bound on the versions of the records that this marker has stamped. */
   readonly newest: Instant
-  /** Older records have expired or are deleted. */
+  /** The latest invalidation of any kind. Records with older versions count as expired or deleted. */
   readonly invalidated: Instant
-  /** Older records are deleted. */
+  /** The latest `deleteByTag` or `clear`. Records with older versions count as deleted. */
   readonly deleted: Instant
-  /** The `sequence` of its last invalidation. */
+  /** The sequence number (see `sequence`) assigned to this marker's last invalidation. */
   readonly changed: number
-  /** In the marker of the cache itself: goes up with every invalidation on this server. About the time in µs. */
+  /**
+   * In the cache's root marker, a number that increases with every invalidation on this server. It roughly tracks the
+   * time in µs.
+   */
   readonly sequence: number
-  /** In the marker of a namespace: the number of its last `deleteByPrefix` (`prefix-log.ts`). */
+  /** In a namespace marker, the sequence number of the last `deleteByPrefix` call (`prefix-log.ts`). */
   readonly prefixed: number
-  /** Those since the last deletion, oldest first. See `withExpiration`. */
+  /** The `expireByTag` calls since the last deletion, oldest first. See `withExpiration`. */
   readonly expirations: readonly Expiration[]
 }
 
-/** What a server had under the keys that were read: `null` for no marker. */
+/** The markers read from one server, by key. `null` means that the marker doesn't exist. */
 export type Markers = ReadonlyMap<string, Marker | null>
 
 export const MARKER_BYTES = 76
 /**
- * A marker lists fewer calls of `expireByTag` than this, so that it stays small: every read of a tagged entry fetches it.
- * Only the script of release 1.0.0 fills a list. That script then drops the oldest item, so a full list may lack some.
+ * A marker lists fewer `expireByTag` calls than this. It must stay small because every read of a tagged entry fetches
+ * it. Only the script of 1.0.0 clients fills the list, and it then drops the oldest item, so a full list may be
+ * incomplete.
  */
 export const MAX_EXPIRATIONS = 8
-/** How long a marker is kept after an invalidation, and a tombstone after a deletion, ms. Loads that take longer are not stored. */
+/**
+ * How long markers are kept after an invalidation, and tombstones after a deletion, in ms. Loads that take longer
+ * aren't cached.
+ */
 export const INVALIDATION_TTL = 300_000
 
 const EXPIRATION_BYTES = 16
 const NO_EXPIRATIONS: readonly Expiration[] = []
 
 /**
- * Appends to a list of expirations, and keeps it short by merging two neighbours. The merged item has the later instant and the earlier
- * time, so a stale value can only seem older than it is, and the first expiration is never forgotten. The neighbours that are merged
- * are the closest for their age; all within about a second count as equally young.
+ * Appends an expiration, and keeps the list short by merging adjacent items. A merged item takes the later `instant`
+ * and the earlier `at`, so a stale value may appear older than it is but never younger, and the first expiration is
+ * never lost. The pair with the smallest gap relative to its age is merged. Ages under about a second are treated as
+ * equal.
  */
 export function withExpiration(expirations: readonly Expiration[], added: Expiration): Expiration[] {
   const list = [...expirations, added]
@@ -82,7 +101,7 @@ export function withExpiration(expirations: readonly Expiration[], added: Expira
   return list
 }
 
-/** The marker that `bytes` hold; `null` for anything else, which is as good as a lost one. */
+/** Decodes a marker. Returns `null` for missing or corrupt data, which is treated as an evicted marker. */
 export function decodeMarker(bytes: Uint8Array | null): Marker | null {
   if (bytes === null || bytes.length < MARKER_BYTES || (bytes.length - MARKER_BYTES) % EXPIRATION_BYTES !== 0)
     return null

@@ -26,15 +26,15 @@ import { INVALIDATION_TTL } from './marker.js'
 
 /** All times are ms since the epoch. */
 export interface Note {
-  /** Tells the notes of different clients apart. */
+  /** The ID of the client that wrote the note. */
   readonly writer: number
-  /** When the writer has made this revision. */
+  /** When the writer created this revision. */
   readonly at: number
-  /** The ids of the servers that may have missed changes. A receipt names none. */
+  /** The IDs of the servers that may have missed changes. Empty for a receipt, which marks the note as resolved. */
   readonly servers: readonly string[]
   /** The time of the oldest missed change that may still be undelivered. */
   readonly since: number
-  /** No missed change has a version later than this time, so the note casts no doubt on later records. */
+  /** An upper bound on the version timestamps of the missed changes. The note doesn't affect newer records. */
   readonly until: number
   readonly isAbandoned?: boolean
   /**
@@ -44,26 +44,32 @@ export interface Note {
   readonly keptUntil?: number
 }
 
-/** How often a writer renews its note, ms. */
+/** How often a writer renews its note, in ms. */
 export const RENEW_EVERY = 1000
-/** For how long after a renewal the writer may acknowledge further changes without renewing its note again, ms. */
+/** How long after renewing its note a writer may keep acknowledging changes without renewing it again, in ms. */
 export const NOTE_LEASE = 2000
 /**
- * A note that was not renewed for so long is abandoned, ms. This exceeds `NOTE_LEASE`, because the clocks of the writer
- * and of a reader may differ.
+ * A note counts as abandoned if it hasn't been renewed for this many ms. This exceeds `NOTE_LEASE` to allow for clock
+ * skew between writers and readers.
  */
 export const ABANDONED_AFTER = 3500
 export const RECEIPT_TTL = INVALIDATION_TTL
-/** For how long the servers that took a change are sure to keep its record or tombstone, ms. */
+/** How long after a change its record or tombstone can be assumed to exist on the servers that stored it, in ms. */
 export const EVIDENCE_LASTS = MIN_TTL - 5000
-/** A record younger than this may still be on its way to the other servers, ms. */
+/** A record younger than this many ms may still be in flight to the other replicas. */
 const REPLICATION_GRACE = 5000
-/** Clients share this many keys for their notes, so that few of them change the same key at a time. Never to be changed. */
+/**
+ * Notes are spread over this many keys to reduce write contention. Never change it, because all clients must use the
+ * same keys.
+ */
 const NOTE_KEYS = 16
 /** The `until` of a restart note. It is below 0 because the version of a loaded value can have the time 0. */
 const BEFORE_ALL_VERSIONS = -1
 
-/** The keys share a hash tag, so that one command reads them from a server with hash slots, too. */
+/**
+ * Returns all keys that store notes. They share a hash tag, so one command can read them even on a server with hash
+ * slots.
+ */
 export function noteKeysOf(root: string): string[] {
   return Array.from({ length: NOTE_KEYS }, (_, number) => noteKeyOf(root, number))
 }
@@ -113,7 +119,7 @@ export function supersedes(a: Note, b: Note): boolean {
   return a.at === b.at ? stageOf(a) > stageOf(b) : a.at > b.at
 }
 
-/** The notes in a stored document. Whatever is no note is left out. */
+/** Extracts the notes from a stored document, skipping malformed items. */
 export function notesIn(content: unknown): Note[] {
   const isNote = (item: Partial<Note> | null): boolean =>
     Array.isArray(item?.servers) && [item.writer, item.at, item.since, item.until].every(Number.isFinite)
@@ -180,32 +186,43 @@ export function isAbandonedAt(note: Note, readAt: number): boolean {
   return note.isAbandoned === true || readAt - note.at > ABANDONED_AFTER
 }
 
-/** What the servers have answered to a read about one value. The lists hold server ids. */
+/**
+ * A summary of the replicas' responses to a read, used to decide whether the value may be stale. The lists hold server
+ * IDs.
+ */
 export interface Testimony {
   /** The time of the value's version. */
   readonly writtenAt: number
   /** The servers that have the value, and whose markers show it to be valid. */
   readonly holders: readonly string[]
-  /** The owners of the key that have answered. */
+  /** The key's replicas that responded. */
   readonly answered: readonly string[]
-  /** Whether those owners are a strict quorum, so that one of them has taken each acknowledged change. */
+  /**
+   * Whether the responding replicas form a strict quorum, so that every acknowledged change reached at least one of
+   * them.
+   */
   readonly isQuorum: boolean
-  /** Whether an owner lacks the key although no note names that owner, as after a deletion whose tombstone expired. */
+  /**
+   * Whether the key is absent from a replica that isn't known to have missed changes. This suggests a deletion whose
+   * tombstone has expired.
+   */
   readonly isDenied: boolean
 }
 
-/** Whether one of the changes that the note stands for may have replaced, deleted or invalidated a value. */
+/** Whether one of the missed changes that the note covers may have replaced, deleted, or invalidated the value. */
 export function castsDoubt(note: Note, testimony: Testimony, now: number): boolean {
   const { writtenAt, holders, answered, isQuorum, isDenied } = testimony
-  // A holder that the note does not name has received all changes of the note's writer.
+  // The value is trusted if it's newer than the missed changes, or if a server that didn't miss them also holds it.
   if (writtenAt > note.until || !holders.every((id) => note.servers.includes(id))) return false
-  // A witness is an owner that has answered and has those changes. A strict quorum counts as a witness, too.
+  // A witness is a responding replica that didn't miss the note's changes. A strict quorum also counts as a witness.
   const hasWitness = isQuorum || answered.some((id) => !note.servers.includes(id))
   if (note.isAbandoned && !hasWitness) return true
-  // All owners that have answered hold the value, so it is trusted. If the note is abandoned, a witness is among them.
-  // Otherwise its writer will deliver the changes, and doubt would turn all entries into misses until then.
+  // Trust a value that every responding replica holds. If the note is abandoned, they include a witness (checked
+  // above). Otherwise, the writer will still deliver its changes, and distrusting values until then would turn every
+  // read into a miss.
   if (answered.every((id) => holders.includes(id))) return false
   if (!note.isAbandoned && now < writtenAt + REPLICATION_GRACE) return false
-  // For `EVIDENCE_LASTS` after a change, a witness would still have answered with the newer record or tombstone.
+  // Within `EVIDENCE_LASTS` of a change, an up-to-date replica would have returned the newer record or tombstone. After
+  // that, it may have expired.
   return isDenied || now >= Math.max(note.since, writtenAt) + EVIDENCE_LASTS
 }

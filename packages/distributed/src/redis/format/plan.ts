@@ -1,44 +1,59 @@
 /**
- * The commands for the scripts in `scripts.ts`, and their replies.
+ * Builds the arguments for the Lua scripts in `scripts.ts` and defines their reply codes. A *plan* is a batch of
+ * operations (*steps*) for one script call.
  *
- * `KEYS`: the watched key, if any; the markers of namespaces; those of tags; the spares of the former, if any; a key for each step;
- * the waiting keys of steps whose records are moved. `ARGV[1]` is the plan, and a record or its head follows for each step. Each
- * argument costs the server time, so all else is packed into the plan, big endian:
+ * `KEYS` holds, in order: the watched key (if any), namespace markers, tag markers, backup copies of the namespace
+ * markers (if any), one key per step, and the temporary keys of records that are moved into place. `ARGV[1]` is the
+ * plan, followed by one record or record header per step. Each argument costs server time, so everything else is packed
+ * into the plan (big-endian):
  *
- *   head    u8 atomic, u8 reads whole records, u8 watched keys, u32 markers of namespaces, u32 spares, u32 markers, u32 groups,
- *           f64 now, f64 the instant up to which markers of namespaces reserve versions, u32 stamp for new markers, u32 run
+ *   head    u8 atomic, u8 reads whole records, u8 watched keys, u32 namespace markers, u32 spares, u32 markers,
+ *           u32 groups, f64 now, f64 the instant up to which namespace markers reserve versions,
+ *           u32 stamp for new markers, u32 run
  *   groups  u16 markers that stamp the record, u16 all markers, u32 index of each
- *   steps   u8 action, u8 flags, f64 TTL, u32 group; the expected version if `EXPECTS`; if `FENCED`, f64 sequence and a stamp for each
- *           marker of the group
+ *   steps   u8 action, u8 flags, f64 TTL, u32 group; the expected version if `EXPECTS`; if `FENCED`, f64 sequence and
+ *           a stamp for each marker in the group
  */
 import { allocate, DELETION, encodeRecord, NO_TAGS } from './envelope.js'
 import { spareOf } from './keys.js'
 import { instantOf, makeVersion, VERSION_BYTES, type Version } from './version.js'
 
-/** What a step does with its key, by its number in the plan. */
+/** The operations that a script step can perform on its key, with their opcodes. */
 export const Action = {
   /** Stores a record unless there is a newer one. */
   store: 1,
-  /** Only compares: the markers with the step's version, and the key with the expected one, if there is one. */
+  /**
+   * Checks for conflicts without writing: compares the markers with the step's version, and the stored record with the
+   * expected version, if any.
+   */
   check: 2,
   /** Deletes the key unless it holds a newer record. */
   remove: 3,
-  /** Replaces the head of the record that has the expected version. */
+  /** Replaces the record's header if the record has the expected version. */
   patch: 4,
-  /** Prepares the markers as for a record, and returns them: for records in another slot. */
+  /**
+   * Updates the markers as if a record were being stored, and returns them. Used when the record is in a different
+   * slot.
+   */
   claim: 5,
-  /** Invalidates by the group's last marker, and sets the step's key as a signal. The first one is that of the cache. */
+  /**
+   * Records an invalidation in the group's last marker, and writes the step's key to notify near caches. The group's
+   * first marker, normally the cache's root marker, supplies the sequence number.
+   */
   delete: 6,
   expire: 7,
-  /** Appends to the prefix log under the step's key, and returns the item's number: the TTL, or more if that is taken. */
+  /**
+   * Appends to the prefix log at the step's key and returns the new item's number. The `ttl` field proposes the number,
+   * which is raised if it's already taken.
+   */
   logPrefix: 8,
-  /** Writes that number, given as the TTL, into the group's last marker. */
+  /** Writes the number returned by `logPrefix`, passed in the `ttl` field, into the group's last marker. */
   markPrefix: 9,
-  /** Deletes the marker of the cache if the server has restarted since it was written. */
+  /** Deletes the cache's root marker if the server has restarted since the marker was written. */
   checkRun: 10,
-  /** Marks a marker that never expires with the writer of the step's version. */
+  /** Flags a non-expiring marker as being swept. The sweep ID is passed in the writer field of the step's version. */
   beginSweep: 11,
-  /** Gives it the TTL if no write has reset that mark. */
+  /** Sets the marker's TTL, unless a write has cleared the flag set by `beginSweep`. */
   endSweep: 12,
 } as const
 export type Action = (typeof Action)[keyof typeof Action]
@@ -46,57 +61,69 @@ export type Action = (typeof Action)[keyof typeof Action]
 export const Flag = {
   EXPECTS: 1,
   FENCED: 2,
-  /** A record of the same version is written again, with today's stamps. */
+  /** Rewrites the record with the current stamps, even if the same version is already stored. */
   RESTAMPS: 4,
-  /** The record is stored also if a marker has invalidated it already: it still has to replace the older one. */
+  /** Stores the record even if a marker has already invalidated it, because it must still replace the older record. */
   REPLACES_ANYWAY: 8,
   MOVED: 16,
   /**
-   * A full server that refuses the record keeps the older one, and may refuse a tombstone, too. The scripts of earlier releases ignore
-   * this flag and the following ones.
+   * If the server is out of memory and rejects the record, keeps the older record instead of deleting it. A tombstone
+   * may then be rejected too. Older versions of the script ignore this flag and the ones below.
    */
   KEEPS_OLDER: 32,
-  /** `beginSweep` also marks a marker that has a TTL. */
+  /** Makes `beginSweep` flag a marker even if it has a TTL. */
   ANY_TTL: 64,
-  /** With `EXPECTS`: the very same record may be another client's, so the step is refused if its record is there already. */
+  /**
+   * With `EXPECTS`, rejects the step if an identical record is already stored, because another client may have written
+   * it.
+   */
   ONCE: 128,
 } as const
 
-/** What a script answers for a step, unless it is the 14 bytes of a newer version or the 8 of a prefix's number. */
+/**
+ * The status codes that a script returns per step. A step can instead return a newer version (14 bytes) or a prefix log
+ * number (8 bytes).
+ */
 export const Answer = {
   done: 1,
   /** A marker was invalidated after the record's version. */
   older: 2,
   /** A marker has changed since the read that the step depends on. */
   fenced: 3,
-  /** There is no record to patch, or to add to. */
+  /** There's no record to patch or increment. */
   missing: 4,
-  /** An invalidation is done, and has hit records that never expire. */
+  /** The invalidation succeeded and affected records that never expire. */
   immortal: 5,
-  /** The server is full, and the step must be sent alone. */
+  /** The server is out of memory, and the step must be resent on its own. */
   full: 6,
   /** `INCREMENT` only: the value is not a plain number. */
   notANumber: 7,
 } as const
 
-/** The reply instead of all answers where the watched key exists: nothing was done. */
+/** The script's entire reply when it did nothing because `PlanRules.watchedKey` exists. */
 export const WATCHED_KEY_EXISTS = 0
-/** A marker of a namespace reserves versions for so many ms, so that not every write has to change it. `clear` goes past that. */
+/**
+ * A namespace marker sets its `newest` version this many ms ahead, so that most writes don't have to update it. `clear`
+ * uses a version beyond the reserved range.
+ */
 export const RESERVED_MS = 1000
 
-/** The markers that a step concerns. */
+/** The keys of the markers that a step checks or updates. */
 export interface MarkerGroup {
-  /** Of the record's namespaces, the cache itself first. */
+  /** The marker keys of the record's namespaces, root first. */
   readonly spaces: readonly string[]
-  /** Of its tags. */
+  /** The marker keys of the record's tags. */
   readonly tags: readonly string[]
-  /** Of further tags, which only fence it. */
+  /** The marker keys of additional tags. Invalidating one rejects the write, but they aren't stored in the record. */
   readonly watched: readonly string[]
 }
 
 export const NO_MARKERS: MarkerGroup = { spaces: NO_TAGS, tags: NO_TAGS, watched: NO_TAGS }
 
-/** What a read saw on one server. */
+/**
+ * The marker state that a read saw on one server. The dependent write is rejected if a marker has since been
+ * invalidated or recreated.
+ */
 export interface StepFence {
   readonly sequence: number
   /** The stamp that the marker must still have; 0 for any. */
@@ -106,59 +133,71 @@ export interface StepFence {
 export interface Step {
   readonly action: Action
   readonly key: string
-  /** A record, or at least its first 16 bytes. */
+  /** The encoded record, or at least its first 16 bytes, which include the version. */
   readonly envelope: Uint8Array
-  /** How long the server keeps it, ms; 0 = forever. */
+  /** How long the server keeps the record, in ms. 0 means forever. */
   readonly ttl: number
   readonly markers: MarkerGroup
-  /** The newest version that may be stored under the key. @defaultValue the envelope's own */
+  /**
+   * The step is rejected if the key holds a version newer than this.
+   *
+   * @defaultValue the envelope's own version
+   */
   readonly expected?: Version | undefined
-  /** Any but `EXPECTS`, `FENCED` and `MOVED`, which follow from the plan. */
+  /** A bitmask of `Flag` values. Omit `EXPECTS`, `FENCED`, and `MOVED`, which `planOf` sets automatically. */
   readonly flags?: number | undefined
 }
 
-/** A step that stores no record, and needs an envelope only for its version. */
+/** Creates a step that only operates on markers. Its envelope just carries the version and isn't stored. */
 export function markerStep(action: Action, key: string, version: Version, markers: MarkerGroup, ttl = 0): Step {
   return { action, key, envelope: encodeRecord(DELETION, version, { key, owner: 0, depth: 0 }), ttl, markers }
 }
 
-/** What the layout of the servers decides. */
+/** The plan settings that depend on whether the servers use hash slots. */
 export interface PlanRules {
-  /** Nothing is done if this key exists. */
+  /** If this key exists, the script returns without doing anything. */
   readonly watchedKey: string | undefined
-  /** Whether each marker of a namespace has a spare. */
+  /** Whether each namespace marker has a backup copy. */
   readonly hasSpares: boolean
-  /** For how many ms the marker of a namespace reserves versions; `Infinity` reserves all. */
+  /**
+   * How far ahead a namespace marker reserves versions, in ms (see `RESERVED_MS`). `Infinity` reserves all versions.
+   */
   readonly reservedMs: number
 }
 
 export interface PlanSettings extends PlanRules {
-  /** Whether all steps are done, or none. */
+  /** Whether the steps are applied all-or-nothing. */
   readonly isAtomic: boolean
-  /** ms since the epoch. */
+  /** The current time, in ms since the epoch. */
   readonly now: number
-  /** Random, and not 0. */
+  /** A random, nonzero stamp for any markers that the script creates. */
   readonly stamp: number
   readonly run: number
 }
 
-/** What differs between the servers that get one step, by the step's index. */
+/** Server-specific data for a plan's steps, indexed by step. */
 export interface StepExtras {
   readonly fences?: readonly (StepFence | undefined)[] | undefined
-  /** Where the records wait that are moved; the script then gets only their heads. */
+  /**
+   * The temporary keys of large records that were uploaded separately. The script receives only their headers and moves
+   * the records into place.
+   */
   readonly waitingKeys?: readonly string[] | undefined
 }
 
 export interface Plan {
   readonly keys: readonly string[]
   readonly args: readonly Uint8Array[]
-  /** In the order in which a reply has them. */
+  /** The marker keys, in the order in which the script returns the markers. */
   readonly markers: readonly string[]
 }
 
 const HEAD_BYTES = 43
 const STEP_BYTES = 14
-/** Up to this size one MGET of the old records costs less than a GETRANGE for each: they are probably small, too. */
+/**
+ * If the new records are at most this many bytes, the old ones are probably small too, so one `MGET` is cheaper than a
+ * `GETRANGE` per record.
+ */
 const SMALL_RECORD = 1024
 
 export function planOf(steps: readonly Step[], settings: PlanSettings, { fences, waitingKeys }: StepExtras = {}): Plan {
@@ -224,7 +263,7 @@ function sizeOf({ spaces, tags, watched }: MarkerGroup): number {
   return spaces.length + tags.length + watched.length
 }
 
-/** Numbers the markers from 1, as Lua does, those of namespaces first. */
+/** Assigns each marker a 1-based index for Lua, with namespace markers first. */
 function indexMarkers(groups: ReadonlyMap<MarkerGroup, number>): { indexes: Map<string, number>; spaces: number } {
   const indexes = new Map<string, number>()
   const add = (keys: readonly string[]): void => {

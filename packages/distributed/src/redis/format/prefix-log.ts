@@ -1,9 +1,9 @@
 /**
- * The latest `deleteByPrefix` calls of a namespace. A walk over the keys cannot find a value that is still loading, so a fill looks
- * here whenever the marker of its namespace shows that there was such a call.
+ * A log of a namespace's recent `deleteByPrefix` calls. Scanning keys can't find a value that's still loading, so a
+ * load checks this log if the namespace marker shows that a prefix was deleted.
  *
- * Each item has 16 bytes, big endian: its number (a float64 that goes up, about the time in µs), the length of the prefix and its
- * hash. Two prefixes with one hash can only keep a loaded value from being stored.
+ * Each item is 16 bytes, big-endian: a sequence number (an increasing float64, roughly the time in µs), the prefix
+ * length, and the prefix hash. At worst, a hash collision prevents a loaded value from being cached.
  */
 import { murmur3 } from './hash.js'
 
@@ -12,7 +12,7 @@ export const MAX_PREFIX_ITEMS = 1024
 
 const PREFIX_SEED = 0x707265
 
-/** The part of an item that follows its number. */
+/** Encodes a prefix's length and hash, which follow the sequence number in a log item. */
 export function encodePrefix(prefix: string): Uint8Array {
   const bytes = new Uint8Array(8)
   const view = new DataView(bytes.buffer)
@@ -22,12 +22,12 @@ export function encodePrefix(prefix: string): Uint8Array {
 }
 
 export class PrefixLog {
-  /** By the length of the prefix, then by its hash: the number of its last deletion. */
+  /** The sequence number of each prefix's last deletion, indexed by prefix length and then by hash. */
   readonly #deletions = new Map<number, Map<number, number>>()
-  /** Items up to this number may be missing. */
+  /** Log items up to this sequence number may have been dropped or lost. */
   readonly #forgotten: number
 
-  /** @param latest - the number that the namespace's marker has: without it, the log was lost */
+  /** @param latest - The sequence number in the namespace marker. If the log doesn't contain it, the log was lost. */
   constructor(bytes: Uint8Array, latest: number) {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
     const count = Math.floor(bytes.length / PREFIX_ITEM_BYTES)
@@ -42,7 +42,9 @@ export class PrefixLog {
     else this.#forgotten = count < MAX_PREFIX_ITEMS ? 0 : view.getFloat64(0)
   }
 
-  /** The number of the last call that may have deleted the entry `name`; 0 if none has. */
+  /**
+   * Returns the sequence number of the last `deleteByPrefix` call that may have matched `name`, or 0 if there's none.
+   */
   lastDeletionOf(name: string): number {
     let last = this.#forgotten
     for (const [length, byHash] of this.#deletions) {

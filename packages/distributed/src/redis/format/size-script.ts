@@ -1,7 +1,10 @@
-/** The script by which a walk finds the large records of a page. It only reads, and a client does without it if a server refuses it. */
+/**
+ * A read-only script that finds the large records in a page of scanned keys. It's optional: clients still work if a
+ * server rejects it.
+ */
 import type { Script } from './scripts.js'
 
-/** Returns the positions, from 0, of the keys whose values have more than `ARGV[1]` bytes. */
+/** Returns the zero-based indexes of the keys whose values exceed `ARGV[1]` bytes. */
 export const FIND_LONGER: Script = {
   text: `local longer = {}
 for i = 1, #KEYS do

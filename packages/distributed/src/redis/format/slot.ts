@@ -7,14 +7,14 @@
 export const SLOT_COUNT = 16_384
 
 /**
- * Which part of a key is its hash tag:
+ * Determines which part of a key is its hash tag:
  *
- * - `'redis'`: from the first `{` to the next `}`, unless that is empty.
- * - `'last-braces'`: from the last `{` that is closed to the last `}`, even if that is empty.
- * - `'outer-braces'`: the same from the first `{`.
+ * - `'redis'`: the text between the first `{` and the next `}`, unless it's empty.
+ * - `'last-braces'`: the text between the last `}` and the nearest `{` before it, even if it's empty.
+ * - `'outer-braces'`: the text between the first `{` and the last `}`, even if it's empty.
  *
- * The last two are readings of the "standard hashing policy" of Redis Enterprise: that of the regular expression in its manual, and that
- * of the examples there. A probe finds out which applies.
+ * The last two are interpretations of Redis Enterprise's "standard hashing policy," based on the regular expression and
+ * the examples in its manual, respectively. A probe detects which one applies.
  *
  * @see https://redis.io/docs/latest/operate/rc/databases/configuration/clustering/
  */
@@ -30,14 +30,14 @@ const CRC_OF_BYTE = Uint16Array.from({ length: 256 }, (_, byte) => {
 })
 
 /**
- * Returns the slot of a key, from 0 to 16,383. Where the key has a hash tag, which is text between its first `{` and the next
- * `}`, only that text counts. O(length); allocates nothing for ASCII.
+ * Returns a key's hash slot, from 0 to 16,383. If the key has a hash tag (text between its first `{` and the next `}`),
+ * only the tag is hashed. O(length), and doesn't allocate for ASCII strings.
  */
 export function slotOf(key: string | Uint8Array): number {
   return slotUnder('redis', key)
 }
 
-/** The same for a server with any hashing policy. */
+/** Returns a key's hash slot under the given hashing policy. */
 export function slotUnder(policy: HashingPolicy, key: string | Uint8Array): number {
   return typeof key === 'string' ? slotOfText(policy, key, MAX_ASCII) : slotOfBytes(policy, key)
 }
@@ -46,7 +46,9 @@ function slotOfBytes(policy: HashingPolicy, key: Uint8Array): number {
   return slotOfText(policy, Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1'), 0xff)
 }
 
-/** @param maxCode - up to which code a character stands for one byte */
+/**
+ * @param maxCode - The highest character code that's hashed as a single byte. Anything higher requires UTF-8 encoding.
+ */
 function slotOfText(policy: HashingPolicy, key: string, maxCode: number): number {
   let open = key.indexOf('{')
   const close = open < 0 ? -1 : policy === 'redis' ? key.indexOf('}', open + 1) : key.lastIndexOf('}')

@@ -1,4 +1,7 @@
-/** The verdict of a read: a pure function of the copies, their markers and the time. `marker.ts` has the rule and its reasons. */
+/**
+ * Determines whether a record is live, stale, or invalid, as a pure function of the replicas' copies, their markers,
+ * and the time. See `marker.ts` for the validity rule and its rationale.
+ */
 
 import { isGap, keptUntil, type StoredRecord, stampIn, VERSION_AT } from './envelope.js'
 import { MAX_EXPIRATIONS, type Marker } from './marker.js'
@@ -6,16 +9,19 @@ import { compareVersions, instantOf, timeOf, type Version } from './version.js'
 
 /** The markers that one server returned. */
 export interface MarkerSource {
-  /** `null`: the server has none. `undefined`: it was not read. */
+  /** Returns `null` if the server doesn't have the marker, or `undefined` if the marker wasn't read. */
   marker(key: string): Marker | null | undefined
 }
 
 /**
- * Why a key has an entry or none.
+ * The state of a key, including the reason for a miss.
  *
- * - `'stale'`: past its TTL or expired by a tag, and still kept. `'expired'`: no longer kept.
- * - `'deleted'`: by its key. `'invalidated'`: by a tag or by `clear`.
- * - `'unvouched'`: one of its markers was lost. `'unknown'`: one of them cannot be reached.
+ * - `'stale'`: past its TTL or expired by tag, but still retained.
+ * - `'expired'`: past its retention period.
+ * - `'deleted'`: deleted by key.
+ * - `'invalidated'`: deleted by tag or by `clear`.
+ * - `'unvouched'`: can't be validated because one of its markers was lost.
+ * - `'unknown'`: can't be validated because one of its markers is unreachable.
  */
 export type KeyState =
   | 'live'
@@ -36,17 +42,17 @@ export interface CopyWithMarkers extends MarkerSource {
 
 /** The keys of a record's markers. */
 export interface RecordMarkers {
-  /** Those that must have stamped the record, in the order of its stamps. */
+  /** The markers whose stamps must match the record's, in the order that the record stores them. */
   readonly stamping: readonly string[]
-  /** Those whose invalidations concern the record. */
+  /** The markers whose invalidations apply to the record. */
   readonly ruling: readonly string[]
 }
 
 export interface Verdict {
   readonly state: KeyState
-  /** The key of the marker that has invalidated or expired the record, or that does not vouch for it. */
+  /** The key of the marker that invalidated or expired the record, or that's missing or has a different stamp. */
   readonly by?: string | undefined
-  /** For `'stale'`, ms since the epoch. */
+  /** When a `'stale'` entry became stale, in ms since the epoch. */
   readonly staleSince?: number | undefined
   /** True if a server has lost a marker. It may have lost an invalidation with it, so the other replicas should be asked, too. */
   readonly isInDoubt?: boolean
@@ -63,9 +69,10 @@ export function newestOf<Copy extends CopyWithMarkers>(copies: readonly Copy[]):
 }
 
 /**
- * Judges the newest record of a key. One server that holds the record must vouch for it, and no server may have invalidated it.
+ * Determines the state of a key's newest record. To be valid, it needs matching marker stamps on at least one server
+ * that holds it, and no invalidation on any server.
  *
- * @param now - ms since the epoch
+ * @param now - The current time, in ms since the epoch.
  */
 export function verdictOn(
   record: StoredRecord,
@@ -98,29 +105,29 @@ export function verdictOn(
   return { state: 'stale', by, staleSince: Math.min(invalidated?.staleSince ?? now, record.expiresAt, now), isInDoubt }
 }
 
-/** True if the copy is of this record. */
+/** Whether a server's copy has the same version as the record. */
 export function holds(copy: CopyWithMarkers, { bytes, version }: StoredRecord): boolean {
   return copy.record === bytes || (copy.record !== undefined && compareVersions(copy.record, version, VERSION_AT) === 0)
 }
 
-/** True if the server was asked for all these markers, and has answered. */
+/** Whether all these marker keys were read from the server, regardless of whether they exist. */
 export function hasRead(server: MarkerSource, keys: readonly string[]): boolean {
   for (const key of keys) if (server.marker(key) === undefined) return false
   return true
 }
 
-/** The invalidation that concerns a record. */
+/** An invalidation that applies to a record. */
 export interface Invalidated {
-  /** The key of the marker. */
+  /** The key of the marker that holds the invalidation. */
   readonly by: string
-  /** Since when the record is stale, ms since the epoch; `undefined` if it is deleted. */
+  /** When the record became stale, in ms since the epoch, or `undefined` if it was deleted. */
   readonly staleSince: number | undefined
 }
 
 /**
- * The first of a record's markers that does not vouch for it on its server; `undefined` if all do.
+ * Returns the key of the first marker that's missing or doesn't match the record's stamp, or `undefined` if all match.
  *
- * @param keys - of its markers, in the order of its stamps
+ * @param keys - The record's marker keys, in stamp order.
  */
 export function firstUnvouched(bytes: Uint8Array, keys: readonly string[], server: MarkerSource): string | undefined {
   for (let i = 0; i < keys.length; i++) {
@@ -129,7 +136,10 @@ export function firstUnvouched(bytes: Uint8Array, keys: readonly string[], serve
   return undefined
 }
 
-/** What the markers of any of the servers say against a record of this version. A deletion goes before the earliest expiration. */
+/**
+ * Searches all servers' markers for an invalidation newer than `version`. Returns a deletion if there is one, and
+ * otherwise the earliest expiration.
+ */
 export function invalidationOf(
   version: Version,
   keys: readonly string[],
@@ -149,11 +159,14 @@ export function invalidationOf(
   return earliest
 }
 
-/** A later expiration must not make a stale value younger. */
+/**
+ * Returns when `expireByTag` first expired the record. Using a later call would make the stale value appear fresher
+ * than it is.
+ */
 function firstExpirationAfter(version: Version, { expirations }: Marker): number {
   const instant = instantOf(version)
   const index = expirations.findIndex((expiration) => expiration.instant > instant)
-  // The first one may have been dropped. It was not before the record was written.
+  // If the first expiration may have been dropped from the list, use the record's write time as a lower bound.
   const isForgotten = index < 0 || (index === 0 && expirations.length === MAX_EXPIRATIONS)
   return (isForgotten ? 0 : expirations[index]!.at) || timeOf(version)
 }

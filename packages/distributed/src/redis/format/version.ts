@@ -1,55 +1,73 @@
 /**
- * Versions: which of two writes is the newer one. 14 bytes, big endian, compared as unsigned bytes, so that a server's script
- * orders them as this client does:
+ * Versions determine which of two writes is newer. A version is 14 big-endian bytes, compared as unsigned bytes so that
+ * the Lua scripts and the client agree on the order:
  *
  *   48-bit ms since the epoch | 16-bit counter | 32-bit writer | 16-bit edition
  *
- * Time and counter come from the writer's `ClusterClock`, and the writer's random bits keep two writers apart.
+ * The time and counter come from the writer's `ClusterClock`. The random writer ID breaks ties between clients.
  *
- * A change that follows from a read gets a *successor* of the version that was read: the same time and counter, and a higher number in
- * the last 48 bits. So it is older than every write and invalidation that the read has not seen. How much higher depends on the kind of
- * change, so that every replica prefers the same one of two concurrent successors, whichever arrives first.
+ * A write that depends on a read uses a *successor* of the version that was read: the same time and counter, with a
+ * higher number in the last 48 bits. It's therefore older than any write or invalidation that the read didn't see. The
+ * size of the step depends on the kind of write, so every replica picks the same winner between concurrent successors,
+ * regardless of arrival order.
  *
- * The distance between two versions also shows what has happened in between. Renewals and forced loads take steps that are multiples
- * of `GRID`, and that add up to nearly a multiple of `FORCED_LOAD_STEP`. The step of a fill or of any other change does neither.
+ * The distance between two versions also reveals what happened between them. TTL renewals and forced loads take steps
+ * that are multiples of `GRID` and add up to nearly a multiple of `FORCED_LOAD_STEP`. Steps for *fills* (writes of
+ * loaded values) and other changes have neither property.
  */
 
-/** 14 bytes. Never changed once made. */
+/** A 14-byte version. Treat it as immutable. */
 export type Version = Uint8Array
 
 export const VERSION_BYTES = 14
 /**
- * What is derived from a version, weakest first: a new lifetime, a loaded value, the start of a forced load or its result beside other
- * forced loads, and any other change, such as `expire`.
+ * The kinds of write that derive their version from an earlier one, from lowest to highest precedence: a TTL change, a
+ * loaded value, the start of a forced load (or its result, if forced loads overlap), and any other change, such as
+ * `expire`.
  */
 export type Derivation = 'renewal' | 'fill' | 'forced-load' | 'change'
 
-/** Fills of one version are no further apart; the random bits of two writers nearly always are. */
+/**
+ * The maximum distance between the versions of two loads that read the same version. Independent versions from two
+ * writers are almost always further apart.
+ */
 const MAX_SPREAD = 2 ** 20
-/** An increment on a server may add as little as 1 to a version, which must not look like a renewal. */
+/**
+ * TTL renewals advance a version by a multiple of this. That distinguishes them from a server-side increment, which may
+ * advance it by just 1.
+ */
 const GRID = 16
-/** So large that the steps of many fills and changes, also those of earlier releases, do not add up to it. */
+/**
+ * The average version step for a forced load. It's large enough that the steps of many loads and changes, including
+ * those from older clients, don't add up to it.
+ */
 const FORCED_LOAD_STEP = 2 ** 30
-/** How far a successor is from its version: `least`, and a random part below `spread` that keeps two successors apart. */
+/**
+ * How far each kind of write advances a version: `least`, plus a random amount below `spread` to separate concurrent
+ * writes.
+ */
 const STEPS: Readonly<Record<Derivation, { readonly least: number; readonly spread: number }>> = {
-  // At least 128 renewals in a row stay below a fill.
+  // A loaded value still outranks at least 128 consecutive TTL renewals.
   renewal: { least: GRID, spread: 2 ** 16 },
   fill: { least: 2 ** 23 + 1, spread: MAX_SPREAD },
   // This step averages `FORCED_LOAD_STEP`, so the steps of many forced loads add up to nearly a multiple of it.
   'forced-load': { least: FORCED_LOAD_STEP - 2 ** 15, spread: 2 ** 16 },
   change: { least: FORCED_LOAD_STEP + 2 ** 25 + 1, spread: MAX_SPREAD },
 }
-/** The versions that two writers draw in one instant are nearly always further apart than the steps of 1,024 forced loads. */
+/**
+ * Versions further apart than this are treated as unrelated. Versions that two writers generate in the same instant
+ * almost always differ by more than 1,024 forced-load steps.
+ */
 const MAX_DERIVED_DISTANCE = 1024 * FORCED_LOAD_STEP
 export const MAX_COUNTER = 0xffff
 const TAIL_RANGE = 2 ** 48
-/** Older than every version that a clock gives. */
+/** A sentinel that's older than any version generated by a clock. */
 export const NO_VERSION: Version = new Uint8Array(VERSION_BYTES)
 
 /**
- * Negative when `a` is the older one, positive when it is the newer one, 0 when they are the same.
+ * Returns a negative number if `a` is older than `b`, a positive number if it's newer, and 0 if they're equal.
  *
- * @param atA - where the version stands in `a`
+ * @param atA - The version's byte offset in `a`.
  */
 export function compareVersions(a: Uint8Array, b: Uint8Array, atA = 0, atB = 0): number {
   for (let i = 0; i < VERSION_BYTES; i++) {
@@ -59,33 +77,36 @@ export function compareVersions(a: Uint8Array, b: Uint8Array, atA = 0, atB = 0):
   return 0
 }
 
-/** The newer one of two, where `undefined` is older than all. */
+/** Returns the newer of two versions, treating `undefined` as the oldest. */
 export function newest(a: Version | undefined, b: Version | undefined): Version | undefined {
   if (a === undefined || b === undefined) return a ?? b
   return compareVersions(a, b) >= 0 ? a : b
 }
 
-/** The time of a version, ms since the epoch. @param at - where it stands in `bytes` */
+/** Returns the timestamp of the version at byte offset `at`, in ms since the epoch. */
 export function timeOf(bytes: Uint8Array, at = 0): number {
   return (bytes[at]! * 0x100 + bytes[at + 1]!) * 0x1_0000_0000 + wordAt(bytes, at + 2)
 }
 
-/** Its counter among those of the same millisecond, 0–65535. */
+/** Returns the counter (0–65535) that orders versions within the same millisecond. */
 export function counterOf(bytes: Uint8Array, at = 0): number {
   return bytes[at + 6]! * 0x100 + bytes[at + 7]!
 }
 
-/** The 32 random bits of the writer. */
+/** Returns the version's random 32-bit writer ID. */
 export function writerOf(version: Version): number {
   return wordAt(version, 8)
 }
 
-/** True if a writer has drawn the version at the time that it shows. Other versions can have been made before their time. */
+/**
+ * Whether the version was generated at the time that it shows. Versions with a nonzero counter or edition may have been
+ * created before their timestamp.
+ */
 export function isOfItsTime(version: Version): boolean {
   return counterOf(version) === 0 && version[12] === 0 && version[13] === 0
 }
 
-/** Builds a version of its parts; every part must lie in its range. */
+/** Builds a version from its fields. The caller must ensure that each field is in range. */
 export function makeVersion(time: number, counter: number, writer: number, edition = 0): Version {
   const version = new Uint8Array(VERSION_BYTES)
   const high = Math.floor(time / 0x1_0000_0000)
@@ -101,10 +122,10 @@ export function makeVersion(time: number, counter: number, writer: number, editi
 }
 
 /**
- * A version newer than `version` and older than any other write after it, for what is derived from it. So a change that was not seen
- * wins over it, on every replica.
+ * Returns the version for a write that depends on a read of `version`. The result is newer than `version` but older
+ * than any later independent write, so a change that the read didn't see wins on every replica.
  *
- * @param random - a number in [0, 1), which keeps two successors apart
+ * @param random - A number in [0, 1) that separates concurrent successors.
  */
 export function successorOf(version: Version, random: number, derivation: Derivation = 'renewal'): Version {
   const { least, spread } = STEPS[derivation]
@@ -124,18 +145,23 @@ export function isDerivedFrom(later: Version, earlier: Version): boolean {
   return instantOf(later) === instantOf(earlier) && tailOf(later) > tailOf(earlier)
 }
 
-/** Whether two versions are fills of the same one. */
+/** Whether two versions appear to come from concurrent loads that read the same version. */
 export function areSiblings(a: Version, b: Version): boolean {
   return instantOf(a) === instantOf(b) && Math.abs(tailOf(a) - tailOf(b)) < MAX_SPREAD
 }
 
-/** Whether `later` is near enough to be `earlier` with a new lifetime. All successors that release 1.0.0 makes are that near. */
+/**
+ * Whether `later` is close enough to `earlier` to result from TTL renewals alone. All successors from 1.0.0 clients
+ * fall in this range.
+ */
 export function isWithinRenewals(later: Version, earlier: Version): boolean {
   const distance = tailOf(later) - tailOf(earlier)
   return instantOf(later) === instantOf(earlier) && distance > 0 && distance < STEPS.fill.least
 }
 
-/** Whether `later` follows from `earlier` by the steps of one or more forced loads, and besides them only by renewals. */
+/**
+ * Whether `later` derives from `earlier` through one or more forced loads, with no other changes except TTL renewals.
+ */
 export function isWithinForcedLoads(later: Version, earlier: Version): boolean {
   const distance = tailOf(later) - tailOf(earlier)
   const loads = Math.round(distance / FORCED_LOAD_STEP)
@@ -144,8 +170,9 @@ export function isWithinForcedLoads(later: Version, earlier: Version): boolean {
 }
 
 /**
- * Whether `later` may follow from `earlier` by renewals and forced loads alone, with more renewals than the two tests above can
- * recognize. It takes `GRID` fills to return to the grid, and they are as far as about 4,000 renewals.
+ * Whether `later` could derive from `earlier` through TTL renewals and forced loads alone. This allows more renewals
+ * than `isWithinRenewals` and `isWithinForcedLoads`. Ordinary loads only add up to a multiple of `GRID` after `GRID`
+ * loads, which covers the same distance as about 4,000 renewals.
  */
 export function mayBeRenewedFrom(later: Version, earlier: Version): boolean {
   const distance = tailOf(later) - tailOf(earlier)
@@ -153,12 +180,12 @@ export function mayBeRenewedFrom(later: Version, earlier: Version): boolean {
   return distance < FORCED_LOAD_STEP || distance % FORCED_LOAD_STEP < GRID * STEPS.fill.least
 }
 
-/** Writer and edition as one number of 48 bits. */
+/** Returns the writer and edition fields as one 48-bit number. */
 function tailOf(version: Version): number {
   return writerOf(version) * 0x1_0000 + version[12]! * 0x100 + version[13]!
 }
 
-/** 32 bits, big endian. */
+/** Reads an unsigned, big-endian 32-bit integer. */
 export function wordAt(bytes: Uint8Array, at: number): number {
   return ((bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!) >>> 0
 }
@@ -181,21 +208,22 @@ export function predecessorOf(version: Version): Version {
 }
 
 /**
- * The time and counter of a version, as the float64 that has the same eight bytes. Such numbers are in the same order as their
- * versions, and both Lua and JavaScript compare them in one step. Successors of a version have its instant.
+ * A version's time and counter (its first eight bytes), reinterpreted as a float64. Instants sort in the same order as
+ * their versions, and both Lua and JavaScript can compare them in one operation. A version's successors share its
+ * instant.
  */
 export type Instant = number
 
 const instantView = new DataView(new ArrayBuffer(8))
 
-/** @param at - where the version stands in `bytes` */
+/** @param at - The version's byte offset in `bytes`. */
 export function instantOf(bytes: Uint8Array, at = 0): Instant {
   instantView.setUint32(0, wordAt(bytes, at))
   instantView.setUint32(4, wordAt(bytes, at + 4))
   return instantView.getFloat64(0)
 }
 
-/** The oldest version of an instant and a writer. */
+/** Returns the lowest version with the given instant and writer. */
 export function versionAt(instant: Instant, writer = 0): Version {
   const version = new Uint8Array(VERSION_BYTES)
   instantView.setFloat64(0, instant)
@@ -205,7 +233,7 @@ export function versionAt(instant: Instant, writer = 0): Version {
   return version
 }
 
-/** A copy of the version at `at`: a version that is kept must not keep a network buffer. */
+/** Copies the version at offset `at`, so that retaining it doesn't keep the whole network buffer in memory. */
 export function copyVersion(bytes: Uint8Array, at: number): Version {
   const version = new Uint8Array(VERSION_BYTES)
   for (let i = 0; i < VERSION_BYTES; i++) version[i] = bytes[at + i]!

@@ -1,4 +1,7 @@
-/** The one place above the transport that asks whether the servers have hash slots. */
+/**
+ * Selects the key layout based on whether the servers use hash slots. No other code above the transport makes this
+ * check.
+ */
 import type { ReplicaSet } from '../replicas/replica-set.js'
 import type { LayoutChoice } from '../server/layout.js'
 import { SingleLayout } from './single-layout.js'
@@ -9,7 +12,7 @@ export function chooseLayout(replicas: ReplicaSet): LayoutChoice {
   const single = new SingleLayout(replicas)
   const slotted = new SlottedLayout(replicas)
   return {
-    // The transport learns the answer from the first reply.
+    // This is a getter because the transport only detects hash slots once a server has replied.
     get current() {
       return transport.isSlotted ? slotted : single
     },

@@ -1,6 +1,6 @@
 /**
- * The layout of servers on which one command can have any keys. A namespace has one marker, with a spare, and so one command reads a
- * record with all its markers, and one script writes it.
+ * The key layout for servers without hash slots, where a command can access any keys. Each namespace has one marker and
+ * a backup copy of it. One command reads a record with all its markers, and one script writes it.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../format/envelope.js'
@@ -21,10 +21,10 @@ import type { ClearProgress, Layout, SendToMarkers } from '../server/layout.js'
 import type { RemoteServer } from '../server/remote-server.js'
 import type { Replica } from '../server/replica.js'
 
-/** What all untagged entries of a namespace share, so that their calls allocate no arrays. */
+/** Key lists shared by a namespace's untagged entries, to avoid allocating arrays for each operation. */
 interface Shared {
   readonly markers: MarkerGroup
-  /** By the watched key. */
+  /** The cached results of `SingleLayout.keysToRead`, indexed by its `watchedKey` argument. */
   readonly keysToRead: Map<string | undefined, readonly string[]>
 }
 
@@ -60,7 +60,7 @@ export class SingleLayout implements Layout {
     return keys
   }
 
-  /** The marker of the cache numbers all invalidations on a server. */
+  /** The cache's root marker holds the sequence counter for all invalidations on a server. */
   counterOf({ spaces }: MarkerGroup): string {
     return spaces[0]!
   }
@@ -88,7 +88,7 @@ export class SingleLayout implements Layout {
   }
 
   check(): void {
-    // Any name of a cache will do.
+    // Without hash slots, there are no restrictions on the cache's name.
   }
 
   fetch(server: RemoteServer, format: RecordFormat, fetches: readonly Fetch[], deliver: Deliver): void {
@@ -96,7 +96,10 @@ export class SingleLayout implements Layout {
     else fetchTogether(server, format, fetches, deliver)
   }
 
-  /** The marker of a namespace was read with its spare, so a marker that was found is not read again. */
+  /**
+   * Returns the markers that need a second read. Markers that were already found are skipped, because the first read
+   * also covered the namespace markers' backup copies.
+   */
   markersToComplete(copy: Copy, markers: readonly string[]): readonly string[] {
     return markers.filter((key) => copy.marker(key) === undefined || (!copy.fetched.isAtomic && !copy.marker(key)))
   }
@@ -109,7 +112,9 @@ export class SingleLayout implements Layout {
     return applyMovingLarge(server, writes, options, this.planRules(watchedKey))
   }
 
-  /** A `clear` creates the marker if it is missing, so every load notices. */
+  /**
+   * Loads need no preparation here: `clear` creates the marker if it's missing, so an in-flight load always detects it.
+   */
   prepareLoad(): undefined {
     return undefined
   }
@@ -128,7 +133,7 @@ export class SingleLayout implements Layout {
       version ?? replicas.time.versionAhead(MAX_LEAD),
       call,
     )
-    // A prescribed version is for records that the marker knows nothing of.
+    // An explicit version is used for records that the marker doesn't track, so assume that some of them never expire.
     return isImmortal || version !== undefined
   }
 
@@ -141,12 +146,15 @@ export class SingleLayout implements Layout {
     return server.store(() => clearStep(space, version))
   }
 
-  /** Without slots, a namespace has no parts. */
+  /** Without hash slots, a namespace can only be cleared as a whole, so there's no per-key progress to track. */
   withLostKey(): ClearProgress {
     return {}
   }
 
-  /** Unlike a `clear`, this leaves the copies on other servers valid. */
+  /**
+   * Invalidates the namespace on one server by deleting its marker. Unlike `clear`, this leaves the copies on other
+   * servers valid.
+   */
   async forgetOn(server: RemoteServer, { markers, clearSignal }: KeySpace): Promise<CacheError | undefined> {
     const options = { deadline: server.probeDeadline, background: true }
     const { error } = await server.request(['DEL', markers.at(-1)!, spareOf(markers.at(-1)!)], options)

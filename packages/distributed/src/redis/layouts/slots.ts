@@ -1,4 +1,6 @@
-/** The hash slots of a Redis Cluster: that of a key, those that a namespace uses, and a command for each. */
+/**
+ * Redis Cluster helpers that compute a key's slot, find the slots that a namespace uses, and send a command per slot.
+ */
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../format/keys.js'
@@ -10,27 +12,34 @@ import type { Call } from '../server/call.js'
 
 /** The scan stops after this many pages, or two million keys. Beyond that, a command for every slot is much faster. */
 const MAX_PAGES = 200
-/** How long a client does without the scan after the Cluster has proved too large for it, ms. */
+/** How long to skip the scan after finding that the cluster is too large for it, in ms. */
 const RETRY_SCAN_AFTER = 60_000
 
 export class Slots {
-  /** ms on the monotonic clock. */
+  /** The earliest time to try scanning again, in ms on the monotonic clock. */
   #scanAgainAt = LONG_AGO
 
   constructor(private readonly replicas: ReplicaSet) {}
 
-  /** The transport knows better if a user's client adds a `keyPrefix`. */
+  /**
+   * Returns a key's slot. The transport's result takes precedence, because a user-supplied client may add a
+   * `keyPrefix`.
+   */
   of(key: string): number {
     return this.replicas.deps.transport.slotOf?.(key) ?? slotOf(key)
   }
 
-  /** The slots in which the namespace may have a marker: all, unless a short walk over the Cluster finds out. Never rejects. */
+  /**
+   * Returns the slots where the namespace may have a marker. Falls back to all slots if a short scan can't determine
+   * them. Never rejects.
+   */
   async usedBy(space: KeySpace, call: Call): Promise<readonly number[]> {
     const { replicas } = this
     const { clock } = replicas.deps
     const now = clock.now()
     if (now < this.#scanAgainAt) return this.#all()
-    // The scan leaves half of the time to the commands that follow. A shard that hangs may take only a quarter.
+    // Limit the scan to half of the remaining time, leaving the rest for the commands that follow. An unresponsive
+    // shard can use at most a quarter.
     const quarter = (call.deadline - now) / 4
     const end = now + 2 * quarter
     const callOf = (): Call => ({ ...call, deadline: Math.min(end, clock.now() + quarter), maxWaitWhileDown: 0 })
@@ -56,10 +65,10 @@ export class Slots {
   }
 
   /**
-   * Sends a command for each slot, and again for those that fail while that can help.
+   * Sends a command for each slot, and retries failures while a retry could succeed.
    *
-   * @param left - the slots to do; those that are done are taken out
-   * @returns the error of a slot that is left
+   * @param left - The slots to process. Completed slots are removed from the set.
+   * @returns The error from one of the remaining slots, if any.
    */
   async sendToEach(
     left: Set<number>,

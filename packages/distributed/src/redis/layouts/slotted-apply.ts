@@ -1,9 +1,12 @@
 /**
- * Writes in a Redis Cluster, where one script can use only keys of one slot, and only while these are on one server.
+ * Applies writes in Redis Cluster, where a script's keys must all be in one slot and on one server.
  *
- * Markers that it cannot use are claimed first, and the record gets their stamps here. An invalidation in between goes past the
- * version that was claimed, so the record is then stored invalid. That is always so for the markers of tags. For those of namespaces
- * it is so while the slot is being moved, which an interrupted resharding can leave it in for good.
+ * Markers that the script can't access are *claimed* first: a separate script registers the write's version in each
+ * marker and returns its stamp, which the client copies into the record. An invalidation between the claim and the
+ * write exceeds the claimed version, so the record is already invalid when it's stored.
+ *
+ * Tag markers always need a claim. Namespace markers need one while their slot is migrating, which can last
+ * indefinitely after an interrupted resharding.
  */
 import { isTombstone, NO_TAGS, OWNER_AT, STAMP_BYTES, STAMPS_AT } from '../format/envelope.js'
 import type { Marker } from '../format/marker.js'
@@ -33,7 +36,10 @@ function canGoApart({ action, markers }: Write): boolean {
   return action <= Action.markPrefix && action !== Action.remove && keysOf(markers).length > 0
 }
 
-/** The same write by scripts of one key each. A step whose key is its marker leaves that key alone. */
+/**
+ * Applies a write as a series of single-key scripts. When a step's key is its marker, the script treats that key only
+ * as a marker.
+ */
 async function applyApart(write: Write, options: ApplyOptions, send: SendPlan): Promise<Applied> {
   const { action, markers, fence, flags = 0 } = write
   if (action === Action.claim) return claimAll(write, keysOf(markers), options, send)
@@ -45,13 +51,14 @@ async function applyApart(write: Write, options: ApplyOptions, send: SendPlan): 
     return signal.error === undefined ? applied : signal
   }
   if (fence === undefined || fence.followsValue) return applyAfterClaims([write], options, send, true)
-  // A `deleteByPrefix` that begins after the claims has to find the key. Without stamps, the record is not valid yet.
+  // Store the record before claiming its markers, so that a `deleteByPrefix` that starts after the claims finds the
+  // key. The record stays invalid until it gets its stamps.
   const placed = await send([{ ...withStamps(write, DONE, true), fence: undefined }], options)
   if (placed.error !== undefined || placed.outcomes[0]!.kind !== 'done') return placed
   return applyAfterClaims([{ ...write, flags: flags | Flag.RESTAMPS }], options, send, true)
 }
 
-/** @param claimsSpaces - whether the markers of namespaces are claimed, too */
+/** @param claimsSpaces - Whether to claim the namespace markers in addition to the tag markers. */
 async function applyAfterClaims(
   writes: readonly Write[],
   options: ApplyOptions,
@@ -77,7 +84,10 @@ async function applyAfterClaims(
   return { outcomes: applied.outcomes.map((outcome, i) => (isOlder(outcome, i) ? outcomes[i]! : outcome)) }
 }
 
-/** Claims some markers of a write, each by itself. The one outcome has them all, or is that of a claim that has not succeeded. */
+/**
+ * Claims the given markers with one script call each. Returns a single outcome that contains all the markers, or the
+ * outcome of a failed claim.
+ */
 async function claimAll(
   write: Write,
   keys: readonly string[],
@@ -86,7 +96,7 @@ async function claimAll(
 ): Promise<Applied> {
   const { ttl, fence } = write
   const envelope = write.envelope.subarray(0, OWNER_AT)
-  // A claim may run twice.
+  // Claiming a marker is idempotent, so the transport may retry it.
   const own = { ...options, once: false, isAtomic: false, isSplittable: false }
   const claim = (key: string): Promise<Applied> => {
     const markers = write.action === Action.check ? { ...NO_MARKERS, watched: [key] } : groupOf(key, write.markers)
@@ -98,19 +108,22 @@ async function claimAll(
     if (applied.error !== undefined) return applied
     const [each = DONE] = applied.outcomes
     if (each.kind === 'done') for (const [key, marker] of each.markers ?? []) markers.set(key, marker)
-    // An invalidation that is only newer than the version is the least reason.
+    // `'older'` has the lowest priority, so any other reason for rejecting the write replaces it.
     else if (outcome.kind === 'done' || outcome.kind === 'older') outcome = each
   }
   return { outcomes: [outcome.kind === 'done' ? { kind: 'done', markers } : outcome] }
 }
 
-/** One marker, in the role that it has in its group. */
+/** Returns a group that contains only `marker`, in its original role (namespace, tag, or watched tag). */
 function groupOf(marker: string, { spaces, tags }: MarkerGroup): MarkerGroup {
   if (spaces.includes(marker)) return { ...NO_MARKERS, spaces: [marker] }
   return tags.includes(marker) ? { ...NO_MARKERS, tags: [marker] } : { ...NO_MARKERS, watched: [marker] }
 }
 
-/** The write with the stamps of the markers that were claimed, and without these. */
+/**
+ * Returns a copy of the write with the claimed markers' stamps in its record, and with those markers removed from its
+ * group.
+ */
 function withStamps(write: Write, claim: WriteOutcome, claimsSpaces: boolean): Write {
   const { spaces, tags } = write.markers
   const markers = { spaces: claimsSpaces ? NO_TAGS : spaces, tags: NO_TAGS, watched: NO_TAGS }

@@ -1,4 +1,4 @@
-/** Reads in a Redis Cluster, where one command can have the keys of one slot only. */
+/** Fetches records in Redis Cluster, where all of a command's keys must be in the same slot. */
 import type { CacheError } from '@mtaio/exceptions'
 import type { Marker } from '../format/marker.js'
 import {
@@ -22,7 +22,8 @@ interface FetchSource {
 
 export function fetchBySlot(source: FetchSource, fetches: readonly Fetch[], deliver: Deliver): void {
   const shared = new Map<string, Promise<Answer>>()
-  // While a slot is being moved, its keys may be on two servers.
+  // While a slot is migrating, its keys may be split across two servers, so retry `TRYAGAIN` errors with one command
+  // per key.
   const deliverOrSplit: Deliver = (fetch, outcome) => {
     if (outcome instanceof Error && outcome.code === 'TRYAGAIN') fetchOne(source, fetch, undefined, deliver)
     else deliver(fetch, outcome)
@@ -31,9 +32,10 @@ export function fetchBySlot(source: FetchSource, fetches: readonly Fetch[], deli
 }
 
 /**
- * One command for the record and the markers in its slot, and one for each other marker.
+ * Fetches a record together with the markers in its slot, and every other marker with a separate command.
  *
- * @param shared - the answers for those others in this tick; `undefined` reads each key by itself
+ * @param shared - The separate marker requests made in this tick, for reuse. Pass `undefined` to read every key
+ *   individually.
  */
 function fetchOne(
   { server, format, slots }: FetchSource,

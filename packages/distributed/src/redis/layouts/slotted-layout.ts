@@ -1,8 +1,10 @@
 /**
- * The layout of a Redis Cluster, where one command can have the keys of one hash slot only, and no shard may be needed for all keys.
+ * The key layout for Redis Cluster, where all of a command's keys must be in one hash slot, and no shard should be a
+ * single point of failure.
  *
- * A namespace has a marker in each slot in which it has entries, and `clear` deletes these markers. A tag has one marker, in a slot of
- * its own, which reads and writes reach by further commands (`slotted-fetch.ts`, `slotted-apply.ts`).
+ * A namespace has a marker in each slot where it has entries, and `clear` deletes these markers. A tag has one marker,
+ * in a slot derived from the tag, so reads and writes access it with additional commands (`slotted-fetch.ts`,
+ * `slotted-apply.ts`).
  */
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../format/envelope.js'
@@ -24,17 +26,26 @@ import { Slots } from './slots.js'
 import { applyBySlot } from './slotted-apply.js'
 import { fetchBySlot } from './slotted-fetch.js'
 
-/** `clear` deletes the markers, so they need not know of any version. The watched key has a slot of its own. */
+/**
+ * Namespace markers don't need to track versions here, because `clear` deletes them. Scripts can't check the watched
+ * key, because it's in a different slot.
+ */
 const PLAN_RULES: PlanRules = { watchedKey: undefined, hasSpares: false, reservedMs: Number.POSITIVE_INFINITY }
-/** A load begins only if the markers of its slot are kept for so long, ms. */
+/**
+ * Before a load starts, its slot's namespace markers are created or extended unless they have more than this many ms
+ * left.
+ */
 const MARKER_MARGIN = 30_000
-/** So many slots are one step of a call, with the time of a call. */
+/** Slots are processed in batches of this size, each with its own operation timeout. */
 const SLOTS_PER_STEP = 1024
 
 export class SlottedLayout implements Layout {
   readonly kind = 'slotted'
   readonly maxWritesPerScript = 1
-  /** A shard that is down must not hold back the reads of the others. */
+  /**
+   * A caveat for diagnostics: `clear` deletes the namespace's markers, so it can't be distinguished from their
+   * eviction.
+   */
   readonly deletedMarkerRemark =
     'In a Redis Cluster it looks the same if the server has evicted the marker of the namespace.'
   readonly #slots: Slots
@@ -63,7 +74,10 @@ export class SlottedLayout implements Layout {
     return this.spaceMarkersOf(space, key)
   }
 
-  /** The marker of a tag shares its slot with no other marker, and numbers its own invalidations. */
+  /**
+   * Returns the marker that holds the invalidation sequence counter for `marker`. A tag marker keeps its own counter,
+   * because it isn't colocated with the other markers.
+   */
   counterOf({ spaces }: MarkerGroup, marker: string): string {
     return spaces.includes(marker) ? spaces[0]! : marker
   }
@@ -89,7 +103,10 @@ export class SlottedLayout implements Layout {
     return markerStep(isExpiry ? Action.expire : Action.delete, signal, version, markers)
   }
 
-  /** Some shards may be down while the Cluster is up. A command without a key goes to any shard that answers. */
+  /**
+   * Only keyless commands reflect the health of the whole cluster, because they go to any responsive shard. Other
+   * commands can fail when just one shard is down.
+   */
   speaksForServer(command: Command): boolean {
     return command.length === 1
   }
@@ -114,7 +131,10 @@ export class SlottedLayout implements Layout {
     return markers
   }
 
-  /** The shard of a tag may be down for long, and the record's own shard has answered. */
+  /**
+   * Keeps the response from the record's shard if a tag marker can't be read, because the tag's shard may stay down for
+   * a long time.
+   */
   afterFailedCompletion(fetched: Fetched, failure: CacheError): Fetched {
     return { ...fetched, failure }
   }
@@ -123,7 +143,10 @@ export class SlottedLayout implements Layout {
     return applyBySlot(writes, options, (some, own) => applyTogether(server, some, own, PLAN_RULES))
   }
 
-  /** `clear` deletes the markers that exist. A load can only notice that if the markers of its slot did exist. */
+  /**
+   * Ensures that the slot's namespace markers exist before a load starts. `clear` works by deleting them, so the load
+   * couldn't detect it otherwise.
+   */
   prepareLoad(spaceMarkers: readonly string[], found: RedisLookup, call: Call): Promise<void> | undefined {
     const copy = found.copies[0] as Copy<Replica>
     const isKept = (key: string): boolean => (copy.marker(key)?.keptUntil ?? 0) > found.at + MARKER_MARGIN
@@ -133,7 +156,7 @@ export class SlottedLayout implements Layout {
   async clear(space: KeySpace, progress: ClearProgress, call: Call): Promise<boolean> {
     const error = await this.#deleteMarkers(space, progress, call)
     if (error !== undefined) throw error
-    // The markers are deleted unread.
+    // The markers were deleted without being read, so assume that some of the cleared records never expire.
     return true
   }
 
@@ -141,11 +164,14 @@ export class SlottedLayout implements Layout {
     return this.#deleteMarkers(space, progress, { ...this.replicas.call(), maxWaitWhileDown: 0 })
   }
 
-  /** Only the slot of the key is forgotten: a shard that stays down must not cost the entries of the others. */
+  /**
+   * Schedules only the key's slot for clearing, so that a long outage of one shard doesn't invalidate entries on the
+   * others.
+   */
   withLostKey(progress: ClearProgress | undefined, key: string | undefined): ClearProgress {
     if (key === undefined) return {}
     const widened = progress ?? this.#progressOver([])
-    // Without `slotsLeft`, all slots are still to do.
+    // If `slotsLeft` is undefined, all slots are still pending.
     widened.slotsLeft?.add(this.#slots.of(key))
     return widened
   }
@@ -183,7 +209,7 @@ export class SlottedLayout implements Layout {
     if (outcome.kind === 'done' && outcome.markers !== undefined) copy.add(outcome.markers)
   }
 
-  /** Deletes the namespace's marker in each slot that is left. Resolves with the error of a slot that is still left then. */
+  /** Deletes the namespace's marker in each pending slot. If any slots fail, resolves with one of their errors. */
   async #deleteMarkers(space: KeySpace, progress: ClearProgress, call: Call): Promise<CacheError | undefined> {
     const server = this.replicas.all[0]!
     if (progress.slotsLeft === undefined)

@@ -1,4 +1,4 @@
-/** The errors of calls that too few servers have answered. */
+/** Builds the errors for operations that didn't get responses from enough servers. */
 import {
   CacheClosedError,
   CacheConfigError,
@@ -9,18 +9,18 @@ import {
   CacheValueError,
 } from '@mtaio/exceptions'
 
-/** The error of each server that has failed, by the server's id. */
+/** The error from each failed server, keyed by server ID. */
 export type ServerErrors = ReadonlyMap<string, CacheError>
 
 interface Closable {
   readonly isClosed: boolean
 }
 
-/** Returns the error of a call that no server could answer. */
+/** Creates the error for an operation that failed on every server. */
 export function unreachable({ isClosed }: Closable, errors: ServerErrors): CacheError {
   if (isClosed) return new CacheClosedError('the cache was closed during this call')
   const [cause] = errors.values()
-  // This is no outage: the value is too large, or the cache cannot use these servers.
+  // These errors mean an oversized value or a misconfiguration, so don't report them as an outage.
   if (cause instanceof CacheValueError || cause instanceof CacheConfigError) return cause
   const isLate = [...errors.values()].every((error) => error instanceof CacheTimeoutError)
   const Type = isLate ? CacheTimeoutError : CacheConnectionError
@@ -30,7 +30,7 @@ export function unreachable({ isClosed }: Closable, errors: ServerErrors): Cache
   return new Type(`${others}${cause?.message ?? 'no node answered in time'}`, facts)
 }
 
-/** Returns the error of a call that needed more answers than it got. @param text - what has happened */
+/** Creates the error for an operation that didn't reach its quorum. `text` describes what happened. */
 export function tooFew(
   replicas: Closable,
   text: string,

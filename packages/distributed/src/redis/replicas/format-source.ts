@@ -2,21 +2,26 @@ import type { CacheError } from '@mtaio/exceptions'
 import type { RecordFormat } from '../server/format.js'
 import type { Replica } from '../server/replica.js'
 
-/** Chooses the record format, by what earlier releases have left on the servers. `../legacy` implements it. */
+/**
+ * Selects the record format based on the data that older clients have left on the servers. Implemented in `../legacy`.
+ */
 export interface FormatSource {
-  /** The format to use now. It may be another one after any `await`. */
+  /** The record format to use now. It can change across any `await`. */
   readonly current: RecordFormat
-  /** Looks at a server again. */
+  /** Rechecks which record formats are in use on a server. */
   check(replica: Replica): void
-  /** Resolves when the server has been looked at, or with the error that prevents it for now. */
+  /** Resolves once the server's record format has been checked, or with the error that currently prevents the check. */
   whenChecked(replica: Replica): Promise<CacheError | undefined>
-  /** Called before each call. Returns a promise if `current` may be out of date. */
+  /** Runs before each operation. Returns a promise to await if `current` may be out of date. */
   refresh(deadline: number): Promise<void> | undefined
-  /** Brings `current` up to date, however recent it is. Does not wait long for a server that hangs, and never rejects. */
+  /**
+   * Refreshes `current` even if it was checked recently. Doesn't wait long for an unresponsive server, and never
+   * rejects.
+   */
   refreshNow(deadline: number): Promise<void>
   /**
-   * True if the format has changed since `at`, ms since the epoch. A read from before that change has fetched other markers than
-   * those that fence a write now.
+   * Whether the record format has changed since `at` (ms since the epoch). A read from before the change fetched
+   * different markers, so it can't be used to guard a write now.
    */
   hasChangedSince(at: number): boolean
   /** Called with the newest record that a read has found. Returns a promise if `current` may turn out to be wrong for the record. */

@@ -1,29 +1,33 @@
 /**
- * Rendezvous hashing, highest random weight: independent servers in their order of preference for each key.
+ * Ranks standalone servers for each key using rendezvous (highest random weight) hashing.
  *
- * Every server draws a number for the key, a hash of both. The highest holds the first copy, the second highest the second, and
- * so on. Clients that name the same servers therefore place alike: there is no ring and no table to agree upon.
+ * Each server's score is a hash of its ID and the key. The highest-scoring server holds the first replica, the next
+ * holds the second, and so on. Clients with the same server list therefore agree on placement without sharing a ring or
+ * a table.
  *
- * Invariant: a server's number depends on that server and the key alone. When a server comes or goes, the order of the others stays:
- * a new server takes keys from all, the keys of a lost one go to the next in their order. That is the least movement possible.
+ * A score depends only on the server and the key, so adding or removing a server doesn't reorder the others. A new
+ * server takes keys from all of them, and a removed server's keys move to their next-ranked server. This moves as few
+ * keys as possible.
  *
- * The key is hashed once. Per server, `finalise((hash ^ a) · b)` with `a` and an odd `b` hashed from the server's id: two servers
- * that agree in one of them still draw independently. Of equal numbers, the lower id wins.
+ * The key is hashed once. Each server's score is `finalise((hash ^ a) · b)`, where `a` and the odd factor `b` are
+ * hashes of the server's ID. Two servers get independent scores even if one of these hashes collides. Ties go to the
+ * lower ID.
  *
- * D. Thaler, C. Ravishankar: Using name-based mappings to increase hit rates. IEEE/ACM Transactions on Networking 6(1), 1998.
+ * D. Thaler, C. Ravishankar: Using name-based mappings to increase hit rates. IEEE/ACM Transactions on Networking 6(1),
+ * 1998.
  */
 import { finalise, murmur3 } from '../format/hash.js'
 
-// Never to be changed: every client must place alike.
+// Never change these seeds, because all clients must map keys to the same servers.
 const KEY_SEED = 0
 const XOR_SEED = 0x6d746131
 const FACTOR_SEED = 0x6e6f6465
-/** Choices from this number on are not named. */
+/** The exclusive upper bound for the indexes that `choiceFor` returns, which limits the size of the route cache. */
 const MAX_CHOICES = 4096
 
 /**
- * The part of `key` that decides where it lies, as in Redis Cluster: what stands between the first `{` and the next `}`
- * if that is not empty, else the whole key. Keys with the same part lie on the same servers.
+ * Returns the part of `key` that determines its servers. As in Redis Cluster, that's the text between the first `{` and
+ * the next `}` if it's non-empty, and otherwise the whole key.
  */
 export function placementKey(key: string): string {
   const open = key.indexOf('{')
@@ -31,16 +35,16 @@ export function placementKey(key: string): string {
   return close > open + 1 ? key.slice(open + 1, close) : key
 }
 
-/** Fixed for a set of servers: another set is another placement. */
+/** Maps keys to a fixed set of servers. Create a new instance when the set changes. */
 export class Placement {
-  /** Sorted: clients may name the servers in any order. */
+  /** The server IDs, sorted because clients may list them in any order. */
   readonly ids: readonly string[]
   readonly #xors: Int32Array
   readonly #factors: Int32Array
   readonly #scores: Float64Array
   readonly #winners: Int32Array
 
-  /** @param ids - of the servers, each once */
+  /** @param ids - The server IDs, without duplicates. */
   constructor(ids: readonly string[]) {
     this.ids = [...ids].sort()
     this.#xors = Int32Array.from(this.ids, (id) => murmur3(id, XOR_SEED))
@@ -49,12 +53,18 @@ export class Placement {
     this.#winners = new Int32Array(ids.length)
   }
 
-  /** The `count` servers that hold `key`, best first; by default all, the replicas before their fallbacks. O(servers · count). */
+  /**
+   * Returns the top `count` servers for `key` (all by default) in preference order: replicas first, then fallbacks.
+   * O(servers · count).
+   */
   order(key: string, count: number = this.ids.length): string[] {
     return Array.from(this.#winners.subarray(0, this.#rank(key, count)), (server) => this.ids[server]!)
   }
 
-  /** A number for what `order` returns: small enough to index an array, or −1 if it is too large for that. */
+  /**
+   * Encodes the result of `order` as a small array index, for caching routes. Returns -1 if the index would be too
+   * large.
+   */
   choiceFor(key: string, count: number): number {
     const winners = this.#rank(key, count)
     let choice = 0
@@ -62,7 +72,7 @@ export class Placement {
     return choice < MAX_CHOICES ? choice : -1
   }
 
-  /** Writes the best servers into `#winners`. Returns how many they are. */
+  /** Writes the indexes of the top-ranked servers into `#winners` and returns their count. */
   #rank(key: string, count: number): number {
     const hash = murmur3(placementKey(key), KEY_SEED)
     const scores = this.#scores

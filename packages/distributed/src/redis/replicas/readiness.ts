@@ -1,6 +1,6 @@
 /**
- * What a client has to learn before its first call, and learns again with each connection and every minute: the time of the
- * servers, the record format, and whether other clients use the same servers.
+ * Checks the servers' time, the record format, and whether other clients use the same server list. These checks run
+ * before the first operation, on each new connection, and every minute.
  */
 
 import type { Clock } from '@mtaio/core'
@@ -30,18 +30,21 @@ interface Servers {
   mergeSeeds(): void
 }
 
-/** How long the first call waits for the other servers once one is ready, ms. */
+/** How long the first operation waits for the other servers once one is ready, in ms. */
 const OTHERS_GRACE = 100
 const CHECK_IN_EVERY = 60_000
 
 export class Readiness {
   #isReady = false
-  /** Calls that begin together share one promise: there may be hundreds of thousands. */
+  /**
+   * The pending readiness wait. Operations that start together share it, because there may be hundreds of thousands of
+   * them.
+   */
   #waiting: (Pick<Call, 'deadline' | 'maxWaitWhileDown'> & { readonly ready: Promise<void> }) | undefined
-  /** ms on the monotonic clock. */
+  /** When the next periodic check is due, in ms on the monotonic clock. */
   #checkInAt: number
   readonly #checkingIn = new Set<Replica>()
-  /** True from the first regular check-in on. */
+  /** Whether this client has run long enough to reach its first periodic check. */
   #isLongRunning = false
   /** The differing list of servers that `OTHER_NODES` last reported, so that the same list is not reported again. */
   #otherList: string | undefined
@@ -55,16 +58,17 @@ export class Readiness {
   }
 
   /**
-   * The first step of every call. Resolves when the time and the record format are known; returns `undefined` if they were. Without
-   * the time, entries would live too long or too short by as much as this machine's date is wrong.
+   * The first step of every operation. Resolves once the server time and record format are known, or returns
+   * `undefined` if they already are. Without the server time, TTLs would be off by this machine's clock error.
    *
-   * @throws CacheConnectionError if all servers have been down for longer than the call waits, or none answers in time
+   * @throws CacheConnectionError if all servers have been down for longer than `maxWaitWhileDown`, or none responds in
+   *   time.
    */
   wait(call: Call): Promise<void> | undefined {
     const { replicas } = this
     if (replicas.time.isInDoubt) this.#isReady = false
     if (this.#isReady && replicas.all.some(({ isUp }) => isUp)) {
-      // The deadline tells the time without another look at a clock.
+      // Estimate the current time from the deadline to avoid another clock read.
       if (call.deadline - replicas.deps.operationTimeout > this.#checkInAt) this.#checkInEverywhere()
       return replicas.formats.refresh(call.deadline)
     }
@@ -81,9 +85,9 @@ export class Readiness {
     return ready
   }
 
-  /** Asks one server again, in the background. */
+  /** Rechecks one server's time, record format, and server list in the background. */
   checkIn(replica: Replica): void {
-    // The commands of a check-in that is under way go over the new connection, and have often caused it.
+    // A check that's already in flight is enough: its commands use the new connection, and are often what opened it.
     if (this.#checkingIn.has(replica)) return
     this.#checkingIn.add(replica)
     this.replicas.formats.check(replica)
@@ -92,13 +96,13 @@ export class Readiness {
 
   async #compareLists(replica: Replica): Promise<void> {
     const { replicas } = this
-    // The check of the format waits for the same answer, so both read their keys with one command.
+    // The format check awaits the same response, so its read is batched with the server list read below.
     this.#reportIfUnusable(replica, await replica.timeCheck.join().answered)
     replicas.mergeSeeds()
     if (!replicas.all.includes(replica)) return
     const stored = await readServerList(replica)
     const own = replicas.all.map(({ id }) => id).join(' ')
-    // A short process leaves the renewal to those that stay. If the list expires, the next client writes it.
+    // Only long-running processes renew the stored server list. If it expires, the next client rewrites it.
     if (stored === null || (stored === own && this.#isLongRunning)) writeServerList(replica, own)
     else if (stored !== undefined && stored !== own) this.#reportOtherList(stored)
   }
@@ -109,13 +113,14 @@ export class Readiness {
     let errors: ServerErrors = new Map()
     for (;;) {
       if (this.#areDownFor(maxWaitWhileDown)) {
-        // A caller that tries again at once would otherwise keep the event loop from reading the answers to pings.
+        // Yield first. Otherwise, a caller that retries immediately would starve the event loop, and ping replies would
+        // never be read.
         await replicas.timers.pause(0)
         throw markRefused(unreachable(replicas, new Map(replicas.all.map(({ id, failure }) => [id, failure!]))))
       }
       if (this.#isReady && !replicas.time.isInDoubt) return
       if (replicas.isClosed || clock.now() >= deadline) throw markRefused(unreachable(replicas, errors))
-      // The attempt ends a little early, so that the call fails with the errors of the servers.
+      // End the attempt slightly before the deadline, so that the operation can report the servers' own errors.
       errors = await this.#prepareAll(deadline - Math.min(RETRY_PAUSES.base, (deadline - clock.now()) / 2))
       const left = deadline - clock.now()
       const isReady = this.#isReady && !replicas.time.isInDoubt
@@ -139,7 +144,7 @@ export class Readiness {
         void this.#prepare(replica, deadline).then((error) => {
           if (error === undefined) isPrepared = true
           else errors.set(replica.id, error)
-          // One server is enough to begin with, so no call waits long for another one that hangs.
+          // One ready server is enough to start, so don't wait long for others that may hang.
           if (--left === 0) resolve()
           else if (isPrepared) deps.clock.setTimer(resolve, OTHERS_GRACE)
         })
@@ -152,7 +157,7 @@ export class Readiness {
   async #prepare(replica: Replica, deadline: number): Promise<CacheError | undefined> {
     const { replicas } = this
     const limit = deadline - replicas.deps.clock.now()
-    // If TIME is forbidden, this machine's date is used.
+    // If the `TIME` command is forbidden, the local clock is used instead.
     const error = await replica.timeCheck.begin(deadline).measured
     if (error !== undefined && isTransient(error)) return error
     this.#reportIfUnusable(replica, error)
@@ -173,8 +178,8 @@ export class Readiness {
   }
 
   /**
-   * Reports a wrong password or the like on one of several servers. Calls succeed on the other servers, so nothing else would
-   * tell the user that the entries lack a copy.
+   * Reports an access or configuration error, such as a wrong password, on one of several servers. Operations still
+   * succeed on the others, so the user wouldn't otherwise learn that a replica is missing.
    */
   #reportIfUnusable(replica: Replica, error: CacheError | undefined): void {
     if (error === undefined) {
@@ -187,10 +192,14 @@ export class Readiness {
     this.replicas.deps.events.onError(error)
   }
 
-  /** Different lists place keys on different servers, so each client misses the writes of the other. */
+  /**
+   * Reports that another client uses a different server list. The two clients map keys to different servers and miss
+   * each other's writes.
+   */
   #reportOtherList(list: string): void {
     const { all, deps } = this.replicas
-    // Two clients that met on the only server of both place all keys alike, however they spell its name.
+    // If both clients have only this one server, they agree on key placement even if they spell its address
+    // differently.
     const isSame = all.length === 1 && !list.includes(' ')
     if (isSame || this.#otherList === list) return
     this.#otherList = list

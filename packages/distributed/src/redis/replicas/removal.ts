@@ -1,4 +1,7 @@
-/** The writes that take a record away. Each is made when it is sent, in the format of that moment. */
+/**
+ * Builds the writes that remove a record. Each is built just before it's sent, so that it uses the current record
+ * format.
+ */
 
 import type { StoredEntry } from '../../store/cache-store.js'
 import { DELETION, GAP } from '../format/envelope.js'
@@ -8,17 +11,20 @@ import type { Version } from '../format/version.js'
 import type { Write } from '../server/format.js'
 import type { ReplicaSet } from './replica-set.js'
 
-/** A tombstone, which replaces all older records and keeps late ones out. */
+/** Builds a tombstone write, which replaces any older record and blocks older writes that arrive late. */
 export function deletionOf(replicas: ReplicaSet, key: string, version: Version, expected?: Version): Write {
   return tombstone(replicas, Action.store, DELETION, key, version, expected)
 }
 
-/** The same, but a read goes on to ask the other replicas. */
+/** Builds a *gap*: a tombstone that marks a missed write, so reads that find it also query the other replicas. */
 export function gapOf(replicas: ReplicaSet, key: string, version: Version, expected?: Version): Write {
   return tombstone(replicas, Action.store, GAP, key, version, expected)
 }
 
-/** Leaves nothing, unless there is a newer record than `expected` that is not of this version. */
+/**
+ * Builds a write that deletes the key without leaving a tombstone. A record newer than `expected` (default: `version`)
+ * is kept, unless it has exactly `version`.
+ */
 export function removalOf(replicas: ReplicaSet, key: string, version: Version, expected?: Version): Write {
   return tombstone(replicas, Action.remove, DELETION, key, version, expected)
 }

@@ -1,4 +1,4 @@
-/** The servers of a cache, as they are added and removed, and what all calls to them share. */
+/** Tracks a cache's servers as they're added and removed, and holds the state shared by all operations on them. */
 import type { Clock } from '@mtaio/core'
 import { LONG_AGO } from '@mtaio/core/engine'
 import type { CacheError } from '@mtaio/exceptions'
@@ -24,26 +24,26 @@ import { Routing } from './routing.js'
 
 export interface ReplicaSetDependencies extends Pick<ReplicaDependencies, 'isVisitor' | 'patience'> {
   readonly transport: Transport
-  /** For deadlines and pauses. */
+  /** The monotonic clock used for deadlines and delays. */
   readonly clock: Required<Clock>
   /** Returns a number in [0, 1). */
   readonly random: () => number
   readonly time: ClusterClock
   /** The ids of the servers. */
   readonly nodes: readonly string[]
-  /** What all keys of the cache start with. */
+  /** The prefix of all the cache's Redis keys. */
   readonly root: string
   /** In a Redis Cluster: the slots that can hold entries. @defaultValue all */
   readonly slots?: readonly number[] | undefined
   readonly quorums: Quorums
-  /** ms */
+  /** The default timeout for an operation, in ms. */
   readonly operationTimeout: number
   readonly events: Pick<ReplicaDependencies, 'onDown' | 'onUp' | 'onOverflow'> & {
     readonly onError: (error: CacheError) => void
   }
 }
 
-/** ms */
+/** The minimum interval between `onError` reports of one server's rejected writes, in ms. */
 const REPORT_REFUSALS_EVERY = 60_000
 
 export class ReplicaSet<Formats extends FormatSource = FormatSource> {
@@ -58,13 +58,13 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
   readonly standIns: StandIns
 
   readonly known = new KnownInvalidations()
-  /** The newest version of this client's values whose write has failed. Such a write may still arrive. */
+  /** The newest version among this client's failed `set` operations that may still reach a server. */
   newestFailedWrite: Version | undefined
   /** How many copies were sent to replicas that lacked them. */
   repairs = 0
   isClosed = false
   all: readonly Replica[] = []
-  /** `all` by their ids, with the servers that were removed a short time ago. */
+  /** The current and recently removed servers, keyed by ID. */
   readonly #servers = new Map<string, Replica>()
   readonly #refusalReportedAt = new WeakMap<Replica, number>()
 
@@ -98,7 +98,10 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
     })
   }
 
-  /** The layout can change until a server has answered, so do not keep it across a wait for `readiness`. */
+  /**
+   * The current key layout. It can change until the first server responds, so don't hold on to it while awaiting
+   * `readiness`.
+   */
   get layout(): Layout {
     return this.layouts.current
   }
@@ -126,7 +129,7 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
     return this.all.find((replica) => replica.id === id)
   }
 
-  /** Returns the settings of a call that begins now. */
+  /** Returns the deadline and quorum settings for an operation that starts now. */
   call(
     timeout = this.deps.operationTimeout,
     quorums = this.deps.quorums,
@@ -135,17 +138,18 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
     return { deadline: this.deps.clock.now() + timeout, quorums, maxWaitWhileDown }
   }
 
-  /** How long servers keep an entry, ms; 0 = forever. */
+  /** Returns the Redis TTL for an entry's record, in ms. 0 means forever. */
   ttlOf(entry: StoredEntry): number {
     const until = keptUntil(entry)
     if (until === Number.POSITIVE_INFINITY) return 0
-    // The record must outlast an older value on a former server of its key.
+    // After the server list changes, the record must outlive the period in which reads could find an older value on the
+    // key's previous servers.
     return Math.ceil(Math.max(until - this.time.now(), MIN_TTL, this.routing.transitionLeft))
   }
 
   /**
-   * Reports to `onError` that a server has refused a change, at most once per minute and server. Other servers have
-   * taken the change, so no call has failed with this error.
+   * Reports a server's rejection of a write to `onError`, at most once per minute per server. Other servers accepted
+   * the write, so the caller may never see this error.
    */
   reportRefusal(replica: Replica, error: CacheError): void {
     const now = this.deps.clock.now()
@@ -172,7 +176,7 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
     const { transport, quorums } = this.deps
     if (this.all.length === 1 || transport.distinctNodes?.length !== 1) return
     const seeds = this.all
-    // Calls under way share this object.
+    // Update `quorums` in place, because in-flight operations share the object.
     Object.assign(quorums, { copies: 1, read: 1, write: 1 })
     this.#place(transport.distinctNodes)
     const server = this.all[0]!

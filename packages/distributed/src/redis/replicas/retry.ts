@@ -1,4 +1,4 @@
-/** Decides whether a call that servers have failed is tried again, and after what pause. */
+/** Decides whether to retry an operation after server failures, and how long to back off. */
 import { CacheError } from '@mtaio/exceptions'
 import { type Call, RETRY_PAUSES } from '../server/call.js'
 import type { Replica } from '../server/replica.js'
@@ -8,10 +8,11 @@ import { type ServerErrors, unreachable } from './failures.js'
 import type { ReplicaSet } from './replica-set.js'
 
 /**
- * Pauses before the next round of a call, if a server has failed for a transient reason and is not known to be down.
+ * Starts the backoff before a retry if a server failed with a transient error and is still worth waiting for.
  *
- * @param hasAnswer - whether the call could also end now. If so, it does not wait for servers that are down
- * @returns the pause; `undefined` if the call has to end
+ * @param hasAnswer - Whether the operation could finish with the responses that it has. If so, it doesn't wait for
+ *   servers that are down.
+ * @returns A promise for the delay, or `undefined` if the operation shouldn't be retried.
  */
 export function pauseBeforeRetry(
   replicas: ReplicaSet,
@@ -27,7 +28,7 @@ export function pauseBeforeRetry(
     const replica = replicas.byId(id)
     if (replica === undefined || !isTransient(error)) return false
     if (maxWait === 0 && replicas.layout.meansOutage(error, round)) return false
-    // After a failover, another server takes over the address.
+    // A rejected write is worth retrying, because a failover may put another server behind the same address.
     return isWriteRefusal(error) ? maxWait > 0 : replica.isUp || now - replica.downSince < maxWait
   })
   const pause = backoffDelay(round, RETRY_PAUSES, random)
@@ -36,10 +37,10 @@ export function pauseBeforeRetry(
 }
 
 /**
- * Asks the candidates one after another until one answers, and begins again while that can help.
+ * Tries each candidate in turn until one succeeds, and repeats with backoff while a retry could help.
  *
- * @param ask - returns an error if the next candidate is to be asked
- * @throws CacheConnectionError with the errors of all
+ * @param ask - Returns the result, or an error to move on to the next candidate.
+ * @throws CacheConnectionError with every candidate's error.
  */
 export async function firstAnswer<R>(
   replicas: ReplicaSet,
@@ -61,7 +62,8 @@ export async function firstAnswer<R>(
     if (pause === undefined) throw unreachable(replicas, errors)
     timeForAnswer ??= Math.min(Math.max(...[...candidates].map((each) => each.slowAfter())), (sendBy - clock.now()) / 2)
     await pause
-    // An attempt that is answered after the deadline would turn a refusal into an unknown outcome, which costs a commit its keys.
+    // Don't retry without enough time for a response. A timeout would turn a definite failure into an unknown outcome,
+    // which makes a commit delete its keys.
     if (sendBy - clock.now() < timeForAnswer) throw unreachable(replicas, errors)
   }
 }

@@ -1,19 +1,25 @@
-/** Which servers hold a key, and in which order a read asks them. After servers were added or removed, reads also ask the former ones. */
+/**
+ * Determines which servers hold a key and the order in which reads query them. For a while after servers are added or
+ * removed, reads also query the key's previous servers.
+ */
 import type { Clock } from '@mtaio/core'
 import { INVALIDATION_TTL } from '../format/marker.js'
 import type { Quorums } from '../server/quorums.js'
 import { preferUp, type Replica } from '../server/replica.js'
 import { Placement } from './placement.js'
 
-/** The servers of a key. */
+/** The servers that can hold a key, in preference order. */
 export interface Route {
   /** The replicas of the key, the preferred one first. */
   readonly owners: readonly Replica[]
-  /** The owners, then the servers that stand in for them if all are down. */
+  /** The key's replicas, followed by the fallback servers to use if they're all down. */
   readonly all: readonly Replica[]
 }
 
-/** Where keys were before servers were added or removed. Reads include those servers up to `until`, ms on the monotonic clock. */
+/**
+ * The key-to-server mapping from before servers were added or removed. Reads also consult it up to `until`, in ms on
+ * the monotonic clock.
+ */
 export interface FormerPlacement {
   readonly placement: Placement
   readonly until: number
@@ -23,7 +29,7 @@ export interface RoutingDependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly quorums: Quorums
   readonly notes: { names(server: Replica): boolean }
-  /** The servers of the present placement and of the former ones, by their ids. */
+  /** All servers in the current and former placements, keyed by ID. */
   readonly servers: ReadonlyMap<string, Replica>
   /** Called for a removed server once no read needs it. */
   onUnused(id: string): void
@@ -34,12 +40,12 @@ const NONE: readonly Replica[] = []
 export class Routing {
   #placement = new Placement([])
   #former: readonly FormerPlacement[] = []
-  /** Routes by `Placement.choiceFor`, so that a call allocates none. */
+  /** Cached routes, indexed by `Placement.choiceFor`, to avoid allocating one per operation. */
   #routes: Route[] = []
 
   constructor(private readonly deps: RoutingDependencies) {}
 
-  /** The servers of the present placement, sorted. */
+  /** The IDs of the current servers, sorted. */
   get ids(): readonly string[] {
     return this.#placement.ids
   }
@@ -53,7 +59,7 @@ export class Routing {
     return 1 + this.#former.length
   }
 
-  /** For how much longer reads ask former servers, ms. */
+  /** How much longer reads will query keys' previous servers, in ms. */
   get transitionLeft(): number {
     return this.#former.length === 0 ? 0 : this.#former.at(-1)!.until - this.deps.clock.now()
   }
@@ -63,12 +69,12 @@ export class Routing {
     this.#routes = []
   }
 
-  /** Lets reads go on asking the servers of the present placement after the next `place`. */
+  /** Saves the current placement so that reads keep consulting it for a while after the next `place` call. */
   keepAsFormer(): void {
     this.#former = [...this.#former, { placement: this.#placement, until: this.deps.clock.now() + INVALIDATION_TTL }]
   }
 
-  /** @param name - of an entry, without its namespace */
+  /** @param name - The entry's key without its namespace prefix. */
   routeOf(name: string): Route {
     const { length } = this.#placement.ids
     const count = Math.min(length, Math.max(this.deps.quorums.copies, 3))
@@ -89,21 +95,24 @@ export class Routing {
     return readers
   }
 
-  /** Whether no client is known to owe the server a change of the key. */
+  /** Whether the server can serve the key and isn't known to have missed a change to it from any client. */
   isReliable(replica: Replica, key: string): boolean {
     return replica.canRead(key) && !this.deps.notes.names(replica)
   }
 
-  /** Returns the servers that stand in for the owners of a key now, best first: none while one owner is available. */
+  /**
+   * Returns a key's fallback servers in preference order. The list is empty if any replica is available or the quorum
+   * is strict.
+   */
   standInsOf({ all, owners }: Route, { isStrict }: Quorums): readonly Replica[] {
     if (isStrict || all.length === owners.length || owners.some(({ isAvailable }) => isAvailable)) return NONE
     return preferUp(all.slice(owners.length))
   }
 
   /**
-   * Returns the servers that may decide a conditional write or an increment, best first. Each iteration looks at the servers anew,
-   * because the owners may fail during the call. Notes do not count here: clients learn of them at different times, and would
-   * then choose different servers.
+   * Returns the servers that can coordinate a conditional write or an increment, in preference order. Each iteration
+   * reevaluates the fallback servers, because replicas may fail during the operation. Notes about missed changes are
+   * ignored: clients see them at different times, and would choose different coordinators.
    */
   decidersOf(route: Route, key: string, quorums: Quorums): Iterable<Replica> {
     if (route.all.length === 1) return route.all
@@ -120,7 +129,10 @@ export class Routing {
     }
   }
 
-  /** Gives up servers that were removed long ago. They have missed invalidations that the others may forget now. */
+  /**
+   * Drops expired placements and releases the servers that only they used. Those servers have missed invalidations
+   * whose records may now expire on the other servers.
+   */
   forgetOldPlacements(): void {
     const now = this.deps.clock.now()
     const remaining = this.#former.filter(({ until }) => until >= now)

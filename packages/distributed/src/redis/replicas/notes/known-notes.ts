@@ -45,48 +45,68 @@ interface Poll {
   /** When the last poll began, successful or not. */
   startedAt: number
   running: Promise<void> | undefined
-  /** `startedAt` on the monotonic clock, which leaves out the time in which the event loop was blocked. */
+  /** `startedAt` on the monotonic clock, which excludes time when the event loop was blocked. */
   sentAt: number
   /** How many commands the server had answered when the last poll began. */
   answers: number
-  /** The number of the checked connection over which the notes were last read; `undefined` if its check had not ended. */
+  /**
+   * The number of the connection on which the notes were last read, or `undefined` if its restart check hadn't
+   * finished.
+   */
   connection: number | undefined
 }
 
 const POLL_EVERY = 1000
-/** The pause after a poll that has failed, ms. */
+/** The minimum interval between poll attempts after a failure, in ms. */
 const RETRY_AFTER = 100
-/** If the last poll is this old, a call waits for a new one, which runs alongside the call's own command, ms. */
+/**
+ * If the last successful poll is this many ms old, an operation waits for a new poll, which runs alongside its own
+ * command.
+ */
 export const MAX_AGE = 1500
-/** How long calls wait for a poll before they take its server to be failing, ms. A slow server gets longer. */
+/**
+ * How long operations wait for a poll before assuming that the server is failing, in ms. High-latency servers get
+ * longer.
+ */
 const POLL_WAIT = 400
-/** The wait for a server that another client has just failed to reach, ms. If it is back, it answers in this time. */
+/**
+ * How long to wait for a poll of a server that another client just failed to reach, in ms. A recovered server should
+ * respond within this time.
+ */
 const SHORT_POLL_WAIT = 50
 /**
- * A fault counts as lasting once its note was renewed this long after the oldest missed change (`at - since`), ms. Most
- * notes are settled with their first renewal.
+ * A failure counts as sustained once its note has been renewed this many ms after the oldest missed change
+ * (`at - since`). Most notes are resolved at their first renewal.
  */
 const LASTING_FAULT = RENEW_EVERY / 2
-/** By this age a note has been renewed or settled, unless its writer has ended without closing the cache, ms. */
+/**
+ * By this age in ms, a note should have been renewed or resolved, unless its writer exited without closing the cache.
+ */
 const OVERDUE = 1.25 * RENEW_EVERY
-/** When the notes read from a server that is down are forgotten, ms. That must happen before their receipts expire. */
+/**
+ * Notes read from a server that's now down are discarded after this many ms. That must happen before the receipts that
+ * resolve them expire.
+ */
 const FORGET_AFTER = RECEIPT_TTL - 60_000
 
 export class KnownNotes {
   /**
-   * The latest revision of each unsettled note that names one of this client's servers, without restart notes. This
-   * client's own note is left out, because its queues of missed writes are more exact.
+   * The latest revision of each unresolved note about changes that one of this client's servers missed. Restart notes
+   * are excluded. So is this client's own note, because its retry queues are more precise.
    */
   standing: readonly Note[] = []
-  /** The restart notes that are not settled. They cast no doubt, so they are not among `standing`. */
+  /**
+   * The unresolved notes about restarted servers. They're kept out of `standing` because they don't make reads distrust
+   * any value.
+   */
   restarts: readonly Note[] = []
   /** `standing` and `restarts`, plus the notes about servers that this client does not list or spells differently. */
   unsettled: readonly Note[] = []
-  /** When the latest receipt was written, ms since the epoch. */
+  /** When a note was last resolved, in ms since the epoch. */
   settledAt = LONG_AGO
   /**
-   * Called whenever the notes have been updated. `isNews` is true if a server is newly known to be behind. A server
-   * counts as behind if its fault is lasting, or if a note that names it is abandoned or overdue.
+   * Called whenever the notes are updated. `isNews` is true if a server is newly known to be behind, meaning that its
+   * failure is sustained (`LASTING_FAULT`) or that a note about it is abandoned or overdue.
    */
   readonly listeners = new Set<(isNews: boolean) => void>()
   #named: ReadonlySet<string> = new Set()
@@ -103,31 +123,36 @@ export class KnownNotes {
     return this.replicas.withFormer.some((server) => server.isUp && this.#pollOf(server).running !== undefined)
   }
 
-  /** Whether a standing note names the server, which means that it may have missed changes of other clients. */
+  /** Whether an unresolved note says that the server may have missed other clients' changes. */
   names({ id }: { readonly id: string }): boolean {
     return this.#named.has(id)
   }
 
   /**
-   * Whether the server may be waiting for a refill: a restart note names it, or its notes have not been read since the
-   * restart check of its latest connection, which may have stored such a note.
+   * Whether the server may need a resync. That's the case if it has a restart note, or if its notes haven't been read
+   * since the current connection's restart check, which may have stored one.
    */
   mayAwaitRefill(server: Replica): boolean {
     const isKnown = this.#pollOf(server).connection === server.restartCheck.connection
     return !isKnown || this.restarts.some(({ servers }) => servers.includes(server.id))
   }
 
-  /** The time of the newest change of another client that the server may have missed, ms since the epoch; 0 if there is none. */
+  /**
+   * Returns the time of the newest change from another client that the server may have missed, in ms since the epoch,
+   * or 0 if there's none.
+   */
   missedUntil({ id }: Replica): number {
     return Math.max(0, ...this.standing.filter(({ servers }) => servers.includes(id)).map(({ until }) => until))
   }
 
-  /** Whether the server may hold copies that it took in place of owners that were down (sloppy quorum). */
+  /**
+   * Whether the server may hold entries that it accepted as a fallback while their replicas were down (sloppy quorum).
+   */
   hasStoodIn(server: Replica): boolean {
     return this.#pollOf(server).hasStoodIn
   }
 
-  /** Remembers that the server has become a stand-in, without waiting for the next poll to show it. */
+  /** Records that the server is acting as a fallback, without waiting for the next poll to show it. */
   noteStandIn(server: Replica): void {
     this.#pollOf(server).hasStoodIn = true
   }
@@ -160,7 +185,7 @@ export class KnownNotes {
     return running === undefined || server.latency.answers > answers
   }
 
-  /** Reads the notes of all servers that are up, whether that is due or not. */
+  /** Polls all servers that are up, even if a poll isn't due. */
   async pollNow(): Promise<void> {
     const pollAnew = async (server: Replica): Promise<void> => {
       const poll = this.#pollOf(server)
@@ -185,7 +210,7 @@ export class KnownNotes {
     }
   }
 
-  /** Returns a promise if a call has to wait for a poll. That takes at most half of the time that the call has left. */
+  /** Returns a promise if the operation must wait for fresh notes. The wait uses at most half of its remaining time. */
   whenKnown(deadline: number): Promise<unknown> | undefined {
     const { withFormer, deps } = this.replicas
     if (withFormer.length === 1 || !withFormer.some(this.#isOutOfDate)) return undefined
@@ -218,9 +243,9 @@ export class KnownNotes {
   }
 
   /**
-   * Returns how long to wait for a poll of the server, ms. The wait is short if a note shows that the server is still
-   * failing, which only a note younger than `NOTE_LEASE` can. A server that an older note names may have recovered, and
-   * may be the only one to hold the note about a later fault of another server.
+   * Returns how long to wait for a poll of the server, in ms. The wait is short if a note younger than `NOTE_LEASE`
+   * shows that the server is still failing. Older notes don't count: the server may have recovered, and may hold the
+   * only note about another server's later failure.
    */
   #pollWaitFor(server: Replica): number {
     const showsFault = ({ servers, isAbandoned, at, since }: Note): boolean =>

@@ -1,4 +1,7 @@
-/** Keeps this client's note (`../../format/note.ts`) on the servers for as long as it owes one of them a change. */
+/**
+ * Publishes and renews this client's *note*, which tells other clients that a server has missed changes, until those
+ * changes are delivered. See `../../format/note.ts`.
+ */
 import type { CancelTimer, Clock } from '@mtaio/core'
 import { type CacheError, CacheQuorumError } from '@mtaio/exceptions'
 import { isReceipt, NOTE_LEASE, type Note, noteKeyOf, RENEW_EVERY, receiptFor } from '../../format/note.js'
@@ -20,19 +23,19 @@ interface Servers {
   readonly deps: { readonly root: string; readonly clock: Required<Clock>; readonly isVisitor?: boolean | undefined }
 }
 
-/** A change that some servers lack. */
+/** A change that hasn't reached all of its servers yet. */
 export interface Debt {
-  /** The servers that lack it. It is queued for each of them, or is still on its way. */
+  /** The servers that don't have the change. For each of them, it's either queued or still in flight. */
   readonly lacking: readonly Replica[]
-  /** The servers that have it. */
+  /** The servers that have stored the change. */
   readonly takers: readonly Replica[]
-  /** How many of them its quorum needs. */
+  /** The number of servers required for the change's quorum. */
   readonly needed: number
-  /** The time of its version, ms since the epoch. */
+  /** The timestamp of the change's version, in ms since the epoch. */
   readonly time: number
 }
 
-/** A server that is to hold the note. */
+/** The progress of publishing this client's note to one server. */
 interface Holder {
   stored?: Note
   running?: Promise<void> | undefined
@@ -40,30 +43,35 @@ interface Holder {
 }
 
 /**
- * How long a change that has its quorum waits for the remaining servers, ms. Healthy servers answer in this time, so they cost no
- * note. A server that is further away does not slow the changes down that follow.
+ * How long a write waits for the remaining servers after reaching its quorum, in ms. Healthy servers respond within
+ * this time, which avoids publishing a note about a missed change. Once a server is known to be slower, later writes
+ * don't wait for it.
  */
 export const STRAGGLER_WAIT = 50
-/** How long `close` waits for a last delivery, and then for the last revision of the note, ms. */
+/**
+ * How long `close` waits for each of its two steps, in ms: delivering queued changes, and publishing the final note.
+ */
 const CLOSING_TIME = 300
 
 export class OwnNote {
   #note: Note | undefined
-  /** The time of the newest version that the note stands for, ms since the epoch. */
+  /** The timestamp of the newest missed change that the note covers, in ms since the epoch. */
   #newest = 0
   #cancelRenewal: CancelTimer | undefined
   readonly #holders = new Map<Replica, Holder>()
-  /** For each server, the changes that have their quorum and that it has yet to answer, oldest first. */
+  /** For each server, the writes that have reached their quorum but are still awaiting its response, oldest first. */
   readonly #stragglers = new Map<Replica, Set<{ readonly since: number; readonly answered: Promise<void> }>>()
 
   constructor(private readonly replicas: Servers) {}
 
-  /** The note, while this client renews it. */
+  /** This client's note about undelivered changes, or `undefined` if it isn't currently renewing one. */
   get standing(): Note | undefined {
     return this.#cancelRenewal && this.#note
   }
 
-  /** Counts a change as owed to a server until `answered` resolves. By then it must be stored or queued. */
+  /**
+   * Tracks a change as undelivered to a server until `answered` resolves. By then, the change must be stored or queued.
+   */
   expect(server: Replica, answered: Promise<void>): void {
     const open = this.#stragglers.get(server) ?? new Set()
     const straggler = { since: this.replicas.deps.clock.now(), answered }
@@ -71,24 +79,28 @@ export class OwnNote {
     void answered.then(() => open.delete(straggler))
   }
 
-  /** Whether a server has let an earlier change wait for longer than `STRAGGLER_WAIT`, or usually answers so long after `taker`. */
+  /**
+   * Whether `server` is too slow to wait for: an earlier write has been pending there for `STRAGGLER_WAIT`, or it
+   * typically responds that much later than `taker`, which has stored the write.
+   */
   isLate(server: Replica, taker: Replica): boolean {
     if (this.#waitedFor(server) >= STRAGGLER_WAIT) return true
     const usual = ({ latency }: Replica): number => latency.quantile(0.5) ?? 0
-    // The factor allows for the error of the medians.
+    // The 20% margin allows for error in the estimated median latencies.
     return usual(server) > 1.2 * (usual(taker) + STRAGGLER_WAIT)
   }
 
-  /** The age of the oldest change that a server has yet to answer, ms. */
+  /** Returns how long the oldest pending write has waited for the server since reaching its quorum, in ms. */
   #waitedFor(server: Replica): number {
     const [oldest] = this.#stragglers.get(server) ?? []
     return oldest === undefined ? 0 : this.replicas.deps.clock.now() - oldest.since
   }
 
   /**
-   * Makes sure that the servers which have a change know that others lack it. Returns a promise unless they know already.
+   * Ensures that the servers that stored a change also have a note listing the servers that missed it. Returns a
+   * promise unless the existing note already covers the change.
    *
-   * @throws CacheQuorumError if they fail before they have the note
+   * @throws CacheQuorumError if the note can't be stored in time.
    */
   leave(debt: Debt, call: Call): Promise<void> | undefined {
     if (this.replicas.deps.isVisitor) return undefined
@@ -96,7 +108,10 @@ export class OwnNote {
     return this.#isKnown(debt, call) ? undefined : this.#publishFor(debt, call)
   }
 
-  /** Tries a last delivery. A note that is still needed is marked as abandoned, so that others take over at once. */
+  /**
+   * Makes a final attempt to deliver queued changes. If any remain, marks the note as abandoned so that other clients
+   * can start the repair immediately.
+   */
   close(): Promise<void> | undefined {
     return this.standing && this.#close()
   }
@@ -104,7 +119,8 @@ export class OwnNote {
   async #close(): Promise<void> {
     const { notes, timers, deps } = this.replicas
     const deliver = async (server: Replica): Promise<void> => {
-      // Other clients miss this server, too. Each job of a long outage would wait in vain, to save at most a walk.
+      // Other clients can't reach this server either. Waiting would delay every short-lived process during a long
+      // outage, and would save a repair scan at best.
       if (!server.isUp && server.hasCopies && notes.names(server)) return
       await Promise.all([...(this.#stragglers.get(server) ?? [])].map(({ answered }) => answered))
       await server.missedWrites.flush()
@@ -123,7 +139,11 @@ export class OwnNote {
     return isOpen && this.replicas.withFormer.includes(server)
   }
 
-  /** @param needsLease - false accepts a note whose renewal is late */
+  /**
+   * Whether enough servers already have a note that covers the missed change.
+   *
+   * @param needsLease - Pass `false` to accept a note whose renewal is overdue.
+   */
   #isKnown({ lacking, takers, needed, time }: Debt, { quorums }: Call, needsLease = true): boolean {
     const owed = lacking.filter((server) => this.#owes(server))
     if (owed.length === 0) return true
@@ -134,12 +154,15 @@ export class OwnNote {
       (!needsLease || (time <= note.until && now < note.at + NOTE_LEASE))
     const knows = (server: Replica): boolean => {
       const { stored, error } = this.#holders.get(server) ?? {}
-      // A server that never takes a note, such as an embedded one of format 1, must not fail all changes.
+      // A server that permanently rejects notes, such as an embedded server limited to format 1, must not make every
+      // write fail.
       return covers(stored) || (error !== undefined && !mayPass(error))
     }
-    // A revision that is on its way may be a receipt.
+    // The latest revision must cover the change too: it may be an in-flight receipt that's about to resolve the stored
+    // notes.
     if (!covers(this.#note)) return false
-    // Every strict read meets one of a write's quorum. Other reads do not wait for a certain server, so they read the notes of all.
+    // A strict read always overlaps the write quorum, so the whole quorum needs the note. Other reads consult every
+    // server's notes, so one copy is enough.
     return takers.filter(knows).length >= Math.min(takers.length, quorums.isStrict ? needed : 1)
   }
 
@@ -164,9 +187,9 @@ export class OwnNote {
         await timers.pause(Math.min(RETRY_PAUSES.base, Math.max(0, deadline - deps.clock.now())))
       }
     }
-    // On a congested connection each renewal comes late, and no change could ever be acknowledged.
+    // Accept an overdue note. On a congested connection, every renewal is late, so no write could succeed otherwise.
     if (!call.quorums.isStrict && this.#isKnown(debt, call, false)) return
-    // The change may count all the same.
+    // The change may take effect even though the call fails, so keep publishing the note.
     if (!this.replicas.isClosed) {
       this.#revise(debt.lacking)
       this.#publish()
@@ -182,7 +205,10 @@ export class OwnNote {
     return new CacheQuorumError(text, facts)
   }
 
-  /** Makes the next revision: a note that names the servers which are still owed something, or else a receipt. */
+  /**
+   * Creates the note's next revision, listing the servers that still have undelivered changes. If there are none, it's
+   * a receipt, which resolves the note.
+   */
   #revise(more: readonly Replica[], isLast = false): void {
     const { time, deps } = this.replicas
     const before = this.#note
@@ -191,7 +217,8 @@ export class OwnNote {
     const { writer } = time
     const owed = [...new Set([...this.#named, ...more])].filter((each) => this.#owes(each))
     const servers = owed.map(({ id }) => id)
-    // A far server always lacks the latest changes. If that looked like one long fault, other clients would empty their near caches.
+    // A high-latency server always lags behind the latest changes. Advance `since` so that this doesn't look like one
+    // long outage, which would make other clients clear their near caches.
     const ages = owed.map((each) => (each.missedWrites.size > 0 ? at : Math.ceil(this.#waitedFor(each))))
     const since = before === undefined || isReceipt(before) ? at : Math.max(before.since, at - Math.max(0, ...ages))
     this.#cancelRenewal?.()
@@ -211,10 +238,11 @@ export class OwnNote {
   }
 
   /**
-   * Sends the latest revision to all servers that are up, the named ones among them: the note should outlive the failure of any one.
+   * Sends the note's latest revision to all servers that are up, including those that missed changes, so that it
+   * survives any single server failure.
    *
-   * @param required - get it even if they seem to be down
-   * @returns for each server, when its attempts have ended
+   * @param required - Servers to try even if they appear to be down.
+   * @returns A promise per server that resolves when the attempts on that server have finished.
    */
   #publish(required: readonly Replica[] = []): Map<Replica, Promise<void>> {
     const running = new Map<Replica, Promise<void>>()
@@ -239,11 +267,15 @@ export class OwnNote {
     } while (holder.error === undefined && holder.stored !== this.#note && isFinal(this.#note!))
     holder.running = undefined
     if (holder.error !== undefined) this.#queueReceipt(server)
-    // A server that has refused for long is rarely tried again, and this one takes writes.
+    // Queued writes are rarely retried after a long run of rejections. This server accepts writes again, so deliver
+    // them now.
     else if (server.isLeftAlone) server.missedWrites.deliver()
   }
 
-  /** A server that comes back with a note which was settled meanwhile would cause a needless walk. */
+  /**
+   * Queues the receipt for a server that missed it. Otherwise, the server would come back with a note that looks
+   * unresolved and trigger an unnecessary scan.
+   */
   #queueReceipt(server: Replica): void {
     const receipt = this.#note!
     const holder = this.#holders.get(server)
@@ -253,7 +285,10 @@ export class OwnNote {
   }
 }
 
-/** No renewal follows such a revision, so it is sent as soon as the one before it has arrived. */
+/**
+ * Whether this revision won't be renewed. No later renewal would deliver it, so it's sent as soon as the previous
+ * revision is stored.
+ */
 function isFinal(note: Note): boolean {
   return isReceipt(note) || note.isAbandoned === true
 }

@@ -1,7 +1,7 @@
 /**
- * Requests the *refill* of a server that has lost entries, by storing a restart note on it (`../../format/note.ts`). A
- * client that reads the note copies the entries back from the other servers (`../repair/catch-up.ts`), so that nothing
- * is lost when another server restarts next.
+ * Requests a resync (*refill*) of a server that has lost entries, by storing a restart note on it
+ * (`../../format/note.ts`). A client that reads the note copies the entries back from the other servers
+ * (`../repair/catch-up.ts`), so that they aren't lost if another server restarts next.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { KeySpace } from '../../format/keys.js'
@@ -20,14 +20,17 @@ interface Servers {
   readonly timers: Timers
 }
 
-/** How long the check of a blank server waits for the other servers, one of which may hang, ms. The rest runs in the background. */
+/**
+ * How long the restart check of an empty server waits for the other servers, in ms, since one may hang. After that, the
+ * check continues in the background.
+ */
 const OTHERS_GRACE = 100
 
 /**
- * Requests a refill of a server that shows a sign of a restart. A blank server may just be new, so it is refilled only
+ * Requests a resync of a server that appears to have restarted. An empty server may just be new, so it's only resynced
  * if another server shows that it belongs to a cache in use.
  *
- * @returns the error if the restart note could not be stored
+ * @returns The error, if the restart note couldn't be stored.
  */
 export function noteRestart(replicas: Servers, server: Replica, sign: RestartSign): Promise<CacheError | undefined> {
   const { clock, isVisitor, patience } = server.deps
@@ -60,17 +63,17 @@ async function hasSharedEntries(other: Replica, blank: Replica): Promise<boolean
 }
 
 /**
- * Asks for a refill of a server that has lost entries, whatever the cause. Any client carries it out, and `mtaio doctor` reports a
- * problem until then. A server without copies elsewhere gets none.
+ * Requests a resync of a server that has lost entries for any reason. Any client can perform it, and `mtaio doctor`
+ * reports a problem until it's done. Does nothing if the server's entries aren't replicated.
  *
- * @returns the error that has prevented the note
+ * @returns The error, if the request couldn't be stored.
  */
 export async function requestRefill({ notes }: Servers, server: Replica): Promise<CacheError | undefined> {
   const { time } = server.deps
   if (!server.hasCopies) return undefined
   if (!time.isKnown) await server.timeCheck.join().measured
   const error = await storeNote(server, restartNoteFor(server.id, time.now()))
-  // Poll the notes now, because only a poll starts the catch-up, and the next call that polls may be far off.
+  // Poll the notes now, because only a poll starts the resync, and the next operation that polls may be a long way off.
   if (error === undefined) void server.restartCheck.run().then(() => notes.pollNow())
   return error
 }

@@ -1,9 +1,10 @@
 /**
- * While all owners of a key are down, the next servers in its order *stand in* for them.
+ * While all of a key's replicas are down, the next servers in its preference order act as fallback servers, or
+ * *stand-ins* (sloppy quorum).
  *
- * Later changes go to the owners, so a stand-in's copy must not be read in a later outage. The copy therefore ends before the
- * tombstone of any later change does, and the server has a key that says that it stands in. While that key exists, all clients
- * remove from the server what they change on the owners.
+ * After recovery, writes go to the replicas again, so a fallback copy must not be read during a later outage. The copy
+ * therefore expires before the tombstone of any later change does. The fallback server also gets a flag key, and while
+ * that key exists, clients remove an entry from that server whenever they change it on the replicas.
  */
 import { LONG_AGO } from '@mtaio/core/engine'
 import { INVALIDATION_TTL } from '../../format/marker.js'
@@ -12,18 +13,21 @@ import type { Write } from '../../server/format.js'
 import type { Replica } from '../../server/replica.js'
 import type { KnownNotes } from './known-notes.js'
 
-/** How long a stand-in keeps a copy at most, ms. */
+/** The maximum TTL of an entry on a fallback server, in ms. */
 const STAND_IN_TTL = INVALIDATION_TTL - 10_000
-/** How often a client renews the key of a stand-in that it writes to, ms. */
+/** How often a client that writes to a fallback server renews the key that flags it as a fallback, in ms. */
 const RENEW_EVERY = 1000
 
 export class StandIns {
-  /** ms on the monotonic clock. */
+  /** When each fallback server's flag key was last renewed, in ms on the monotonic clock. */
   readonly #announcedAt = new WeakMap<Replica, number>()
 
   constructor(private readonly notes: KnownNotes) {}
 
-  /** Returns a write as a stand-in gets it. It must be sent to that server next. */
+  /**
+   * Flags the server as a fallback and returns the write with a capped TTL. The caller must send the write to that
+   * server next.
+   */
   prepare(server: Replica, write: Write): Write {
     const { clock, root } = server.deps
     if (clock.now() - (this.#announcedAt.get(server) ?? LONG_AGO) >= RENEW_EVERY) {

@@ -17,9 +17,9 @@ import type { Replica } from '../../server/replica.js'
 import type { ReplicaSet } from '../replica-set.js'
 
 /**
- * Whether only servers hold the record that may have missed a change of it.
+ * Whether the record may be stale because every server that holds it may have missed a change to it.
  *
- * @param stamping - the keys of the markers that must vouch for it
+ * @param stamping - The keys of the markers whose stamps must match the record's.
  */
 export function mayBeOutdated(
   { notes, time, deps }: ReplicaSet,
@@ -31,7 +31,7 @@ export function mayBeOutdated(
   const holders = copies.filter((copy) => holds(copy, record) && !firstUnvouched(copy.record!, stamping, copy))
   const answered = copies.filter(({ server }) => owners.includes(server))
   const quorum = isStrictMajority(deps.quorums) ? deps.quorums.read : Number.POSITIVE_INFINITY
-  // Every change has reached one of so many servers.
+  // A strict read quorum overlaps every write quorum, so at least one of these servers would have seen any change.
   if (holders.length >= quorum) return false
   const testimony = {
     writtenAt: timeOf(record.version),
@@ -40,7 +40,8 @@ export function mayBeOutdated(
     isQuorum: answered.length >= quorum,
   }
   const lacking = answered.filter((copy) => copy.record === undefined && !notes.names(copy.server))
-  // A server that had restarted before a note's changes has their records. That it lacks others until it is refilled says nothing.
+  // A key's absence from a server that's awaiting a resync doesn't imply a deletion. If the server restarted before the
+  // missed changes, it would have their records.
   const denies = ({ id }: Replica, { since }: Note): boolean =>
     !notes.restarts.some(({ servers, at }) => at <= since && servers.includes(id))
   return notes.standing.some((note) => {
@@ -50,10 +51,12 @@ export function mayBeOutdated(
 }
 
 /**
- * The version that a loaded value has to follow, so that abandoned notes do not concern it. A loaded value otherwise gets a version
- * just after the one that was read, and a server that has missed changes could cache nothing.
+ * Returns the version that a loaded value must exceed to be newer than the missed changes in abandoned notes.
+ * Otherwise, its version would be just above the one that was read, so reads would distrust it, and a server that
+ * missed changes couldn't cache anything.
  *
- * @param readAt - when the key was read, ms since the epoch. The result is older than every write that this read has not seen
+ * @param readAt - When the key was read, in ms since the epoch. The result is older than any write that this read
+ *   didn't see.
  */
 export function afterMissedChanges({ notes }: ReplicaSet, readAt: number): Version {
   const times = notes.standing.filter(({ isAbandoned }) => isAbandoned).map(({ until }) => until + 1)
@@ -62,10 +65,10 @@ export function afterMissedChanges({ notes }: ReplicaSet, readAt: number): Versi
 }
 
 /**
- * The version that a forced load has to follow. An owner that the read may not have heard can hold a newer value than the one that
- * was read, and the load has to replace that value, too.
+ * Returns the version that a forced load must exceed. A replica that the read didn't reach may hold a newer value than
+ * the one that was read, and the load must replace that value too.
  *
- * @param readAt - when the key was read, ms since the epoch
+ * @param readAt - When the key was read, in ms since the epoch.
  */
 export function afterUnseenValues({ all, notes, routing }: ReplicaSet, name: string, readAt: number): Version {
   const isAway = (owner: Replica): boolean => !owner.isAvailable || notes.names(owner)

@@ -1,4 +1,4 @@
-/** Brings the replicas up to date that have answered a read with less than the others, in the background. */
+/** Read repair: updates replicas in the background when a read finds their copy missing or outdated. */
 import type { CacheError } from '@mtaio/exceptions'
 import { isGap, isTombstone, type StoredRecord, VERSION_AT } from '../../format/envelope.js'
 import type { KeySpace } from '../../format/keys.js'
@@ -18,7 +18,7 @@ interface Entry {
   readonly key: string
 }
 
-/** A value on its way to a server. Resolves with the error that has kept it from arriving. */
+/** An in-flight repair write. Resolves with the error if it fails. */
 type SentCopy = Promise<CacheError | undefined>
 
 export function repairCopies(
@@ -44,7 +44,10 @@ export function repairCopies(
   return sent.filter((each) => each !== undefined)
 }
 
-/** An owner that has not answered may still confirm the record. Without the removal, it would hide a value that is loaded now. */
+/**
+ * Removes a possibly stale record from the replicas that missed changes, so that it can't shadow a newly loaded value.
+ * Does nothing unless all replicas responded, because a missing one could still confirm the record.
+ */
 function removeDoubted(replicas: ReplicaSet, key: string, found: RedisLookup, owners: readonly Replica[]): void {
   if (owners.some((owner) => found.copyOn(owner) === undefined)) return
   for (const owner of owners) {
@@ -67,7 +70,8 @@ function replaceOlder(
     replicas.repairs++
     void server.storeOrQueue(() => deletionOf(replicas, key, record.version))
   } else if (canCopy(found)) {
-    // If there was no value, one may have been loaded and taken back since.
+    // If the replica had no value, make the write conditional: a loaded value may have been stored and rolled back
+    // since the read.
     const isEmpty = old === undefined || isTombstone(old)
     return sendCopy(
       replicas,
@@ -85,7 +89,7 @@ function replaceOlder(
   return undefined
 }
 
-/** For a server that has the newest record: it may have lost a marker, or missed an invalidation. */
+/** Repairs a server that has the newest record but may have lost a marker or missed an invalidation. */
 function repairSame(replicas: ReplicaSet, entry: Entry, found: RedisLookup, copy: Copy<Replica>): SentCopy | undefined {
   const { space, key } = entry
   const record = found.record!
@@ -100,7 +104,10 @@ function repairSame(replicas: ReplicaSet, entry: Entry, found: RedisLookup, copy
   return undefined
 }
 
-/** Only what a server vouches for, and no server has invalidated: another one may lack the markers that say so. */
+/**
+ * Whether the record is safe to copy: it's complete, validated by its markers, and not invalidated on any server. The
+ * destination may lack the markers that would show it to be invalid.
+ */
 function canCopy({ entry, by }: RedisLookup): boolean {
   return entry?.hasPayload === true && by === undefined
 }
@@ -118,7 +125,7 @@ function sendCopy(
   return to.store(() => write)
 }
 
-/** The write of a record as it was read. The server that stores it fills in its own stamps. */
+/** Builds a write that copies a record unchanged. The destination server fills in its own marker stamps. */
 export function copyOf(replicas: ReplicaSet, { space, key }: Entry, record: StoredRecord, fence?: WriteFence): Write {
   const markers = replicas.formats.current.markersForCopy(space, key, record)
   const envelope = record.bytes.slice()

@@ -1,23 +1,24 @@
 /**
- * One read: asks as many replicas as the read quorum wants, takes the newest version among their answers, and judges it by the markers
- * that came with them.
+ * Quorum reads. A read queries as many replicas as the read quorum requires, picks the newest version, and validates it
+ * against the markers (`../../format/marker.ts`) in the responses.
  *
- * A replica without a value may have restarted empty, and one that fails or is slow may have the newest version: for each of these,
- * the read also asks the next server. So a key is known to be absent only when as many servers have answered as there are copies. The same
- * goes for a replica that has lost a marker of the record, that a note names (`doubt.ts`), or whose peers' notes are missing.
+ * A replica without a value may have restarted empty, and a failed or slow replica may have the newest version. In each
+ * case, the read also queries the next server, so a key is only known to be absent once the number of responses reaches
+ * the replication factor. The read also queries more servers if a replica has lost one of the record's markers, if a
+ * note says that it missed changes (`doubt.ts`), or if the other replicas' notes haven't been read.
  *
  * A `QuorumRead` is one attempt, in one of three states:
  *
- *   open        collects answers, and judges them when they suffice or no further one is worth waiting for
- *   completing  waits for notes, the record format or further markers. Answers are kept, and judged when it is open again
- *   over        has one of the outcomes below, and ignores late answers
+ *   open        Collects responses, and evaluates them once there are enough or no more are worth waiting for.
+ *   completing  Waits for notes, the record format, or more markers. Responses are kept until it's open again.
+ *   over        Has one of the outcomes below, and ignores late responses.
  *
  * Its outcomes:
  *
- *   found       resolves with a verdict, which may be a miss. Replicas that are behind are repaired in the background
- *   doubted     resolves with a miss, because only servers that may have missed a change hold the value
- *   again       a new attempt takes over: after a failure that may pass, a change of format, or a head that was too short
- *   failed      rejects, because too few replicas have answered in time, or `mustKnow` is set and a marker cannot be reached
+ *   found       Resolves with a result, which may be a miss. Lagging replicas are repaired in the background.
+ *   doubted     Resolves with a miss, because only servers that may have missed a change hold the value.
+ *   again       A new attempt takes over after a transient failure, a format change, or a truncated header.
+ *   failed      Rejects because too few replicas responded in time, or a marker is unreachable and `mustKnow` is set.
  */
 
 import type { CacheError, CacheSerializationError } from '@mtaio/exceptions'
@@ -53,26 +54,33 @@ import { repairCopies } from './read-repair.js'
 export interface ReadRequest {
   readonly space: KeySpace
   readonly name: string
-  /** The key on the servers. */
+  /** The full Redis key, including the namespace prefix. */
   readonly key: string
-  /** Tags whose markers are read with the record. Those of its other tags take a second round trip. */
+  /** Tags whose markers are fetched along with the record. Any other tags on the record cost a second round trip. */
   readonly tags?: readonly string[] | undefined
-  /** Leaves the payload on the server, if the format allows it. */
+  /** Fetches only the record's header, if the format supports it. */
   readonly isHeadOnly?: boolean | undefined
-  /** Fails if a marker cannot be reached, instead of finding no entry. */
+  /** Rejects instead of reporting a miss if a marker is unreachable. */
   readonly mustKnow?: boolean | undefined
-  /** Asks this server alone. */
+  /** Reads only from this server. */
   readonly from?: Replica | undefined
-  /** Leaves replicas that are behind as they are. */
+  /** Disables read repair. */
   readonly skipsRepair?: boolean | undefined
 }
 
-/** What is read of a record at first to get its head, and by what factor more is read if that is too little. */
+/**
+ * How many bytes a header-only read fetches at first. If the header is longer, each retry fetches `HEAD_GROWTH` times
+ * as many.
+ */
 export const HEAD_BYTES = 256
 const HEAD_GROWTH = 16
 const NO_RECORD_MARKERS: RecordMarkers = { ruling: NO_TAGS, stamping: NO_TAGS }
 
-/** @param finish - gets the result first, which saves a promise. Must not throw */
+/**
+ * Reads a key from its replicas.
+ *
+ * @param finish - Transforms the result, which saves the extra promise of a `.then()`. Must not throw.
+ */
 export function readRecord(
   replicas: ReplicaSet,
   request: ReadRequest,
@@ -84,7 +92,7 @@ export function readRecord(
   })
 }
 
-/** Reads a key from all its replicas, which brings those up to date that are behind. */
+/** Reads a key from all its replicas, which triggers read repair on any that are behind. */
 export function compareCopies(
   replicas: ReplicaSet,
   space: KeySpace,
@@ -95,9 +103,10 @@ export function compareCopies(
 }
 
 /**
- * The same, but waits for the copies that it sends. Resolves with the reason if an owner may still lack the value.
+ * Like `compareCopies`, but waits until the value has been copied. Resolves with an error if a replica may still lack
+ * it.
  *
- * @param known - what all replicas have just answered, which saves the read
+ * @param known - The result of a read that just queried all replicas, to avoid reading again.
  */
 export async function restoreCopies(
   replicas: ReplicaSet,
@@ -127,10 +136,10 @@ class QuorumRead implements Fetch {
   markerKeys = NO_TAGS
   moreKeys = NO_TAGS
   #format!: RecordFormat
-  /** The replicas of the key themselves. */
+  /** The key's current replicas, excluding fallback and former servers. */
   #owners!: readonly Replica[]
   #candidates!: readonly Replica[]
-  /** Set while stand-ins may still be added to the candidates. */
+  /** The key's route, set only while fallback servers can still be added to `#candidates`. */
   #route: Route | undefined
   #next = 0
   #pending = 0
@@ -138,12 +147,12 @@ class QuorumRead implements Fetch {
   #errors: Map<string, CacheError> | undefined
   #rounds = 0
   #headBytes = HEAD_BYTES
-  /** A marker is missing somewhere, so every replica is asked. */
+  /** Whether every replica must be queried, because one has lost a marker or may have missed changes. */
   #needsAll = false
-  /** True once the read has waited for the format of the key space. */
+  /** Whether this read has already waited for a record format check. */
   #hasPaused = false
   #hasAwaitedNotes = false
-  /** `'completing'`: markers are being read in a second step. */
+  /** `'completing'` means that the read is waiting for notes, a format check, or additional markers. */
   #state: 'open' | 'completing' | 'over' = 'open'
 
   constructor(
@@ -175,7 +184,10 @@ class QuorumRead implements Fetch {
     for (let i = 0; i < call.quorums.read; i++) this.#askNext()
   }
 
-  /** Of equal replicas, asks those that are about to get a command anyway: fewer and larger ones cost all sides less. */
+  /**
+   * Among equally reliable replicas, prefers those that already have a pending batch. Fewer, larger commands are
+   * cheaper for both client and server.
+   */
   #preferGathering(): void {
     const candidates = this.#candidates
     let first = 0
@@ -194,7 +206,8 @@ class QuorumRead implements Fetch {
     const copy = new Copy(server as Replica, fetched, bytes !== null && hasVersion(bytes) ? bytes : undefined)
     this.#copies.push(copy)
     if (this.#hasEnough()) return this.#judge(false)
-    // A stand-in or a former server may have an older record than a replica that was not asked yet.
+    // Keep querying after a response from a fallback or former server, whose record may be older than that of a replica
+    // not yet queried.
     if (this.#needsAll || !showsRecord(copy) || !this.#owners.includes(copy.server)) this.#askNext()
     this.#checkExhausted()
   }
@@ -231,12 +244,18 @@ class QuorumRead implements Fetch {
     return (shown >= read || this.#copies.length >= this.replicas.maxAnswers) && this.#haveOwnersSpoken()
   }
 
-  /** Whether no further answer can come from the replicas of the key: other servers may lack records. */
+  /**
+   * Whether each of the key's replicas has responded, failed, or is down. Until then, other servers' responses aren't
+   * conclusive, because they may lack records.
+   */
   #haveOwnersSpoken(): boolean {
     return this.#owners.every((owner) => !owner.isUp || this.#hasAnswered(owner) || this.#isGivenUp(owner))
   }
 
-  /** A replica that is catching up is asked again if another one has said that it has missed a write. */
+  /**
+   * Whether to stop waiting for a replica because it failed. One that's only catching up is retried if another replica
+   * returned a gap, which marks a missed write.
+   */
   #isGivenUp(replica: Replica): boolean {
     const error = this.#errors?.get(replica.id)
     if (error?.code !== 'CATCHING_UP') return error !== undefined
@@ -256,7 +275,7 @@ class QuorumRead implements Fetch {
     replica.read(this)
   }
 
-  /** Once all owners are down, their stand-ins are asked next. */
+  /** If all of the key's replicas are down, makes the fallback servers the next candidates. */
   #addStandIns(route: Route): void {
     const standIns = this.replicas.routing.standInsOf(route, this.call.quorums)
     if (standIns.length === 0) return
@@ -265,23 +284,25 @@ class QuorumRead implements Fetch {
     this.#route = undefined
   }
 
-  /** Ends the read, or starts it again, if no further answer is worth waiting for. */
+  /** Finishes or retries the read if no further response is worth waiting for. */
   #checkExhausted(): void {
     if (this.#state !== 'open') return
     const { quorums } = this.call
     const answers = this.#copies.length
     const isEnough = answers >= (quorums.isStrict ? quorums.read : 1)
     if (this.#pending > 0) {
-      // Those that are down are not waited for.
+      // Don't wait for servers that are down.
       const isAwaited = (each: Replica): boolean => each.isUp && !this.#hasAnswered(each) && !this.#errors?.has(each.id)
       if (this.#candidates.slice(0, this.#next).some(isAwaited)) return
       if (isEnough) return this.#judge(true)
-      // A server that is up and has failed, as on a new connection, is a better hope than one that hangs.
+      // Retrying a server that's up but just failed, for example on a new connection, is more promising than waiting
+      // for one that hangs.
       const pause = this.#errors && pauseBeforeRetry(this.replicas, this.#errors, this.call, this.#rounds, true)
       if (pause !== undefined) this.#again(this.#rounds + 1, pause)
       return
     }
-    // A replica that has just failed may have the value, so the read tries it again. A replica that is catching up soon answers.
+    // Retry before reporting a miss: a replica that just failed may have the value, and one that's catching up should
+    // respond soon.
     const isShown = !this.#needsAll && this.#copies.some(showsRecord)
     const isCatchingUp = [...(this.#errors?.values() ?? [])].some(({ code }) => code === 'CATCHING_UP')
     const isSettled = isCatchingUp ? isShown && answers >= quorums.read : isShown || this.#rounds > 0
@@ -292,11 +313,11 @@ class QuorumRead implements Fetch {
     if (isEnough) return this.#judge(true)
     this.#state = 'over'
     const text = `${answers} of ${quorums.read} replicas answered a read`
-    // A change that fails in its read has changed nothing.
+    // If this read precedes a write, nothing has been written yet, so mark the operation as definitely not applied.
     this.reject(markRefused(tooFew(this.replicas, text, quorums.read, answers, errors)))
   }
 
-  /** Leaves the rest to a new read, which no late answer to this one reaches. */
+  /** Retries with a new `QuorumRead`, so that late responses to this attempt can't affect the result. */
   #again(rounds: number, pause?: Promise<void>): void {
     this.#state = 'over'
     const read = new QuorumRead(this.replicas, this.request, this.call, this.resolve, this.reject)
@@ -306,7 +327,11 @@ class QuorumRead implements Fetch {
     else void pause.then(() => read.start())
   }
 
-  /** @param isFinal - no further replica can be asked */
+  /**
+   * Evaluates the responses collected so far.
+   *
+   * @param isFinal - Whether there are no more replicas to query.
+   */
   #judge(isFinal: boolean): void {
     if (this.#state !== 'open') return
     if (this.#format !== this.replicas.formats.current) return this.#again(this.#rounds)
@@ -340,7 +365,10 @@ class QuorumRead implements Fetch {
     return this.replicas.withFormer.length > 1 && this.request.from === undefined
   }
 
-  /** Waits for the notes, or asks further replicas because of them. Returns `false` if the read can be judged now. */
+  /**
+   * Waits for the notes about missed changes, or queries more replicas if the notes require it. Returns `false` if the
+   * responses can be evaluated now.
+   */
   #needsMoreForNotes(isFinal: boolean): boolean {
     const { notes } = this.replicas
     const { quorums } = this.call
@@ -353,7 +381,8 @@ class QuorumRead implements Fetch {
     const isMajority = isStrictMajority(quorums)
     if (isMajority && this.#dropWithoutNotes()) return true
     if (isFinal) return false
-    // The missing notes may name the server that has answered. A strict quorum has read the notes that matter.
+    // Unread notes could reveal that the responding server missed changes. A strict quorum has already read the
+    // relevant notes.
     if (!isMajority && this.#owners.some(notes.areMissingFrom)) return this.#askAll()
     if (notes.standing.length === 0) return false
     // Even a strict quorum needs one server that has missed nothing, because an increment may be on that server alone.
@@ -361,7 +390,10 @@ class QuorumRead implements Fetch {
     return reliable.length < (isMajority ? 1 : quorums.read) && this.#askAll()
   }
 
-  /** A server's answer counts towards a strict quorum only together with its notes. Returns whether one had to be dropped. */
+  /**
+   * Discards responses from servers whose notes haven't been read, because they can't count toward a strict quorum.
+   * Returns `true` if that leaves too few responses.
+   */
   #dropWithoutNotes(): boolean {
     const unread = this.#copies.filter(({ server }) => !this.replicas.notes.hasRead(server))
     if (unread.length === 0) return false
@@ -426,7 +458,10 @@ class QuorumRead implements Fetch {
     return true
   }
 
-  /** Reads the markers that the first step could not know of. */
+  /**
+   * Fetches the markers that the first round trip didn't cover, such as those of tags that were only discovered in the
+   * record.
+   */
   async #complete(record: StoredRecord, markers: RecordMarkers): Promise<void> {
     this.#state = 'completing'
     const incomplete = this.#copies.filter((copy) => isIncomplete(copy, record, markers))
@@ -485,7 +520,7 @@ function isIncomplete(copy: Copy, record: StoredRecord, { ruling, stamping }: Re
   return firstUnvouched(copy.record!, stamping, copy) !== undefined
 }
 
-/** A server that hangs is not waited for, once it is found to be down. */
+/** Fetches additional markers from a copy's server. Stops waiting if the server hangs and is marked as down. */
 function fetchMarkers(copy: Copy<Replica>, keys: readonly string[], deadline: number): Promise<Fetched | CacheError> {
   const { server, fetched } = copy
   const moreKeys = server.layout.markersToComplete(copy, keys)

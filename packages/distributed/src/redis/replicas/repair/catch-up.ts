@@ -45,56 +45,65 @@ import { slicesForHeads, slicesOf } from './slices.js'
 import { pauseAfter, scanPage, scanServer } from './walk.js'
 
 interface Progress {
-  /** The writer number of the client that scans. */
+  /** The writer ID of the client that's running the scan. */
   readonly walker: number
-  /** When the walker last renewed its claim, ms since the epoch; 0 if it has closed the cache. */
+  /**
+   * When the scanning client last renewed its claim on the scan, in ms since the epoch, or 0 if it has closed the
+   * cache.
+   */
   readonly at: number
-  /** The notes that the scan settles. */
+  /** The notes that will be resolved when the scan completes. */
   readonly notes: readonly Note[]
-  /** The ids of the servers that are left, and the cursor of SCAN on the first one. */
+  /** The IDs of the servers left to scan. `cursor` is the `SCAN` position on the first one. */
   readonly servers: readonly string[]
   readonly cursor: string
-  /** How often the walker has renewed its claim within this page, which shows `repair()` that a slow page advances. */
+  /**
+   * How many times the claim was renewed during this page of keys. This lets `repair()` see that a slow page is making
+   * progress.
+   */
   readonly renewals?: number
 }
 
-/** The part of the work on a key that reads its value. */
+/** A repair that needs to read the key's value. It's deferred so that transfers can be batched by size. */
 interface Transfer {
   readonly key: string
   run(): Promise<unknown>
 }
 
-/** How many keys a server looks at for each page. */
+/** The `COUNT` argument for each `SCAN`. */
 const PAGE = 256
-/** How long `close` waits for the end of a page, ms. */
+/** How long `close` waits for the current page of keys to finish, in ms. */
 const CLOSING_TIME = 500
-/** The pause before a client tries again to begin a catch-up, ms. */
+/** The minimum delay between catch-up attempts, in ms. */
 const RETRY_AFTER = 2000
 /**
- * A restart note that is revised within this time is taken for the same restart, and its scan starts over, ms. A later
- * revision waits for the scan to end.
+ * If a restart note is revised within this many ms, it's treated as the same restart, and the scan starts over. A later
+ * revision waits for the current scan to finish.
  */
 const SAME_RESTART = 5000
-/** How long the progress of an unfinished scan is kept if no client continues it, ms. */
+/** How long an unfinished scan's progress is kept if no client resumes it, in ms. */
 const PROGRESS_TTL = 3_600_000
 
 export class CatchUp {
   #running: Promise<void> | undefined
   #isClosing = false
-  /** ms on the monotonic clock. */
+  /** When the last catch-up attempt ended, in ms on the monotonic clock. */
   #endedAt = LONG_AGO
 
   constructor(private readonly replicas: ReplicaSet) {}
 
-  /** Begins in the background if there are abandoned notes. */
+  /**
+   * Starts a background catch-up if a server has restarted, or has missed changes that their writer will no longer
+   * deliver.
+   */
   runIfNeeded(): void {
     const { notes, deps, all } = this.replicas
     const abandoned = [...notes.standing, ...notes.restarts].filter(({ isAbandoned }) => isAbandoned)
     if (abandoned.length === 0 || this.#running !== undefined || this.#isClosing) return
     if (deps.clock.now() < this.#endedAt + RETRY_AFTER) return
-    // A server that has not been read yet may have a renewal or a receipt.
+    // Wait until all servers have been polled, because one may show that the note was renewed or resolved.
     if (notes.isPolling || !all.every((server) => !server.isUp || notes.hasRead(server))) return
-    // After a failure the notes still stand, so reads stay right, and a later poll begins again.
+    // Failures are safe to ignore: the notes stay unresolved, so reads remain correct, and a later poll retries.
     this.#running = this.#run(abandoned)
       .catch(() => undefined)
       .then(() => {
@@ -112,9 +121,10 @@ export class CatchUp {
 
   async #run(abandoned: readonly Note[]): Promise<void> {
     const { replicas } = this
-    // Copy the notes to the named servers too, so that readers still find them if the other servers fail.
+    // Also copy the notes to the servers that missed changes, so that readers still find them if the other servers
+    // fail.
     await this.#storeEverywhere(abandoned)
-    // A removed server may never come back, so it holds up only the notes that name it.
+    // A removed server may never come back, so it only blocks the notes that are about it.
     const ready = abandoned.filter((note) => this.#namedBy([note]).every(({ isUp }) => isUp))
     if (ready.length === 0 || !replicas.all.every(({ isUp }) => isUp)) return
     let progress = await this.#claim((stored) => stored ?? this.#initialProgress(ready))
@@ -132,10 +142,11 @@ export class CatchUp {
     const restarted = this.#namedBy(notes.filter(isRestartNote))
     await this.#storeEverywhere(notes.map((note) => receiptFor(note, replicas.time.now())))
     for (const server of named) replicas.deps.events.onError(caughtUp(server))
-    // The scan before the receipts has already copied the entries of the restarted servers.
+    // The main scan above has already copied entries to the restarted servers.
     const unfilled = named.filter((server) => !restarted.includes(server))
     for (const server of replicas.all.filter((each) => !named.includes(each))) {
-      // A stand-in's copies can move to their owners only after the receipts, so its scan is always needed.
+      // Always rescan a fallback server, because its entries can only move to their replicas after the notes are
+      // resolved.
       const owners = replicas.notes.hasStoodIn(server) ? named : unfilled
       if (owners.length > 0) await this.#refillFrom(server, owners)
     }
@@ -169,11 +180,11 @@ export class CatchUp {
   }
 
   /**
-   * Takes or renews the claim, by storing the progress with this client as the walker. Returns `undefined` if another
-   * client has the claim.
+   * Acquires or renews the claim on the scan by storing the progress under this client's ID. Returns `undefined` if
+   * another client holds the claim.
    *
-   * @param next - returns the progress to store. It gets the stored progress if that scan can be continued
-   * @param isLeaving - releases the claim, so that the next client can continue at once
+   * @param next - Returns the progress to store. It receives the stored progress if that scan can be resumed.
+   * @param isLeaving - Releases the claim so that another client can resume immediately.
    */
   async #claim(
     next: (stored: Progress | undefined) => Omit<Progress, 'walker' | 'at'>,
@@ -201,7 +212,10 @@ export class CatchUp {
     return claimed
   }
 
-  /** Whether a scan has ended and its receipts are known, so that the next scan need not wait for the claim. */
+  /**
+   * Whether a scan has finished and its notes are known to be resolved, so that the next scan needn't wait for the
+   * claim to expire.
+   */
   #isOver({ servers, notes }: Progress): boolean {
     const { unsettled } = this.replicas.notes
     const stands = ({ writer, at }: Note): boolean => unsettled.some((each) => each.writer === writer && each.at === at)
@@ -219,7 +233,7 @@ export class CatchUp {
     await Promise.all(replicas.all.filter(({ isUp }) => isUp).map(storeOn))
   }
 
-  /** Returns the progress after one page, and the number of its keys. */
+  /** Scans and repairs one page of keys. Returns the new progress and the number of keys in the page. */
   async #walkPage(progress: Progress): Promise<{ readonly next: Progress; readonly count: number }> {
     const { replicas } = this
     const [id, ...others] = progress.servers
@@ -251,14 +265,14 @@ export class CatchUp {
   }
 
   /**
-   * Scans `server`, and copies to the `named` servers the entries that were written while they were away. This runs
-   * after the receipts, and no guarantee depends on it. It is not the *refill* of a restarted server, which `#walkPage`
-   * does before the receipts.
+   * Scans `server` and copies to the `named` servers the entries that were written while they were unavailable. This is
+   * a best-effort step that runs after the notes are resolved. Restarted servers are resynced earlier, by `#walkPage`.
    */
   async #refillFrom(server: Replica, named: readonly Replica[]): Promise<void> {
     const { replicas } = this
     if (replicas.notes.hasStoodIn(server)) {
-      // A client that has yet to read the receipts would doubt an entry that has moved to its owner, and remove it.
+      // Give other clients time to see that the notes are resolved. Until then, they would distrust and remove entries
+      // that are moved to their replicas.
       await new Promise<void>((resolve) => void replicas.deps.clock.setTimer(resolve, MAX_AGE))
     } else if (!server.hasCopies) return
     for await (const keys of scanServer(replicas, server, this.#pattern, this.#call)) {
@@ -329,14 +343,14 @@ export class CatchUp {
     if (found.copies.every((copy) => holds(copy, entry) && !firstUnvouched(copy.record!, stamping, copy)))
       return undefined
     if (!entry.hasPayload) return { key, run: () => this.#restore(space, name) }
-    // A short record has come whole with its head.
+    // The header read returned this short record in full, so it can be copied without another read.
     await this.#restore(space, name, found)
     return undefined
   }
 
   async #restore(space: KeySpace, name: string, found?: RedisLookup): Promise<void> {
     const error = await restoreCopies(this.replicas, space, name, this.#call(), found)
-    // A lasting refusal, as by a full server, is ignored. Otherwise the catch-up would never end and settle its notes.
+    // Ignore persistent rejections, such as from a full server. Otherwise, the catch-up would never finish.
     if (isTransient(error)) throw error
   }
 

@@ -1,4 +1,7 @@
-/** Queues the news of a write for a replica that has missed it. The value itself is copied from the other servers afterwards. */
+/**
+ * Queues the removal of the stale record on a replica that missed a write. The new value is copied from the other
+ * servers afterward.
+ */
 import type { CacheError } from '@mtaio/exceptions'
 import type { KeySpace } from '../../format/keys.js'
 import { predecessorOf, type Version } from '../../format/version.js'
@@ -10,18 +13,24 @@ import { deletionOf, gapOf, removalOf } from '../removal.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { leaveStandIn } from './repair.js'
 
-/** How a replica learns of a write that it has missed: by a tombstone, by a gap, or by losing its older record. */
+/**
+ * What to send to a replica that missed a write: a tombstone, a gap (a tombstone that makes reads query other
+ * replicas), or a plain removal of its old record.
+ */
 type News = 'deletion' | 'gap' | 'removal'
 
-/** Returns the news of a value that a replica has not stored. A full server would grow by a gap for each value that it refuses. */
+/**
+ * Chooses what to queue for a replica that didn't store a value. A full server gets a plain removal, because a gap
+ * tombstone for every rejected value would use even more memory.
+ */
 export function newsAfter(error: CacheError | undefined): News {
   return error !== undefined && lacksRoom(error) ? 'removal' : 'gap'
 }
 
 /**
- * In a function of its own, the queued closure keeps no value in memory.
+ * Queues a missed write for a replica. This is a separate function so that the queued closure doesn't retain the value.
  *
- * @param standIns - the servers that got the write in the place of its owners
+ * @param standIns - The fallback servers that received the write instead of the key's replicas.
  */
 export function queueMissed(
   replicas: ReplicaSet,

@@ -1,6 +1,6 @@
 /**
- * The waits of `repair()` before and after its scan: until every server answers, and until the notes are settled, so
- * that no client distrusts a server.
+ * Before and after its scan, `repair()` waits until every server responds and the notes about missed changes are
+ * resolved (*settled*), so that no client distrusts a server.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { catchUpKeyOf, NOTE_LEASE, type Note } from '../../format/note.js'
@@ -10,19 +10,21 @@ import { MAX_AGE } from '../notes/known-notes.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { ask } from './walk.js'
 
-/** ms */
+/** How often to check whether the notes are resolved, in ms. */
 const CHECK_EVERY = 200
 /**
- * How long to wait for a note while no catch-up advances, ms. That is enough for the note of a crashed writer to become
- * abandoned, and for another client to take over the scan of a crashed client.
+ * How long to keep waiting while no catch-up scan makes progress, in ms. That's long enough for a crashed writer's note
+ * to count as abandoned, and for another client to take over a crashed client's scan.
  */
 const MAX_STANDSTILL = 10_000
 
 /**
- * Waits until the notes are settled. Polling them starts a catch-up in this client, unless another client runs one.
+ * Waits until the notes about missed changes and restarts are resolved. Polling them starts a catch-up in this client,
+ * unless another client is running one.
  *
- * @returns an error if a server cannot be reached, or if a note still stands after `MAX_STANDSTILL` without progress
- * @throws the reason of the signal
+ * @returns An error if a server is unreachable, or if a note is still unresolved after `MAX_STANDSTILL` without
+ *   progress.
+ * @throws The signal's abort reason.
  */
 export async function settleNotes(
   replicas: ReplicaSet,
@@ -75,7 +77,8 @@ async function reach(replicas: ReplicaSet, server: Replica): Promise<CacheError 
 
 /** Returns an error that says why the notes do not count as settled yet, or `undefined` if they do. */
 function whyUnsettled({ notes, ownNote, sources }: ReplicaSet, began: number): CacheError | undefined {
-  // A far server always lacks a running writer's latest changes, so only the earlier ones are waited for.
+  // A high-latency server always lags behind an active writer, so only wait for changes that were missed before this
+  // wait began.
   const isAwaited = (note: Note | undefined): note is Note =>
     note !== undefined && (note.isAbandoned || note.since <= began)
   const awaited = [...notes.standing, ...notes.restarts, ownNote.standing].filter(isAwaited)
@@ -90,8 +93,8 @@ function whyUnsettled({ notes, ownNote, sources }: ReplicaSet, began: number): C
 }
 
 /**
- * Returns a text that changes as a catch-up advances. The text leaves out the time of the claim, which also changes
- * when one page fails again and again.
+ * Returns a string that changes as a catch-up scan progresses. It omits the claim's timestamp, which changes even when
+ * the same page keeps failing.
  */
 async function progressOf({ all, deps }: ReplicaSet): Promise<string | undefined> {
   const { reply } = await all[0]!.bookkeeping.get(catchUpKeyOf(deps.root))

@@ -10,14 +10,14 @@ import type { Call } from '../../server/call.js'
 import type { Replica } from '../../server/replica.js'
 import type { ReplicaSet } from '../replica-set.js'
 
-/** The most bytes of one slice. A larger record, and one whose size is not known, has a slice of its own. */
+/** The maximum size of a slice, in bytes. A record that's larger, or of unknown size, gets its own slice. */
 const SLICE_BYTES = 2 * 1024 * 1024
 
 /**
- * Returns at least one slice, with the items in their order. Never rejects.
+ * Splits items into one or more slices of bounded total record size, preserving their order. Never rejects.
  *
- * @param keyOf - returns the key of an item on the servers
- * @param source - a server that is read even if it does not own the keys
+ * @param keyOf - Returns an item's Redis key.
+ * @param source - A server to measure even if it doesn't own the keys.
  */
 export async function slicesOf<Item>(
   replicas: ReplicaSet,

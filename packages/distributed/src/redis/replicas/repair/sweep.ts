@@ -1,13 +1,14 @@
 /**
- * Frees the memory of what an invalidation has left behind, in the background. Nothing depends on it but memory: these records are
- * invisible already, and most of them expire by themselves.
+ * Reclaims the memory of invalidated records in the background. Correctness doesn't depend on it: reads already ignore
+ * these records, and most of them expire automatically.
  *
- * A sweep walks over a namespace on each server and removes the records that are invalid. It also gives a TTL to the markers that have
- * none and that no record without a TTL needs any more. It marks these first; a write during the walk resets the mark, so a marker
- * that a new record needs is left alone. After a `clear` it does the same for markers with a long TTL, which would outlast
- * their records by up to that TTL.
+ * A *sweep* scans a namespace on each server and removes invalid records. It also sets a TTL on non-expiring markers
+ * that no non-expiring record needs anymore. It flags those markers before the scan, and any write clears the flag, so
+ * markers that new records need are left alone. After a `clear`, it does the same for markers with a long TTL, which
+ * would otherwise outlive their records by up to that TTL.
  *
- * Only a walk could tell that a namespace has lost its last entry without a TTL. Its marker is not worth one, and may stay until a `clear`.
+ * Detecting that a namespace has lost its last non-expiring entry would take a scan. That isn't worthwhile for the
+ * namespace's marker alone, so the marker may remain until the next `clear`.
  */
 
 import { LONG_AGO } from '@mtaio/core/engine'
@@ -26,42 +27,53 @@ import { removalOf } from '../removal.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { pauseAfter, readAll, scanPage, scanServer } from './walk.js'
 
-/** Namespaces that may wait for their sweep. With more, the whole cache is swept instead. */
+/** The maximum number of namespaces queued for a sweep. Beyond that, the whole cache is swept instead. */
 const MAX_WAITING = 1000
-/** Markers that one walk looks after, which bounds its memory. With more, another one follows. */
+/**
+ * The maximum number of markers that one sweep tracks, to bound memory use. The rest are left for a follow-up sweep.
+ */
 const MAX_MARKERS = 200_000
-/** Between two sweeps lies so many times the duration of the first, and a second at least. */
+/** The pause between sweeps: `times` multiplied by the previous sweep's duration, with a minimum of `least` ms. */
 const REST = { times: 4, least: 1000 }
 /**
- * The same factor for sweeps that can free only the markers of tags, which are small. After a walk over 10,000 entries, the next one
- * waits for about 20 minutes.
+ * Replaces `REST.times` for sweeps that can only free tag markers, which are small. After scanning 10,000 entries, the
+ * next such sweep waits about 20 minutes.
  */
 const RELEASE_REST_TIMES = 500
 
 /**
- * After a `clear` of entries that expire by themselves, one SCAN samples `count` keys of the server. A sweep follows only if at
- * least `minShare` of them belong to the namespace, because a walk over all keys would otherwise free too little.
+ * After clearing entries that will expire anyway, one `SCAN` samples `count` keys. A sweep follows only if the
+ * namespace accounts for at least the fraction `minShare` of them, or the sample covered the whole server. Otherwise, a
+ * full scan would free too little.
  */
 const SAMPLE = { count: 2500, minShare: 0.01 }
 
-/** After a `clear`, markers with less than this to live are left to expire, ms: a sweep would gain little. */
+/**
+ * After a `clear`, markers with less than this many ms to live are left to expire, because sweeping them would gain
+ * little.
+ */
 const SHORT_TTL = 3 * INVALIDATION_TTL
 
 export class Sweeper {
-  /** How many records the last sweep has looked at. */
+  /** The number of keys that the last sweep examined. */
   lastCount = 0
   readonly #waiting = new Map<string, KeySpace>()
-  /** Namespaces that have lost a tagged entry without a TTL, which may have been the last one with its tag. */
+  /**
+   * Namespaces where a tagged, non-expiring entry was deleted or replaced, which may have left its tag markers unused.
+   */
   readonly #released = new Map<string, KeySpace>()
-  /** When those namespaces may be swept next, ms on the monotonic clock. */
+  /** The earliest time to sweep the namespaces in `#released`, in ms on the monotonic clock. */
   #releasedDueAt = LONG_AGO
-  /** Namespaces that were cleared. Those that are not waiting, too, had only entries with a TTL. */
+  /** Cleared namespaces. Any that aren't also in `#waiting` had only expiring entries, so sweeping them is optional. */
   readonly #cleared = new Map<string, KeySpace>()
   #isRunning = false
 
   constructor(private readonly replicas: ReplicaSet) {}
 
-  /** Sweeps a namespace and those within it soon. One walk at a time: a server has to look at all its keys for each. */
+  /**
+   * Schedules a sweep of a namespace and its nested namespaces. Sweeps run one at a time, because each scans all of a
+   * server's keys.
+   */
   request(space: KeySpace): void {
     if (this.#waiting.size >= MAX_WAITING) {
       this.#waiting.clear()
@@ -72,8 +84,8 @@ export class Sweeper {
   }
 
   /**
-   * Sweeps a namespace that was cleared. If its entries will expire anyway, it does so only on the servers where that frees enough to be
-   * worth a walk.
+   * Schedules a sweep of a cleared namespace. If all its entries will expire anyway, the sweep only runs on servers
+   * where it frees enough memory to justify a scan.
    */
   requestAfterClear(space: KeySpace, mayLeaveImmortals: boolean): void {
     addBounded(this.#cleared, space)
@@ -81,12 +93,15 @@ export class Sweeper {
     else if (!this.#isRunning) void this.#run()
   }
 
-  /** Takes note that an entry is about to be replaced or deleted. If it had no TTL, the markers of its tags may need one now. */
+  /**
+   * Called before an entry is replaced or deleted. If the entry had no TTL, schedules a sweep, because its tag markers
+   * would otherwise never expire.
+   */
   noteReplaced(space: KeySpace, old: StoredEntry | undefined, next?: Lifetime): void {
     if (old?.expiresAt !== Number.POSITIVE_INFINITY || next?.expiresAt === Number.POSITIVE_INFINITY) return
     if (old.tags.length === 0) return
     addBounded(this.#released, space)
-    // The change is still under way, and others are likely to follow.
+    // Delay the sweep, because this write is still in flight and more are likely to follow.
     if (!this.#isRunning) void this.#run(REST.least)
   }
 
@@ -109,7 +124,7 @@ export class Sweeper {
       this.#cleared.clear()
       for (const space of spaces) {
         for (const replica of replicas.sources) {
-          // What is left is invisible, and the next sweep finds it.
+          // Errors are safe to ignore: reads skip any remaining invalid records, and the next sweep finds them.
           if (replica.isUp) await this.sweep(replica, space, cleared.has(space.path)).catch(() => undefined)
         }
       }
@@ -125,7 +140,7 @@ export class Sweeper {
     this.#isRunning = false
   }
 
-  /** Keeps no process alive. */
+  /** Waits without keeping the process alive. */
   #rest(ms: number): Promise<void> {
     return new Promise((resolve) => void this.replicas.deps.clock.setTimer(resolve, ms))
   }
@@ -137,7 +152,11 @@ export class Sweeper {
     if (isSmallServer || keys.length >= SAMPLE.count * SAMPLE.minShare) await this.sweep(replica, space, true)
   }
 
-  /** Walks over a namespace on one server now. @throws CacheError if the server fails */
+  /**
+   * Sweeps a namespace on one server immediately.
+   *
+   * @throws CacheError if the server fails.
+   */
   async sweep(replica: Replica, space: KeySpace, isCleared: boolean): Promise<void> {
     const { replicas } = this
     const id = 1 + Math.floor(replicas.deps.random() * 0xffff_ffff)
@@ -161,12 +180,13 @@ export class Sweeper {
       await pauseAfter(replicas, 256)
     }
     if (neededUntil.size < MAX_MARKERS) return
-    // The next walk gets further only if this one has taken markers out of its way.
+    // This sweep hit `MAX_MARKERS`. Another one only helps if this one shortened some markers' TTLs, or it would pick
+    // the same markers again.
     if (isCleared && unneeded.some(([, until]) => until === 0)) this.requestAfterClear(space, true)
     else if (unneeded.length > 0) this.request(space)
   }
 
-  /** Marks the markers that are kept until `time` or longer, and returns them. */
+  /** Flags the markers that expire at or after `time` with the sweep's ID, and returns them. */
   async #markLasting(replica: Replica, space: KeySpace, id: number, time: number): Promise<Map<string, number>> {
     const { replicas } = this
     const marked = new Map<string, number>()
@@ -186,7 +206,7 @@ export class Sweeper {
     return marked
   }
 
-  /** Removes a record if it is invalid. Else it notes until when the record needs its markers. */
+  /** Removes a record if it's invalid. Otherwise, updates `neededUntil` with how long the record needs its markers. */
   async #sweepRecord(replica: Replica, key: string, neededUntil: Map<string, number>): Promise<void> {
     const { replicas } = this
     const read = await this.#read(replica, key)
@@ -206,14 +226,17 @@ export class Sweeper {
     }
   }
 
-  /** Soon after a server has missed changes, an invalid record may be all that keeps its older value there from being read. */
+  /**
+   * Whether an invalid record must be kept for now. Shortly after another server has missed changes, this record may be
+   * all that stops reads from returning that server's older value.
+   */
   #isEvidence(version: Version): boolean {
     const { notes, ownNote, time } = this.replicas
     const standing = ownNote.standing === undefined ? notes.standing : [...notes.standing, ownNote.standing]
     return standing.some(({ since }) => time.now() < Math.max(since, timeOf(version)) + MIN_TTL)
   }
 
-  /** Returns `undefined` for a key that is no entry. */
+  /** Reads an entry's header from one server. Returns `undefined` if the key isn't an entry key. */
   async #read(replica: Replica, key: string): Promise<{ space: KeySpace; found: RedisLookup } | undefined> {
     const { replicas } = this
     const parsed = parseKey(replicas.deps.root, key)

@@ -10,26 +10,27 @@ import type { ReplicaSet } from '../replica-set.js'
 import { firstAnswer } from '../retry.js'
 import { slicesForHeads } from './slices.js'
 
-/** About how many matching keys a page should have. */
+/** The target number of matching keys per page. */
 const PAGE = 256
-/** The most keys that a server looks at for one SCAN, which blocks it for a few ms. */
+/** The maximum `COUNT` for one `SCAN`. At this size, the command blocks the server for a few ms. */
 export const MAX_SCAN_COUNT = 10_000
-/** By what factor COUNT grows at most after a page with few matches. */
+/** The maximum factor by which `COUNT` grows after a page with few matches. */
 const MAX_GROWTH = 4
-/** The most keys per second that background work handles, so that the servers stay responsive to other clients. */
+/** The rate limit for background work, in keys per second, which keeps the servers responsive to other clients. */
 const BACKGROUND_RATE = 5000
 
-/** Keys on one server. */
+/** One page of scanned keys from one server. */
 export interface Page {
   readonly replica: Replica
   readonly keys: readonly string[]
 }
 
 /**
- * The keys that match, page by page, server by server. Copies on several servers come several times.
+ * Scans each server in turn and yields pages of matching keys. A replicated key is yielded for every server that holds
+ * it.
  *
- * @param onMissed - called for each server that was not scanned to its end
- * @throws CacheConnectionError when so many servers fail that keys would be missing
+ * @param onMissed - Called for each server that wasn't fully scanned.
+ * @throws CacheConnectionError if so many servers fail that keys could be missed.
  */
 export async function* scan(
   replicas: ReplicaSet,
@@ -104,13 +105,13 @@ export function scanPage(
   return ask(replicas, replica, ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(count)], call, pageIn)
 }
 
-/** What SCAN returned. */
+/** Parses a `SCAN` reply. */
 function pageIn(reply: Reply) {
   const [next, keys] = reply as Reply[]
   return { next: textOf(next), keys: stringsOf(keys).map(textOf) }
 }
 
-/** The values of keys on one server, as they are. */
+/** Reads the raw values of keys from one server, without decoding or validating them. */
 export async function readAll(
   replicas: ReplicaSet,
   replica: Replica,
@@ -149,7 +150,9 @@ export function ask<R>(
   })
 }
 
-/** Slows work in the background down after it has handled so many keys. Keeps no process alive. */
+/**
+ * Throttles background work by pausing in proportion to the number of keys processed. Doesn't keep the process alive.
+ */
 export function pauseAfter(replicas: ReplicaSet, keys: number): Promise<void> {
   return new Promise((resolve) => replicas.deps.clock.setTimer(resolve, (keys / BACKGROUND_RATE) * 1000))
 }

@@ -14,26 +14,26 @@ import type { Route } from '../routing.js'
 export interface StoredChange {
   readonly key: string
   readonly version: Version
-  /** The servers that have stored it. Stragglers are added as they do. */
+  /** The servers that have stored the change. Slower servers are appended as they acknowledge it. */
   readonly takers: readonly Replica[]
-  /** How many servers its quorum needs. */
+  /** The number of servers required for the write quorum. */
   readonly needed: number
-  /** The owners that had not stored it when its quorum was reached. */
+  /** The replicas that hadn't stored the change when it reached its quorum. */
   readonly lacking: readonly Replica[]
   /**
-   * The lacking owners that may still answer, each with a promise of its answer. The change is already queued for the
-   * other lacking owners.
+   * The servers in `lacking` that may still respond, each with a promise for its response. The change is already queued
+   * for the rest.
    */
   readonly stragglers: ReadonlyMap<Replica, Promise<void>>
-  /** Set if other servers may have stood in for the owners earlier. */
+  /** The key's route, set if fallback servers may hold a copy from an earlier outage. */
   readonly route: Route | undefined
 }
 
 /**
- * Leaves a note if an owner has missed the change, and removes the key from servers that stood in for its owners
- * earlier (sloppy quorum). Returns a promise if the caller has to wait for either.
+ * Publishes a note if a replica missed the change, and removes the key from fallback servers that were used in an
+ * earlier outage (sloppy quorum). Returns a promise if the caller must wait for either.
  *
- * @throws CacheQuorumError if no note could be left
+ * @throws CacheQuorumError if the note couldn't be stored.
  */
 export function acknowledgement(replicas: ReplicaSet, change: StoredChange, call: Call): Promise<unknown> | undefined {
   const noting = change.lacking.length === 0 ? undefined : leaveNoteIfNeeded(replicas, change, call)
@@ -64,8 +64,8 @@ function removeFromStandIns(replicas: ReplicaSet, key: string, route: Route, cal
   const remove = (): Promise<unknown> | undefined => {
     const standIns = route.all.filter((each) => notes.hasStoodIn(each) && !route.owners.includes(each))
     if (standIns.length === 0) return undefined
-    // The removal takes a new version. The change's own version may derive from an old read, and so be lower than that
-    // of a stand-in's record.
+    // Use a fresh version for the removal. The change's own version may derive from an old read, and so be lower than
+    // that of the fallback server's record.
     const version = time.nextVersion()
     const removals = standIns.map((each) => each.storeOrQueue(() => removalOf(replicas, key, version)))
     return timers.until(call.deadline, Promise.all(removals), undefined)

@@ -1,6 +1,6 @@
 /**
- * `increment`: one script adds on the first replica that can be reached; the sum is then copied to the others. An
- * increment that may have run is never sent again.
+ * Implements `increment`. A script runs on the first reachable replica, and the result is then copied to the others. An
+ * increment that may have been applied is never retried.
  */
 
 import { CacheConnectionError } from '@mtaio/exceptions'
@@ -17,13 +17,16 @@ import { firstAnswer } from '../retry.js'
 import { canDecideNow, prepareDecider } from './decider.js'
 import { replicate } from './replicate.js'
 
-/** How often one replica is asked, each time with a version past the invalidation that it has named. */
+/**
+ * The maximum number of attempts per replica. If the replica reports a newer invalidation, the next attempt uses a
+ * higher version.
+ */
 const MAX_ATTEMPTS = 10
 
 export class Counters {
   constructor(private readonly replicas: ReplicaSet) {}
 
-  /** @returns `undefined` if nothing was changed, and the caller has to read and replace the value */
+  /** @returns The new counter, or `undefined` if nothing changed and the caller must fall back to read-modify-write. */
   increment(request: IncrementRequest, call: Call): Promise<Counter | undefined> {
     return this.#add(request, call).catch(markUnlessUnknown)
   }
@@ -39,7 +42,8 @@ export class Counters {
       replicas.notes.refresh()
       const learning = replicas.notes.whenKnown(call.deadline)
       if (learning !== undefined) await learning
-      // The script would add to whatever the server has, and the sum would be newer than the change that it has missed.
+      // Repair the replica first if it may have missed a change. Otherwise, the script would increment a stale value,
+      // and the result would override the missed change.
       const lacksNotes = replica.hasCopies && route.owners.some(replicas.notes.areMissingFrom)
       if (replica.isUp && (lacksNotes || replicas.notes.names(replica)))
         await compareCopies(replicas, space, name, call)
@@ -62,7 +66,8 @@ export class Counters {
           throw new CacheConnectionError(text, facts)
         }
         if (answer.kind !== 'missing') continue
-        // The replica may have lost a number that others have. Reading all copies restores that.
+        // The replica may have lost a counter that others still have. Reading all replicas restores it through read
+        // repair.
         await compareCopies(replicas, space, name, call)
         mayStart = true
       }
@@ -70,7 +75,10 @@ export class Counters {
     })
   }
 
-  /** Copies the sum to the other replicas, any of which the next read may ask. The increment counts even if that fails. */
+  /**
+   * Copies the new value to the other replicas, because the next read may query any of them. The increment succeeds
+   * even if copying fails.
+   */
   #spread(record: StoredRecord, decider: Replica, request: IncrementRequest, call: Call): Counter | Promise<Counter> {
     const { replicas } = this
     const { space, name } = request

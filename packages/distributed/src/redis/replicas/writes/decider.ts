@@ -1,9 +1,11 @@
 /**
- * Prepares the server that decides an increment or a conditional write. Its script trusts what that one server holds, and the result
- * replaces the other copies. After a restart the server may hold an old value, an old tombstone or nothing.
+ * Prepares the *decider*: the server that coordinates an increment or a conditional write. The script relies on that
+ * server's data alone, and its result overwrites the other replicas. After a restart, however, the server may hold a
+ * stale value, an old tombstone, or nothing.
  *
- * A read over an unchecked connection can be discarded afterwards, but a change cannot. So the connection is opened and checked before
- * the change is sent, and until the server is refilled, it gets the newest copy of each key first.
+ * A read from a restarted server can be discarded afterward, but a write can't. The connection is therefore opened and
+ * checked for a restart before the write is sent. Until a restarted server is resynced, it also receives the newest
+ * copy of each key first.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { parseKey, spaceAt } from '../../format/keys.js'
@@ -13,15 +15,16 @@ import { isTransient } from '../../transport/errors.js'
 import { compareCopies } from '../reads/read.js'
 import type { ReplicaSet } from '../replica-set.js'
 
-/** Whether the server may decide without `prepareDecider`, as a healthy one may. */
+/** Whether the server can coordinate a write without `prepareDecider`, which is normally true of a healthy server. */
 export function canDecideNow({ notes }: ReplicaSet, server: Replica): boolean {
   return !server.hasCopies || (isChecked(server) && !notes.mayAwaitRefill(server))
 }
 
 /**
- * Resolves with the reason if another server has to decide. The caller flushes the copies that the server is sent.
+ * Checks the server for a restart and repairs its copies of `keys` if needed. Resolves with an error if another server
+ * must coordinate instead. The caller must flush the repair writes.
  *
- * @throws CacheConnectionError if no copy of a key can be read
+ * @throws CacheConnectionError if a key can't be read from any replica.
  */
 export async function prepareDecider(
   replicas: ReplicaSet,
@@ -49,7 +52,7 @@ async function check(
 ): Promise<CacheError | undefined> {
   const { error } = await server.untilDown((onSlow) => server.request(['PING'], { deadline }, onSlow))
   if (isTransient(error)) return error
-  // The other half of the time is left for the next server.
+  // Wait for only half of the remaining time, leaving the rest for the next server.
   return timers.until((deps.clock.now() + deadline) / 2, server.restartCheck.run(), uncheckedError(server))
 }
 

@@ -1,6 +1,7 @@
 /**
- * Conditional writes: `add`, leases and transactions. The first replica that can be reached decides, in one script that
- * checks all versions and writes all records or none. The others receive the records afterwards.
+ * Conditional writes for `add`, leases, and transactions. The first reachable replica acts as the coordinator: it runs
+ * one script that checks all versions and writes either all records or none. The other replicas receive the records
+ * afterward.
  */
 
 import { type CacheError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
@@ -17,18 +18,27 @@ import { firstAnswer, pauseBeforeRetry } from '../retry.js'
 import { canDecideNow, prepareDecider } from './decider.js'
 
 export interface DecisionRequest {
-  /** The part of the keys that decides on which servers they are. */
+  /** The key or hash tag that selects the replicas. */
   readonly place: string
-  /** Checks first, then records. */
+  /** The script's steps: version checks first, followed by the records to store. */
   readonly writes: readonly Write[]
-  /** Those that may decide, best first. @defaultValue any that can be read */
+  /**
+   * The servers that can coordinate the write, in preference order.
+   *
+   * @defaultValue the result of `Routing.decidersOf`
+   */
   readonly deciders?: readonly Replica[] | undefined
 }
 
 /** The outcome of each write, if one of them is in conflict; `undefined` if everything was written. */
 export type Conflicts = readonly WriteOutcome[] | undefined
 
-/** @throws CacheTransactionError `'UNKNOWN_OUTCOME'` if the answer was lost and no replica shows the outcome */
+/**
+ * Applies the writes atomically on the first reachable replica, and returns any conflicts.
+ *
+ * @throws CacheTransactionError with the code `'UNKNOWN_OUTCOME'` if a response was lost and no replica can confirm the
+ *   outcome.
+ */
 export async function decide(replicas: ReplicaSet, request: DecisionRequest, call: Call): Promise<Conflicts> {
   const { place, writes } = request
   const route = replicas.routing.routeOf(place)
@@ -50,12 +60,14 @@ export async function decide(replicas: ReplicaSet, request: DecisionRequest, cal
       const outcome = await ask(replica, own, call, () => {
         appliedOn = replica
       })
-      // After a stall, the answer to an earlier attempt shows that the change came before whatever this attempt has met.
+      // After a stall, a late response may confirm that an earlier attempt succeeded. Any conflict that this attempt
+      // found then came after the write.
       if (appliedOn === replica) return undefined
       isUncertain ||= outcome.mayHaveRun === true
       return outcome.error ?? outcome.conflicts
     })
-    // The records of an attempt whose answer was lost may have been replaced since.
+    // A conflict is inconclusive if an earlier response was lost: that attempt may have succeeded and since been
+    // overwritten.
     if (conflicts === undefined || !isUncertain) return conflicts
   } catch (error) {
     if (!isUncertain) throw markRefused(error as Error)
@@ -66,19 +78,20 @@ export async function decide(replicas: ReplicaSet, request: DecisionRequest, cal
   throw new CacheTransactionError(text, { code: 'UNKNOWN_OUTCOME', keys: writes.map(({ key }) => key), cause })
 }
 
-/** For how long a replica keeps the lock of a client that died, beyond the time of its call, ms. */
+/** How long a commit lock outlives its operation's deadline if the client dies, in ms. */
 const LOCK_MARGIN = 1000
-/** Until the lock of another client is tried again, ms at most. */
+/** The maximum delay before retrying a lock that another client holds, in ms. */
 const LOCK_PAUSE = 10
 
 /**
- * Runs a commit while no other one of the same place runs. A majority of the replicas holds its lock, and two majorities have a
- * replica in common: so two clients that reach different replicas do not both decide. Nothing that was read may have changed there.
+ * Runs a commit while excluding other commits with the same `place`. The lock is acquired on a majority of the
+ * replicas. Any two majorities overlap, so clients that reach different replicas can't both hold it. Each locked
+ * replica also verifies that the keys that were read haven't changed.
  *
- * @param checks - what was read
- * @param run - gets the replicas that hold the lock
- * @returns what `run` does, or the conflicts with `checks`
- * @throws CacheQuorumError when too few replicas can be reached
+ * @param checks - The version checks for the keys that the transaction read.
+ * @param run - Receives the replicas that hold the lock.
+ * @returns The result of `run`, or the conflicts found by `checks`.
+ * @throws CacheQuorumError if too few replicas are reachable.
  */
 export async function runExclusively<R>(
   replicas: ReplicaSet,
@@ -89,7 +102,8 @@ export async function runExclusively<R>(
   const { copies } = call.quorums
   const { owners } = replicas.routing.routeOf(place)
   const majority = majorityOf(copies)
-  // If all replicas are needed, or no script can have the lock together with the keys, the first replica decides.
+  // If a majority means all replicas, or the lock and the keys are in different slots, the first replica can coordinate
+  // without a lock.
   const isSimple = majority === copies || replicas.layout.groupsOf([lock, key]).length > 1
   if (owners.length === 1 && !owners[0]!.isUp) {
     await awaitAnswer(replicas, owners, call)
@@ -97,10 +111,10 @@ export async function runExclusively<R>(
   }
   if (isSimple && owners.every(({ isUp }) => isUp)) return run(owners.slice(0, 1))
   for (let round = 0; ; round++) {
-    // A new one each time: a release of the last round's lock may arrive late.
+    // Use a new version in each round, so that a late release of the previous round's lock can't remove this one.
     const version = replicas.time.nextVersion()
     const left = call.deadline - replicas.deps.clock.now()
-    // Another client's lock stays, whatever its version.
+    // Expecting `NO_VERSION` ensures that another client's lock is never overwritten, whatever its version.
     const writes = [
       ...checks,
       { ...deletionOf(replicas, lock, version, NO_VERSION), ttl: Math.ceil(left) + LOCK_MARGIN },
@@ -110,7 +124,8 @@ export async function runExclusively<R>(
     const errors = new Map<string, CacheError>()
     let conflicts: Conflicts
     try {
-      // All clients ask in the same order, so that one of them gets the majority. Servers that seem to be down come last.
+      // All clients lock replicas in the same order, so that one of them gets a majority. Servers that appear to be
+      // down come last.
       for (const replica of preferUp(owners)) {
         asked.push(replica)
         const { error, conflicts: found } = await ask(replica, writes, call)
@@ -121,11 +136,13 @@ export async function runExclusively<R>(
         conflicts = found
         if (conflicts !== undefined) break
         locked.push(replica)
-        // If all replicas are needed, a client that sees them all up takes no lock. So the first decides for this client, too.
+        // If a majority means all replicas, clients that see them all up skip the lock and use the first replica, so
+        // this client must use it too.
         if (locked.length === majority) return await run(majority === copies ? owners.slice(0, 1) : locked)
       }
     } finally {
-      // The lock is also released on replicas whose answer was lost, or is on its way. The lock of another client stays.
+      // Release the lock even on replicas whose response was lost or is still in flight. This never removes another
+      // client's lock.
       for (const replica of asked) void replica.storeOrQueue(() => removalOf(replicas, lock, version, NO_VERSION))
     }
     if (conflicts === undefined) {
@@ -144,8 +161,8 @@ export async function runExclusively<R>(
 }
 
 /**
- * Waits for a server that counts as down, for as long as any call does. A commit that was sent to it now could end with an unknown
- * outcome, which costs its keys.
+ * Waits for a server that's marked as down to respond, up to the usual limit for an operation. Sending the commit now
+ * could end in an unknown outcome, which causes its keys to be deleted.
  */
 async function awaitAnswer(replicas: ReplicaSet, owners: readonly Replica[], call: Call): Promise<void> {
   const ping = async (replica: Replica): Promise<CacheError | undefined> =>
@@ -157,7 +174,7 @@ async function awaitAnswer(replicas: ReplicaSet, owners: readonly Replica[], cal
   }
 }
 
-/** The time of an attempt, ms: answers over slow lines take so long. */
+/** The minimum timeout for one attempt, in ms, to allow for high-latency connections. */
 const MIN_ATTEMPT_TIME = 500
 
 interface Decided {
@@ -167,9 +184,10 @@ interface Decided {
 }
 
 /**
- * Runs the script on one replica.
+ * Runs the conditional write script on one replica.
  *
- * @param onApplied - called if the replica has written everything, even if it answers only after it has counted as down
+ * @param onApplied - Called if the replica applied every write, even if its response arrives after it was marked as
+ *   down.
  */
 async function ask(
   replica: Replica,
@@ -178,9 +196,9 @@ async function ask(
   onApplied?: () => void,
 ): Promise<Decided> {
   const { clock, formats } = replica.deps
-  // Not sent again by the transport: the outcome would be that of the last attempt only.
+  // `once` below disables transport-level retries, which would report only the last attempt's outcome.
   const now = clock.now()
-  // A second attempt could not tell that this one has succeeded, so this one gets all the time.
+  // With `Flag.ONCE`, a retry couldn't detect that this attempt succeeded, so this attempt gets all the remaining time.
   const isOnce = writes.some(({ flags = 0 }) => (flags & Flag.ONCE) !== 0)
   const time = Math.max(MIN_ATTEMPT_TIME, (deadline - now) / 4)
   const options = { deadline: isOnce ? deadline : Math.min(deadline, now + time), once: true }

@@ -8,13 +8,13 @@ import type { ReplicaSet } from '../replica-set.js'
 import { replicate, type WriteRequest } from './replicate.js'
 
 export interface MarkerTarget {
-  /** Of two queued invalidations with one id, the newer one is kept. */
+  /** Deduplicates queued invalidations: if two have the same ID, only the newer one is kept. */
   readonly id: string
   readonly marker: string
   write(version: Version): Write
 }
 
-/** Resolves with whether the invalidation has hit records that never expire. */
+/** Sends an invalidation to all servers. Resolves to `true` if it affected records that never expire. */
 export async function invalidateMarker(
   replicas: ReplicaSet,
   space: KeySpace,

@@ -1,35 +1,36 @@
 /**
- * Sends one write to the replicas of its key, and waits for the quorum. A replica stores a record only if it has no
- * newer one, so a write can be sent again after any failure. An invalidation goes to all servers in the same way.
+ * Sends one write to its key's replicas (*owners*) and waits for the quorum. A replica only stores a record if it has
+ * no newer one, so a write can be retried after any failure. An invalidation is sent to all servers in the same way.
  *
  * What can go wrong:
  *
- * - A replica has a newer record or a newer invalidation, because clocks differ or another client writes at the same
- *   time. A `set` or an invalidation is then sent again with a higher version. So is a fill, if only an invalidation
- *   from before its read is in the way. Any other conditional write fails, and a `'copy'` counts as stored.
- * - One replica refuses a loaded value that others have stored, for example because they restarted empty and know of no
- *   invalidation. The value is *taken back*: removed from those replicas.
- * - A replica is down or slow. This client queues the missed write for it (hinted handoff). Before the call completes,
- *   it also leaves a *note* on the other servers, which tells all clients that the replica is behind
+ * - A replica has a newer record or invalidation, because of clock skew or a concurrent write. A `set` or an
+ *   invalidation is then retried with a higher version. So is a *fill* (the write of a loaded value) if it's only
+ *   blocked by an invalidation from before its read. Any other conditional write fails, and a `'copy'` counts as
+ *   stored.
+ * - One replica rejects a loaded value that others have stored, for example because they restarted empty and lost the
+ *   invalidation. The value is then rolled back on those replicas (`#takeBack`).
+ * - A replica is down or slow. This client queues the missed write for it in memory (hinted handoff). Before the call
+ *   completes, it also leaves a *note* on the other servers, which tells all clients that the replica is behind
  *   (`../notes/own-note.ts`).
- * - All owners of the key are down. Unless the quorum is strict, other servers, the *stand-ins*, take the write (sloppy
- *   quorum, `../notes/stand-ins.ts`).
+ * - All of the key's replicas are down. Unless the quorum is strict, fallback servers (*stand-ins*) accept the write
+ *   (sloppy quorum, `../notes/stand-ins.ts`).
  *
  * A `QuorumWrite` is one attempt with one version, in one of three states:
  *
  *   open         It sends the record, and retries after transient failures.
- *   settled      It has enough replicas, or has given up. If an owner fails later, the write is queued for that owner.
- *   replaced     A replica has refused it. If another replica stores a loaded value later, the value is taken back.
+ *   settled      It has enough replicas, or has given up. If a replica fails later, the write is queued for it.
+ *   replaced     A replica rejected it. If another replica stores a loaded value later, the value is rolled back.
  *
  * Its outcomes:
  *
  *   stored       The quorum has the record, or one server if the quorum is sloppy. See also `MAX_VERSIONS`.
- *   changed      A conditional write has met a newer record.
- *   invalidated  A marker or a change of the record format has refused a conditional write.
+ *   changed      A conditional write found a newer record.
+ *   invalidated  A conditional write was rejected because of a marker or a record format change.
  *   again        A new attempt with a higher version takes over.
  *   refused      The call rejects, and no server can have the record.
- *   unknown      The call rejects, but the record may take effect: an answer was lost, too few servers have the
- *                record, or no note could be left.
+ *   unknown      The call rejects, but the record may take effect: a response was lost, too few servers have the
+ *                record, or the note couldn't be stored.
  */
 
 import type { CacheError } from '@mtaio/exceptions'
@@ -61,12 +62,14 @@ import { acknowledgement } from './acknowledgement.js'
 
 export interface WriteRequest {
   /**
-   * - `'set'` replaces any older record, and retries with a higher version if it meets a newer one.
+   * Determines how conflicts are handled:
+   *
+   * - `'set'` replaces any older record, and retries with a higher version if it finds a newer one.
    * - `'change'` has an expected version, and fails on any conflict.
-   * - `'fill'` is a `'change'` that stores a loaded value. If one replica refuses the value, it is taken back from the
+   * - `'fill'` is a `'change'` that stores a loaded value. If one replica rejects the value, it's rolled back on the
    *   others.
-   * - `'copy'` passes a record that one replica has stored on to the others. A newer record or invalidation counts as
-   *   stored. This is unrelated to the front's *copy*, a value that can be loaded again.
+   * - `'copy'` forwards a record that one replica has stored to the others. A newer record or invalidation counts as
+   *   success. This is unrelated to the core package's use of *copy* for a value that can be reloaded.
    * - `'invalidation'` retries until its version is higher than that of every record that it has to invalidate.
    */
   readonly kind: 'set' | 'change' | 'fill' | 'copy' | 'invalidation'
@@ -80,36 +83,46 @@ export interface WriteRequest {
   make(version: Version): Write
 
   /**
-   * For a fill: the read found no value. Other records that derive from the same version are then loaded values, too.
+   * For a `'fill'`, whether the preceding read found no value. If so, other records derived from the same version are
+   * loaded values too.
    */
   readonly isNew?: boolean | undefined
-  /** For a fill: how its next version follows from that of an earlier invalidation. @defaultValue `'fill'` */
+  /**
+   * For a `'fill'`, how a retry derives its version from that of the earlier invalidation that blocked it.
+   *
+   * @defaultValue `'fill'`
+   */
   readonly derivation?: Derivation | undefined
   /**
-   * The first replica decides, and the others get the record only after that. Conditional writes that go to all replicas at once can
-   * arrive in different orders, and are then all refused. This costs a round trip if there are several replicas.
+   * Sends the record to the other replicas only after the first has accepted it. Otherwise, concurrent conditional
+   * writes can reach the replicas in different orders and all be rejected. This costs an extra round trip if there are
+   * several replicas.
    */
   readonly isOrdered?: boolean | undefined
-  /** For a copy: the replica that has the record already. */
+  /** For a `'copy'`, the replica that already has the record. */
   readonly decider?: Replica | undefined
   /** With `isForAllServers`: queues the write for a server that has missed it. */
   readonly queue?: ((replica: Replica, version: Version) => void) | undefined
 }
 
 export interface WriteResult {
-  /** `'changed'`: the key holds a newer record than expected. `'invalidated'`: one of its markers refuses it. */
+  /**
+   * `'changed'` means that the key holds a newer record than expected. `'invalidated'` means that an invalidation or a
+   * record format change blocked the write.
+   */
   readonly kind: 'stored' | 'changed' | 'invalidated'
   /** The version of the last attempt. */
   readonly version: Version
   /** Whether the write changes only the header of a record, and a replica did not have that record. */
   readonly isPartial: boolean
-  /** An invalidation has hit records that never expire. */
+  /** Whether an invalidation affected records that never expire. */
   readonly isImmortal: boolean
 }
 
 /**
- * A write tries at most 5 versions, and an invalidation one more per server. A `set` or an invalidation that still
- * meets a newer version then counts as stored even without a quorum, as if a later write had replaced it at once.
+ * The maximum number of versions that a write tries. An invalidation gets one more per server. If a `set` or an
+ * invalidation still finds a newer version, it counts as stored even without a quorum, as if a later write had
+ * immediately replaced it.
  */
 const MAX_VERSIONS = 5
 /** A call with at most 600 ms left may reach its deadline before a silent server counts as slow. See `#limitWait`. */
@@ -124,19 +137,19 @@ export function replicate(replicas: ReplicaSet, request: WriteRequest, call: Cal
   )
 }
 
-/** A record of one version on its way to all its replicas. */
+/** One attempt to write a record, at a fixed version, to all its replicas. */
 class QuorumWrite implements WriteHandler {
   readonly write: Write
   readonly deadline: number
   readonly #needed: number
   readonly #owners: readonly Replica[]
-  /** The servers to send it to, in this order. */
+  /** The servers to send the write to, in order. */
   #targets: readonly Replica[]
-  /** The key's route, set only if it has servers besides the owners, which could stand in for them. */
+  /** The key's route, set only if it includes fallback servers in addition to the replicas. */
   readonly #route: Route | undefined
   #standIns: readonly Replica[] = NO_SERVERS
   #slow: readonly Replica[] = NO_SERVERS
-  /** The owners that had not answered when the quorum was reached, each with what to call when it has. */
+  /** The replicas that hadn't responded when the quorum was reached, each with a callback to run when it does. */
   #stragglers: Map<Replica, () => void> | undefined
   #next = 0
   #pending: Replica[] = []
@@ -155,9 +168,9 @@ class QuorumWrite implements WriteHandler {
   #isImmortal = false
   /** Whether a replica that has failed may have stored the record, or may still get it. */
   #mayHaveRun = false
-  /** See the head of this file. `'replaced'` means that a replica has refused this attempt. */
+  /** See the file header. `'replaced'` means that a replica rejected this attempt. */
   #state: 'open' | 'settled' | 'replaced' = 'open'
-  /** Whether a loaded value is sent again with another version. */
+  /** Whether another attempt will retry this loaded value with a higher version. */
   #hasSuccessor = false
   /** For a loaded value: the versions of its earlier attempts. */
   #earlier = NO_VERSIONS
@@ -179,8 +192,8 @@ class QuorumWrite implements WriteHandler {
     this.#owners = route?.owners ?? all
     this.#targets = preferUp(this.#owners)
     this.#route = route !== undefined && route.all.length > route.owners.length ? route : undefined
-    // The replica that has accepted the record counts as stored only if it is an owner. A stand-in does not count here,
-    // so that it can get the record again with a shorter TTL.
+    // The server that already accepted the record only counts if it's one of the key's replicas. A fallback server is
+    // left out so that it can receive the record again with a shorter TTL.
     if (request.decider !== undefined && this.#owners.includes(request.decider)) this.#stored.push(request.decider)
     // An invalidation must share a server with every read quorum, so that reads see it, and with every write quorum, so
     // that it learns the versions that it has to exceed.
@@ -214,7 +227,7 @@ class QuorumWrite implements WriteHandler {
   onWriteError(replica: Replica, error: CacheError, mayHaveRun: boolean): void {
     this.#answered(replica)
     this.#mayHaveRun ||= mayHaveRun
-    // The replica may have stored the record all the same.
+    // The replica may have stored the record despite the error.
     if (this.#state === 'replaced') return this.#takeBack(replica)
     if (this.#state === 'settled') return this.#queueFor(replica, error)
     this.#errors = new Map(this.#errors).set(replica.id, error)
@@ -242,7 +255,7 @@ class QuorumWrite implements WriteHandler {
   #sendUpTo(count: number): void {
     const needed = this.call.quorums.isStrict ? this.#needed : 1
     for (let i = this.#stored.length + this.#pending.length; i < count; i++) {
-      // For a replica that is down the write is queued instead, unless the quorum needs that replica.
+      // Skip a replica that's down unless the quorum needs it. The write is queued for it instead.
       if (i >= needed && this.#nextTarget()?.isUp === false) break
       this.#sendNext()
     }
@@ -262,10 +275,10 @@ class QuorumWrite implements WriteHandler {
     if (outcome.kind === 'format-changed') return false
     if (kind === 'copy') return true
     if (outcome.kind === 'newer') {
-      // The first replica has accepted this record and then a change derived from it. That change has reached this
-      // replica first.
+      // The first replica accepted this record and then a change derived from it. That change overtook this write on
+      // the way to this replica, so it isn't a conflict.
       if (isOrdered && this.#stored.length > 0 && isDerivedFrom(outcome.version, this.version)) return true
-      // Another client has loaded the value at the same time, and the newer one stays.
+      // If another client loaded the same key concurrently, its newer value wins, and this write counts as stored.
       if (kind === 'fill') return isNew === true && areSiblings(outcome.version, this.version)
       // This attempt exceeds the version that the server first reported, so the newer record was written during this
       // call.
@@ -337,14 +350,14 @@ class QuorumWrite implements WriteHandler {
     this.resolve({ kind, version: this.version, isPartial: this.#isPartial, isImmortal: this.#isImmortal })
   }
 
-  /** Removes this attempt's loaded value from a replica, because another replica has refused the value. */
+  /** Rolls back this attempt's loaded value on a replica, because another replica rejected it. */
   #takeBack(replica: Replica): void {
     const { replicas, request, version } = this
     if (request.kind !== 'fill') return
     const { key } = this.write
-    // Any other record stays.
+    // Expecting `NO_VERSION` removes only this attempt's record and leaves any other in place.
     void replica.storeOrQueue(() => removalOf(replicas, key, version, NO_VERSION))
-    // If another attempt follows, no tombstone is written, because its higher version would refuse that attempt, too.
+    // Skip the tombstone if another attempt follows, because its higher version would block that attempt too.
     if (this.#hasSuccessor) return
     // Writes a tombstone, because the loaded value may have replaced one, and older values may still be on their way.
     // The tombstone gets a higher version, so that running read repairs do not bring the loaded value back.
@@ -366,7 +379,8 @@ class QuorumWrite implements WriteHandler {
   }
 
   /**
-   * Returns the next server to send the record to. Once all owners are down, their stand-ins come next (sloppy quorum).
+   * Returns the next server to send the record to. If all replicas are down, the fallback servers come next (sloppy
+   * quorum).
    */
   #nextTarget(): Replica | undefined {
     if (this.#route !== undefined && this.#standIns.length === 0 && this.#stored.length === 0) {
@@ -416,7 +430,8 @@ class QuorumWrite implements WriteHandler {
     if (isEnough) return this.#settle()
     this.#state = 'settled'
     const { length } = this.#stored
-    // Some replica has the record of a `'copy'` already, and may have that of an earlier attempt.
+    // Only report a definite failure if no server can have the record. A `'copy'` already exists on one replica, and an
+    // earlier attempt may have been stored.
     const isRefused = length === 0 && !this.#mayHaveRun && this.#attempt === 1 && this.request.kind !== 'copy'
     if (!isRefused && !isTombstone(this.write.envelope) && this.request.kind === 'set') {
       replicas.newestFailedWrite = newest(replicas.newestFailedWrite, this.version)
@@ -448,7 +463,10 @@ class QuorumWrite implements WriteHandler {
     return kind !== 'fill' || !isNew || isOrdered === true
   }
 
-  /** Keeps half of the remaining time for the note, once there is a sign that a replica may not answer before the deadline. */
+  /**
+   * Stops waiting for replicas after half of the remaining time if one seems likely to miss the deadline. The other
+   * half is reserved for storing the note about the missed write.
+   */
   #limitWait(): void {
     const { clock, isVisitor } = this.replicas.deps
     const left = this.deadline - clock.now()
@@ -488,7 +506,10 @@ class QuorumWrite implements WriteHandler {
     })
   }
 
-  /** Queues the write as missed for an owner that lacks it (hinted handoff), and reports an error that is a refusal. */
+  /**
+   * Queues the write for a replica that missed it (hinted handoff). If the replica rejected the write, also reports the
+   * error.
+   */
   #queueFor(replica: Replica, error = this.#errors.get(replica.id)): void {
     if (!this.#owners.includes(replica) || this.#stored.includes(replica)) return
     const { replicas, request, version } = this
