@@ -233,7 +233,7 @@ function putTime(bytes: Uint8Array, at: number, time: number): void {
 export function encodeTags(tags: readonly string[], maxTags = MAX_NARROW_TAGS): Uint8Array {
   if (tags.length === 0) return NO_BYTES
   if (tags.length > maxTags) {
-    throw new CacheSerializationError(`an entry has ${tags.length} tags; at most ${maxTags} are stored`)
+    throw new CacheSerializationError(`an entry has ${tags.length} tags; at most ${maxTags} are allowed`)
   }
   return Buffer.concat(tags.map((tag) => encodeText(tag, 'tag')))
 }
@@ -257,7 +257,9 @@ function encodeText(text: string, what: string): Uint8Array {
   const length = Buffer.byteLength(text)
   if (length > MAX_TEXT_BYTES) {
     const start = JSON.stringify(text.slice(0, 40))
-    throw new CacheSerializationError(`the ${what} ${start}… has ${length} bytes; at most ${MAX_TEXT_BYTES} are stored`)
+    throw new CacheSerializationError(
+      `the ${what} ${start}… has ${length} bytes; at most ${MAX_TEXT_BYTES} are allowed`,
+    )
   }
   const bytes = Buffer.allocUnsafe(2 + length)
   bytes.writeUInt16BE(length)

@@ -204,7 +204,7 @@ export class Readiness {
     if (isSame || this.#otherList === list) return
     this.#otherList = list
     const own = all.map(({ id }) => id).join(', ')
-    const message = `another client of this cache uses the nodes ${list.replaceAll(' ', ', ')}, this one ${own}: they miss each other's changes; pass the same list everywhere, with hosts spelled alike`
+    const message = `another client of this cache uses the nodes ${list.replaceAll(' ', ', ')}, but this client uses ${own}, so they can miss each other's changes; pass the same list to every client, with identical host names`
     deps.events.onError(new CacheConfigError(message, { code: 'OTHER_NODES' }))
   }
 }

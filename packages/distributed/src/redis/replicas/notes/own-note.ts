@@ -200,7 +200,7 @@ export class OwnNote {
   #failureOf({ lacking, takers }: Debt): CacheError {
     const cause = takers.map((server) => this.#holders.get(server)?.error).find((error) => error !== undefined)
     const [others, missed] = [takers, lacking].map((servers) => servers.map(({ id }) => id).join(', '))
-    const text = `${others} stored a change, but not the note that ${missed} has missed it; the change reaches all nodes if this process keeps running`
+    const text = `${others} stored a change but could not record that ${missed} missed it; keep this process running so that it can deliver the change to all servers`
     const facts = { required: takers.length + lacking.length, acknowledged: takers.length, cause }
     return new CacheQuorumError(text, facts)
   }

@@ -383,7 +383,7 @@ function progressIn(content: unknown): Progress | undefined {
 }
 
 function caughtUp({ id, hasCopies }: Replica): CacheError {
-  const removed = hasCopies ? 'those that its copies do not confirm' : 'all that are older than those changes'
-  const text = `${id} had missed changes of a process that has exited; of its entries, ${removed} were removed`
+  const removed = hasCopies ? 'that other replicas could not confirm' : 'that were older than those changes'
+  const text = `${id} missed changes from a process that has exited; entries on this server ${removed} were removed`
   return new CacheConnectionError(text, { node: id, code: 'MISSED_CHANGES' })
 }

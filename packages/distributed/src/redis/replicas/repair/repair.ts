@@ -96,7 +96,7 @@ export async function repair(replicas: ReplicaSet, signal?: AbortSignal): Promis
 
 function unfinished(cause: CacheError): CacheError {
   if (!(cause instanceof CacheConnectionError)) return cause
-  const text = `repair() could not finish, so stop no node until it has succeeded: ${cause.message}`
+  const text = `repair() could not finish, so do not stop any server until you have rerun it successfully: ${cause.message}`
   return new CacheConnectionError(text, { node: cause.node, code: cause.code, cause })
 }
 

@@ -74,7 +74,7 @@ export async function decide(replicas: ReplicaSet, request: DecisionRequest, cal
     cause = error
   }
   const text =
-    'the connection was lost before the answer came: the change may or may not have been applied; read before you repeat it'
+    'the connection was lost before the server responded, so the change may or may not have been applied; read the keys before retrying'
   throw new CacheTransactionError(text, { code: 'UNKNOWN_OUTCOME', keys: writes.map(({ key }) => key), cause })
 }
 
