@@ -324,7 +324,8 @@ export interface Transaction<T, Input = T> extends AsyncDisposable {
 export type RemovalCause = 'capacity' | 'expired' | 'deleted' | 'replaced' | 'cleared'
 
 /**
- * The events for `cache.on`, with their listener arguments. Listeners run after the operation that caused the event.
+ * The events for `cache.on`, with their listener arguments. Listeners run after the operation has taken effect, usually
+ * before it returns.
  */
 export type CacheEvents<T> = {
   /** A read found a value. */
@@ -333,11 +334,11 @@ export type CacheEvents<T> = {
   miss: [key: string]
   /** A value was stored. */
   set: [key: string, value: T]
-  /** An entry was deleted. */
+  /** An entry was deleted. On a shared cache, `deleteByTag` doesn't emit this event. */
   delete: [key: string]
-  /** An entry was evicted because the cache was full. */
+  /** An entry was evicted because the cache was full. Shared caches don't emit this event. */
   evict: [key: string, value: T]
-  /** An expired entry was removed, by a read or by the background sweep. */
+  /** An expired entry was removed by a read or by the background cleanup. Shared caches don't emit this event. */
   expire: [key: string, value: T]
   /** The cache or namespace was cleared. */
   clear: []
@@ -369,11 +370,11 @@ export interface CacheStats {
   readonly weight: number
   /** The number of values written. */
   readonly sets: number
-  /** The number of entries deleted. */
+  /** The number of entries deleted. It excludes `clear()` and, on a shared cache, `deleteByTag`. */
   readonly deletes: number
-  /** The number of entries evicted because the cache was full. */
+  /** The number of entries evicted because the cache was full. Evictions by a Redis server aren't counted. */
   readonly evictions: number
-  /** The number of entries removed because they expired. */
+  /** The number of entries removed because they expired. Shared caches don't count these. */
   readonly expirations: number
   /** The number of successful loads. */
   readonly loads: number
@@ -547,7 +548,8 @@ export interface Cache<T = any, Input = T>
   // message.
   getOrSet(key: string, loadOrOptions: Load<Input> | GetOrSetOptions, options?: GetOrSetOptions): Promise<T>
   /**
-   * Returns the cached values for several keys, and loads and caches the missing ones in a single batch.
+   * Returns the cached values for several keys, and loads and caches the missing ones in a batch. A shared cache passes
+   * at most 10,000 keys to each loader call.
    *
    * Like {@link Cache.getOrSet}, it shares in-flight loads and falls back to the loader if the cache is unavailable.
    *
@@ -566,7 +568,7 @@ export interface Cache<T = any, Input = T>
     options?: GetOrSetOptions & { schema?: undefined },
   ): Promise<Map<string, T>>
   /**
-   * Returns a `Map` of the values for several keys, and loads and caches the missing ones in a single batch. `schema`
+   * Returns a `Map` of the values for several keys, and loads and caches the missing ones in a batch. `schema`
    * validates each value and determines its type. A cached value that fails validation counts as a miss.
    *
    * @throws `CacheValueError` if a loaded value fails validation.
@@ -624,7 +626,8 @@ export interface Cache<T = any, Input = T>
   set(key: string, value: Input, ttl?: Duration | SetOptions): Promise<void>
   /**
    * Stores a value only if the key is missing or expired, and returns whether it did. The operation is atomic, so only
-   * one of several concurrent callers succeeds. A server failure can lose a key that was just added.
+   * one of several concurrent callers succeeds. However, a server failure or network partition can let a second caller
+   * succeed too.
    *
    * @param ttl - The time to live, in **seconds** or as a string such as `'5m'`, or a {@link SetOptions} object.
    *   Defaults to the cache's `defaultTtl`.
@@ -672,7 +675,8 @@ export interface Cache<T = any, Input = T>
    * except in namespaces opened with `originals: true`.
    *
    * @throws `CacheConnectionError` if a shared cache is unavailable. The deletion is queued in memory and retried
-   *   automatically, but it's lost if the process exits or closes the cache during the outage.
+   *   automatically, but it's lost if the process exits or closes the cache during the outage. It isn't queued if the
+   *   server rejects the command itself, for example because of a missing ACL permission (`NOPERM`).
    * @example
    * await db.rename(7, 'Ada')
    * await cache.delete('user:7')
@@ -850,16 +854,16 @@ export interface Cache<T = any, Input = T>
    */
   start(): Promise<void>
   /**
-   * Pauses a `TTLCache`'s background cleanup and waits for pending `onEvicted` calls. The cache stays usable. This has
-   * no effect on a shared cache: use `close()` to disconnect.
+   * Pauses a `TTLCache`'s background cleanup in all namespaces, and waits up to 10 seconds for pending `onEvicted`
+   * calls. The cache stays usable. This has no effect on a shared cache: use `close()` to disconnect.
    */
   stop(): Promise<void>
   /**
    * Closes the cache, after which operations fail with `CacheClosedError`. A `TTLCache` discards its entries. A shared
-   * cache waits for in-flight writes and disconnects, leaving its entries in the backend.
+   * cache waits for in-flight writes and closes the connections that it opened, leaving its entries in the backend.
    *
-   * On a namespace, this closes only that handle: its listeners are removed and its waiting calls are rejected, but the
-   * entries remain.
+   * On a namespace, this closes only that handle: its listeners are removed and its calls that are waiting for a load
+   * are rejected, but the entries remain.
    */
   close(): Promise<void>
 }

@@ -148,7 +148,7 @@ function sizeOfTree(root: object): number {
 /** Returns a node's shallow size in bytes, its total number of children, and the children available for sampling. */
 function partsOf(node: object): { size: number; count: number; children: any; names?: string[] } {
   if (Array.isArray(node)) return { size: 48, count: node.length, children: node }
-  // `typeTagOf` is slow, so use it only where `instanceof` fails, as it does for objects from another realm.
+  // `typeTagOf` is slow, so use it only if `instanceof Object` fails, as it does for objects from another realm.
   const foreign = node instanceof Object ? undefined : typeTagOf(node)
   if (ArrayBuffer.isView(node) || node instanceof ArrayBuffer || foreign === 'ArrayBuffer')
     return { size: 192 + (node as ArrayBuffer).byteLength, count: 0, children: [] }

@@ -4,8 +4,8 @@ import { scopes } from '../async/scope.js'
 import { quoted } from '../input/checks.js'
 
 /**
- * Returns an error if the caller is inside a load of the same key. Sync and async loads never wait for each other, so
- * they can't form a cycle.
+ * Returns an error if the caller is inside a load of the same key. Both must be synchronous or both asynchronous,
+ * because one kind of load never waits for the other.
  *
  * After the loader's first `await`, this can be a false positive, because many task queues run each task in the
  * previous task's async context.

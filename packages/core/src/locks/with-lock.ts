@@ -74,18 +74,19 @@ const CHECKS: OptionChecks<CheckedLockOptions> = {
 /**
  * Acquires a lock, runs `work`, and releases the lock. Returns the result of `work`, or rejects with its error.
  *
- * The lock applies to all clients of the cache, and is renewed automatically while `work` runs. It isn't reentrant.
+ * One caller holds the lock at a time, across all clients of the cache. The lock is renewed automatically while `work`
+ * runs. It isn't reentrant.
  *
  * A lock can be lost, for example during an outage, so use it to avoid duplicate work and not as a replacement for
- * database constraints. Losing the lock aborts the `signal` passed to `work`. If the loss is only detected on release,
- * or if the release fails, the cache emits an `'error'` event. A release that fails because of an outage is retried in
- * the background.
+ * database constraints. When a loss is detected, the `signal` passed to `work` is aborted. If the loss is only detected
+ * on release, or if the release fails, the cache emits an `'error'` event. A release that fails because of an outage is
+ * retried in the background.
  *
  * @param key - The name of the lock. It's independent of any cache entry with the same key.
  * @throws `CacheLockError` with the code `LOCKED` if another caller still holds the lock after `timeout` (10 seconds by
- *   default).
- * @throws The cache's error, such as `CacheConnectionError`, if a failure prevents acquiring the lock. In both cases,
- *   `work` hasn't run.
+ *   default). `work` hasn't run.
+ * @throws The cache's error, such as `CacheConnectionError`, if a failure prevents acquiring the lock. `work` hasn't
+ *   run.
  * @throws `CacheConfigError` if an option is invalid or the cache has `enabled: false`.
  * @example
  * await withLock(cache, 'report:7', async ({ signal }) => {
