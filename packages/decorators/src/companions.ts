@@ -24,8 +24,8 @@ export interface CachePutOptions<T = any, A extends any[] = any[], S = any, I = 
   namespace: string
   /**
    * Receives the call's arguments and returns the value that identifies the result in the `withCache` function, as in
-   * `(user) => user.id`. It's called both before and after your function, so it can use an ID that your function
-   * assigns.
+   * `(user) => user.id`. It's called both before and after your function, so it can use an ID that's `undefined` until
+   * your function assigns it. If it changes from any other value, including `null`, the result isn't cached.
    */
   key: (this: I, ...args: AndMore<A>) => unknown
 }
@@ -158,8 +158,8 @@ export function cacheEvict<A extends any[] = any[], S = any, I = S>(
   options: CacheEvictOptions<A, S, Fixed<I>>,
 ): CacheWriter<unknown, A, S, I>
 /**
- * @deprecated Replace `keys`, `before`, and `unless` with the `namespace` and `key` of the `withCache` function that
- *   reads the results. `cacheEvict` itself isn't deprecated.
+ * @deprecated The `keys`, `before`, and `unless` options are deprecated, but `cacheEvict` itself isn't. Instead of
+ *   `keys`, pass the `namespace` and `key` of the `withCache` function that reads the results.
  */
 export function cacheEvict(
   cache: CacheSource<any, any>,

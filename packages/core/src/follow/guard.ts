@@ -127,10 +127,10 @@ class FollowedTags implements TagGuard, Lag {
   }
 
   /**
-   * Whether a loaded value with these tags may be stored: each of its tables needs an open follower, and the database
-   * must record the changes of that table.
+   * Whether a loaded value with these tags can be cached. Each tagged table must have an open follower, and the
+   * database must be recording its changes.
    *
-   * @throws CacheConfigError if a tag belongs to a table that was only ever followed in other namespaces or caches
+   * @throws `CacheConfigError` if a tag belongs to a table that was only ever followed in other namespaces or caches.
    */
   admits(namespace: NamespaceName, tags: readonly string[] | undefined): boolean {
     if (tags === undefined) return true

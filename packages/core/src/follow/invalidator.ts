@@ -188,8 +188,9 @@ export class Invalidator {
   }
 
   /**
-   * Marks all tables as altered, because a poll has reached a different server. If polls have left that server within
-   * `SWITCH_BACK_WITHIN`, this also reports that several servers share the address, as behind a load balancer.
+   * Marks all tables as altered because a poll reached a different server. If the follower switched away from that
+   * server within the last `SWITCH_BACK_WITHIN` milliseconds, it also reports that several servers share the address,
+   * as they do behind a load balancer.
    */
   #serverChanged(source: string): void {
     const now = systemClock.now()

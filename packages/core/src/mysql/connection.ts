@@ -52,7 +52,7 @@ const MAX_BYTES_WHILE_PAUSED = 64 * 1024 * 1024
  * The heartbeat interval. Without heartbeats, the server wouldn't notice a disconnected client until the next write.
  */
 const HEARTBEAT_NANOSECONDS = 2_000_000_000
-/** MariaDB rewrites its own events for a reader that announces less than `MARIA_SLAVE_CAPABILITY_GTID`. */
+/** MariaDB rewrites its vendor-specific events unless the client declares at least `MARIA_SLAVE_CAPABILITY_GTID`. */
 const MARIADB_CAPABILITY_GTID = 4
 /**
  * Prepares a connection for streaming the binary log. The client must declare that it supports checksums. `NONE` only
@@ -130,7 +130,7 @@ export class Connection implements Queryable {
     this.driver.write(dumpCommand(from))
   }
 
-  /** Returns the events that have arrived, and waits if there is none. */
+  /** Returns the buffered binary log events, waiting for one to arrive if the buffer is empty. */
   async events(): Promise<Uint8Array[]> {
     if (this.#events.length === 0 && !this.isBroken) {
       const arrival = new Promise<void>((resolve) => {

@@ -75,7 +75,10 @@ export class Layout {
   }
 }
 
-/** Hashes the parts of a table's definition that affect how its events are interpreted. */
+/**
+ * Hashes the parts of a table's definition that affect how its events are interpreted. Stored cursors depend on this
+ * hash, so rewording a `problem` message in `definition.ts` makes releases disagree about the affected table.
+ */
 export function digestOf({ sql, columns, problem }: Definition): string {
   return hashOf(JSON.stringify([sql, columns, problem?.message]))
 }

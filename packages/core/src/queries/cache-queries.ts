@@ -22,7 +22,10 @@ import { TimedFollower } from './timed-follower.js'
 
 /** The result of {@link cacheQueries}. You can destructure it. */
 export interface CachedQueries<Client> {
-  /** A subclass of pg's `Client` that caches SELECTs and rejects writes. Pass it as a pool's `Client` option. */
+  /**
+   * A subclass of pg's `Client` that caches SELECTs, and rejects statements that start with INSERT, UPDATE, DELETE, or
+   * MERGE. Pass it as a pool's `Client` option.
+   */
   readonly Client: Client
   /** Returns the hit, miss, and bypass counts across all connections that use this `Client`. */
   getStats(): QueryStats

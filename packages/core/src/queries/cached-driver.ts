@@ -82,12 +82,13 @@ export interface CachedDriver<Pg extends PgModule> {
   cached<T>(work: () => T): Promise<Awaited<T>>
   /**
    * Runs `work` without the query cache, even inside `cached`, and resolves to its result. Use it for reads that must
-   * be current, such as a login check. Calling `cached` inside `work` enables caching again.
+   * be current, such as a login check. Calling `cached` inside `work` enables caching again, unless an enclosing
+   * `cached` scope has sent a statement that might write.
    */
   uncached<T>(work: () => T): Promise<Awaited<T>>
   /**
-   * A client class that rejects writes and caches SELECTs without a `cached` scope. Pass it as the `Client` option of a
-   * second pool.
+   * A client class that caches SELECTs without a `cached` scope, and rejects statements that start with INSERT, UPDATE,
+   * DELETE, or MERGE. Pass it as the `Client` option of a second pool.
    *
    * Create that pool with `driver.Pool`. Queries from a cache loader must bypass the query cache, and pg's own pool can
    * lose the async context that identifies them.

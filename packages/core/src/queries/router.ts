@@ -27,7 +27,7 @@ export class Router {
     this.#connectionState = { connection, session, unsent: new Set(), waitedForCache: 0 }
   }
 
-  /** Whether no statement runs or waits, and no transaction is open. */
+  /** Whether the connection has no running or queued statements and no open transaction. */
   get isIdle(): boolean {
     return this.#connectionState.unsent.size === 0 && this.#connectionState.connection.isIdle
   }

@@ -66,7 +66,8 @@ interface Cacheable {
 export type VerdictByRole = (role: string) => ShapeVerdict
 
 /**
- * Parse tree nodes without side effects. PostgreSQL 14 has shorter names for some of them.
+ * Parse tree nodes that have no side effects of their own and only depend on their inputs. PostgreSQL 14 has shorter
+ * names for some of them.
  *
  * @see `src/include/nodes/primnodes.h`
  */
