@@ -200,7 +200,7 @@ export class Invalidator {
     if (!this.#leftAt.has(source) || now - this.#switchReportedAt < SWITCH_BACK_WITHIN) return
     this.#switchReportedAt = now
     const { name, serverOption } = this.#dependencies.dialect
-    const text = `the ${serverOption} option alternates between several ${name} servers, and each switch invalidates all followed entries`
+    const text = `${serverOption} alternates between several ${name} servers, and each switch invalidates all followed entries`
     const wayOut = `point it and your loaders at a single server instead of a load balancer`
     this.#dependencies.namespace.reportError(new CacheConfigError(`${text}: ${wayOut}`))
   }
