@@ -15,7 +15,7 @@ export class CacheError extends MTAIOError {
   // These fields use `declare` so that they don't appear in logs as `undefined` when they aren't set.
   /** The affected key, if any. */
   declare readonly key: string | undefined
-  /** The affected server as `host:port`, if any. */
+  /** The affected server as `host:port`, or the file path for a SQLite cache. Not every error has one. */
   declare readonly node: string | undefined
 
   /** Creates an error with an optional `code`, `cause`, `key`, and `node`. */
@@ -31,8 +31,8 @@ export class CacheError extends MTAIOError {
 export class CacheKeyError extends CacheError {}
 
 /**
- * Thrown when a value can't be stored, for example because it's `undefined`, is too large, has an unsupported type, or
- * fails schema validation.
+ * Thrown when a value can't be stored, for example because it's `undefined`, is too large, or fails schema validation.
+ * A value that a shared cache can't serialize causes a `CacheSerializationError` instead.
  */
 export class CacheValueError extends CacheError {}
 
@@ -41,21 +41,23 @@ export class CacheConfigError extends CacheError {}
 
 /** Details for a {@link CacheTransactionError}. */
 export interface CacheTransactionErrorOptions extends CacheErrorOptions {
-  /** The keys that conflicted, if any. */
+  /** The keys involved in the failure, such as those that conflicted. */
   keys?: readonly string[] | undefined
 }
 
 /**
- * Thrown when a transaction fails or its commit can't be confirmed. `code` gives the reason:
+ * Thrown when a transaction fails or its commit can't be confirmed. Shared caches can also throw it for other
+ * conditional writes, such as incrementing an encrypted number. `code` gives the reason:
  *
  * - `'CONFLICT'`: A key changed after the transaction read it. Nothing was written.
  * - `'TOO_LARGE'`: The writes exceed the cache's capacity or its per-transaction limit. Nothing was written.
  * - `'CLOSED'`: The transaction was used after it ended.
- * - `'CROSS_PLACEMENT'`: The keys don't share a hash tag, such as `{user:7}`.
+ * - `'CROSS_PLACEMENT'`: The keys don't share a hash tag, such as `{user:7}`, which multiple servers and Redis Cluster
+ *   require.
  * - `'UNKNOWN_OUTCOME'`: The commit may or may not have been applied.
  */
 export class CacheTransactionError extends CacheError {
-  /** The keys that conflicted. It's empty if no particular key caused the failure. */
+  /** The keys involved in the failure, such as those that conflicted. It's empty if none can be identified. */
   readonly keys: readonly string[]
 
   /** Creates a transaction error. Pass the reason as `code` and any conflicting keys as `keys`. */
@@ -72,8 +74,8 @@ export class CacheTransactionError extends CacheError {
 export class CacheLoadError extends CacheError {}
 
 /**
- * Indicates that a lock couldn't be acquired within `timeout` (code `'LOCKED'`), or was lost while it was held (code
- * `'LOCK_LOST'`).
+ * Indicates that another caller still held a lock when `timeout` elapsed (code `'LOCKED'`), or that a lock was lost
+ * while it was held (code `'LOCK_LOST'`).
  */
 export class CacheLockError extends CacheError {}
 

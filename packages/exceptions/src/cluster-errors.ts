@@ -14,8 +14,8 @@ export interface CacheConnectionErrorOptions extends CacheErrorOptions {
 }
 
 /**
- * Thrown when a shared cache is unreachable or its server rejects a command. Check `code` for the reason and `causes`
- * for per-server errors.
+ * Thrown when a shared cache is unreachable, its server rejects a command, or its SQLite file can't be used. Check
+ * `code` for the reason. `causes` has the per-server errors, but can be empty.
  */
 export class CacheConnectionError extends CacheError {
   /** The error from each server that failed, keyed by `host:port`. */

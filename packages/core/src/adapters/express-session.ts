@@ -18,7 +18,9 @@ export interface SessionStoreOptions {
    */
   ttl?: Duration | undefined
   /**
-   * Turns off session renewal for requests that don't modify the session, which saves a cache write on each of them.
+   * Turns off session renewal for `express-session` requests that don't modify the session, which saves a cache write
+   * on each of them. It doesn't prevent writes from `@fastify/session`, which calls `set` instead of `touch`.
+   *
    * @defaultValue false
    */
   disableTouch?: boolean | undefined
@@ -35,7 +37,7 @@ const MAX_RETRIES = 8
 
 /**
  * A session store for `express-session` and `@fastify/session`. It keeps each session in the cache's `session`
- * namespace until the cookie expires, and renews it on every request unless you set `disableTouch`.
+ * namespace until the cookie expires or the cache evicts it. By default, every request renews the session.
  *
  * A request that's in flight during a logout doesn't restore the destroyed session. Cache errors are passed to the
  * callbacks, so they reach Express's error handler.

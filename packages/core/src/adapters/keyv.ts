@@ -109,8 +109,9 @@ export class KeyvStore {
   /**
    * Deletes a key and returns whether it existed.
    *
-   * With Keyv 5, a failure during iteration emits `'error'` instead of rejecting. The Keyv 5.0 iterator deletes expired
-   * entries without awaiting the result, so a rejection would crash the process.
+   * With Keyv 5, if an iterator advances while the deletion is in flight, a failure emits `'error'` instead of
+   * rejecting. The Keyv 5.0 iterator deletes expired entries without awaiting the result, so a rejection would crash
+   * the process.
    */
   async delete(key: string): Promise<boolean> {
     const steps = this.#steps
@@ -130,7 +131,10 @@ export class KeyvStore {
     return this.#isKeyv6 ? keys.map((key) => deleted.get(key)) : keys.every((key) => deleted.get(key))
   }
 
-  /** Deletes all entries in this store's namespace. */
+  /**
+   * Deletes all entries in this store's Keyv namespace. If `namespace` isn't set, it also deletes the entries of every
+   * other `KeyvStore` that uses the same cache.
+   */
   async clear(): Promise<void> {
     return this.#entries.clear()
   }

@@ -18,7 +18,7 @@ export interface Measure {
   read(stats: Stats): number | Readonly<Record<string, number>>
 }
 
-/** Cache statistics, including the fields that only a `DistributedCache` reports. */
+/** Cache statistics, including the fields that only shared caches report. */
 interface Stats extends CacheStats {
   readonly degraded?: number
   readonly nodes?: readonly { node: string; up: boolean; errors: number; hints: number }[]

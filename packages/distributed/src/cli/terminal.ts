@@ -117,7 +117,7 @@ export function warn(message: string): void {
   process.stderr.write(`mtaio: ${printable(withoutPasswords(message))}\n`)
 }
 
-/** Escapes control characters, so that text from a file or a server cannot move the cursor or recolour the terminal. */
+/** Escapes control characters, so that text from a file or server can't move the cursor or change colors. */
 export function printable(text: string): string {
   return text.replace(UNPRINTABLE, (character) => {
     if (character === '\n') return '\\n'

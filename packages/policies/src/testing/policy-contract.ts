@@ -16,8 +16,9 @@ const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8]
 const STEPS = 600
 
 /**
- * Returns deterministic test cases that check an implementation of {@link Policy}. They work with any test runner: `for
- * (const { name, run } of policyContract(factory)) it(name, run)`.
+ * Returns deterministic test cases that check an implementation of {@link Policy}. They work with any test runner:
+ *
+ * `for (const { name, run } of policyContract(factory)) it(name, run)`
  *
  * @param factory - Creates the policy. Each case calls it with a capacity of 64, 128, or 10,000.
  */

@@ -143,9 +143,9 @@ export class RevalidationLog {
   }
 
   /**
-   * Recreates all lost shards, because each one would otherwise waste the render that discovers it. A server that has
-   * evicted one shard is probably about to evict the rest, and reading them marks them as recently used. It never
-   * rejects.
+   * Recreates all lost shards, because each one would otherwise waste the render that discovers it. A cache server that
+   * has evicted one shard is probably about to evict the rest, and reading them marks them as recently used. This
+   * method never rejects.
    */
   async #restoreAll(): Promise<void> {
     if (this.#isRestoring) return

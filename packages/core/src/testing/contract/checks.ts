@@ -3,11 +3,17 @@ import type { Cache, Duration, Load, LoadingOptions, LoadMany } from '../../cach
 
 /** The options that the conformance suite passes to `create`. Forward them to your cache's constructor. */
 export interface ContractOptions {
+  /** The TTL for entries stored without one, in seconds or as a string such as `'5m'`. */
   defaultTtl?: Duration
+  /** The default loader, used when `getOrSet(key)` is called without one. */
   load?: Load<any>
+  /** The default batch loader, used when `getOrSetMany(keys)` is called without one. */
   loadMany?: LoadMany<any>
+  /** The maximum number of keys per call to `loadMany`. Larger batches must be split into several calls. */
   maxBatchSize?: number | string
+  /** Default options for calls that load values, such as `getOrSet` and `getOrSetMany`. */
   loading?: LoadingOptions
+  /** Whether caching is on. If it's `false` or `'false'`, nothing is stored and every read is a miss. */
   enabled?: boolean | string
 }
 

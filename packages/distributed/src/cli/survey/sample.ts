@@ -29,7 +29,7 @@ export interface KeyCount {
 /** The header fields of a record that holds a value. */
 export interface RecordHead {
   readonly format: number
-  /** In format 2: the length of the cache's name, modulo 256. */
+  /** The length of the cache's root namespace, modulo 256. Only record format 2 stores it. */
   readonly owner: number
   readonly hasTtl: boolean
 }

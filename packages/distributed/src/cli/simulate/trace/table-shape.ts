@@ -65,7 +65,10 @@ export function isTimeColumn({ rows }: TableShape, column: number): boolean {
   return isRising && (column === 0 || values[0]! >= MIN_UNIX_TIME)
 }
 
-/** Whether a row is decoration: the empty cells of a spreadsheet, or the rules and the row count of an SQL shell. */
+/**
+ * Returns whether a row holds no data, such as a spreadsheet's empty cells or a SQL shell's separator lines and row
+ * count.
+ */
 export function isDecoration(text: string): boolean {
   return /^[\s,;|"]*$|^[\s|+:]*[-=]{3}[-=\s|+:]*$|^\(\d+ rows?\)$|^sep=.$/.test(text)
 }
