@@ -37,7 +37,7 @@ it.runIf(requireRedis())('the gate opens only when each cache is refilled', asyn
   const early = await mtaio.run(['doctor', '--namespace', 'shop', '--wait', '1s', '--json'], {
     MTAIO_URL: env.MTAIO_URL,
   })
-  expect(early).toMatchObject({ code: 2, errors: expect.stringContaining('the time of --wait is over') })
+  expect(early).toMatchObject({ code: 2, errors: expect.stringContaining('--wait timed out') })
   expect(JSON.parse(early.output)).toMatchObject({
     hasTimedOut: true,
     findings: expect.arrayContaining([expect.objectContaining({ check: 'copies', level: 'problem' })]),
