@@ -19,7 +19,7 @@ const ADAPTERS = [
   ['Keyv', 'keyv', 'KeyvStore', ['frameworks/keyv', 'over'], ['adapters/own-stores', 'Keyv']],
   ['unstorage', 'unstorage', 'cacheDriver', undefined, ['adapters/own-stores', 'unstorage']],
   ['undici', 'http', 'HttpCacheStore', undefined, ['adapters/own-stores', 'undici']],
-  ["the web's `caches`", 'http', 'WebCacheStorage', undefined, ['adapters/own-stores', "the web's caches"]],
+  ['Web Cache API', 'http', 'WebCacheStorage', undefined, ['adapters/own-stores', "the web's caches"]],
   ['express-session', 'express-session', 'SessionStore', undefined, ['adapters/own-stores', 'express-session']],
   ['express-rate-limit', 'rate-limit', 'RateLimitStore', undefined, ['adapters/own-stores', 'express-rate-limit']],
   ['@nestjs/throttler', 'rate-limit', 'NestThrottlerStorage', undefined, ['frameworks/nest-cache', 'a NestJS']],
@@ -35,7 +35,7 @@ for (const [library, module, names, published, own] of ADAPTERS) {
   rows.push([library, `\`${module}.ts\``, `\`${names}\``, `${kilobytes} kB`, resultsOf(published), resultsOf(own)])
 }
 const table = [
-  ['library', 'entry file', 'export', 'adds to a bundle', 'published tests', 'our own tests'],
+  ['Library', 'Entry file', 'Export', 'Added bundle size', 'Published tests', 'Our tests'],
   ['---', '---', '---', '---:', '---', '---'],
   ...rows,
 ].map((cells) => `| ${cells.join(' | ')} |`)
