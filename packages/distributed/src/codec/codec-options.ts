@@ -7,7 +7,7 @@ import { type Classes, ClassRegistry } from './classes.js'
 export interface Codec {
   /** @deprecated Has no effect. */
   readonly id?: number | undefined
-  /** Serializes a value to bytes. Numbers bypass the codec so that `increment` can update them. */
+  /** Serializes a value to bytes. It isn't called if the whole value is a number, so that `increment` can update it. */
   encode(value: unknown): Uint8Array
   /** Deserializes the output of `encode`. `bytes` is a copy, so you can keep or modify it. */
   decode(bytes: Uint8Array): unknown
@@ -18,7 +18,10 @@ export interface Codec {
  * Every client of the cache must use the same codec.
  */
 export interface TextCodec {
-  /** Serializes a value to a string, which must not contain lone surrogates. Numbers bypass the codec. */
+  /**
+   * Serializes a value to a string, which must not contain lone surrogates. It isn't called if the whole value is a
+   * number.
+   */
   encode(value: unknown): string
   /** Deserializes the output of `encode`. */
   decode(text: string): unknown
@@ -31,7 +34,10 @@ export interface TextCodec {
 export interface CustomCodec {
   /** @deprecated Has no effect. */
   readonly id?: number | undefined
-  /** Serializes a value to bytes or text. Numbers bypass the codec so that `increment` can update them. */
+  /**
+   * Serializes a value to bytes or text. It isn't called if the whole value is a number, so that `increment` can update
+   * it.
+   */
   encode(value: unknown): Uint8Array | string
   /** Deserializes a value. It receives bytes if `encode` returned bytes, and a string if `encode` returned a string. */
   decode(encoded: Uint8Array & string): unknown

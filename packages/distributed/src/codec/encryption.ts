@@ -1,7 +1,7 @@
 /**
- * Encrypts payloads with AES-256-GCM. An attacker who can read the store or its traffic learns only the length of a
- * payload. One who can write to it can't forge an encrypted value, move it to another key, or change its expiration or
- * tags. Counters aren't encrypted, because servers increment them.
+ * Encrypts payloads with AES-256-GCM. An attacker who can read the store or its traffic sees keys, tags, and other
+ * metadata, but only the length of a payload. One who can write to it can't forge an encrypted value, move it to
+ * another key, or change its expiration or tags. Counters aren't encrypted, because servers increment them.
  *
  * An encrypted entry has two parts. The *seal* authenticates its metadata:
  *

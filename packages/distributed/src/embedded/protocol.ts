@@ -134,7 +134,7 @@ export class RequestReader {
     return this.text(i).toUpperCase()
   }
 
-  /** Parses argument `i` as a safe decimal integer, or returns `NaN`. */
+  /** Parses argument `i` as a decimal integer. Returns `NaN` if it's invalid or too large to represent exactly. */
   integer(i: number): number {
     const length = this.lengths[i]!
     let at = this.starts[i]!

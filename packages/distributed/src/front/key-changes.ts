@@ -39,8 +39,8 @@ export interface Seen<T> {
 
 const DELETION: Request = { kind: 'delete', cleanUp: 'deletion' }
 /**
- * In an `originals` namespace, `touch` is skipped if it would move the expiration time by less than both 1 second and
- * 1% of the TTL. Session cookies only have one-second precision anyway.
+ * In an `originals` namespace, `touch` is skipped if it would move the expiration time by less than 1 second or 1% of
+ * the TTL, whichever is smaller. Session cookies only have one-second precision anyway.
  */
 const MAX_RENEWAL_TOLERANCE = 1000
 const RENEWAL_TOLERANCE_FRACTION = 0.01

@@ -96,7 +96,7 @@ function submit<T>(entries: Entries<T>, changes: Changes<T>, call: StoreCall): P
   const { reads, writes } = changes
   const { callOrder } = entries
   const [first] = writes
-  // A commit with one write and no reads is equivalent to `set`, so queue it as one and let it share round trips.
+  // A commit that sets one key and reads none is equivalent to `set`, so queue it as one and let it share round trips.
   if (reads.size === 0 && writes.size === 1 && first?.[1].kind === 'set') {
     const [key] = first
     const { payload: encoded, options } = first[1]

@@ -8,7 +8,10 @@ export interface CallOptions {
    * effect.
    */
   signal?: AbortSignal | undefined
-  /** The timeout for each operation, in seconds or as a string such as `'200ms'`. Overrides `operationTimeout`. */
+  /**
+   * The timeout for each operation, in seconds or as a string such as `'200ms'`. It overrides `operationTimeout`, and
+   * unlike that option, it also limits how long `getOrSet` waits for its loader.
+   */
   timeout?: Duration | undefined
   /**
    * How many replicas an operation waits for: one, a majority, or all. `'quorum'` and `'all'` reject with a

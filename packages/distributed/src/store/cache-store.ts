@@ -37,7 +37,7 @@ export interface Lifetime {
    */
   readonly staleFor: number
   readonly sliding: SlidingExpiry | undefined
-  /** For an encrypted entry, 40 bytes that authenticate everything except the payload. */
+  /** For an encrypted entry, 40 bytes that authenticate its key, format, expiration, tags, and fingerprint. */
   readonly seal: Uint8Array | undefined
 }
 
@@ -63,8 +63,8 @@ export interface Lookup {
   /** Set if the stored data is unreadable, because it's corrupt or another application wrote it. */
   readonly error: Error | undefined
   /**
-   * Set this on the read that starts a forced load if `fill` returns `'changed'` only when the previous value is gone.
-   * Otherwise, the cache follows a `'changed'` result by checking for the previous value and deleting it.
+   * Set this to `true` on the read that starts a forced load to guarantee that, if its `fill` returns `'changed'`, the
+   * previous value is gone. Without that guarantee, the cache checks for the previous value and deletes it.
    */
   readonly isForced?: boolean | undefined
 }
@@ -235,8 +235,8 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
     touched?: ReadonlySet<string>,
   ): Promise<readonly string[] | undefined>
   /**
-   * Deletes or expires entries by tag, prefix, or namespace, and blocks matching in-flight loads from being stored by
-   * `fill`.
+   * Deletes entries by tag, prefix, or namespace, or expires them by tag. It must also prevent `fill` from storing the
+   * results of matching in-flight loads.
    */
   invalidate(invalidation: Invalidation, call: StoreCall, progress?: InvalidationProgress): Promise<void>
   /**
@@ -264,7 +264,7 @@ export const MAX_STALENESS = 2000
 
 /** Receives the changes made by any client. `path` is the namespace names joined by `/`, or `''` for the root cache. */
 export interface ChangeListener {
-  /** Reports that a key was written or deleted. */
+  /** Reports that a key was written or deleted, or that its lifetime changed. */
   onKey(path: string, key: string): void
   /** Reports that a tag was deleted or expired. */
   onTag(path: string, tag: string): void
@@ -273,10 +273,10 @@ export interface ChangeListener {
   /** Reports that a namespace was cleared, along with its nested namespaces. */
   onClear(path: string): void
   /**
-   * Reports the result of checking the change feed.
+   * Confirms that the change feed is working, which lets the near cache keep serving its entries.
    *
    * @param completeUntil - The time until which the near cache can trust the feed, in milliseconds on a monotonic clock
-   *   that keeps running while the event loop is blocked.
+   *   that keeps running while the event loop is blocked. Pass the time at which `verify` began plus `MAX_STALENESS`.
    * @param isGap - Whether earlier changes may have been missed.
    */
   onVerified(completeUntil: number, isGap: boolean): void

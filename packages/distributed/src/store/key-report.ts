@@ -46,7 +46,7 @@ export interface KeyReport<Entry> {
   /** The stored entry, even if it's no longer valid. */
   readonly entry?: Entry | undefined
   readonly by?: InvalidatedBy | undefined
-  /** When the entry expired or was invalidated, in milliseconds since the epoch. */
+  /** When the entry expired, was deleted, or was invalidated, in milliseconds since the epoch. */
   readonly endedAt?: number | undefined
   /** The version of the entry's record format. */
   readonly format?: number | undefined

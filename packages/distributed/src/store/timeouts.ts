@@ -8,7 +8,7 @@
  * | -------------------------------------------- | ---------------------------------------------------- | ------------------------- |
  * | `front/client.ts`                            | An optional read, or storing a loaded value          | 1/4 of the timeout        |
  * | `front/loading/lookups.ts`                   | Retrying a failed optional read                      | 3/4 of the timeout        |
- * | `front/order/call-order.ts`                  | Waiting for writes before invalidating a tag         | 1/4 of the timeout        |
+ * | `front/order/call-order.ts`                  | Tag invalidation waiting on writes with unknown tags | 1/4 of the timeout        |
  * | `front/order/update-round.ts`                | Failing early when a shared write can't be sent      | 1/8 of the timeout        |
  * | `sqlite/sqlite-namespace.ts`                 | Reclaiming the space of invalidated entries          | 1/2 of the timeout        |
  * | `redis/store/deletion.ts`                    | Writing a deletion after the slowest read            | 1/8 to 1/2 of the rest    |

@@ -14,11 +14,11 @@ export interface Explanation {
   /** A human-readable explanation of `state`. */
   readonly reason: string
   /**
-   * The cause of the invalidation, such as a tag. `undefined` if the TTL elapsed or the key was deleted or expired
-   * directly.
+   * The cause of the invalidation, such as a tag, if known. It's also `undefined` if the TTL elapsed or the key was
+   * deleted or expired directly.
    */
   readonly by: InvalidatedBy | undefined
-  /** When the entry expired or was invalidated, if known. */
+  /** When the entry expired, was deleted, or was invalidated, if known. */
   readonly endedAt: Date | undefined
   /** The seconds until the entry expires. Negative if it has already expired, and `Infinity` if it never does. */
   readonly ttl: number | undefined

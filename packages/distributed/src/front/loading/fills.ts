@@ -1,7 +1,9 @@
 /**
  * Writes a loaded value to the store (a *fill*). To prevent the cache-aside race condition, the write succeeds only if
- * no client has changed the key since it was read before the load. If the value can't be stored, the caller still gets
- * it, and the previous value is removed.
+ * no client has changed the key since it was read before the load.
+ *
+ * The caller gets the value even if it can't be stored. If it can't be serialized or is too large, or if the write of a
+ * forced load fails, the previous value is removed, except in an `originals` namespace.
  */
 import type { Fence, Storing } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'

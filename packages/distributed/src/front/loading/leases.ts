@@ -10,7 +10,9 @@ import type { Lookups } from './lookups.js'
 
 /** The polling backoff while another client loads the value, in milliseconds. */
 const POLL_PAUSE = { first: 25, longest: 250 }
-/** The lease expires after this many milliseconds, so that another client can take over if its holder crashes. */
+/**
+ * By default, a lease expires after this many milliseconds, so that another client can take over if its holder crashes.
+ */
 const DEFAULT_LEASE_TTL = 10_000
 
 export class Leases<T> {

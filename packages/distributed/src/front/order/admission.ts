@@ -18,8 +18,8 @@ import { Backlog } from './backlog.js'
 const MAX_KEYS_AT_ONCE = 10_000
 const MAX_CLEAN_UPS_AT_ONCE = 1000
 /**
- * Operations that use more than this many bytes go to `batchBacklog`. That's a few percent of the smallest typical
- * backlog limit.
+ * Operations that use more than this many bytes normally go to `batchBacklog`. The threshold is a few percent of the
+ * smallest typical backlog limit.
  */
 const LARGE_CALL = 4 * 2 ** 20
 /**

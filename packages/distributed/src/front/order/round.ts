@@ -119,7 +119,7 @@ export abstract class Round implements DraftCodec {
     const changes = (this.#changes ?? [this.first]).filter(({ isEnded }) => !isEnded)
     const isAboutLastValue = error instanceof CacheValueError && changes.at(-1)?.request.kind === 'set'
     if (changes.length < 2 || !isAboutLastValue) return this.failAll(changes, this.call, error)
-    // An oversized value should fail only its own `set`, so the earlier operations stay queued and are retried.
+    // An oversized value should fail only its own `set`, so the earlier operations stay queued for the next round.
     for (const step of changes) step.sentUntil = undefined
     this.queue.abandon(changes.at(-1)!, error)
   }

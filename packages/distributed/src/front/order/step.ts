@@ -71,8 +71,9 @@ export type Request =
   /** Deletes the key, and resolves to whether it had a live value. */
   | (BaseRequest & { readonly kind: 'delete' })
   /**
-   * Replaces a change that failed before it was sent, and deletes the previous value instead. If the backlog is full
-   * (`isOverflow`), it runs with an expired deadline, which sends it to the store's bounded retry queue.
+   * Replaces a change that failed before it was sent, and deletes the previous value instead. If the backlog has no
+   * room even for cleanups (`isOverflow`), it runs with an expired deadline, which sends it to the store's bounded
+   * retry queue.
    */
   | (BaseRequest & { readonly kind: 'clean-up'; readonly error: unknown; readonly isOverflow?: boolean })
   /**

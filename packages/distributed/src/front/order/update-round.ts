@@ -1,7 +1,7 @@
 /**
  * Sends a group of queued read-modify-write operations on one key. They share one read and one conditional write, so
- * they don't conflict with each other. If they're all increments, the read is skipped, because the store can increment
- * atomically.
+ * they don't conflict with each other. If they're all increments and the store implements `increment`, the read is
+ * normally skipped.
  */
 import { setWaitingTimer } from '@mtaio/core/engine'
 import { CacheConnectionError, CacheTransactionError } from '@mtaio/exceptions'
@@ -14,8 +14,8 @@ import { leading, NO_TAGS, Round } from './round.js'
 import type { IncrementRequest, Step } from './step.js'
 
 /**
- * When a shared write can't be sent, an operation fails without a retry if its deadline is within this fraction of its
- * timeout of the earliest deadline.
+ * If a shared write can't be sent, the operation with the earliest deadline fails. Any other operation fails with it if
+ * it has at most this fraction of its timeout left at that deadline. The rest are retried.
  */
 const GIVE_UP_FRACTION = 1 / 8
 

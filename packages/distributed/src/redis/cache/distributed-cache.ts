@@ -68,9 +68,11 @@ const ClusterCacheBase = Front as unknown as new <T>(root: object) => ClusterCac
 /**
  * A shared cache backed by one or more servers: Redis 6.0 or later, Valkey, or `CacheNode`.
  *
- * It implements the same `Cache` interface as `TTLCache`, but stores serialized copies of values. If no server responds
- * within `operationTimeout`, `getOrSet` falls back to its loader, while operations such as `get` and `set` reject with
- * a `CacheConnectionError`.
+ * It implements the same `Cache` interface as `TTLCache`, but stores serialized copies of values. Numeric durations are
+ * in **seconds**.
+ *
+ * If no server responds within `operationTimeout`, operations such as `get` and `set` reject with a
+ * `CacheConnectionError`. `getOrSet` falls back to its loader instead, after waiting at most a quarter of that time.
  *
  * @example
  * const shared = new DistributedCache({ nodes: ['localhost:6379'] })
@@ -112,7 +114,7 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
    * Adds a server for this client only. Call it in every process, or restart them with the new list.
    *
    * The new server starts empty, so for five minutes, reads also check the servers that previously held its keys. To
-   * move the entries immediately, call `repair()`.
+   * move the entries, call `repair()` once every process uses the new list.
    *
    * @throws `CacheConfigError` if the address is invalid or the cache already uses that server.
    */

@@ -5,7 +5,7 @@ import type { Replica } from '../server/replica.js'
 
 /** The standard {@link CacheEvents}, plus events for server availability. */
 export type DistributedCacheEvents<T> = CacheEvents<T> & {
-  /** A server stopped responding. The other servers, if any, take over until it recovers. */
+  /** A server stopped responding. Until it recovers, the cache uses any other servers, as far as `quorum` allows. */
   'node-down': [node: string, cause: unknown]
   /** A server that was down is responding again. */
   'node-up': [node: string]
@@ -34,7 +34,7 @@ export interface NodeStats {
  */
 export interface DistributedCacheStats extends SharedCacheStats {
   readonly nodes: readonly NodeStats[]
-  /** The number of entries that were copied to replicas that were missing them. */
+  /** The number of copies sent to replicas that were missing them. An entry can count more than once. */
   readonly repairs: number
 }
 

@@ -50,8 +50,8 @@ export function fillRow(
 ): FillResult {
   const { lastWrite, isOvertaken } = rowSince(database, row.key, found)
   const change = changeSince(database, row.key, tags, found, lastWrite, found.isForced)
-  // `'changed'` may only mean that the change log was pruned. If no write is confirmed, return `'invalidated'` so that
-  // the forced load removes the stale value.
+  // A pruned change log also produces `'changed'`. Unless a write is confirmed, return `'invalidated'` so that the
+  // forced load removes the stale value.
   if (change === 'changed' && found.isForced && !isWrittenSince(database, row.key, found, lastWrite))
     return 'invalidated'
   if (change !== undefined) return change

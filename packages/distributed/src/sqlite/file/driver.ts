@@ -1,7 +1,7 @@
 /**
  * Loads an SQLite driver: `node:sqlite` if available, or else the optional peer dependency `better-sqlite3`. The driver
- * is loaded when the first cache is created, in a way that bundlers don't follow, so programs that don't use SQLite
- * need neither.
+ * is loaded when the first `SqliteCache` is created, in a way that bundlers don't follow, so programs that don't use
+ * SQLite need neither.
  */
 import Module from 'node:module'
 import { CacheConfigError } from '@mtaio/exceptions'

@@ -26,8 +26,8 @@ const PAUSE = { urgent: 5, unsaved: 200, idle: 1000 }
 /** How long a housekeeping step waits for the write lock, in ms. */
 const LOCK_WAIT = 20
 /**
- * How long `close` can spend on housekeeping, in ms. It gets longer after a bulk invalidation, because no other process
- * may open the file to reclaim the space.
+ * How long `close` can spend on housekeeping, in ms. The limit is higher after a bulk invalidation, because this
+ * process might be the last to use the file, leaving no other to reclaim the space.
  */
 const CLOSING_TIME = { usual: 250, afterInvalidation: 30_000 }
 

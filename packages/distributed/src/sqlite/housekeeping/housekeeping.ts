@@ -159,8 +159,8 @@ export class Housekeeping implements WriteHooks {
   }
 
   /**
-   * Deletes the `-reserve` file if it's no longer needed. The database may only shrink when the last connection closes
-   * and checkpoints the WAL.
+   * Deletes the `-reserve` file if it's no longer needed. This runs after closing, because the database might not
+   * shrink until the last connection closes and checkpoints the WAL.
    */
   afterClose(): void {
     try {
