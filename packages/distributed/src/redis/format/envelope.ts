@@ -77,7 +77,7 @@ export const NO_BYTES = new Uint8Array(0)
 /** The codec used for counters. The server-side increment script understands this encoding. */
 export const NUMBER_CODEC = NUMBER
 /**
- * The minimum time that a server keeps a record, in ms, even if the entry has expired. A short-lived record must
+ * The minimum Redis TTL of an entry's record, in ms, even if the entry expires sooner. A short-lived record must
  * outlast any loads and write retries that started before it, or they would replace it with an older value.
  */
 export const MIN_TTL = 30_000

@@ -6,7 +6,7 @@
  * when its process ends, and the other servers keep a tombstone only for minutes, while the old value may live for
  * days. So before a change is acknowledged without one of its servers, the client (the *writer*) stores a note that
  * *names* this server. The note has no TTL. It *stands* until the named servers are known to hold no old value, and is
- * then *settled*: replaced with a *receipt*, which is a note that names no server.
+ * then *settled* (resolved): replaced with a *receipt*, which is a note that names no server.
  *
  * 1. The writer renews its note every second. Once it has delivered its queue, it stores the receipt.
  * 2. A note is *abandoned* if its writer has closed the cache, or no longer renews it. Any client then scans the named
@@ -18,7 +18,7 @@
  * the latest counts.
  *
  * A *restart note* names a server that has restarted, or has lost entries in another way, and is stored on that server
- * itself. It is abandoned from the start, so any client refills the server. It casts no doubt on any value.
+ * itself. It is abandoned from the start, so any client resyncs the server. It doesn't cast doubt on any value.
  */
 import { MIN_TTL } from './envelope.js'
 import { murmur3 } from './hash.js'

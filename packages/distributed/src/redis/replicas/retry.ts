@@ -28,7 +28,8 @@ export function pauseBeforeRetry(
     const replica = replicas.byId(id)
     if (replica === undefined || !isTransient(error)) return false
     if (maxWait === 0 && replicas.layout.meansOutage(error, round)) return false
-    // A rejected write is worth retrying, because a failover may put another server behind the same address.
+    // `READONLY` and `NOREPLICAS` errors are worth retrying, because a failover may put another server behind the same
+    // address.
     return isWriteRefusal(error) ? maxWait > 0 : replica.isUp || now - replica.downSince < maxWait
   })
   const pause = backoffDelay(round, RETRY_PAUSES, random)

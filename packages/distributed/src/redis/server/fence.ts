@@ -49,7 +49,7 @@ export class KnownInvalidations {
   }
 
   /**
-   * Returns the time of the marker's last known invalidation, or 0 if there's none.
+   * Returns the `Instant` (version time and counter) of the marker's last known invalidation, or 0 if there's none.
    *
    * @param learned - an earlier value of `this.learned`; invalidations recorded since then are ignored
    */

@@ -93,7 +93,10 @@ export class RedisLookup implements Lookup {
     return this.state === 'live'
   }
 
-  /** True if this read found the same entry as the earlier one, and at most its TTL has changed. */
+  /**
+   * True if the entry's TTL has been renewed since the earlier read, and nothing else has changed. False if both reads
+   * found the same version.
+   */
   isRenewalOf(earlier: RedisLookup): boolean {
     const { record } = this
     if (record === undefined || earlier.entry === undefined || !isWithinRenewals(this.version, earlier.version))

@@ -57,7 +57,8 @@ export interface Layout extends KeyLayout {
   /** Calls `send` with each set of markers that the namespace has on a server. Resolves with the first error. */
   forEachMarkerSet(space: KeySpace, call: Call, send: SendToMarkers): Promise<CacheError | undefined>
   /**
-   * Checks that the servers can serve reads, which a reply to TIME doesn't prove.
+   * Checks that the servers can serve reads, which a reply to TIME doesn't prove. Does nothing with hash slots, where a
+   * read would only test one shard.
    *
    * @throws CacheError
    */

@@ -5,9 +5,10 @@ import { CacheConfigError } from '@mtaio/exceptions'
 /**
  * What happens when too few of a key's replicas are reachable to form a quorum.
  *
- * - `'sloppy'` (the default): one replica is enough, and fallback servers take over if all replicas are down. Writes to
- *   a fallback server can be lost.
- * - `'strict'`: the call rejects. The error is a `CacheQuorumError` if some replicas responded, but not enough.
+ * - `'sloppy'` (the default): one replica is enough. If all replicas are down, any other servers act as fallbacks.
+ *   Writes to a fallback server can be lost.
+ * - `'strict'`: calls such as `get` and `set` reject. The error is a `CacheQuorumError` if some replicas responded, but
+ *   not enough. A rejected write may still take effect, and `increment` can still succeed with one replica.
  */
 export type QuorumMode = 'sloppy' | 'strict'
 
@@ -15,7 +16,8 @@ export type QuorumMode = 'sloppy' | 'strict'
  * How many replicas a call waits for: one (`'one'`), a majority (`'quorum'`), or all of them (`'all'`). This overrides
  * `readQuorum` and `writeQuorum`.
  *
- * With `'quorum'` or `'all'`, the call rejects if too few replicas respond, even if the cache uses a sloppy quorum.
+ * `'quorum'` and `'all'` make the quorum strict (see {@link QuorumMode}), so calls such as `get` and `set` reject if
+ * too few replicas respond.
  */
 export type Consistency = 'one' | 'quorum' | 'all'
 

@@ -136,8 +136,8 @@ export function rewrite(
 }
 
 /**
- * Returns the newest version that a read saw for a key and its invalidation markers. A write that uses the next version
- * loses to any later change.
+ * Returns the newest version that a read saw for a key and its invalidation markers. A write whose version is derived
+ * from it with `successorOf` loses to any later change.
  */
 export function newestSeen(
   replicas: ReplicaSet,

@@ -109,7 +109,7 @@ export async function readForForcedLoad(
 ): Promise<RedisLookup> {
   const { replicas } = context
   const { clock } = replicas.deps
-  // The caller's timeout is meant for a single read, so each round trip gets the full timeout.
+  // The caller's timeout is meant for a single read, so each read or write below gets the full timeout.
   const timeout = call.deadline - clock.now()
   const nextStep = (): Call => ({ ...call, deadline: clock.now() + timeout })
   let found = await readEntry(context, space, name, options, call)

@@ -1,6 +1,7 @@
 /**
  * Implements `deleteByTag`, `expireByTag`, and `clear`. Each updates the tag's or namespace's marker key on every
- * server instead of touching the entries.
+ * server, regardless of the number of entries. In a Redis Cluster, `clear` instead deletes the namespace's marker in
+ * each slot.
  */
 
 import { isPartTag, keyOfPart } from '@mtaio/core/engine'

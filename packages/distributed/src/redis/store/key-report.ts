@@ -167,7 +167,7 @@ function invalidatedBy(space: KeySpace, cause: Cause): InvalidatedBy {
     : { kind: 'clear', namespace: pathAt(space, cause.depth) }
 }
 
-/** Returns when the marker that invalidated the record last changed, in ms since the epoch. */
+/** Returns the time of the latest invalidation in the marker that invalidated the record, in ms since the epoch. */
 function invalidatedAt({ copies, by, at }: RedisLookup): number {
   return Math.min(at, Math.max(...copies.map((copy) => copy.marker(by!)?.changed ?? 0)) / 1000)
 }

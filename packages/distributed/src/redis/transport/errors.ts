@@ -55,7 +55,7 @@ const ABOUT_THE_COMMAND =
 
 const NO_ACCESS = new Set(['NOAUTH', 'WRONGPASS', 'DENIED', 'CERTIFICATE', 'TLS', 'DATABASE'])
 
-/** Error codes that need a configuration change, so retrying doesn't help. */
+/** Error codes for which immediately resending the same command doesn't help. Most need a configuration change. */
 const LASTING = new Set([
   ...NO_ACCESS,
   ...['NOPERM', 'OOM', 'MOVED', 'ASK', 'CROSSSLOT', 'MISCONF', 'UNKNOWN_COMMAND'],

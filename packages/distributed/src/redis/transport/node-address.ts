@@ -120,8 +120,9 @@ export interface SentinelOptions extends NodeSettings {
    */
   readonly sentinelPassword?: Password | undefined
   /**
-   * The name that determines which keys are sharded to this master. It must be the same in every process. @defaultValue
-   * `sentinel:name`
+   * The name that determines which keys are sharded to this master. It must be the same in every process.
+   *
+   * @defaultValue `sentinel:name`
    */
   readonly id?: string | undefined
 }

@@ -145,8 +145,8 @@ export interface NodeServer {
    */
   readonly slots: readonly (readonly [first: number, last: number])[]
   /**
-   * Sends a command directly to this server, without following redirects. A user-supplied client's `keyPrefix` may not
-   * be applied if that client doesn't know this server.
+   * Sends a command directly to this server, without following redirects. A user-supplied client's `keyPrefix` might
+   * not be applied if that client doesn't know this server.
    */
   request(command: Command, options: SendOptions): Promise<Reply>
 }

@@ -161,8 +161,8 @@ export class OwnNote {
     // The latest revision must cover the change too: it may be an in-flight receipt that's about to resolve the stored
     // notes.
     if (!covers(this.#note)) return false
-    // A strict read always overlaps the write quorum, so the whole quorum needs the note. Other reads consult every
-    // server's notes, so one copy is enough.
+    // A strict read may share only one server with the write quorum, so the whole quorum needs the note. Other reads
+    // consult every server's notes, so one copy is enough.
     return takers.filter(knows).length >= Math.min(takers.length, quorums.isStrict ? needed : 1)
   }
 

@@ -3,8 +3,8 @@
  * (`../../format/note.ts`). If so, the read *doubts* the value, and returns a miss.
  *
  * The decision rests on the *testimony*, which is what each server has answered. A *holder* is a server that has the
- * value. A *witness* is an owner that has answered and that the note does not name, so it has all changes of the note's
- * writer.
+ * value. A *witness* is one of the key's replicas that responded and isn't listed in the note, so it has received all
+ * of the note writer's changes.
  */
 import type { StoredRecord } from '../../format/envelope.js'
 import { castsDoubt, type Note } from '../../format/note.js'
@@ -40,8 +40,8 @@ export function mayBeOutdated(
     isQuorum: answered.length >= quorum,
   }
   const lacking = answered.filter((copy) => copy.record === undefined && !notes.names(copy.server))
-  // A key's absence from a server that's awaiting a resync doesn't imply a deletion. If the server restarted before the
-  // missed changes, it would have their records.
+  // A missing key doesn't suggest a deletion if the server restarted before the note's changes and is still awaiting a
+  // resync. Such a server received those changes, but may have lost older records in the restart.
   const denies = ({ id }: Replica, { since }: Note): boolean =>
     !notes.restarts.some(({ servers, at }) => at <= since && servers.includes(id))
   return notes.standing.some((note) => {

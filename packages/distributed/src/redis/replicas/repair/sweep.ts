@@ -94,8 +94,8 @@ export class Sweeper {
   }
 
   /**
-   * Called before an entry is replaced or deleted. If the entry had no TTL, schedules a sweep, because its tag markers
-   * would otherwise never expire.
+   * Schedules a sweep if a tagged entry without a TTL is about to be deleted, or replaced by one that expires. Its tag
+   * markers might otherwise never expire.
    */
   noteReplaced(space: KeySpace, old: StoredEntry | undefined, next?: Lifetime): void {
     if (old?.expiresAt !== Number.POSITIVE_INFINITY || next?.expiresAt === Number.POSITIVE_INFINITY) return
@@ -252,7 +252,7 @@ export class Sweeper {
   }
 }
 
-/** Adds a namespace to those that wait. If there are too many, the whole cache takes their place. */
+/** Queues a namespace for a sweep. If the queue is full, replaces its contents with one sweep of the whole cache. */
 function addBounded(waiting: Map<string, KeySpace>, space: KeySpace): void {
   const isFull = waiting.size >= MAX_WAITING
   if (isFull) waiting.clear()

@@ -1,7 +1,7 @@
 /**
- * Conditional writes for `add`, leases, and transactions. The first reachable replica acts as the coordinator: it runs
- * one script that checks all versions and writes either all records or none. The other replicas receive the records
- * afterward.
+ * Conditional writes, such as `add` and transaction commits. The first reachable replica acts as the coordinator
+ * (*decider*): it runs one script that checks all versions and writes either all records or none. The other replicas
+ * receive the records afterward.
  */
 
 import { type CacheError, CacheQuorumError, CacheTransactionError } from '@mtaio/exceptions'
@@ -102,8 +102,8 @@ export async function runExclusively<R>(
   const { copies } = call.quorums
   const { owners } = replicas.routing.routeOf(place)
   const majority = majorityOf(copies)
-  // If a majority means all replicas, or the lock and the keys are in different slots, the first replica can coordinate
-  // without a lock.
+  // If a majority means all replicas, or the lock and the keys are in different slots, the first replica coordinates
+  // without a lock, provided that all replicas are up.
   const isSimple = majority === copies || replicas.layout.groupsOf([lock, key]).length > 1
   if (owners.length === 1 && !owners[0]!.isUp) {
     await awaitAnswer(replicas, owners, call)

@@ -14,8 +14,8 @@ const SHARING_A_SLOT: readonly (readonly [HashingPolicy, (number: number) => str
 ]
 
 /**
- * Returns the server's hashing policy, or `'redis'` if it isn't recognized. In that case, writes fail with a
- * `CROSSSLOT` error that explains the fix.
+ * Returns the server's hashing policy. An unrecognized policy is reported as `'redis'`, and writes to that server fail
+ * with a `CROSSSLOT` error that explains the fix.
  *
  * @param crossesSlots - Sends the test script and resolves to whether the server returned `CROSSSLOT`.
  */

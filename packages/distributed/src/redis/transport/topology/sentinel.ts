@@ -219,8 +219,8 @@ export class SentinelMaster implements Topology, Route {
 
   private follow(found: MasterLocation): void {
     const { address, runId, epoch, isUnanimous } = found
-    // Ignore an older epoch, which comes from a Sentinel that missed a failover. The exception is when all Sentinels
-    // agree, which means that they were recreated.
+    // While the current master's role is confirmed, ignore an older epoch, which comes from a Sentinel that missed a
+    // failover. The exception is when all Sentinels agree, which means that they were recreated.
     if (epoch < this.epoch && this.isConfirmed && !isUnanimous) return
     // Compare run IDs, because Sentinels may report different addresses for the same server.
     const isSameServer = this.isConfirmed && runId !== undefined && runId === this.runId
