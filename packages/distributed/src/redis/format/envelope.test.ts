@@ -153,7 +153,7 @@ describe('a record', () => {
     expect(decode(bytes.subarray(0, -1))).toThrow(/"c:k" on n1:1 is damaged/)
     expect(decode(Buffer.from('{"of":"another application"}'))).toThrow(/another application uses this key/)
     expect(decode(new Uint8Array(0))).toThrow(/another application uses this key/)
-    expect(decode(Uint8Array.of(3, ...bytes.subarray(1)))).toThrow(/format 3 of a newer version/)
+    expect(decode(Uint8Array.of(3, ...bytes.subarray(1)))).toThrow(/format 3, which requires a newer version/)
   })
 })
 

@@ -389,10 +389,10 @@ export function textAt(bytes: Uint8Array, at: number): string {
 export function notARecord(bytes: Uint8Array, key: string, node: string | undefined): CacheSerializationError {
   const [format = 0] = bytes
   const where = node === undefined ? '' : ` on ${node}`
-  let what = 'is no entry of this cache: another application uses this key; choose a `namespace` of your own'
+  let what = 'is not an entry of this cache: another application uses this key; choose a `namespace` of your own'
   if (hasVersion(bytes)) what = 'is damaged, or was written under another key: delete it or set it again'
   if (format > FORMAT && format < FIRST_FOREIGN_FORMAT) {
-    what = `has the format ${format} of a newer version of this package: upgrade this client`
+    what = `uses record format ${format}, which requires a newer version of this package: upgrade this client`
   }
   return new CacheSerializationError(`the value of ${JSON.stringify(key)}${where} ${what}`, { key, node })
 }

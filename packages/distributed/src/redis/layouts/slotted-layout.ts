@@ -119,7 +119,7 @@ export class SlottedLayout implements Layout {
   check(cache: KeySpace): void {
     const key = cache.keyOf('key')
     if (this.#slots.of(this.spaceMarkersOf(cache, key)[0]!) === this.#slots.of(key)) return
-    const text = `in a Redis Cluster the namespace '${cache.root}' must have no '{', or a whole hash tag such as '{shop}'`
+    const text = `in a Redis Cluster the namespace '${cache.root}' must contain either no '{' or a complete hash tag such as '{shop}'`
     throw new CacheConfigError(text)
   }
 

@@ -179,11 +179,11 @@ describe('an envelope', () => {
   it('names key and node, and says what to do, when it is refused', () => {
     const foreign = refusal(new TextEncoder().encode('{"user":1}'))
     expect(foreign).toMatchObject({ key: 'k', node: 'host:1', code: 'SERIALIZATION' })
-    expect(foreign.message).toMatch(/"k" on host:1 is no entry of this cache.*choose a `namespace`/)
+    expect(foreign.message).toMatch(/"k" on host:1 is not an entry of this cache.*choose a `namespace`/)
     expect(refusal(encodeEnvelope(plain, 'k').subarray(0, 29)).message).toMatch(/damaged.*delete it/)
     const newer = encodeEnvelope(plain, 'k')
     newer[0] = 3
-    expect(refusal(newer).message).toMatch(/format 3 of a newer version.*upgrade/)
+    expect(refusal(newer).message).toMatch(/format 3, which requires a newer version.*upgrade/)
   })
 
   it.each<[string, number[]]>([

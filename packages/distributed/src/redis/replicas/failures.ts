@@ -24,7 +24,7 @@ export function unreachable({ isClosed }: Closable, errors: ServerErrors): Cache
   if (cause instanceof CacheValueError || cause instanceof CacheConfigError) return cause
   const isLate = [...errors.values()].every((error) => error instanceof CacheTimeoutError)
   const Type = isLate ? CacheTimeoutError : CacheConnectionError
-  const others = errors.size > 1 ? `none of ${errors.size} nodes could answer; the first: ` : ''
+  const others = errors.size > 1 ? `none of ${errors.size} nodes could answer; the first failure: ` : ''
   const node = errors.size === 1 ? cause?.node : undefined
   const facts = { node, causes: errors, cause, code: isLate ? undefined : cause?.code }
   return new Type(`${others}${cause?.message ?? 'no node answered in time'}`, facts)

@@ -122,7 +122,7 @@ export async function restoreCopies(
     repairCopies(replicas, request, found, found.copies as readonly Copy<Replica>[], owners),
   )
   const silent = owners.find((owner) => found.copyOn(owner) === undefined)
-  return errors.find(Boolean) ?? silent?.catchingUp('has not answered a comparison')
+  return errors.find(Boolean) ?? silent?.catchingUp('did not respond while replicas were being compared')
 }
 
 function askingAll(call: Call): Call {
@@ -401,7 +401,7 @@ class QuorumRead implements Fetch {
     for (const { server } of unread) {
       this.#errors = new Map(this.#errors).set(
         server.id,
-        server.catchingUp('has yet to tell what other nodes have missed'),
+        server.catchingUp('has not yet reported whether other servers have missed changes'),
       )
       this.#askNext()
     }

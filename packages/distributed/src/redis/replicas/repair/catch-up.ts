@@ -259,7 +259,7 @@ export class CatchUp {
       if (time.now() - at < RENEW_EVERY) return
       renewals++
       const renewed = await this.#claim(() => ({ ...progress, renewals }))
-      if (renewed === undefined) throw all[0]!.catchingUp('has given the walk to another client')
+      if (renewed === undefined) throw all[0]!.catchingUp('reports that another client has taken over the repair scan')
       at = renewed.at
     }
   }
@@ -328,7 +328,7 @@ export class CatchUp {
     const request = { space, name, key, isHeadOnly: true, mustKnow: true, skipsRepair: true }
     const found = await readRecord(replicas, request, this.#call())
     const silent = owners.find((owner) => found.copyOn(owner) === undefined)
-    if (silent !== undefined) throw silent.catchingUp('has not answered a comparison')
+    if (silent !== undefined) throw silent.catchingUp('did not respond while replicas were being compared')
     if (found.record === undefined || (!found.record.isTombstone && found.record.owner !== space.owner))
       return undefined
     for (const copy of found.copies.filter((each) => this.#isOutdated(each, found, space, key))) {

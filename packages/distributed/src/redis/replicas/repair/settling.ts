@@ -83,7 +83,8 @@ function whyUnsettled({ notes, ownNote, sources }: ReplicaSet, began: number): C
     note !== undefined && (note.isAbandoned || note.since <= began)
   const awaited = [...notes.standing, ...notes.restarts, ownNote.standing].filter(isAwaited)
   for (const server of sources) {
-    if (!notes.hasRead(server)) return server.catchingUp('has yet to tell what other nodes have missed')
+    if (!notes.hasRead(server))
+      return server.catchingUp('has not yet reported whether other servers have missed changes')
     const note = awaited.find(({ servers }) => servers.includes(server.id))
     if (note?.isAbandoned) return server.catchingUp('has not caught up with the other nodes')
     if (note !== undefined)
