@@ -192,11 +192,16 @@ describe('a reader throws, and returns no plain object,', () => {
   const money = { class: Money, encode: ({ cents }: Money) => ({ cents }), decode: () => new Money(0n, '') }
 
   it.each<[string, Classes, Classes, RegExp]>([
-    ['without classes', { Money }, {}, /'Money', which is not in the option `classes`/],
-    ['with a name that objects inherit', { constructor: Money }, { Order }, /not in the option `classes`/],
+    ['without classes', { Money }, {}, /'Money', which is not in the `classes` option/],
+    ['with a name that objects inherit', { constructor: Money }, { Order }, /not in the `classes` option/],
     ['with an encode that the writer lacked', { Money }, { Money: money }, /another `encode`/],
     ['without the encode of the writer', { Money: money }, { Money }, /another `encode`/],
-    ['if decode returns no instance', { Money }, { Money: { class: Money, decode: (data) => data } }, /no instance/],
+    [
+      'if decode returns no instance',
+      { Money },
+      { Money: { class: Money, decode: (data) => data } },
+      /not an instance/,
+    ],
     ['if decode throws', { Money }, { Money: { class: Money, decode: () => JSON.parse('{') } }, /JSON/],
   ])('%s', (_name, writer, reader, message) => {
     const reading = () => travel({ prices: new Set([new Money(1n, 'EUR')]) }, writer, reader)

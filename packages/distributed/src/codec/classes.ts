@@ -109,12 +109,14 @@ export class RegisteredClass {
   decode(kind: string, data: unknown): object {
     const codec = this.#codec
     if (kind !== this.kind || (codec.decode === undefined && !isPlainObject(data))) {
-      throw new Error(`another client stored it with another \`encode\` for the class ${quoted(this.name)}`)
+      throw new Error(
+        `another client stored it with a different \`encode\` function for the class ${quoted(this.name)}`,
+      )
     }
     if (codec.decode === undefined) return this.#instanceOf(data as Record<string, unknown>)
     const instance = codec.decode(data)
     if (Object.prototype.isPrototypeOf.call(this.class.prototype, instance)) return instance
-    throw new Error(`classes.${this.name}.decode returned ${quoted(instance)}, which is no instance of that class`)
+    throw new Error(`classes.${this.name}.decode returned ${quoted(instance)}, which is not an instance of that class`)
   }
 
   #propertiesOf(instance: object): object {
@@ -189,7 +191,7 @@ export class ClassRegistry {
     const registered = this.#byName.get(name)
     if (registered !== undefined) return registered.decode(kind, data)
     throw new Error(
-      `it holds an instance of the class ${quoted(name)}, which is not in the option \`classes\` of this client`,
+      `it holds an instance of the class ${quoted(name)}, which is not in the \`classes\` option of this client`,
     )
   }
 }

@@ -54,7 +54,7 @@ export class Encryption {
     for (const secret of keys === undefined ? [] : [keys].flat().flatMap(secretsIn)) {
       if (!types.isUint8Array(secret) || secret.length !== 32) {
         throw new CacheConfigError(
-          'an encryption key must have 32 bytes, or be their base64: `openssl rand -base64 32`',
+          'an encryption key must be 32 bytes, raw or base64-encoded: generate one with `openssl rand -base64 32`',
         )
       }
       const digest = createHash('sha256').update('mtaio/key-id').update(secret).digest()

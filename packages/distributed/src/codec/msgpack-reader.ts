@@ -41,7 +41,7 @@ export abstract class MsgpackReader {
   /** Decodes the whole payload. The result shares no memory with it. @throws Error if the payload is malformed */
   whole(): unknown {
     const value = this.value(0)
-    if (this.at !== this.bytes.length) throw new Error('something follows the value')
+    if (this.at !== this.bytes.length) throw new Error('it has extra bytes after the value')
     return value
   }
 
@@ -110,7 +110,7 @@ export abstract class MsgpackReader {
       case token.EXT32:
         return this.extension(this.size(first - token.EXT8), this.uint8(), level)
       default:
-        throw new Error(`the token 0x${first.toString(16)} is never written`)
+        throw new Error(`the token 0x${first.toString(16)} is not supported`)
     }
   }
 
@@ -175,7 +175,7 @@ export abstract class MsgpackReader {
     const first = this.uint8()
     if (first >= token.FIXSTR && first < token.NIL) return first - token.FIXSTR
     if (first >= token.STR8 && first <= token.STR32) return this.size(first - token.STR8)
-    throw new Error('the name of a property is no string')
+    throw new Error('a property name is not a string')
   }
 
   private string(length: number): string {

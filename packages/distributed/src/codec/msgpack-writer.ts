@@ -184,7 +184,7 @@ export class MsgpackWriter {
   private grow(needed: number): void {
     // Tokens reserve a few bytes more than they use. The exact size is checked on the result.
     const limit = MAX_BYTES + 2 * SHORT_STRING
-    if (needed > limit) throw new TooLarge('beyond the size that a value may have')
+    if (needed > limit) throw new TooLarge('over the size limit for a value')
     const before = this.bytes
     this.allocate(Math.min(limit, 2 * needed))
     before.copy(this.bytes, 0, 0, this.at)

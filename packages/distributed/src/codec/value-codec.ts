@@ -153,7 +153,7 @@ export class ValueCodec {
       case format.CUSTOM_BYTES:
         return this.decodeCustom(new Uint8Array(payload))
       default:
-        throw new Error(`it has the format ${codec} of a newer version of this package: upgrade this client`)
+        throw new Error(`it uses format ${codec} from a newer version of this package: upgrade this client`)
     }
   }
 

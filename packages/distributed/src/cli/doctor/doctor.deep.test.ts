@@ -80,7 +80,7 @@ describe.runIf(requireRedis())('doctor on a hosted service', () => {
     const custom = await doctor(urlOf(await startRedisEnterprise(HASH_TAGS.wholeKey)))
     expect(custom.placement).toMatch(/^problem: all writes fail: .*hashing policy/)
     const withHashTag = await doctor(urlOf(await startRedisEnterprise()), '{shop}')
-    expect(withHashTag.placement).toMatch(/^problem: writes of keys such as .*query\{user\{id\}\}.* no braces/)
+    expect(withHashTag.placement).toMatch(/^problem: writes of keys such as .*query\{user\{id\}\}.* avoid braces/)
   })
 
   it('finds no problem with Kvrocks, which calls itself Redis 4', async () => {

@@ -75,7 +75,7 @@ it('creates no file, and touches none that is no cache', async () => {
   openRaw(foreign).exec('CREATE TABLE orders (id)')
   const cases = [
     [missing, 'does not exist'],
-    [text, 'no SQLite database'],
+    [text, 'not a SQLite database'],
     [foreign, 'another application'],
   ]
   for (const [path, message] of cases) {

@@ -175,7 +175,7 @@ describe.runIf(requireRedis())('a server with passwords', () => {
     const { port } = await startRedisServer({ args: ['--requirepass', 'secret', '--maxclients', '10'] })
     const at = ['127.0.0.1', port]
     expect(await failure(at)).toMatch(/^NOAUTH: .* needs a password: .*redis:\/\/user:password/)
-    expect(await failure(at, { password: 'wrong' })).toMatch(/^WRONGPASS: .*correct them/)
+    expect(await failure(at, { password: 'wrong' })).toMatch(/^WRONGPASS: .*check both/)
     const withoutColon = await failure(`redis://secret@127.0.0.1:${port}`)
     expect(withoutColon).toMatch(/^WRONGPASS: .*a colon is missing: write redis:\/\/:password@host/)
     expect(withoutColon).not.toMatch(/secret/)
@@ -269,7 +269,7 @@ describe.runIf(requireRedis())('TLS', () => {
     proxy.lost = 'all'
     const { tls } = server.user('app')
     const send = open(`127.0.0.1:${proxy.port}`, { tls, username: 'app', password: PASSWORD })
-    await expect(send(['PING'])).rejects.toThrow(/handshake has not ended/)
+    await expect(send(['PING'])).rejects.toThrow(/handshake has not completed/)
     proxy.lost = 'nothing'
     await vi.waitFor(async () => expect(await send(['PING'])).toBe('PONG'), 4000)
   })

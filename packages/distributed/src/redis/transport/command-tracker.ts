@@ -65,7 +65,7 @@ export class CommandTracker {
   /** Returns the error for a new command if the waiting commands take more than 512 MiB. */
   overflowError(node: string): CacheError | undefined {
     if (this.pendingBytes <= MAX_BYTES) return undefined
-    const message = `${this.pending.length} commands of ${Math.round(this.pendingBytes / 2 ** 20)} MiB wait for the nodes already: send fewer at once`
+    const message = `${this.pending.length} commands totaling ${Math.round(this.pendingBytes / 2 ** 20)} MiB are already in flight: send fewer at once`
     return new CacheConnectionError(message, { node, code: 'FULL' })
   }
 

@@ -174,7 +174,7 @@ export class Endpoint implements Server {
     // Checks again before `silentUntil`, because a large reply may begin to congest the connection meanwhile.
     if (now < silentUntil) return Math.min(silentUntil, now + Math.max(quarter, ARRIVING))
     if (!isOpen) this.attempts++
-    this.renew(changedError(this.name, 'has fallen silent'))
+    this.renew(changedError(this.name, 'has stopped responding'))
     for (const each of repeatableOn(connection)) this.resend(each)
     return now + quarter
   }
@@ -200,7 +200,7 @@ export class Endpoint implements Server {
     const waiting = repeatableOn(connection)
     const isAlone = connection.unanswered.length === 1 && connection.unanswered[0]!.command.length <= 2
     if (isAlone || connection.unansweredBytes > MAX_RESCUED_BYTES) return
-    this.renew(changedError(this.name, 'gets a new connection, because large replies fill the old one'))
+    this.renew(changedError(this.name, 'is being reconnected because large replies are congesting its connection'))
     for (const pending of waiting) {
       if (readsValues(pending.command)) void readShortValues(pending, this, this.tracker)
       else this.dispatch(pending)

@@ -12,29 +12,30 @@ import type { ReplyError } from './reply.js'
 
 /** The message and suggested fix for each Redis error code. `NODE` is replaced with the node's ID. */
 const WAYS_OUT: Record<string, string> = {
-  NOAUTH: "NODE needs a password: write it into the node's URL, redis://user:password@host:port, or pass `password`",
+  NOAUTH: 'NODE needs a password: add it to the URL (redis://user:password@host:port), or pass `password`',
   WRONGPASS:
-    'NODE refused the user name or password: correct them; where passwords rotate, pass a function as `password`',
+    'NODE refused the user name or password: check both; if the password rotates, pass a function as `password`',
   NOPERM:
-    'the user of this cache may not do that on NODE: allow it with ACL SETUSER; the production page of the documentation lists what is needed',
+    'the Redis user of this cache lacks a required permission on NODE: grant it with ACL SETUSER; the production page of the documentation lists what is needed',
   READONLY:
-    'NODE is a replica, which takes no writes: give the address of the primary, or the name that follows it after a failover',
-  OOM: "NODE has no memory for this entry: let it evict others, with a `maxmemory-policy` such as 'allkeys-lru', or give it more memory",
+    'NODE is a replica, which does not accept writes: use the address of the primary, or a host name that follows failovers',
+  OOM: "NODE has no memory for this entry: let it evict other keys with a `maxmemory-policy` such as 'allkeys-lru', or give it more memory",
   MOVED:
     'NODE belongs to a Redis Cluster whose other servers this cache cannot find: pass its address or a Cluster client, and allow its user +cluster|slots +cluster|nodes +asking',
   CROSSSLOT:
-    'NODE puts an entry and its bookkeeping into different hash slots: give the database the Redis or the standard hashing policy, and use no braces in the names of namespaces; if it was clustered while this process ran, create the cache anew',
+    'NODE puts an entry and its bookkeeping into different hash slots: give the database the Redis or the standard hashing policy, and avoid braces in namespace names; if it was clustered while this process ran, recreate the cache',
   TRYAGAIN:
     'the keys of this command are being moved from or to NODE: try again, and complete a resharding that was interrupted',
-  DENIED: 'NODE is in protected mode and answers only on its own machine: set a password there, and pass it here',
-  MAXCLIENTS: 'NODE has as many clients as it allows: raise `maxclients`, or close clients that are not used',
+  DENIED:
+    'NODE is in protected mode and only accepts local connections: set a password on the server, and pass it to the cache',
+  MAXCLIENTS: 'NODE has reached its connection limit: raise `maxclients`, or close unused clients',
   MISCONF:
     'NODE refuses writes because it cannot save to disk: free disk space there, or switch off `stop-writes-on-bgsave-error`',
   NOREPLICAS: 'NODE refuses writes while it has too few replicas (`min-replicas-to-write`)',
   LOADING: 'NODE is still loading its data',
   MASTERDOWN: 'NODE is a replica that has lost its primary: give the address of the primary',
-  CLUSTERDOWN: 'the Redis Cluster of NODE is down: some of its slots are served by no node',
-  BUSY: 'NODE is busy with a long script of another client: end it with SCRIPT KILL',
+  CLUSTERDOWN: 'the Redis Cluster of NODE is down: some of its slots have no available server',
+  BUSY: 'NODE is busy with a long-running script from another client: stop it with SCRIPT KILL',
   UNKNOWN_COMMAND:
     'NODE does not know or allow a command that this cache needs: use Redis 6.0 or later, Valkey or a CacheNode, and do not rename its commands',
 }
@@ -153,7 +154,7 @@ export function tooLargeError(node: string, bytes?: number): CacheValueError {
 export function databaseError({ id, db }: NodeAddress, reply: ReplyError): CacheError {
   const error = errorOfReply(reply, id)
   if (error.code !== 'ERR' && !isForbidden(error)) return error
-  const text = `${id} refuses database ${db}: allow its user +select, or leave the number out and keep caches apart by \`namespace\`; a Redis Cluster and a CacheNode have only database 0 (it answered: ${reply.message})`
+  const text = `${id} refuses database ${db}: allow its user +select, or omit the database number and separate caches by \`namespace\`; a Redis Cluster and a CacheNode have only database 0 (it answered: ${reply.message})`
   return new CacheConnectionError(text, { node: id, code: 'DATABASE' })
 }
 
@@ -187,7 +188,7 @@ function adviceFor(code: string, message: string): string | undefined {
   if (OVER_CAPACITY.test(message)) return ENABLE_EVICTION
   const missing = MISSING_IN_LUA.exec(message)?.[1]
   if (missing === undefined) return WAYS_OUT[code]
-  return `the Lua of NODE lacks \`${missing}\`, and every write needs the libraries \`struct\` and \`bit\`: use a server that has them; \`mtaio doctor\` lists what is missing`
+  return `the Lua runtime on NODE lacks \`${missing}\`, and every write needs the libraries \`struct\` and \`bit\`: use a server that has them; \`mtaio doctor\` lists what is missing`
 }
 
 function codeOf(message: string): string {
@@ -207,10 +208,10 @@ function codeOf(message: string): string {
 
 /** The explanation and suggested fix for each socket error code. */
 const SOCKET_WAYS_OUT: Record<string, string> = {
-  ECONNREFUSED: 'nothing listens there: is the server running, and is the port right?',
+  ECONNREFUSED: 'nothing is listening at that address: is the server running, and is the port right?',
   ENOTFOUND: 'its host name does not resolve: check the name, and the DNS of this machine or container',
-  EAI_AGAIN: 'its host name cannot be resolved now: check the DNS of this machine or container',
-  ETIMEDOUT: 'nothing answers there: check firewalls, security groups and the address',
+  EAI_AGAIN: 'its host name cannot be resolved right now: check the DNS of this machine or container',
+  ETIMEDOUT: 'the connection attempt timed out: check firewalls, security groups and the address',
   EHOSTUNREACH: 'there is no route to it: check the address and the network',
   ENETUNREACH: 'there is no route to it: check the address and the network',
   EMFILE: 'this process has too many open files: raise `ulimit -n`',
@@ -229,7 +230,7 @@ export function connectionError(
   const [code, way] = reasonOf(cause, tls !== undefined, hasAnswered)
   const what = hasAnswered ? 'lost the connection to' : 'cannot connect to'
   const isUnreachable = announcement !== undefined && !hasAnswered && code !== undefined && UNREACHABLE.has(code)
-  const reason = isUnreachable ? `it is down or out of reach (${code}); ${announcement}` : way
+  const reason = isUnreachable ? `it is down or unreachable (${code}); ${announcement}` : way
   return new CacheConnectionError(`${what} ${id}: ${reason}`, { node: id, cause, code })
 }
 
@@ -244,10 +245,11 @@ function reasonOf(
     return ['TLS', `${TLS_PORT_HINT} (${message.trim()})`]
   }
   if (/ALERT_(.*CERT|UNKNOWN_CA)/.test(code)) {
-    return ['CERTIFICATE', 'it demands a certificate that it trusts from its clients: pass `tls: { cert, key }`']
+    return ['CERTIFICATE', 'it requires a trusted client certificate: pass `tls: { cert, key }`']
   }
   if (/CERT|SELF_SIGNED|ISSUER|ALTNAME/.test(code)) {
-    const way = 'pass `tls: { ca }` or set NODE_EXTRA_CA_CERTS, or pass `servername` where it names another host'
+    const way =
+      'pass `tls: { ca }` or set NODE_EXTRA_CA_CERTS, or pass `servername` if the certificate is for a different host'
     const unchecked = /SELF_SIGNED/.test(code) ? `; ${WITHOUT_CHECK}` : ''
     return ['CERTIFICATE', `its certificate is not trusted (${message}): ${way}${unchecked}`]
   }
@@ -262,7 +264,7 @@ function reasonOf(
 
 /** Returns the error for a reply that doesn't have the shape its command expects. */
 export function wrongReply(node: string, cause?: unknown): CacheConnectionError {
-  const text = `${node} answered something else than it was asked: the reply was damaged on the way, or comes from another service`
+  const text = `${node} sent an unexpected reply: it was corrupted in transit, or came from another service`
   return new CacheConnectionError(text, { node, cause, code: 'PROTOCOL' })
 }
 

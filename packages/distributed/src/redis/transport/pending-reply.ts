@@ -159,11 +159,11 @@ export class PendingReply {
     const what = `${PURPOSES[name] ?? 'a command'} (${name})`
     const time = aboutMs(this.options.deadline - this.sentAt)
     if (this.server?.isCongested?.(this, now)) {
-      const message = `${what} has waited ${time}, because the line to ${node} is too slow for the values under way: read and write fewer large ones at once, use \`compression\`, or raise \`operationTimeout\``
+      const message = `${what} has waited ${time}, because the connection to ${node} is too slow for the values in flight: read and write fewer large ones at once, use \`compression\`, or raise \`operationTimeout\``
       return this.fail(new CacheTimeoutError(message, { node, code: 'CONGESTED' }))
     }
     if (this.connection?.lastFailure !== undefined) return this.fail(this.connection.lastFailure)
-    const why = this.connection?.obstacle ?? 'check the address, and firewalls on the way'
+    const why = this.connection?.obstacle ?? 'check the address and any firewalls'
     const message = this.isSent
       ? `${node} did not answer ${what} in the ${time} that were left for it; it is not known whether the command ran`
       : `${what} has waited ${time} for a connection to ${node}, and nothing was sent: ${why}`

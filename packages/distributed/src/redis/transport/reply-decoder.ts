@@ -115,7 +115,7 @@ export class ReplyDecoder {
   private openAggregate(type: number, count: number): number {
     if (count > MAX_ELEMENTS) throw new Error(`a reply has ${count} elements, more than ${MAX_ELEMENTS}`)
     if (this.open.length === MAX_DEPTH) throw new Error(`replies nest deeper than ${MAX_DEPTH}`)
-    if (type === PUSH && this.open.length > 0) throw new Error('a push stands within a reply')
+    if (type === PUSH && this.open.length > 0) throw new Error('a push message is nested within a reply')
     if (count === 0) return this.complete([])
     this.open.push({ isPush: type === PUSH, elements: [], wanted: type === MAP ? count * 2 : count })
     return 0

@@ -30,7 +30,7 @@ export function stringsOf(reply: Reply | undefined, count?: number): (Uint8Array
   if (Array.isArray(reply) && reply.length === (count ?? reply.length) && reply.every(isString)) {
     return reply as (Uint8Array | null)[]
   }
-  throw new TypeError('a node answered something else than it was asked')
+  throw new TypeError('a node sent an unexpected reply')
 }
 
 /** Returns the names and values of a map reply as text. The result is empty if the reply is not an array. */

@@ -190,7 +190,7 @@ export class RespConnection {
     }
     socket.on('connect', () => {
       // A Redis server without TLS mistakes the TLS handshake for an incomplete command and never responds.
-      this.obstacle = `the TLS handshake has not ended; ${TLS_PORT_HINT}`
+      this.obstacle = `the TLS handshake has not completed; ${TLS_PORT_HINT}`
     })
     return socket.on('data', (chunk: Buffer) => this.received(chunk))
   }

@@ -7,10 +7,10 @@ import { freeBytesIn } from './file-system.js'
 const PROBLEMS = {
   BUSY: 'is locked by another process',
   DISK_FULL: 'cannot grow, because the disk is full: free some space, or lower maxBytes',
-  FILE_NOT_WRITABLE: 'cannot be opened for writing: this user needs to write to the file and to its folder',
+  FILE_NOT_WRITABLE: 'cannot be opened for writing: this user needs write access to the file and to its folder',
   FILE_NOT_FOUND: 'does not exist, or holds no cache yet: check the path',
   FILE_DAMAGED:
-    'is damaged, or is no SQLite database: check the path; to start empty, call clear(), or delete it with its -wal and -shm files',
+    'is damaged, or is not a SQLite database: check the path; to start empty, call clear(), or delete it with its -wal and -shm files',
   FOREIGN_FILE: 'is the database of another application: give the cache a file of its own',
   NEWER_SCHEMA: 'was written by a newer version of @mtaio/distributed: upgrade, or use another path',
   FILE_IO: 'cannot be read or written: check the path, the disk and its quota',

@@ -21,7 +21,7 @@ export function filePathOf(given: unknown): string {
   const text = typeTagOf(given) === 'URL' ? String(given) : given
   if (typeof text !== 'string') throw new CacheConfigError(`path must be a string or a file URL: ${FORMS}`)
   const path = isFileUrl(text) ? pathInUrl(text) : text
-  if (path === ':memory:') throw new CacheConfigError("for a cache in memory use TTLCache, or createCache('memory:')")
+  if (path === ':memory:') throw new CacheConfigError("for an in-memory cache, use TTLCache, or createCache('memory:')")
   if (path.trim() === '' || /[/\\]$|\0/.test(path) || /^[a-z][a-z\d+.-]+:\/\//i.test(path)) {
     throw new CacheConfigError(`path must name a file: ${FORMS}`)
   }
@@ -33,7 +33,7 @@ function pathInUrl(url: string): string {
   const { scheme = '', slashes, rest = '' } = FILE_URL.exec(url)!.groups!
   if (/[?#]/.test(rest)) {
     throw new CacheConfigError(
-      'the URL of a cache file takes no options: pass them beside it, and write ? as %3F and # as %23',
+      'the URL of a cache file takes no options: pass them separately, and write ? as %3F and # as %23',
     )
   }
   // In a standard URL, `//` is followed by a host. We also accept a relative path there, as in Keyv's
@@ -42,7 +42,7 @@ function pathInUrl(url: string): string {
   const isLocal = /^(localhost)?$/i.test(host)
   const isPath = scheme.toLowerCase() !== 'file' || host === rest || /^(\.\.?|~|[a-z]:)$/i.test(host)
   if (!isLocal && (!isPath || host.includes('@'))) {
-    throw new CacheConfigError(`the URL of a cache file has no host or user: ${FORMS}`)
+    throw new CacheConfigError(`the URL of a cache file must not include a host or user: ${FORMS}`)
   }
   const path = isLocal ? rest.slice(host.length) : rest
   try {

@@ -138,7 +138,7 @@ export function isOurHeader(header: Buffer): boolean {
 /** @throws CacheConnectionError if the file's schema version isn't the one that this release uses */
 export function checkVersion(version: number, path: string): void {
   if (version === SCHEMA_VERSION) return
-  const cause = new Error(`its schema is ${version}, and this version has ${SCHEMA_VERSION}`)
+  const cause = new Error(`its schema version is ${version}, but this release supports version ${SCHEMA_VERSION}`)
   throw fileError(path, version > SCHEMA_VERSION ? 'NEWER_SCHEMA' : 'FILE_DAMAGED', cause)
 }
 

@@ -89,7 +89,7 @@ describe('encryption with { keys }', () => {
     [{ keys: [] }, 'encryption has no key'],
     [{ keys: undefined }, 'must be an array of { id, key }'],
     [{ keys: [newer] }, 'must be an array of { id, key }'],
-    [{ keys: [{ id: 'a' }] }, 'must have 32 bytes'],
+    [{ keys: [{ id: 'a' }] }, 'must be 32 bytes'],
     [{ keys, acceptplain: true }, "has no option 'acceptplain'"],
     [{ keys, acceptPlain: 'maybe' }, 'must be true or false'],
   ])('refuses invalid option %#, and shows no key', (encryption, message) => {

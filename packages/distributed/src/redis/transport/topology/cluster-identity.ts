@@ -38,7 +38,7 @@ export function onlyShardCheck(name: string): HandshakeStep {
       // Permission to run CLUSTER NODES is optional, so an error passes the check.
       const nodes = reply instanceof ReplyError ? '' : textOf(reply)
       const isEmptyMaster = /myself,master/.test(nodes) && parseHoldings(nodes, name)?.owned === 0n
-      return isEmptyMaster ? changedError(name, 'has led to a master without slots') : undefined
+      return isEmptyMaster ? changedError(name, 'resolved to a master without slots') : undefined
     },
   }
 }

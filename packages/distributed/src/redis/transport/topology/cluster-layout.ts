@@ -122,7 +122,7 @@ export class ClusterLayout {
     return {
       ...announced,
       identityCheck: membershipCheck(address, () => this.map),
-      announcement: `the Redis Cluster at ${given.name} has announced that address: if the server is up, set its \`cluster-announce-ip\` and \`cluster-announce-port\` to what this machine can reach, or pass a Cluster client with \`natMap\``,
+      announcement: `the Redis Cluster at ${given.name} has announced that address: if the server is up, set its \`cluster-announce-ip\` and \`cluster-announce-port\` to an address that this machine can reach, or pass a Cluster client with \`natMap\``,
     }
   }
 
@@ -143,7 +143,7 @@ export class ClusterLayout {
    * a server that redirects to its own address.
    */
   reconnect(address: string): void {
-    const reason = changedError(address, 'leads to another server now')
+    const reason = changedError(address, 'now points to a different server')
     this.serverAt(address).moveTo(this.addressOf(address), reason)
     this.context.onChanged(reason)
   }
@@ -226,7 +226,7 @@ export class ClusterLayout {
   private demote(address: string): void {
     this.context.tracker.clock.setTimer(() => {
       if (this.map.masters.includes(address)) return
-      this.servers.get(address)?.disconnect(changedError(address, 'is no master any more'))
+      this.servers.get(address)?.disconnect(changedError(address, 'is no longer a master'))
     }, DEMOTION_GRACE)
   }
 

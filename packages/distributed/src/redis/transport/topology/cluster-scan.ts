@@ -215,6 +215,7 @@ function encodeWalk(walk: Walk): string {
 
 function decodeWalk(cursor: string, node: string): Walk {
   if (cursor === '0') return { left: ALL_SLOTS, halfDone: {}, futilePasses: 0 }
-  if (!cursor.startsWith('{')) throw new CacheConnectionError(`${node} gave no such cursor`, { node, code: 'ERR' })
+  if (!cursor.startsWith('{'))
+    throw new CacheConnectionError(`${node} did not issue this SCAN cursor`, { node, code: 'ERR' })
   return JSON.parse(cursor, (name, value) => (SETS_OF_SLOTS.has(name) ? BigInt(value) : value))
 }

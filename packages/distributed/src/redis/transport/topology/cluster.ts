@@ -132,7 +132,7 @@ export class RedisCluster implements Topology, Route {
 
   private pauseFor({ server, slot, redirects }: PendingReply, reply: ReplyError): { until: number; error: CacheError } {
     const node = server!.name
-    const text = `slot ${slot} is being moved, and ${node} does not serve this command meanwhile: try again, and complete a resharding that was interrupted (it answered: ${reply.message})`
+    const text = `slot ${slot} is being moved, and ${node} cannot run this command until the move completes: try again, and complete a resharding that was interrupted (it answered: ${reply.message})`
     return {
       until: this.context.tracker.clock.now() + backoffDelay(redirects - 1, PAUSES, Math.random),
       error: new CacheConnectionError(text, { node, code: 'TRYAGAIN' }),

@@ -53,7 +53,7 @@ export class Detection implements Dispatcher {
 
   private get obstacle(): string | undefined {
     if (!(this.probed instanceof Endpoint)) return 'your client has not answered'
-    return this.probed.isOpen ? 'it accepts connections, and does not answer' : this.probed.obstacle
+    return this.probed.isOpen ? 'it accepts connections but does not answer' : this.probed.obstacle
   }
 
   dispatch(pending: PendingReply): void {

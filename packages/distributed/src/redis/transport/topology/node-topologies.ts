@@ -171,6 +171,6 @@ function notAloneError(node: string, kind: Finding['kind']): CacheConfigError {
   const text =
     kind === 'sentinel'
       ? `${node} is a Sentinel, and not all other nodes are Sentinels of the same master: write each master as redis+sentinel://host:port/name`
-      : `a Redis Cluster, or an endpoint that enforces its slots, must be the only node, because it places and replicates its keys itself: ${node} cannot be used beside the others`
+      : `a Redis Cluster, or an endpoint that enforces its slots, must be the only node, because it places and replicates its keys itself: ${node} cannot be combined with other nodes`
   return new CacheConfigError(text, { node, code: 'MIXED_NODES' })
 }

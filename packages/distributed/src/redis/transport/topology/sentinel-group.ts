@@ -170,7 +170,7 @@ export class SentinelGroup {
       otherIds: (Array.isArray(others) ? others : []).map((other) => fieldsOf(other).get('runid') ?? ''),
       groupSize: Array.isArray(others) ? others.length + 1 : this.sentinels.size,
     }
-    if (this.isStranger(report)) throw changedError(from.endpoint.name, `watches over another master called ${name}`)
+    if (this.isStranger(report)) throw changedError(from.endpoint.name, `monitors a different master called ${name}`)
     this.subscribe(from)
     return report
   }
@@ -250,7 +250,7 @@ export class SentinelGroup {
     const cause = errors.find((error) => !isTransient(error)) ?? errors[0]
     if (cause instanceof CacheConfigError) return cause
     const isRefused = cause?.code === 'NOAUTH' || cause?.code === 'WRONGPASS'
-    const way = isRefused ? '; those of Sentinels are `sentinelUsername` and `sentinelPassword`' : ''
+    const way = isRefused ? '; set the Sentinel credentials with `sentinelUsername` and `sentinelPassword`' : ''
     const text = `no Sentinel of ${this.given.name} can be asked for its master: ${cause?.message}${way}`
     return new CacheConnectionError(text, { node: cause?.node, cause, code: cause?.code })
   }
@@ -288,6 +288,6 @@ function masterNamedIn(message: string): string | undefined {
 }
 
 function unknownMasterError(node: string, name: string): CacheConfigError {
-  const text = `the Sentinel ${node} knows no master '${name}': write the name from its \`sentinel monitor\` line`
+  const text = `the Sentinel ${node} does not monitor a master named '${name}': use the name from its \`sentinel monitor\` line`
   return new CacheConfigError(text, { node, code: 'UNKNOWN_MASTER' })
 }

@@ -40,7 +40,7 @@ describe.runIf(requireRedis())('Sentinels with passwords', () => {
       message: expect.stringMatching(/sentinelPassword/),
     })
     await expect(ping(group.url.replace('master@', 'slave@'))).rejects.toThrow(`${at(group.master)} refused`)
-    await expect(ping(group.url.replace('/cache', '/other'))).rejects.toThrow(/knows no master 'other'/)
+    await expect(ping(group.url.replace('/cache', '/other'))).rejects.toThrow(/does not monitor a master named 'other'/)
     await expect(ping(`redis+sentinel://${at({ port: await freePort() })}/cache`)).rejects.toThrow(
       /no Sentinel of cache/,
     )

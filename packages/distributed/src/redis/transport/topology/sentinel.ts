@@ -258,7 +258,7 @@ export class SentinelMaster implements Topology, Route {
       if (!isForbidden(error)) throw error
     })
     if (!Array.isArray(reply) || textOf(reply[0]) === 'master') return
-    const text = `${master.name}, which the Sentinels name as the master ${this.sentinels.name}, is a replica: a failover is under way`
+    const text = `${master.name}, which the Sentinels name as the master ${this.sentinels.name}, is a replica: a failover is in progress`
     throw new CacheConnectionError(text, { node: master.name, code: 'MASTERDOWN' })
   }
 }

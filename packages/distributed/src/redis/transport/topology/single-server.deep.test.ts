@@ -228,7 +228,7 @@ describe.runIf(requireRedis())('a push connection', () => {
         ),
       20_000,
     )
-    expect(closed).toMatchObject([{ message: expect.stringMatching(/no longer leads to 127.0.0.1/) }])
+    expect(closed).toMatchObject([{ message: expect.stringMatching(/no longer resolves to 127.0.0.1/) }])
     expect(await send(['GET', 'server'])).toBe('next')
   })
 })

@@ -52,7 +52,8 @@ export class SingleServer implements Topology {
     // The next push connection goes to the server that the host name resolves to by then. The command connection is renewed
     // with it, so that commands do not stay with the former server.
     const leaveTogether = (): void => {
-      if (connection.hasAnswered) this.server.renew(changedError(this.address.id, 'has lost its connection for pushes'))
+      if (connection.hasAnswered)
+        this.server.renew(changedError(this.address.id, 'has lost its connection for push messages'))
     }
     const connection: SideConnection = new SideConnection(this.address, this.context.tracker, {
       onPush,
@@ -94,7 +95,7 @@ export class SingleServer implements Topology {
     this.lookedUpAt = now
     builtin('node:dns').lookup(host, { all: true, family }, (error, found) => {
       if (error || this.server.remoteAddress !== connected || found.some(({ address }) => address === connected)) return
-      this.server.renew(changedError(id, `no longer leads to ${connected}`))
+      this.server.renew(changedError(id, `no longer resolves to ${connected}`))
     })
   }
 }
