@@ -56,7 +56,7 @@ export function withoutEarlierNodeOptions(given: object): object {
   const options: Record<string, unknown> = { ...withoutIgnored(given, IGNORED) }
   for (const [name, wayOut] of Object.entries(REMOVED)) {
     // Falsy values, such as `workers: 0`, leave the removed feature off, so they're still accepted.
-    if (options[name]) throw removedError(`the option \`${name}\` of CacheNode`, wayOut)
+    if (options[name]) throw removedError(`the \`${name}\` option of CacheNode`, wayOut)
     delete options[name]
   }
   return options

@@ -289,7 +289,7 @@ export class RemoteServer {
   #silenceError(): CacheTimeoutError {
     const now = this.deps.clock.now()
     const silence = aboutMs(now - (this.#silentSince ?? now - SILENCE))
-    const text = `${this.id} does not answer, and counts as down: commands have waited at least ${silence}; ${LIMIT_ADVICE}`
+    const text = `${this.id} is not responding and was marked as down: commands have waited at least ${silence}; ${LIMIT_ADVICE}`
     return new CacheTimeoutError(text, { node: this.id })
   }
 

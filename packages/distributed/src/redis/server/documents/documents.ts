@@ -59,5 +59,5 @@ export async function changeDocument(
     const applied = await server.layout.apply(server, [write], { deadline: server.probeDeadline, background: true })
     if (applied.error !== undefined || applied.outcomes[0]!.kind === 'done') return applied.error
   }
-  return server.catchingUp(`has a key that many clients change at once (${key})`)
+  return server.catchingUp(`could not update ${key} because too many clients are changing it concurrently`)
 }
