@@ -170,7 +170,7 @@ export class ClientState {
     if (signal === undefined && timeout === FOREVER) return result
     const late = (): Error =>
       new CacheTimeoutError(
-        `the call has waited ${timeout} ms for ${this.admission.storeName()}, which is its \`timeout\` from \`cache.with\`; it may still take effect`,
+        `the call has waited ${timeout} ms for ${this.admission.storeName()} and reached its \`timeout\` from \`cache.with\`; it may still take effect`,
       )
     return withTimeout(this.store.clock, result, timeout, late, signal)
   }

@@ -8,7 +8,7 @@ import { removedError } from '../front/removed.js'
 function removed(..._ignored: unknown[]): never {
   throw removedError(
     'the simulator of @mtaio/distributed/testing',
-    'test with CacheNodes or with cacheContract of @mtaio/core/testing; the simulator runs in a clone: npm run simulate',
+    'test with CacheNodes or with cacheContract from @mtaio/core/testing; to use the simulator, clone the repository and run npm run simulate',
   )
 }
 

@@ -73,7 +73,7 @@ export const entryChecks: StoreChecks = {
     await b.expireTag('t')
     await b.expireTag('u')
     const { entry, staleSince = FOREVER } = await a.read('k')
-    ok(entry !== undefined && staleSince < a.after(-50_000), 'it has to be stale since the first expiration')
+    ok(entry !== undefined && staleSince < a.after(-50_000), 'staleSince must be the time of the first expiration')
   },
 
   'remove tells whether the entry was live, and takes a stale one too': async (a, b) => {
@@ -108,9 +108,9 @@ export const entryChecks: StoreChecks = {
     const lease = (client: StoreClient, key = 'k') => client.space.lease(key, TTL, client.call)
     const taken = (await Promise.all([lease(a), lease(b)])).filter((release) => release !== undefined)
     equal(taken.length, 1)
-    ok((await lease(b, 'other')) && (await lease(b.in('n'))), 'other keys have leases of their own')
+    ok((await lease(b, 'other')) && (await lease(b.in('n'))), 'a lease must not block other keys')
     equal((await a.read('k')).entry, undefined)
     await taken[0]!()
-    ok(await lease(b), 'a lease that was given back is free')
+    ok(await lease(b), 'a released lease must be available again')
   },
 }

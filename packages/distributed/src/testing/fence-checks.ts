@@ -84,7 +84,7 @@ export const fenceChecks: StoreChecks = {
     const [ofA, ofB] = [await a.read('key', 'load'), await b.read('key', 'load')]
     equal(await a.fill('key', 'of A', ofA), 'stored')
     equal(await b.fill('key', 'of B', ofB), 'stored')
-    ok(['of A', 'of B'].includes((await a.get('key'))!), 'one of the values has to stay')
+    ok(['of A', 'of B'].includes((await a.get('key'))!), 'one of the two loaded values must be kept')
   },
 
   'hasChanged shows a write between two reads, and no fill after the later one': async (a, b) => {

@@ -40,7 +40,7 @@ function racesWithChanges(
         else await a.write('key', 'old', { tags: ['t'] })
         const found = await a.read('key', purpose)
         await Promise.all([afterReads(a, -lag, () => write(a, found)), afterReads(b, lag, () => change(b))])
-        notEqual(await b.get('key'), 'old', `the value has outlasted ${change}: check and write in one atomic step`)
+        notEqual(await b.get('key'), 'old', `the stale value survived ${change}: check and write in one atomic step`)
       }
     }
   }
@@ -73,7 +73,7 @@ export const raceChecks: StoreChecks = {
         a.space.commit(new Map([[left, ofA]]), new Map([[right, a.entry('of A')]]), a.call),
         b.space.commit(new Map([[right, ofB]]), new Map([[left, b.entry('of B')]]), b.call),
       ])
-      ok(conflicts.some(Boolean), 'both have succeeded: check and write in one atomic step')
+      ok(conflicts.some(Boolean), 'both commits succeeded: check and write in one atomic step')
     }
   },
 
@@ -82,7 +82,7 @@ export const raceChecks: StoreChecks = {
       const leases = await Promise.all([a, b].map((client) => client.space.lease(`key${round}`, TTL, client.call)))
       const releases = leases.filter((release) => release !== undefined)
       for (const release of releases) await release()
-      equal(releases.length, 1, `${releases.length} clients have got the lease: check and write in one atomic step`)
+      equal(releases.length, 1, `${releases.length} clients acquired the lease: check and write in one atomic step`)
     }
   },
 }

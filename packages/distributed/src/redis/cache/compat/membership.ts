@@ -23,6 +23,6 @@ export function membersOf(nodes: readonly string[]): MembersView {
 export function rebalancingError(): CacheConfigError {
   return removedError(
     'rebalanced()',
-    'other clients do not learn of a change of nodes; call addNode or removeNode in every process, then repair() in one',
+    'other clients are not notified when the server list changes; call addNode or removeNode in every process, then repair() in one',
   )
 }

@@ -136,7 +136,7 @@ function currentCompression(given: OptionsWithEarlierForms['compression'] = fals
   const ignored: Record<keyof CompressionOptions, string> = { algorithm: why, threshold: why, level: why }
   const [unknown] = Object.keys(withoutIgnored(given, ignored, 'compression.'))
   if (unknown === undefined) return true
-  throw new CacheConfigError(`compression has no option '${unknown}': write compression: true`)
+  throw new CacheConfigError(`compression has no option '${unknown}': use compression: true`)
 }
 
 function currentNearOptions(given: OptionsWithEarlierForms['nearCache']): SharedCacheOptions['nearCache'] {

@@ -35,8 +35,8 @@ export class CodecList extends ValueCodec {
   override encode(key: string, value: unknown): Encoded {
     const encoded = super.encode(key, value)
     if (encoded.payload.length <= this.#maxBytes) return encoded
-    const size = `the value of '${key}' has ${encoded.payload.length} bytes when encoded`
-    throw new CacheValueError(`${size}; at most ${this.#maxBytes} are stored: raise maxValueBytes, or store less`, {
+    const size = `the value of '${key}' is ${encoded.payload.length} bytes when encoded`
+    throw new CacheValueError(`${size}, but the limit is ${this.#maxBytes}: raise maxValueBytes, or store less`, {
       key,
     })
   }
@@ -71,7 +71,7 @@ export function secretsOf(options: EncryptionOptions): EncryptionKey[] {
   const { keys } = options
   if (Array.isArray(keys) && keys.every(isRecord)) return options.keys.map(({ key }) => key)
   throw new CacheConfigError(
-    'encryption.keys must be an array of { id, key }: write encryption: [newKey, oldKey] instead',
+    'encryption.keys must be an array of { id, key }: use encryption: [newKey, oldKey] instead',
   )
 }
 
