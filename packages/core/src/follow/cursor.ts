@@ -35,13 +35,17 @@ export interface AgedCursor extends Cursor {
 interface StoredCursor extends Cursor {
   /** The ID of the follower that stored the cursor. */
   readonly by: string
-  /** The shared step counter's value when this cursor's poll began. Missing in cursors written by mtaio 1.1. */
+  /**
+   * The value of the shared counter that detects cache rollbacks, as of the start of this cursor's poll. Missing in
+   * cursors written by mtaio 1.1.
+   */
   readonly step?: number | undefined
 }
 
 /**
- * An in-process copy of a cursor. It becomes invalid if the shared step counter drops below `count`, which means that
- * the cache server has reverted to older data.
+ * An in-process copy of a cursor. `count` is the value of a counter that's kept in the shared cache and only ever
+ * incremented. If that counter drops below `count`, the cache server has reverted to older data, and this copy is
+ * invalid.
  */
 interface RememberedCursor {
   readonly scope: string
@@ -65,8 +69,8 @@ export interface CursorStore {
   /** Passes the cursor to `step`, and stores the one that it returns. */
   advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void>
   /**
-   * Reads the stored cursor, and returns it if another process has stored it. A cursor of this process is kept for
-   * `takeOwn`.
+   * Reads the stored cursor, and returns it only if another process wrote it. If this process wrote it, it's available
+   * from `takeOwn` instead.
    */
   readForeign(scope: string): Promise<AgedCursor | undefined>
   /**
@@ -112,13 +116,14 @@ export class LocalCursorStore implements CursorStore {
 /** A cursor's TTL, in seconds. It's long enough that an expired cursor is unlikely to have been useful. */
 const CURSOR_TTL = 86_400
 /**
- * How long a stored cursor can be renewed instead of replaced, in milliseconds. `idle` applies if the database's log
- * position is unchanged, and `moving` applies if it has advanced with nothing to invalidate. `moving` is shorter
- * because each poll from the old position has to read more of the log.
+ * For how many milliseconds after storing a cursor the follower can just reset its TTL instead of writing a new one.
+ * `idle` applies if the database's log position is unchanged, and `moving` applies if it has advanced with nothing to
+ * invalidate. `moving` is shorter because each poll from the old position has to read more of the log.
  */
 const MAX_RENEWAL = { idle: 60_000, moving: 1000 }
 /**
- * A cursor is replaced instead of renewed if the latest poll exceeded its `took` by more than this many milliseconds.
+ * A stored cursor records how long its poll took. If a later poll is slower by more than this many milliseconds, the
+ * cursor is rewritten instead of just having its TTL reset.
  */
 const MAX_EXTRA_TIME = 50
 
@@ -150,15 +155,15 @@ export class SharedCursorStore implements CursorStore {
   }
 
   /**
-   * Passes the stored cursor to `step`, and stores the next one. An older cursor that overwrites a newer one only
-   * repeats work, so there is no lock. One interleaving would lose changes:
+   * Passes the stored cursor to `step`, and stores the cursor that it returns. No lock is needed, because overwriting a
+   * newer cursor with an older one only repeats work. However, this sequence would lose invalidations:
    *
    * 1. The follower reads the cursor.
-   * 2. Redis restarts from an older backup.
-   * 3. The follower stores its new cursor, so the entries that have come back count as current.
+   * 2. Redis restarts from an older backup, which brings back entries that were already invalidated.
+   * 3. The follower stores its new cursor, so those entries are never invalidated again.
    *
-   * The step counter has then gone backwards, and `step` runs again without a cursor. A transaction would not detect
-   * this case, because it only conflicts with newer records.
+   * To detect this, a counter in the cache is incremented before and after. If the second value isn't higher, `step`
+   * runs again without a cursor. A transaction wouldn't help, because it only conflicts with newer data.
    */
   async advance(scope: string, step: (from: Cursor | undefined) => Promise<Cursor>): Promise<void> {
     const before = await this.#countStep(scope)
@@ -221,9 +226,9 @@ export class SharedCursorStore implements CursorStore {
   }
 
   /**
-   * Increments the step counter and returns it, or `undefined` if the server has no room for a new counter. The
-   * remembered cursor is kept only if the incremented counter is above its `count`. Otherwise the server may have gone
-   * back to older data, and may hold invalidated entries again.
+   * Increments the shared counter that detects cache rollbacks. Returns the new value, or `undefined` if the server is
+   * too full to create the counter. Unless the counter has grown since `#remembered` was saved, that cursor is
+   * discarded, because the server may have reverted to data that includes invalidated entries.
    */
   async #countStep(scope: string): Promise<number | undefined> {
     const count = await this.#cursors.increment(keyOf('steps', scope), 1, { ttl: CURSOR_TTL }).catch(ignoreFull)
@@ -233,22 +238,24 @@ export class SharedCursorStore implements CursorStore {
   }
 
   /**
-   * Renews the stored cursor by resetting its TTL, and returns whether that was done. A renewal needs no step counter:
-   * if the server has gone back to older data meanwhile, it keeps the older cursor, and the next poll begins there.
+   * Resets the stored cursor's TTL to show that this process is still polling, and returns whether it did. This needs
+   * no rollback check, because it doesn't write a position: a server that has reverted to older data keeps its older
+   * cursor, and the next poll starts there.
    */
   async #renew(sighting: Sighting<string>, stored: Cursor, next: Cursor): Promise<boolean> {
     const limit = next.snapshot === stored.snapshot ? MAX_RENEWAL.idle : MAX_RENEWAL.moving
     const extraTime = Math.max(0, next.took - stored.took)
     if (systemClock.now() - this.#storedAt > limit || extraTime > MAX_EXTRA_TIME) return false
-    // Other processes compute their lag as `age + took`. The stored `took` is too low by `extraTime`, so a shorter TTL
-    // adds that time to the age.
+    // Other processes compute their lag as the cursor's age (derived from its remaining TTL) plus `took`. This poll
+    // took `extraTime` longer than the stored `took`, so shorten the TTL to make up the difference.
     return (await sighting.touch(CURSOR_TTL - extraTime / 1000).catch(ignoreFull)) === true
   }
 
   /**
-   * Stores and remembers a cursor, then increments the step counter and returns it.
+   * Writes a cursor to the cache and keeps a copy in memory. Then increments the rollback detection counter, and
+   * returns its new value.
    *
-   * @param step - the value of the step counter when the cursor's step began
+   * @param step - That counter's value before the poll that produced `cursor`.
    */
   async #store(scope: string, cursor: Cursor, step: number | undefined): Promise<number | undefined> {
     const stored: StoredCursor = { ...cursor, by: this.#id, step }
@@ -270,7 +277,8 @@ function agedCursorIn(
   entry: { value: string; ttl: number } | undefined,
 ): (StoredCursor & AgedCursor) | undefined {
   const cursor = entry && parse(dialect, entry.value)
-  // The TTL runs on the server's clock, so the clocks of the processes need not agree.
+  // Derive the age from the remaining TTL, which uses the server's clock and so isn't affected by clock skew between
+  // processes.
   return cursor && { ...cursor, age: Math.max(0, CURSOR_TTL - entry.ttl) * 1000 }
 }
 

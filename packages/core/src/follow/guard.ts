@@ -20,7 +20,7 @@ type Naming = Pick<Dialect, 'tagPrefix' | 'caller'>
 /** Defaults for followers created by a copy of mtaio 1.4, which only supports PostgreSQL and doesn't set `dialect`. */
 const DEFAULT_NAMING: Naming = { tagPrefix: 'pg:', caller: 'followPostgres' }
 
-/** The parts of a follower that the tag guard uses. */
+/** The follower's members that this registry uses to decide whether a tagged entry can be cached or served. */
 export interface Guarded {
   readonly loadLimit: LoadLimit
   /** Missing if the follower was created by a copy of mtaio 1.4 in the same process. */
@@ -35,7 +35,10 @@ export interface Guarded {
 
 /** The handle that a registered follower uses to report its state to the tag guard. */
 export interface GuardHandle {
-  /** While a follower lags, the entries of its tables count as stale in this process. */
+  /**
+   * Reports whether the lag exceeds `maxLag`. While it does, this process treats entries tagged with the follower's
+   * tables as stale.
+   */
   setLagging(isLagging: boolean): void
   /** Removes the follower. Loads tagged with its tables are no longer cached, unless another follower covers them. */
   unregister(): void
@@ -60,8 +63,9 @@ class FollowedTags implements TagGuard, Lag {
   readonly knowsDialects = true
   readonly #caches = new WeakMap<object, FollowedCache>()
   /**
-   * The tags of all tables that any cache has followed, each with the name of the function that starts its follower.
-   * `admits` checks only the tags of these tables, because the application's own tags may look like a follower's.
+   * Maps the tag of every table ever followed in this process to `'followPostgres'` or `'followMysql'`, for error
+   * messages. `admits` looks tags up here instead of matching their prefix, because the application's own tags can also
+   * start with `pg:`.
    */
   readonly #tableTags = new Map<string, string>()
   readonly #lagging = new Set<Registration>()
@@ -110,14 +114,14 @@ class FollowedTags implements TagGuard, Lag {
     const { key, options, found } = request
     const outerLoad = scopes.load
     if (outerLoad) this.#limitedLoads.release(outerLoad)
-    // A load with `force` is never delayed. It either acts as a write, or runs in a database transaction whose
-    // connection the other loads may be waiting for.
+    // Never delay a load with `force: true`. It's either being used to overwrite the entry, or running inside a
+    // database transaction, where it holds a connection that the other loads may be waiting for.
     if (options.force) return load
     for (const each of this.#caches.get(namespace.shared)?.registrations ?? []) {
       const { loadLimit } = each.follower
       if (each.path !== namespace.path || !loadLimit.isActive()) continue
-      // A load that inherits its tags or calls `setTags` has none in its options, so use those of the entry it
-      // replaces.
+      // Tags that come from nested loads or `setTags` aren't known until the loader runs, so also check the tags of the
+      // entry that's being reloaded.
       const replacedTags = (namespace as LoadTarget<unknown, unknown>).replacedTags?.(key, found)
       if (concerns(each, options.tags) || concerns(each, replacedTags)) {
         return this.#limitedLoads.wrap(loadLimit, namespace, request, load as Load<unknown>) as L
@@ -168,7 +172,7 @@ export function installGuard({ tagPrefix, caller }: Naming): void {
 
 /** Registers a follower as responsible for these tables in a namespace. Call `installGuard` first. */
 export function register(namespace: NamespaceName, tables: readonly string[], follower: Guarded): GuardHandle {
-  // The guard may be from the other build of this module, CommonJS or ESM.
+  // Cast instead of using `instanceof`, because the CommonJS and ESM builds share one guard but have separate classes.
   return (scopes.tagGuard as FollowedTags).register(namespace, tables, follower)
 }
 

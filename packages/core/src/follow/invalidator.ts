@@ -15,7 +15,7 @@ import { changedTags } from './tags.js'
 
 export interface InvalidatorDependencies {
   readonly cache: Cache
-  /** The state that all handles of the cache's namespace share. The follower reports its errors there. */
+  /** The internal state of the cache's namespace, which the follower uses to report errors. */
   readonly namespace: ScopedNamespace
   readonly tables: readonly Table[]
   readonly dialect: Dialect
@@ -47,7 +47,7 @@ export class Invalidator {
    * process noticed, it may have built row tags for the old column types, which the change log no longer matches.
    */
   readonly #altered = new Set<string>()
-  /** The time at which polls stopped reaching each earlier server, by the server's id (`Poll.source`). */
+  /** Maps each previously polled server's ID (`Poll.source`) to the time when polls switched away from it. */
   readonly #leftAt = new Map<string, number>()
   #switchReportedAt = -FOREVER
   #announced = { scope: '', at: -FOREVER }
@@ -72,12 +72,12 @@ export class Invalidator {
   }
 
   /**
-   * Polls, invalidates what has changed, and moves the cursor.
+   * Polls the database, invalidates the affected entries, and advances the cursor.
    *
-   * @param comparesCatalog - whether to check the catalog too, for changes that the log lacks, such as `ALTER TABLE`
-   * @param hasReadCursor - whether `cursorOfOther` has just been called. If that read found this process's own cursor
-   *   and the poll finds nothing to invalidate, the step tries to renew that cursor, which takes one write. If `renew`
-   *   declines, the step stores a new cursor as usual
+   * @param comparesCatalog - Whether to also check for schema changes, such as `ALTER TABLE`, which the change log may
+   *   not show.
+   * @param hasReadCursor - Whether `cursorOfOther` has just read the stored cursor. That enables a shortcut: if this
+   *   process wrote the cursor and there's nothing to invalidate, resetting its TTL may be enough.
    */
   async step(comparesCatalog: boolean, hasReadCursor = false): Promise<void> {
     const { cursors } = this.#dependencies
@@ -180,8 +180,9 @@ export class Invalidator {
   #changedTags(table: string, from: Cursor, { changes }: Poll): string[] {
     const { relation = '', fingerprint, problem } = this.catalog.get(table)!
     const isAltered = this.#altered.has(table) || from.fingerprints[table] !== fingerprint
-    // A table with a problem, such as a missing trigger, may have changed at any time, so each poll invalidates all of
-    // it. The guard keeps loads from storing its entries, but `set` still stores them.
+    // A table with a setup problem, such as a missing trigger, can change without being logged, so every poll
+    // invalidates the whole table. Loaded values aren't cached for such a table, but `set` can still create entries
+    // with its tags.
     if (changes === null || isAltered || problem !== undefined) return changedTags(this.#prefix, table, null)
     const keys = changes[relation]
     return keys === undefined ? [] : changedTags(this.#prefix, table, keys)

@@ -83,8 +83,8 @@ export class LoadLimit {
   }
 
   /**
-   * Raises the limit if all of a poll's queries finished on time. Update the lag before calling this, or the released
-   * loads will query the database for entries that are about to become usable again.
+   * Raises the limit if all of a poll's queries finished on time. Update the follower's lag first. Otherwise, the
+   * queued loads that this starts would still see their cached entries as stale, and query the database unnecessarily.
    */
   endPoll(): void {
     if (!this.#wasLate) this.#widen()

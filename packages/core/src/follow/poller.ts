@@ -57,9 +57,9 @@ const CATALOG_INTERVAL = 1000
 const SYNC_PROBE_DELAY = 100
 const PRUNE_INTERVAL = 10_000
 /**
- * If no process has polled for 6 × `maxLag`, the followed entries of a shared cache are expired for all processes. That
- * protects processes which use the cache without a follower, and so cannot know of the lag. The factor is large enough
- * that a brief overload expires nothing.
+ * If no process has polled for this many times `maxLag`, entries tagged with the followed tables are expired in the
+ * shared cache itself. This protects processes that have no follower and so can't detect the lag. The factor is large
+ * enough that a brief overload doesn't expire anything.
  */
 const SHARED_EXPIRY_LAGS = 6
 
@@ -99,7 +99,10 @@ export class Poller implements Guarded {
     this.#pruner = new Pruner(source, PRUNE_INTERVAL, (error) => this.isClosed || namespace.reportError(error))
   }
 
-  /** Resolves after the first poll. If that fails, the failure is reported and followed entries count as stale. */
+  /**
+   * Starts polling, and resolves after the first poll. If that poll fails, the error is reported and entries tagged
+   * with the followed tables are treated as stale.
+   */
   async start(): Promise<void> {
     await this.sync().catch((error: unknown) => this.#failed(error))
     const { namespace, tables } = this.dependencies
@@ -131,9 +134,9 @@ export class Poller implements Guarded {
   }
 
   /**
-   * Notifies the tag guard when the lag crosses `maxLag`, and reports an error when it rises above it. The guard calls
-   * this before every lookup that may load, because a process that was blocked or frozen can receive a request before
-   * its timers fire.
+   * Starts or stops treating the followed tables' entries as stale when the lag crosses `maxLag`, and reports an error
+   * when it starts. This also runs before every lookup that may load, because a process that was blocked or frozen can
+   * receive a request before its timers fire.
    */
   checkLag(): void {
     const isLagging = this.excessLag() > 0
@@ -232,7 +235,10 @@ export class Poller implements Guarded {
     })
   }
 
-  /** Runs `Invalidator.step` with the same arguments. On success, the lag is measured from when the step started. */
+  /**
+   * Polls and invalidates once (see `Invalidator.step`). On success, the cache is up to date as of the start of this
+   * call.
+   */
   async #step(comparesCatalog: boolean, hasReadCursor = false): Promise<void> {
     const began = systemClock.now()
     try {

@@ -2,7 +2,7 @@
 
 /** A position in a database's change log. */
 export interface LogPosition {
-  /** The id of the server and its log. Snapshots with different ids cannot be compared. */
+  /** Identifies the server and its log. Two positions are only comparable if they have the same `source`. */
   readonly source: string
   readonly snapshot: string
 }
@@ -10,16 +10,16 @@ export interface LogPosition {
 /** A poll's result: the changes since the requested position, and the position where the next poll starts. */
 export interface Poll extends LogPosition {
   /**
-   * The keys of the changed rows, such as `author_id=7`, for each changed relation, or `null` if any of its rows may
-   * have changed. `changes` itself is `null` if the changes are not known.
+   * Maps each changed table to its changed rows' column values, such as `author_id=7`, or to `null` if any row may have
+   * changed. The whole field is `null` if the database can't tell what changed.
    */
   readonly changes: Readonly<Record<string, readonly string[] | null>> | null
 }
 
 export interface TableState {
   /**
-   * The table's key in `Poll.changes`, or `undefined` if the table doesn't exist. Followers with the same set of
-   * relations share a cursor.
+   * The table's key in `Poll.changes`, or `undefined` if the table doesn't exist. Followers share their stored log
+   * position only if these keys match for all their tables.
    */
   readonly relation: string | undefined
   /** A digest of the table's definition. When it changes, as with `ALTER TABLE`, all entries of the table are invalidated. */
@@ -61,7 +61,10 @@ export interface Dialect<State extends TableState = TableState> {
   /** The name of the option that provides database access (`query` or `connect`), for error messages. */
   readonly serverOption: string
   readonly lagCode: string
-  /** The start of all tags: two letters and a colon. Shared caches store it, so it must never change. */
+  /**
+   * The prefix of this database's tags: two letters and a colon, such as `pg:`. Existing entries in shared caches use
+   * it, so it must never change.
+   */
   readonly tagPrefix: string
   /** The namespace in which a shared cache keeps the cursors. It must never change, or stored cursors are lost. */
   readonly cursorNamespace: string

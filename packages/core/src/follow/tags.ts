@@ -28,9 +28,9 @@ export function rowTags(prefix: string, table: string, keys: readonly string[]):
 }
 
 /**
- * Returns the tags that a change of a table invalidates.
+ * Returns the tags to invalidate when a table changes.
  *
- * @param keys - the keys of the changed rows, or `null` for all rows
+ * @param keys - The changed rows' column values, such as `id=7`, or `null` if any row may have changed.
  */
 export function changedTags(prefix: string, table: string, keys: readonly string[] | null): string[] {
   return [tableTag(prefix, table), ...(keys ?? ['*']).map((key) => keyTag(prefix, table, key))]

@@ -76,8 +76,9 @@ export class Layout {
 }
 
 /**
- * Hashes the parts of a table's definition that affect how its events are interpreted. Stored cursors depend on this
- * hash, so rewording a `problem` message in `definition.ts` makes releases disagree about the affected table.
+ * Hashes the parts of a table's definition that affect how its events are parsed. Processes that share a cache compare
+ * these hashes to detect schema changes. Don't reword the `problem` messages in `definition.ts`: they're hashed too, so
+ * another mtaio version would see a schema change.
  */
 export function digestOf({ sql, columns, problem }: Definition): string {
   return hashOf(JSON.stringify([sql, columns, problem?.message]))
@@ -147,8 +148,8 @@ function followTable({ name, columns }: Table, watched: Watched): MysqlTable {
     ...columns.map((column) => followColumn(name, watched, column)),
   ]
   return {
-    // Include the columns, because a follower only extracts values for its own columns and so can't share a cursor with
-    // one that tracks others.
+    // Followers with the same `relation` values can poll on each other's behalf. Include the columns, because a
+    // follower only extracts values for the columns that it tracks.
     relation: JSON.stringify([watched.database, watched.name, ...[...columns].sort()]),
     fingerprint: hashOf([...lineage].map(({ digest }) => digest).join()),
     problem: problems.find((problem) => problem !== undefined),

@@ -1,22 +1,23 @@
 /**
- * Decides how far MariaDB's binary log is visible to queries.
+ * Determines which commits in MariaDB's binary log are visible to queries, and so how far the follower's cursor (its
+ * saved log position) can advance.
  *
- * MariaDB reports a *snapshot position* (see `endOfLog`), and as a rule all commits before it are visible. In the cases
- * below it is ahead of them. A *rotation* begins a new file of the log. A *checkpoint* is an event that names a file,
- * and proves that the commits of all earlier files are finished.
+ * Normally, all commits before MariaDB's *snapshot position* (`binlog_snapshot_position`) are visible. The table lists
+ * the exceptions. A *rotation* starts a new log file. A *checkpoint* event names a file, and proves that all commits in
+ * earlier files have finished.
  *
- * | the snapshot position                       | so the cursor                              | see                  |
- * | ------------------------------------------- | ------------------------------------------ | -------------------- |
- * | has an old file's offset, beyond the log    | stays                                      | `#endAfter`          |
- * | may have an old file's offset, in the log   | stays                                      | `#mayBeOldOffset`    |
- * | was moved by a rotation                     | stays until a checkpoint or a transaction  | `#nextBookmark`      |
- * | is in a new file, and the follower is new   | stays until that file's checkpoint         | `#nextBookmark`      |
- * | was moved past an unfinished `XA COMMIT`    | stays while the id is listed as prepared   | `#hasUnfinishedXa`   |
- * | was moved by a checkpoint                   | stops before that file's transactions      | `#firstOvertaken`    |
- * | was moved past a one-phase commit           | follows two seconds later                  | `#postpone`          |
+ * | If the snapshot position                        | Then the cursor                          | See                |
+ * | ----------------------------------------------- | ---------------------------------------- | ------------------ |
+ * | Uses the previous file's offset, past the end   | Doesn't advance                          | `#endAfter`        |
+ * | May use such an offset, within the new file     | Doesn't advance                          | `#mayBeOldOffset`  |
+ * | Was advanced by a rotation                      | Waits for a checkpoint or a transaction  | `#nextBookmark`    |
+ * | Is in a new file when the follower starts       | Waits for that file's checkpoint         | `#nextBookmark`    |
+ * | Is past an unfinished `XA COMMIT`               | Waits while `XA RECOVER` lists it        | `#hasUnfinishedXa` |
+ * | Was advanced by a checkpoint                    | Stops before that file's transactions    | `#firstOvertaken`  |
+ * | Is past a one-phase commit                      | Advances two seconds later               | `#postpone`        |
  *
- * No single rule replaces these: a fixed delay fails if a commit waits longer, a marker row would make the follower
- * write, and locking reads can block writers.
+ * Simpler approaches don't work: a commit can outlast any fixed delay, a sentinel row would require write access, and
+ * locking reads can block writers.
  */
 import { systemClock } from '../async/clock.js'
 import { FIRST_OFFSET } from './binlog/events.js'
@@ -47,8 +48,8 @@ export class MariaDbVisibility implements Visibility {
   ) {}
 
   /**
-   * Returns the end of the log, or the start of its file if that file may be new. Only the first events of a file show
-   * whether commits of the previous file are unfinished.
+   * Returns the end of the log, or the start of the current file if that file may have just been created. Commits in
+   * the previous file may then be unfinished, which only the new file's first events reveal.
    */
   async startingPositions(): Promise<Position[]> {
     const { end, isSnapshotPosition } = await this.#endAfter(undefined)
@@ -59,7 +60,8 @@ export class MariaDbVisibility implements Visibility {
     const checkpointedFile = earlier?.checkpointedFile
     const { end, isSnapshotPosition } = await this.#endAfter(from.position)
     const visibleUpTo = async (reader: LogReader): Promise<Bookmark> => {
-      // The log is shorter than it was, so it was reset. Another process may have moved the cursor into the new log.
+      // If the postponed position is past the end of the log, the log must have been reset, so discard that position.
+      // Reading can still succeed after a reset, because another process may have stored a cursor for the new log.
       if (this.#postponed && compare(this.#postponed.next.position, reader.position) > 0) this.forget()
       const isTrusted = isSnapshotPosition && !this.#mayBeOldOffset(end, reader, checkpointedFile)
       const next = isTrusted ? await this.#nextBookmark(from, reader) : from
@@ -73,10 +75,10 @@ export class MariaDbVisibility implements Visibility {
   }
 
   /**
-   * Returns how far to read, which is usually the snapshot position. If a commit finishes after a rotation, MariaDB
-   * reports a wrong snapshot position: the name of the new file with the commit's offset in the old file. If that lies
-   * beyond the written log, this returns the end of the written log instead, which says nothing about which commits are
-   * visible.
+   * Returns how far to read, which is usually MariaDB's `binlog_snapshot_position`. If a commit finishes after a log
+   * rotation, that position wrongly combines the new file's name with an offset in the old file. If it's past the end
+   * of the new file, this returns the file's actual end, with `isSnapshotPosition: false` because earlier commits may
+   * not be visible yet.
    */
   async #endAfter(from: Position | undefined): Promise<{ end: Position; isSnapshotPosition: boolean }> {
     const end = await endOfLog(this.control, this.server)
@@ -86,11 +88,14 @@ export class MariaDbVisibility implements Visibility {
   }
 
   /**
-   * Whether `end` may be an offset of the previous file that `#endAfter` could not detect, because an unfinished commit
-   * has since made the new file that long. Such an offset usually lies inside an event, so the reader stops beyond it.
-   * If an event happens to end there, the offset is suspect only if a transaction of an earlier file may end there too.
+   * Whether MariaDB may have reported `end` with the new log file's name but an offset from the previous file.
+   * `#endAfter` only catches this while the new file is shorter than the offset.
    *
-   * @param checkpointedFile - as known before the server was asked. No offset is old after the new file's checkpoint
+   * A wrong offset usually falls inside an event, so the reader overshoots it. If the reader stops exactly there, the
+   * offset is only suspect if a transaction in an earlier file may have ended at the same offset.
+   *
+   * @param checkpointedFile - The file named by the last checkpoint event read before `end` was queried. If it's the
+   *   new file, all commits in earlier files had finished, so the offset is correct.
    */
   #mayBeOldOffset(end: Position, reader: LogReader, checkpointedFile: string | undefined): boolean {
     if (compare(reader.position, end) !== 0) return true
@@ -106,7 +111,8 @@ export class MariaDbVisibility implements Visibility {
   async #nextBookmark(from: Bookmark, reader: LogReader): Promise<Bookmark> {
     const { position, isRotating, checkpointedFile = position.file } = reader
     if (isRotating || (await this.#hasUnfinishedXa(reader))) return from
-    // A new follower has not read the previous file, so `#mayBeOldOffset` cannot recognize that file's offsets.
+    // A follower that has just started hasn't read the previous log file, so it can't tell if MariaDB reported an
+    // offset from that file. Wait for the current file's checkpoint event, which rules that out.
     if (!from.isSettled && checkpointedFile !== position.file) return from
     return { position: this.#firstOvertaken(reader) ?? position, isSettled: true }
   }
@@ -119,19 +125,18 @@ export class MariaDbVisibility implements Visibility {
   }
 
   /**
-   * Returns the first transaction of the current file that the cursor has not passed, if a checkpoint follows the last
-   * transaction. A checkpoint moves the snapshot position past unfinished commits, but proves only that the commits
-   * of earlier files are finished. So the transactions of its own file, which it has *overtaken*, wait for the next
-   * commit.
+   * If a checkpoint event follows the last transaction, returns where the cursor must stop: at the current file's first
+   * transaction that it hasn't passed yet. Writing a checkpoint advances MariaDB's snapshot position even past
+   * unfinished commits in the same file, so those aren't known to be visible until the next commit.
    */
   #firstOvertaken({ endsInCheckpoint, starts, position }: LogReader): Position | undefined {
     return endsInCheckpoint ? starts.find(({ file }) => file === position.file) : undefined
   }
 
   /**
-   * Lets the cursor move only to a bookmark that was read at least `ONE_PHASE_WAIT` ago. A transaction commits in one
-   * phase if it has used an engine without two-phase commit, such as Aria. MariaDB then moves the snapshot position
-   * before InnoDB commits, and the follower's privileges do not let it see when InnoDB is done.
+   * Delays the cursor's advance by `ONE_PHASE_WAIT`, to give a one-phase commit time to become visible. A transaction
+   * commits in one phase if it used an engine without two-phase commit, such as Aria. MariaDB then advances its
+   * snapshot position before InnoDB commits, and the follower lacks the privileges to see when InnoDB is done.
    *
    * @see `commit_one_phase_2` in MariaDB's `sql/handler.cc`
    */

@@ -34,7 +34,7 @@ import { type Cascade, cascadesOf, type Layout, type Watched, withDescendants } 
 import { keyOfCell, unknownKey } from './spelling.js'
 import { effectOf } from './statements.js'
 
-/** The reader tells this observer which tables may no longer match their definitions in the layout. */
+/** Is notified when the binary log suggests that a table's definition may have changed. */
 export interface SchemaObserver {
   mayBeAltered(table: Watched): void
   /** Reports the numeric ID that the binary log currently uses for the table. */
@@ -42,8 +42,8 @@ export interface SchemaObserver {
 }
 
 /**
- * The reader keeps the start positions of at least this many of the latest transactions. If MySQL counts more
- * unfinished commits than there are positions, the cursor stays where it is.
+ * The minimum number of recent transaction start positions to keep. When MySQL reports N unfinished commits, the next
+ * poll starts N transactions back. If fewer positions are known, the cursor doesn't advance.
  */
 const KEPT_STARTS = 10_000
 /** The limit on remembered table maps. Rows events come soon after their table map, so older maps can be dropped. */
@@ -65,15 +65,19 @@ export class LogReader {
   /** The start positions of the most recent transactions since `from`, whichever tables they changed. */
   starts: Position[] = []
   /**
-   * Whether MariaDB's latest checkpoint names an earlier file than its own, and no transaction has followed it. Commits
-   * of the earlier file may then be unfinished. `mariadb-visibility.ts` explains rotations and checkpoints.
+   * Whether MariaDB has switched to a new log file while commits in an earlier one may still be unfinished. It's set by
+   * a checkpoint event that names an earlier file, and cleared by the next transaction or by a checkpoint for the
+   * current file.
    */
   isRotating = false
-  /** The file that MariaDB's latest checkpoint names. All commits of earlier files are finished. */
+  /**
+   * The log file named by MariaDB's latest checkpoint event, which guarantees that all commits in earlier files have
+   * finished.
+   */
   checkpointedFile: string | undefined
   /**
-   * The positions of the latest rotations and checkpoints since `from`. Each transaction ends at one of these
-   * positions, or at the start of the next transaction.
+   * The positions of recent log rotation and checkpoint events. Together with `starts`, these are the positions where a
+   * transaction can have ended.
    */
   rotationsAndCheckpoints: Position[] = []
   /** Whether MariaDB has written a checkpoint since the latest transaction. */
@@ -84,12 +88,18 @@ export class LogReader {
    * or moves backward, or if the log file was replaced.
    */
   isLost = false
-  /** The start of the transaction that is being read, or of its latest event that was not understood. */
+  /**
+   * The position under which changes are recorded: the start of the current transaction, or of the latest unrecognized
+   * event if that came later.
+   */
   #transaction: Position
   #hasChecksums = false
   /** The ids of the XA transactions that were committed since `from`. */
   readonly #xids = new Changes<'committed'>()
-  /** The table maps of the current transaction by their ids, with `null` for a table whose rows need not be read. */
+  /**
+   * Maps each table ID in the current transaction to its table and column sizes, or to `null` if its rows can be
+   * skipped.
+   */
   readonly #maps = new Map<number, { table: Watched; shape: Shape | undefined } | null>()
 
   constructor(
@@ -110,7 +120,10 @@ export class LogReader {
     return this.position.createdAt !== undefined && compare(this.position, end) >= 0
   }
 
-  /** Whether a change since `from` was committed in one phase. Its transaction ends in the statement `COMMIT` instead of an XID. */
+  /**
+   * Whether a transaction after the `from` position changed a watched table without using two-phase commit. In the log,
+   * such a transaction ends with a `COMMIT` statement instead of an XID event.
+   */
   hasOnePhaseCommit(): boolean {
     return this.#lastOnePhaseCommit !== undefined && compare(this.#lastOnePhaseCommit, this.from) >= 0
   }
@@ -124,7 +137,10 @@ export class LogReader {
     this.#xids.forgetBefore(from)
   }
 
-  /** Returns the ids in each `XA COMMIT` since `from`, `null` if they are not all known, or `undefined` if there was none. */
+  /**
+   * Returns the IDs of the XA transactions committed after the `from` position, `null` if some IDs are unknown, or
+   * `undefined` if there were no such commits.
+   */
   committedXids(): string[] | null | undefined {
     return this.#xids.of('committed')
   }
@@ -177,9 +193,9 @@ export class LogReader {
   }
 
   /**
-   * Counts an event that is not understood as a change of all tables, at the event's own position. The event may begin
-   * a transaction or stand alone, so the cursor must not pass it together with the previous transaction. It may also be
-   * inside a transaction, where the cursor must not stop, so it is not added to `starts`.
+   * Treats an unrecognized event as a change to every table. The event may not belong to the previous transaction, so
+   * the change is recorded at its own position, to avoid being discarded with that transaction. That position isn't
+   * added to `starts`, because it could also be in the middle of a transaction, where reading can't resume.
    */
   #takeUnknown(): void {
     this.#transaction = this.position
@@ -295,8 +311,9 @@ function keysOf({ followed }: Watched, rows: readonly Row[]): string[] {
 }
 
 /**
- * Returns the keys of the child rows that are deleted with `parents`. Those rows have their parents' values in the
- * foreign key, and may have any value in their other columns.
+ * Returns the row keys, such as `author_id=7`, to invalidate when deleting `parents` cascades to a child table. The
+ * child rows aren't logged, so their foreign key values are taken from the parents, and their other columns are treated
+ * as unknown.
  */
 function keysOfChildren({ child, placesInParent }: Cascade, parents: readonly Row[]): string[] {
   return [...child.followed.values()].flatMap((column) => {

@@ -62,7 +62,10 @@ export class Schema implements SchemaObserver {
     for (const table of this.#layout?.watched ?? []) if (table.problem) this.mayBeAltered(table)
   }
 
-  /** Returns the current layout, which is the same object as before unless a table has changed. */
+  /**
+   * Rereads the table definitions that may be outdated. Returns the same `Layout` object as before unless one has
+   * changed.
+   */
   async refresh(): Promise<Layout> {
     if (this.#layout !== undefined && this.#doubted.size + this.#altered.size === 0) return this.#layout
     const definitions = new Map<string, Definition>()

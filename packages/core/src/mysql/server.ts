@@ -11,7 +11,10 @@ export interface Identity {
    */
   readonly source: string
   readonly isMariaDb: boolean
-  /** The statement that shows the end of the log and its filters. */
+  /**
+   * The `SHOW` statement that reports the binary log's current position and database filters. Its syntax depends on the
+   * server version.
+   */
   readonly showLog: string
   /** The connection's default database; empty if it has none. */
   readonly database: string
@@ -139,8 +142,7 @@ export function explainDenial(error: unknown, { account }: Identity): unknown {
  * Returns a log position that comes after every commit that's visible to queries.
  *
  * On MariaDB, all commits before that position are normally visible too, because it updates `binlog_snapshot_position`
- * under its commit lock. `MariaDbVisibility` handles the exceptions: log rotations, their checkpoints, and one-phase
- * commits all advance the position immediately. See `endOfFile` and `preparedXids` for two more.
+ * under its commit lock. `mariadb-visibility.ts` lists and handles the exceptions.
  *
  * @see `trx_group_commit_leader` in MariaDB's `sql/log.cc`
  */
@@ -159,10 +161,11 @@ export async function endOfFile(connection: Queryable, { showLog }: Identity): P
 }
 
 /**
- * Returns the ids of the XA transactions that are prepared and not finished. MariaDB moves its position past an `XA COMMIT` before
- * InnoDB commits it, and lists it here until then.
+ * Returns the IDs of XA transactions that are prepared but unfinished. MariaDB advances its reported log position past
+ * an `XA COMMIT` before InnoDB commits it, so this list shows which of those commits aren't visible yet.
  *
- * @see `commit_one_phase_2` in MariaDB's `sql/handler.cc` and `binlog_commit_by_xid` in `sql/log.cc`, which log without an ordered commit
+ * @see `commit_one_phase_2` in MariaDB's `sql/handler.cc` and `binlog_commit_by_xid` in `sql/log.cc`, which log without
+ *   an ordered commit
  */
 export async function preparedXids(connection: Queryable): Promise<string[]> {
   return (await connection.query('xa recover')).map(([_format, _globalLength, _branchLength, xid = '']) => xid)

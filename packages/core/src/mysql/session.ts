@@ -88,8 +88,9 @@ export class Session {
     // already cached.
     const from = since?.source === source ? bookmarkOf(since.snapshot) : undefined
     const continued = from && (await this.#read(from))
-    // Try twice, because a new starting position can become invalid immediately. MariaDB's snapshot position moves
-    // backward if a checkpoint advanced it past an unfinished commit that then finishes.
+    // If reading couldn't resume, pick a new starting position. Try twice, because MariaDB's reported end of the log
+    // can move backward, to before the position just picked. That happens when a commit finishes after a later
+    // checkpoint event was logged.
     const reading = continued ?? (await this.#findPlace()) ?? (await this.#findPlace())
     if (reading === undefined) throw new Error('the server does not send the end of its binary log')
     const { reader, next } = reading
@@ -138,8 +139,9 @@ export class Session {
   }
 
   /**
-   * Whether the reader's position lies within the written log. If MariaDB has reported an offset of the previous file,
-   * a new follower may have begun in the middle of a row, whose bytes, read as an event, can lead to any position.
+   * Checks that the reader's position isn't past the actual end of the log. MariaDB can report a wrong offset just
+   * after a log rotation. A follower that starts there may parse row data as an event header, and end up at an
+   * arbitrary position.
    */
   async #isWritten(position: Position, end: Position): Promise<boolean> {
     return compare(position, end) <= 0 || compare(position, await endOfFile(this.control, this.server)) <= 0

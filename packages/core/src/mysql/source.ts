@@ -136,9 +136,9 @@ export class BinlogSource implements Source<MysqlTable> {
       connection = await this.#open()
       if ((await identify(connection)).source !== session.server.source) this.#outdated = session
     } catch (error) {
-      // If the server refuses the login, it may be a new one that already serves the loads, so drop the session.
-      // Without a session, probes end and `#backOff` paces the logins. If the server is full or down, keep the session:
-      // that server accepts no new connection, and a lagging follower would only cause more loads.
+      // A rejected login may mean that the address now points to a different server, so drop the session and let polls
+      // reconnect with backoff. If the server is only down or out of connections, keep the session: reconnecting would
+      // fail, and the resulting lag would send even more queries to the database.
       const isFull = isServerError(error, 'ER_CON_COUNT_ERROR', 'ER_TOO_MANY_USER_CONNECTIONS', 'ER_USER_LIMIT_REACHED')
       if (isRefusal(error) && !isFull) this.#outdated = session
     }

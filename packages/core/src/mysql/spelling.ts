@@ -69,7 +69,7 @@ export function keysOfValue(table: string, { name, speller }: FollowedColumn, va
   return spelled === null ? null : [valueKey(name, spelled), unknownKey(name)]
 }
 
-/** Returns the key that a changed row with this cell invalidates. */
+/** Returns the row key, such as `id=7`, for a column value read from the binary log. */
 export function keyOfCell({ name, speller }: FollowedColumn, cell: Cell): string {
   if (cell === null) return nullKey(name)
   const spelled = cell === undefined || cell.length > MAX_CELL_BYTES ? null : speller.ofBytes(cell)
@@ -131,7 +131,8 @@ function binarySpeller(expected: string, digitsOf: (value: unknown) => string | 
  */
 function enumSpeller(type: string): Speller {
   const labels = ['', ...[...type.matchAll(/'((?:[^']|'')*)'/g)].map(([, label = '']) => label)]
-  // `SHOW COLUMNS` escapes some characters, and prints a question mark for others.
+  // Only trust labels without quotes, backslashes, or question marks, because `SHOW COLUMNS` escapes some characters
+  // and replaces others with `?`.
   const certain = new Set(labels.filter((label) => !/['\\?]/.test(label)))
   const spell = (label: string | undefined): string | null =>
     label !== undefined && certain.has(label) ? label.toLowerCase() : null
@@ -153,7 +154,7 @@ const DATE_SPELLER: Speller = {
   ofBytes(bytes) {
     // The day has the lowest five bits, the month the next four, and the year the rest.
     const packed = new Bytes(bytes).integer(bytes.length)
-    // In a column that is NOT NULL, `IS NULL` also finds the date 0000-00-00.
+    // Treat 0000-00-00 as an unknown value, because in a NOT NULL column, it also matches `IS NULL`.
     return packed === 0 ? null : `${packed >> 9}-${(packed >> 5) & 0b1111}-${packed & 0b11111}`
   },
 }

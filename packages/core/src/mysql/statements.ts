@@ -45,7 +45,8 @@ export function effectOf<Table extends TableName>(
   if (sql.startsWith('xa commit')) return { tables: [...tables], mayAlter: false, xid: xidIn(sql) }
 
   const words = new Set(wordsOf(sql))
-  // The statement is in the character set of its connection, so only ASCII can be compared.
+  // The statement's character set is unknown, so non-ASCII names can't be compared. Assume that any non-ASCII text
+  // mentions all of them.
   const hasOtherLetters = NOT_ASCII.test(statement)
   const mentions = (name: string): boolean =>
     NOT_ASCII.test(name) ? hasOtherLetters : wordsOf(name.toLowerCase()).every((word) => words.has(word))
@@ -53,7 +54,8 @@ export function effectOf<Table extends TableName>(
   const near = all.filter((table) => table.database === database || mentions(table.database))
   if (DDL.test(sql) && !FAR_REACHING.test(sql))
     return { tables: near.filter(({ name }) => mentions(name)), mayAlter: true }
-  // Hosted services write heartbeats as statements into a database of their own, which must not empty the cache.
+  // Assume that every table changed, unless the statement neither uses nor mentions their databases. Hosted services
+  // regularly log heartbeat statements in a separate database, and those must not empty the cache.
   return { tables: near.length > 0 ? all : [], mayAlter: !DML.test(sql) }
 }
 

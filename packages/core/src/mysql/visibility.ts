@@ -32,7 +32,7 @@ export interface Visibility {
    * @param earlier - the reader of the previous poll, if its stream is still open
    */
   findEnd(from: Bookmark, earlier: LogReader | undefined): Promise<LogEnd>
-  /** Forgets all positions, because the follower has lost its place in the log. */
+  /** Discards any saved log positions. Called when reading can't resume, for example because the log was purged. */
   forget?(): void
 }
 
@@ -50,9 +50,10 @@ export class MysqlVisibility implements Visibility {
   ) {}
 
   /**
-   * Returns the end of the log, with the start of the current file as a fallback. If in-flight commits don't finish
-   * soon, the follower reads the whole file to find their rows. If the file is too large for that, `isSettled` stays
-   * false. The same happens on a replica that's applying a long `ALTER TABLE`, which looks like an unfinished commit.
+   * Returns the end of the log, with the start of the current file as a fallback: if in-flight commits don't finish
+   * soon, the follower reads the whole file to find their rows. If the file is too large for that, every poll
+   * invalidates all tables until those commits finish. The same happens on a replica that's applying a long
+   * `ALTER TABLE`, which looks like an unfinished commit.
    */
   async startingPositions(): Promise<Position[]> {
     const end = await endOfLog(this.control, this.server)

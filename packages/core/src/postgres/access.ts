@@ -36,7 +36,7 @@ export function withAccess<Tables extends FollowedTables>(
   const sync = async (): Promise<void> => {
     await Promise.all([follower.sync(), ...access.onSync.map((step) => step())])
   }
-  // A function keeps the cache out of the output of `console.log(follower)`.
+  // Wrap `access` in a function so that `console.log(follower)` doesn't print the whole cache.
   return Object.assign({ ...follower, sync }, { [ACCESS]: () => access })
 }
 

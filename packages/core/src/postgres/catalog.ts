@@ -49,7 +49,7 @@ function problemOf(table: Table, description: Description): Error | undefined {
   const refused = (why: string): Error => new CacheConfigError(`${quoted(table.name)} ${why}`)
   if (!FOLLOWED_KINDS.includes(kind))
     return refused('is not a table or materialized view: follow the tables that it reads')
-  // A statement on the parent fires only the parent's triggers.
+  // Reject partitions and child tables, because a write through the parent table doesn't fire their statement triggers.
   if (parent !== null) return refused(`is part of ${parent}: follow that table`)
   for (const column of table.columns) {
     if (!Object.hasOwn(columns, column)) return refused(`has no column ${quoted(column)}: correct the tables option`)

@@ -15,9 +15,15 @@ export const BACKEND_SQL = "pg_catalog.concat_ws(' ', pg_catalog.pg_backend_pid(
 export const CAN_IDENTIFY_BACKEND_SQL = `has_function_privilege('pg_catalog.pg_backend_pid()', 'execute')
   and has_function_privilege('pg_catalog.pg_conf_load_time()', 'execute')`
 
-/** A single commit shouldn't pause snapshot checks, so it takes this many consecutive misses. */
+/**
+ * The check for an unchanged snapshot is paused after it fails this many times in a row, so a single commit doesn't
+ * pause it.
+ */
 const MAX_MISSES = 2
-/** How many polls go without a snapshot check after a pool has switched between backends. */
+/**
+ * The number of idle polls for which the check is paused if it fails even though nothing committed. That happens when a
+ * pool runs each poll on a different connection.
+ */
 const PAUSE_AFTER_SWITCH = 20
 
 /**
@@ -30,7 +36,11 @@ export function isUnchangedSql(parameter: string): string {
     and pg_catalog.statement_timestamp() <= pg_catalog.now() + interval '1s'`
 }
 
-/** Returns the validator of `previous`, or `undefined` if a poll from `since` could find changes that predate it. */
+/**
+ * Returns the string that the server compares with its current state, like an ETag, to tell if anything has committed
+ * since the `previous` poll. Returns `undefined` if that poll's backend is unknown, or if the new poll doesn't start
+ * where it ended.
+ */
 export function validatorOf(
   previous: (LogPosition & { readonly backend?: string | null }) | undefined,
   since: LogPosition | undefined,
@@ -39,7 +49,10 @@ export function validatorOf(
   return `${previous.snapshot} ${previous.backend}`
 }
 
-/** Pauses snapshot checks while they keep missing, because a miss only adds to the cost of a poll. */
+/**
+ * Pauses the check for an unchanged snapshot while it keeps failing, because the full poll then runs anyway and the
+ * check is pure overhead.
+ */
 export class SnapshotBackoff {
   #misses = 0
   /** How many more polls must find no commit before snapshot checks resume. */

@@ -9,8 +9,8 @@ import type { Poll, Queries } from './queries.js'
 
 export class TriggerSource implements Source<TableState> {
   /**
-   * The latest catalog, with the poll that preceded its last check. `digest` joins the server's id and the catalog's
-   * hash, if that hash was taken.
+   * The cached table definitions, and the poll at which they were last checked. `digest`, if set, combines the server's
+   * ID with a hash of the definitions.
    */
   #known: { catalog: Catalog; digest: string | undefined; poll: Poll } | undefined
 
@@ -30,7 +30,8 @@ export class TriggerSource implements Source<TableState> {
     // standby, whose snapshot does not show each commit.
     const isIdle = poll.source === known?.poll.source && poll.snapshot === known.poll.snapshot && !poll.isStandby
     if (known !== undefined && (isIdle || !isDue)) return known.catalog
-    // The digest is taken first, so a change between the two queries shows in the next digest.
+    // Query the hash before the definitions, so that a schema change between the two queries is detected by the next
+    // check.
     const digest = known && poll.revision !== undefined ? `${poll.source} ${await queries.catalogDigest()}` : undefined
     const isSame = digest !== undefined && digest === known?.digest
     this.#known = { catalog: isSame ? known.catalog : catalogOf(tables, await queries.describe()), digest, poll }

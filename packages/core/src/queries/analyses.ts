@@ -19,8 +19,8 @@ import type { Statement } from './shape.js'
 import { always, type ShapeVerdict, unknown, type VerdictByRole, verdictsOn } from './verdict.js'
 
 /**
- * The number of query shapes to remember. Those that weren't used recently are evicted, and analyzed again if they
- * reappear.
+ * The number of analysis results to remember, one per distinct query (ignoring its values). Those that weren't used
+ * recently are evicted, and the query is analyzed again if it reappears.
  */
 const MAX_VERDICTS = 10_000
 const MAX_WAITING = 100
@@ -31,8 +31,8 @@ const MAX_WAITING = 100
 const MAX_BURST = 500
 const ANALYSES_PER_SECOND = 5
 /**
- * After this many analyses, a query shape is only analyzed once it repeats. An analysis costs as much as several
- * queries, and some applications never send the same shape twice.
+ * After this many analyses, a query is only analyzed once its SQL (ignoring values) has been seen twice. An analysis
+ * costs as much as several queries, and some applications never repeat their SQL.
  */
 const ANALYSES_AT_FIRST_SIGHT = 200
 /**
@@ -41,8 +41,8 @@ const ANALYSES_AT_FIRST_SIGHT = 200
  */
 const RETRY_AFTER = 10_000
 /**
- * Milliseconds before retrying an analysis that saw a different catalog version, which leaves time for the next catalog
- * check.
+ * Milliseconds before retrying an analysis that ran against a different database schema than this process last saw. The
+ * delay gives the follower time to detect the schema change.
  */
 const RETRY_AFTER_CHANGE = 1000
 
@@ -74,7 +74,10 @@ export class Analyses {
     private readonly problems: Problems,
   ) {}
 
-  /** Returns whether a statement is known to be cacheable, or `undefined` if `request` would start an analysis. */
+  /**
+   * Returns what's already known about whether a statement is cacheable, without starting an analysis. Returns
+   * `undefined` if one is needed and can start now.
+   */
   known(catalog: CatalogSnapshot, { shape, isRepeated }: Statement, { path, role }: Reader): ShapeVerdict | undefined {
     const [verdicts, key] = [this.#verdictsOf(catalog), shape + path]
     const remembered = verdicts.get(key)
@@ -87,7 +90,9 @@ export class Analyses {
     return remembered?.verdictFor(role) ?? NOT_ANALYSED
   }
 
-  /** Returns the current caching verdict for a statement, and starts a background analysis if one is due. */
+  /**
+   * Returns what's known so far about whether a statement is cacheable, and starts a background analysis if one is due.
+   */
   request(catalog: CatalogSnapshot, statement: Statement, reader: Reader): ShapeVerdict {
     const known = this.known(catalog, statement, reader)
     if (known !== undefined) return known
@@ -113,8 +118,8 @@ export class Analyses {
     const answer = await analyse(this.queries, sample, path).catch(() => undefined)
     if (answer !== undefined && !('failure' in answer)) {
       if (answer.definitions && answer.definitions !== catalog.hash) {
-        // Request a catalog check. SELECTs outside `cached` don't trigger one, so this analysis would otherwise be
-        // retried forever.
+        // The database's catalog has changed, so prompt the follower to reread it. If all SELECTs run outside `cached`,
+        // nothing else would, and this analysis would be retried forever.
         this.follower.noteSelect()
         return { verdictFor: always(NOT_ANALYSED), expiresAt: systemClock.now() + RETRY_AFTER_CHANGE }
       }

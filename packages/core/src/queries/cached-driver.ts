@@ -187,7 +187,8 @@ export function cachedDriver<Pg extends PgModule>(pg: Pg, options: CachedDriverO
     clientClassOf(driver, (each) => {
       if (ssl === undefined && each.ssl !== undefined) {
         ssl = each.ssl
-        // `sync()` may have opened the connection before the pool made its first client.
+        // Reconnect with TLS, because `sync()` may have opened the polling connection before the pool's `ssl` setting
+        // was known.
         connection.renew()
       }
       return handlerOf(each)

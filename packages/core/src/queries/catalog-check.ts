@@ -13,7 +13,7 @@ import { checkAnalysis, checkFunctions } from './setup-checks.js'
 
 /** One version of PostgreSQL's catalog. Each version is a new object, so versions can be compared by identity. */
 export interface CatalogSnapshot {
-  /** The tag of all results that were read with this version. */
+  /** The cache tag attached to every query result that's cached under this catalog version. */
   readonly tag: string
   /** The catalog hash that `mtaio.definitions()` returned. */
   readonly hash: string
@@ -29,8 +29,8 @@ export interface CheckAnswer {
   readonly server: string
   readonly role: string
   /**
-   * The polling connection's settings. They reveal configuration reloads, which a connection that only serves cache
-   * hits wouldn't notice.
+   * The server settings that can affect results, as seen by the polling connection. This detects configuration reloads,
+   * which a pool connection wouldn't notice while all its queries are cache hits.
    */
   readonly settings: string
   /** The transaction snapshot. If it's unchanged, nothing has committed, so the catalog can't have changed. */
@@ -99,8 +99,9 @@ export class CatalogCheck {
     const isNew = tag !== this.latest?.tag
     if (isNew || this.#previous === undefined) await checkAnalysis(this.queries)
     if (isNew) {
-      // Delete the previous version's results, because that version can return if a new table is dropped again, and its
-      // last results may have come from that table. If the delete fails, the cache reports and retries it.
+      // Delete the previous catalog version's results, because its tag can become current again, as when a table is
+      // created and then dropped. Results cached before the change was detected may have come from that table. If the
+      // delete fails, the cache reports and retries it.
       if (this.latest !== undefined) this.cache.deleteByTag(this.latest.tag).catch(() => undefined)
       this.latest = { tag, hash, server, role, tagsByOid }
     }

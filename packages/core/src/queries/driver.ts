@@ -122,7 +122,10 @@ export interface Recorded {
   readonly answer: Promise<unknown>
   /** The unparsed result, or `undefined` if it's too large to cache. */
   readonly text: TextResult | undefined
-  /** Whether `text` includes the rows of another statement, which a patch on pg's `query` method sent. */
+  /**
+   * Whether `text` also contains another statement's rows. That happens if instrumentation patches pg's `query` method
+   * to send its own SQL.
+   */
   readonly isMixed: boolean
 }
 
@@ -171,8 +174,8 @@ export function clientClassOf(driver: Driver, handlerOf: (connection: Connection
 
     constructor(config?: unknown) {
       super(config)
-      // `'drain'` means that pg's queue is empty. Pass pg the waiting queries when a listener is added, so that the
-      // event accounts for them.
+      // pg emits `'drain'` when its queue is empty, but doesn't know about queries that are waiting for the cache. Send
+      // those to pg as soon as a listener is added, so that the event doesn't fire before they finish.
       this.on('newListener', (event) => event === 'drain' && this.#handler.sendWaiting())
     }
 
@@ -248,7 +251,8 @@ export class Connection {
     private readonly client: PgClient,
     readonly send: (args: readonly unknown[]) => unknown,
   ) {
-    // pg adds its listeners when it connects, so this one runs before any caller can send its next query.
+    // This listener runs before pg's own, which are only added on connect. The transaction status is therefore current
+    // by the time a caller gets its result and sends another query.
     client.connection.on('readyForQuery', ({ status }: { status: string }) => {
       this.#status = status
     })
@@ -282,7 +286,7 @@ export class Connection {
 
   onSettingChanged(listener: () => void): void {
     this.client.connection.on('parameterStatus', ({ parameterName }: { parameterName: string }) => {
-      // OpenTelemetry can set `application_name` before every query, and cacheable statements can't read it.
+      // Ignore `application_name`, which OpenTelemetry may set before every query. It can't affect a cacheable result.
       if (parameterName !== 'application_name') listener()
     })
   }
@@ -354,11 +358,12 @@ export class Connection {
         for (const cell of cells) leastSize += (cell?.length ?? 0) + 1
         if (++leastSize <= maxSize) rows.push(cells)
       },
-      // A tracer may queue its own SET ahead of the query.
+      // Check the command tag, because a tracing library may send its own SET before this query.
       commandComplete({ text }: { text: string }) {
         isComplete = text.startsWith('SELECT')
       },
-      // The commit comes after `commandComplete`, and can fail.
+      // The statement's implicit commit happens after `commandComplete` and can still fail, so discard the rows on any
+      // error.
       errorMessage() {
         isComplete = false
       },
@@ -367,7 +372,8 @@ export class Connection {
     try {
       const answer = this.send([{ ...select, name: undefined }]) as Promise<unknown>
       await answer.catch((error: unknown) => {
-        // If the connection is still busy, the SELECT that completed may have been a tracer's.
+        // If the SELECT completed, the error came from a type parser, and the raw rows can still be cached. Rethrow if
+        // the connection is still busy, because the completed SELECT may have been one that a tracing library sent.
         if (!isComplete || !this.isIdle) throw error
       })
       return {

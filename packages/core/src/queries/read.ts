@@ -111,14 +111,17 @@ export class Read {
     if (verdict.takesTime && this.#namesPresent()) return "a value may name the present, such as 'now'"
     if (!connection.isPrepared(select)) return 'it is not prepared on its connection yet'
 
-    // Check the caller late, so that its queries are analyzed even if it can't get hits. Check the follower last, so
-    // that such a caller doesn't trigger a poll.
+    // These checks come after the analysis, so that even a caller that must bypass the cache gets its queries analyzed.
+    // `whyNotRead` comes last because it can start a poll, which such a caller doesn't need.
     const wait = this.caller.whyNoHit() ?? follower.whyNotRead(verdict.tags, this.#calledAt)
     const reason = typeof wait === 'object' ? await this.#awaitPoll(wait, catalog) : wait
     return reason ?? this.#readCacheable(catalog, [catalog.tag, ...verdict.tags])
   }
 
-  /** A caller that can't get a hit doesn't need the session's current state, unless the shape still needs an analysis. */
+  /**
+   * Returns a bypass reason early if the caller can't use the cache anyway, which saves the round trip that fetches the
+   * session state. Returns `undefined` if the query hasn't been analyzed yet, because the analysis needs that state.
+   */
   #refusalForCaller(catalog: CatalogSnapshot): Refusal | undefined {
     const reason = this.caller.whyNoHit()
     if (reason === undefined) return undefined

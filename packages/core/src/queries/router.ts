@@ -49,8 +49,8 @@ export class Router {
   }
 
   /**
-   * Passes a call directly to pg. The known session state stays valid after a read-only SELECT, so the next hit doesn't
-   * need a round trip.
+   * Passes a call directly to pg. If it's known to be a read-only SELECT, the connection's remembered role and settings
+   * stay valid, so the next cache hit doesn't have to fetch them again.
    */
   pass(call: QueryCall, caller: Caller): unknown {
     this.sendWaiting()
@@ -107,7 +107,10 @@ export class Router {
     return this.#connectionState.connection.send(call.args)
   }
 
-  /** Notes a statement that may change the session or rows. */
+  /**
+   * Records that a statement may have side effects: the connection's role and settings must be fetched again, and the
+   * caller may have written data.
+   */
   #noteUnknown(call: QueryCall, caller: Caller): void {
     const { connection, session } = this.#connectionState
     session.forget()

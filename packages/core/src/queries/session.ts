@@ -34,7 +34,7 @@ interface SessionState extends Reader {
 interface Asked extends SessionState {
   readonly catalog: CatalogSnapshot
   readonly askedAt: number
-  /** The session's change counter when this state was fetched. */
+  /** The number of `forget` calls before this state was fetched. A later call means that the state may be outdated. */
   readonly changes: number
   /** The role that `expectRole` had predicted when this state was fetched. */
   readonly expectedRole: string | undefined
@@ -125,16 +125,20 @@ export class Session {
     if (verdict.kind === 'cacheable') return undefined
     if (this.isUnchanged(catalog)) return verdict
     if (this.#isCacheableForNewRole(catalog, statement)) return undefined
-    // A different search path could make the query cacheable, but only a different role is likely to change a
-    // `may-write` verdict.
+    // The session may have changed in a way that makes the query cacheable, so periodically return `undefined` to have
+    // its state fetched again. For a query that may write, that's only worthwhile if the role seems to have changed.
     const { role } = this.#latest!
     const mayDiffer = verdict.kind !== 'may-write' || (this.#expectedRole ?? role) !== role
     return mayDiffer && this.#age() >= PAUSE_AFTER_ASKING ? undefined : verdict
   }
 
   /**
-   * If every request sets and resets the search path, its call to `set_config` is only analyzed under the path that
-   * precedes it. Without that verdict, the session would ask for both states on every request.
+   * Returns a bypass reason if the statement was found to have possible side effects under the session's previous role
+   * and search path.
+   *
+   * Some applications set and reset the search path on every request. Their `select set_config(…)` is analyzed under
+   * the default path, while the latest known state has the request's path. Without this fallback, every request would
+   * fetch the session state twice.
    */
   #previousRefusal(catalog: CatalogSnapshot, statement: Statement): Refusal | undefined {
     if (this.#previous === undefined || this.isUnchanged(catalog) || this.#age() >= PAUSE_AFTER_ASKING) return undefined
@@ -153,7 +157,10 @@ export class Session {
     return this.database.analyses.known(catalog, statement, { path, role })?.kind === 'cacheable'
   }
 
-  /** Returns the verdict under the last known state, if there is one. That state may be outdated, so it can't justify a hit. */
+  /**
+   * Returns whether the statement is cacheable under the last fetched role and search path, if that's known. They may
+   * have changed, so use the result only to bypass the cache, never to serve a hit.
+   */
   lastVerdictOn(catalog: CatalogSnapshot, statement: Statement): ShapeVerdict | undefined {
     if (this.#latest === undefined) return undefined
     return this.#latest.refusal ?? this.database.analyses.known(catalog, statement, this.#latest)

@@ -72,7 +72,7 @@ export function statementOf(text: string): Statement | undefined {
 export class Statement {
   /** A hash of the SQL with its values masked. */
   readonly shape: string
-  /** Whether an earlier query had this shape. */
+  /** Whether an earlier query had the same SQL, apart from its values. */
   isRepeated = false
   readonly #text: string
   #content: { readonly digest: string; readonly namesPresent: boolean } | undefined
@@ -138,7 +138,7 @@ function shortened(tokens: Tokens): Tokens {
   return withNumberedParameters(tokens.values.length > KEPT_ITEMS ? withShortLists(tokens) : tokens)
 }
 
-/** Shortens `in (a, b, c, …)` to `in (a, b)` if the items are alike. */
+/** Shortens `in (a, b, c, …)` to `in (a, b)` if all items are the same kind of value. */
 function withShortLists({ values, code }: Tokens): Tokens {
   const uses = new Map<number, number>()
   for (const value of values) {

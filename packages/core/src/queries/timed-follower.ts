@@ -18,7 +18,9 @@ import {
   type QueryFollower,
 } from './query-follower.js'
 
-/** `oids` is in the order of the followed tables, with `null` for one that does not exist. */
+/**
+ * The catalog check query, extended to return each followed table's OID in order, or `null` if the table doesn't exist.
+ */
 const CHECK = checkQuery({ oids: 'array(select to_regclass(unnest($3::text::text[]))::oid::text)' })
 
 export class TimedFollower implements QueryFollower {

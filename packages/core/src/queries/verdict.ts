@@ -11,7 +11,7 @@ export interface Analysis {
   /** Whether the statement changes or locks rows. */
   readonly writes: boolean
   readonly hasSystemColumn: boolean
-  /** `root` is the oid of the table itself, or of the table that it is a partition of. */
+  /** The tables that the statement reads. `root` is the table's OID or, for a partition, its root table's OID. */
   readonly relations: readonly { readonly name: string; readonly root: string; readonly hasRowSecurity: boolean }[]
   /** The roles that are exempt from row security, if a relation uses it. Older setup SQL omits this field. */
   readonly exemptRoles?: readonly string[]
@@ -103,8 +103,9 @@ const STEADY_EXTENSION_FUNCTIONS = ['unaccent']
 const MISLABELLED_FUNCTIONS = ['isn_weak', 'populate_record']
 
 /**
- * Matches types such as `regclass`, which look up objects that the catalog hash doesn't cover. Text search types are
- * exempt because the hash does cover them.
+ * Matches types such as `regclass`, whose values refer to database objects by name. Queries that use them aren't
+ * cached, because `mtaio.definitions` doesn't detect changes to all such objects. It does for text search objects, so
+ * `regconfig` and `regdictionary` are allowed.
  */
 const NAMES_OBJECT = /^_?(reg(?!config|dictionary)|aclitem)/
 

@@ -46,12 +46,15 @@ export class Changes<Table> {
     return this.#tables.get(table)?.whole === transaction
   }
 
-  /** Whether the latest transaction has changed any table. */
+  /** Whether `transaction`, which must be the most recent one, has changed any table. */
   hasAnyOf(transaction: Position): boolean {
     return [...this.#tables.values()].some(({ latest }) => latest === transaction)
   }
 
-  /** Returns the changed keys, `null` for all rows, or `undefined` if the table has not changed. */
+  /**
+   * Returns the changed rows' keys (such as `id=7`), `null` if any row may have changed, or `undefined` if the table is
+   * unchanged.
+   */
   of(table: Table): string[] | null | undefined {
     const changes = this.#tables.get(table)
     return changes && (changes.whole ? null : [...changes.keys.keys()])

@@ -53,7 +53,7 @@ export const BEGINNINGS: ReadonlySet<number> = new Set([
   EVENT.MARIADB_GTID,
 ])
 
-/** The events that are known to change no row. */
+/** The event types that never change rows, and so can be ignored. */
 export const HARMLESS: ReadonlySet<number> = new Set([
   EVENT.STOP,
   EVENT.INTVAR,
@@ -71,7 +71,7 @@ export const HARMLESS: ReadonlySet<number> = new Set([
   EVENT.MARIADB_START_ENCRYPTION,
 ])
 
-/** The first event of a file comes after a magic number. */
+/** The offset of a log file's first event, which follows a 4-byte magic number. */
 export const FIRST_OFFSET = 4
 
 /** The lengths of fields, in bytes. */
@@ -161,7 +161,10 @@ export function readTableId(body: Bytes): number {
   return id
 }
 
-/** Reads the name of a database or table. In a table map, its length comes right before it. */
+/**
+ * Reads a null-terminated database or table name. By default, its length is read from a one-byte prefix, as in table
+ * map events.
+ */
 export function readName(body: Bytes, length = body.integer(1)): string {
   const name = body.text(length)
   body.skip(LENGTH.terminator)

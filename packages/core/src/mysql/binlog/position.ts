@@ -18,8 +18,9 @@ export interface Position {
 export interface Bookmark {
   readonly position: Position
   /**
-   * Whether all commits before `position` are known to be visible to queries. This can only be false after the follower
-   * has picked a new starting position.
+   * Whether all commits before `position` are known to be visible to queries (a commit is logged before it becomes
+   * visible). It can only be false after the follower had no position to resume from and picked one near the end of the
+   * log.
    */
   readonly isSettled: boolean
 }

@@ -38,7 +38,7 @@ export const ROWS_FORMATS: ReadonlyMap<number, RowsFormat> = new Map<number, Row
   [EVENT.PARTIAL_UPDATE_ROWS, { action: 'update', hasExtraHeader: true, isPartial: true }],
 ])
 
-/** A cell has a fixed number of bytes, or begins with its length in `prefix` bytes. */
+/** A cell's size: either a fixed number of bytes, or variable, with a length field that's `prefix` bytes long. */
 type Size = number | { readonly prefix: number }
 
 /** How the rows of a table are laid out. */
@@ -47,7 +47,10 @@ export interface Shape {
   readonly jsonColumns: number
 }
 
-/** `enum_field_types`. `BLOB` also stands for `TEXT`, and `STRING` for `CHAR`, `BINARY`, `ENUM` and `SET`. */
+/**
+ * MySQL's column type codes (`enum_field_types`). `BLOB` also covers `TEXT`, and `STRING` covers `CHAR`, `BINARY`,
+ * `ENUM`, and `SET`.
+ */
 const TYPE = {
   TINY: 1,
   SHORT: 2,
@@ -84,7 +87,9 @@ const FIXED_SIZES: Readonly<Record<number, number>> = {
 }
 /** The base sizes of temporal types, in bytes. Every two digits of fractional seconds add one byte. */
 const TIME_SIZES: Readonly<Record<number, number>> = { [TYPE.TIMESTAMP2]: 4, [TYPE.DATETIME2]: 5, [TYPE.TIME2]: 3 }
-/** The length of the extra header counts its own two bytes. */
+/**
+ * The size of the length field that starts a rows event's variable-length header. The length includes these two bytes.
+ */
 const EXTRA_HEADER_PREFIX = 2
 const PARTIAL_JSON_UPDATES = 1
 /** The cell limit per event, so that parsing doesn't block the event loop. By default, events are only about 8 kB. */
@@ -154,7 +159,8 @@ function readSize(type: number, metadata: Bytes): Size {
     case TYPE.STRING: {
       const [realType, length] = [metadata.integer(1), metadata.integer(1)]
       if (realType === TYPE.ENUM || realType === TYPE.SET) return length
-      // If a CHAR can have more than 255 bytes, the high bits of that number are folded into its type.
+      // For a CHAR column wider than 255 bytes, MySQL stores the width's high bits in the type byte. A modified type
+      // byte therefore means that values have a two-byte length prefix.
       return { prefix: realType === TYPE.STRING ? 1 : 2 }
     }
     default:

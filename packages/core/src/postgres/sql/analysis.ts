@@ -60,7 +60,10 @@ const PARSE_TREE = `
     end;
   end $$;`
 
-/** An analysis fails if it has to wait for a lock for 200 ms, because polls wait behind it on the same connection. */
+/**
+ * Defines `mtaio.reads`. Its lock timeout is only 200 ms, because the follower's polls queue behind it on the same
+ * connection.
+ */
 const READS = `
   -- What a statement and its views read and call, or why PostgreSQL cannot tell.
   create or replace function mtaio.reads(statement text, path name[]) returns jsonb

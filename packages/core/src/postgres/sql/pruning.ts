@@ -18,8 +18,8 @@ const MAX_ROWS = 1250
  */
 const MAX_PAGES = 128
 /**
- * Pruning starts at a page number that's a multiple of this value. That many pages hold about `MAX_ROWS` of the
- * smallest rows, so every page is equally likely to be pruned.
+ * A trigger starts pruning at a random heap page whose number is a multiple of this value. This many pages hold at most
+ * about `MAX_ROWS` rows, so each scan can reach the next starting point and no page is left out.
  */
 const PAGE_STEP = 8
 

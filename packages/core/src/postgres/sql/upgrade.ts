@@ -10,13 +10,14 @@
 const LOCK_TIMEOUT = '200ms'
 
 /**
- * Running mtaio 1.1's setup SQL restores its own functions, which only recognize tables listed in `mtaio.followed`.
- * That table can't stay populated, because its primary key would break data-only restores. However, every version of
- * the setup SQL starts by inserting into `mtaio.state`, so a trigger populates it at that point. All versions except
- * 1.1 then empty it again.
+ * Keeps tables followed if mtaio 1.1's setup SQL runs after the current version's.
  *
- * The trigger recognizes that insert by its text in the call stack. Checking for the migration's lock would also work,
- * but some databases hide `pg_locks`.
+ * The 1.1 functions only recognize tables listed in `mtaio.followed`, which is normally kept empty because its primary
+ * key would break data-only restores. Every version's setup SQL starts by inserting into `mtaio.state`, so a trigger on
+ * that insert populates the list. Versions after 1.1 then empty it again.
+ *
+ * The trigger recognizes the setup's insert by its text in the call stack. Checking for the migration's lock would also
+ * work, but some databases hide `pg_locks`.
  */
 const BEFORE_EARLIER_SQL = `
   -- Lists the followed tables when a migration begins, in case it has the SQL of mtaio 1.1. A restore has other inserts.

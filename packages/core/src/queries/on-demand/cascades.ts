@@ -35,7 +35,7 @@ export const FOREIGN_KEYS_VERSION =
 const CHANGES_ROWS = new Set<Action>(['c', 'n', 'd'])
 const DELETION: RowChange = { truncates: false, deletes: true, assigns: [] }
 
-/** A foreign key, with its columns in the form that `RowChange` uses. */
+/** A foreign key, with its column names normalized to lowercase words so that they can be matched against SQL text. */
 interface Reference extends ForeignKey {
   readonly parentWords: readonly string[]
   /** The change to the child table when an action rewrites the referencing columns. */
@@ -90,7 +90,8 @@ function effectsOf(change: RowChange, { onDelete, onUpdate, parentWords, childUp
   if (change.truncates) return [change]
   const effects: RowChange[] = []
   if (change.deletes && CHANGES_ROWS.has(onDelete)) effects.push(onDelete === 'c' ? DELETION : childUpdate)
-  // Prisma declares ON UPDATE CASCADE by default, so updates that leave the key alone must not count.
+  // Only cascade if the update assigns a referenced column. Prisma declares ON UPDATE CASCADE by default, so every
+  // update would otherwise affect the child tables.
   if (CHANGES_ROWS.has(onUpdate) && parentWords.some((word) => change.assigns.includes(word))) effects.push(childUpdate)
   return effects
 }

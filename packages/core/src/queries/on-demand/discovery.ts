@@ -43,11 +43,15 @@ const POLL_AND_CHECK = checkQuery({
   poll: pollSql('$4', '$5'),
 })
 
-/** Parsing accounts for half the cost of `POLL_AND_CHECK`, so its snapshot check is a separate statement. */
+/**
+ * Checks whether anything has committed since the previous poll. It's a separate statement because just parsing
+ * `POLL_AND_CHECK` accounts for half of that query's cost.
+ */
 const IS_UNCHANGED = `select (${isUnchangedSql('$1')})::text as answer`
 /**
- * `IS_UNCHANGED` adds a round trip when it misses, which would cost a high-latency database its cache hits. It's only
- * sent if the previous catalog check took less than this fraction of the time budget.
+ * `IS_UNCHANGED` is only sent if the previous catalog check took less than this fraction of `timeBudget`. When
+ * something has changed, it adds a round trip, and on a high-latency connection, reads would then give up on the poll
+ * and bypass the cache.
  */
 const FAST_CHECK_FRACTION = 0.25
 
@@ -89,7 +93,8 @@ export class DiscoveringSource implements Source<TableState> {
   async poll(since: LogPosition | undefined, relations: readonly string[]): Promise<Poll> {
     this.#answer = this.isCheckDue ? await this.#checkIfChanged(since, relations) : undefined
     const poll = this.#answer?.poll ?? (await this.queries.poll(since, relations))
-    // Drop the row keys that triggers record for other followers, because query results are only tagged by table.
+    // Keep only the names of the changed tables. Triggers may also record column values, but query results are only
+    // tagged by table.
     const changes = poll.changes && Object.fromEntries(Object.keys(poll.changes).map((relation) => [relation, []]))
     return { ...poll, changes }
   }
@@ -97,8 +102,8 @@ export class DiscoveringSource implements Source<TableState> {
   async catalogAt({ source }: Poll): Promise<Catalog> {
     const { found } = this
     if (this.#answer === undefined && source === found?.answer.poll.source) return found.catalog
-    // Check the catalog again if the connection moved to another server, because `CatalogSnapshot` determines which
-    // server's connections can use the cache.
+    // Getting here without `#answer` means that the poll reached a different server. Check that server's catalog now,
+    // because only pool connections to the last checked server can use the cache.
     const answer = this.#answer ?? (await this.#pollAndCheck(undefined, []))
     if (answer.poll.source !== source) {
       throw new CacheConnectionError('PostgreSQL cannot be polled: its server has changed', { code: 'POSTGRES_QUERY' })
@@ -115,11 +120,15 @@ export class DiscoveringSource implements Source<TableState> {
     return this.found.catalog
   }
 
-  /** Polls and checks the catalog, or reuses the previous response if a snapshot check shows that it's still current. */
+  /**
+   * Polls and checks the catalog, or reuses the previous response if a cheaper query shows that nothing has committed
+   * since then.
+   */
   async #checkIfChanged(since: LogPosition | undefined, relations: readonly string[]): Promise<Answer> {
     const previous = this.found?.answer
     const isWorthChecking = this.#wasCheckFast && !this.#backoff.isPaused
-    // The catalog is read before the poll takes its snapshot, so DDL can commit between the two.
+    // Only reuse a response whose catalog check and poll saw the same transaction snapshot. Otherwise, DDL may have
+    // committed between them and would go undetected.
     const isReusable =
       previous !== undefined && previous.snapshot === previous.poll.snapshot && !previous.poll.isStandby
     const validator = isWorthChecking && isReusable ? validatorOf(previous.poll, since) : undefined

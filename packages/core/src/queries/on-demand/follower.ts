@@ -141,8 +141,8 @@ export class OnDemandFollower implements QueryFollower {
   }
 
   /**
-   * Makes later cache hits in this process depend on a new poll. That holds even if the poll here fails, so this never
-   * rejects.
+   * Prevents cache hits in this process until a new poll succeeds. With a shared cache, it also runs that poll. It
+   * never rejects, because queries simply bypass the cache if the poll fails.
    */
   async sync(): Promise<void> {
     if (!this.#dependencies.cursors.isShared) return this.#schedule.outdate()
@@ -191,8 +191,8 @@ export class OnDemandFollower implements QueryFollower {
     const ageOfOther = mayRely ? await this.#ageOfOtherPoll(this.#invalidator) : undefined
     if (ageOfOther === undefined) await this.#invalidator.step(checksCatalog, mayRely)
     await this.#dependencies.cursors.catchUp()
-    // Accept new tables only after `step`, so that the change log cursor covers each table before its results are
-    // cached.
+    // Enable caching for newly discovered tables only after the poll has saved a log position for them. Otherwise, a
+    // change to one of them could be missed.
     await this.#accept(this.#source.found!)
     if (this.#isClosed) return
     if (this.#obstacle !== undefined) this.problems.forget('setup', 'catalog')

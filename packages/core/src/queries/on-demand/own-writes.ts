@@ -29,7 +29,7 @@ export class OwnWrites {
   readonly #unpolled = new Map<string, number>()
   #commits = 0
 
-  /** @param outdatePoll - Makes the next cache hit depend on a new poll and catalog check. */
+  /** @param outdatePoll - Prevents cache hits until a new poll and catalog check have finished. */
   constructor(private readonly outdatePoll: () => void) {}
 
   get isEmpty(): boolean {
@@ -84,7 +84,7 @@ export class OwnWrites {
 export class ConnectionWrites {
   readonly #tags = new Set<string>()
   #changesCatalog = false
-  /** Whether a write came before the first poll had found the tables. */
+  /** Whether a write was sent before the first poll discovered which tables to follow, so that its tags are unknown. */
   #hasEarlyWrite = false
 
   constructor(private readonly ownWrites: OwnWrites) {}
@@ -99,8 +99,8 @@ export class ConnectionWrites {
   }
 
   /**
-   * Reports the writes as committed. They're kept until `clear`, because pg may have queued some of them behind the
-   * transaction that just ended.
+   * Reports the recorded writes as committed when a transaction ends. They aren't cleared yet, because some may still
+   * be in pg's queue, and must be reported again when they commit.
    */
   commit(): void {
     // A write sent before the tables were discovered could affect any of them, so it forces a new poll, just as a

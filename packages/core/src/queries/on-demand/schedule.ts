@@ -32,8 +32,8 @@ export interface Attempt {
   /** When the poll is expected to finish, based on the previous poll's duration. */
   readonly expectedEnd: number
   /**
-   * The number of `outdate` calls before this poll started. Timestamps can't order these events, because tests may
-   * freeze the clock.
+   * The number of `outdate` calls before this poll started. If the count has since grown, the poll is too old to allow
+   * cache hits. A timestamp wouldn't work, because tests may freeze the clock.
    */
   readonly epoch: number
 }
@@ -128,7 +128,8 @@ export class Schedule {
     // Back off in proportion to the poll's duration, because polls that keep timing out put load on the database.
     const pause = Math.min(Math.max(this.#failures++ * (now - began), RETRY_PAUSE.least), RETRY_PAUSE.most)
     this.#currentAsOf = LONG_AGO
-    // Skip the delay if `sync()` was called during the poll, because its caller may have just run the migration.
+    // Skip the backoff if `sync()` was called during the poll, because its caller may have just fixed the failure by
+    // running mtaio's setup SQL.
     if (epoch === this.#epoch) this.#pollDueAt = this.#checkDueAt = now + pause
   }
 

@@ -1,6 +1,6 @@
 /**
- * Estimates from a statement's text what it writes. When in doubt, these functions report too much, which only costs
- * hits until the next poll.
+ * Estimates what a statement writes from its SQL text. When in doubt, these functions assume a write, which at worst
+ * makes some queries bypass the cache until the next poll.
  */
 import { firstWordOf, tokensOf } from '../tokens.js'
 
@@ -8,7 +8,10 @@ const WORD = /[\w\x80-\uffff]+/g
 const WRITE_KEYWORD = /\b(insert|update|delete|merge|truncate|copy|refresh|alter|drop)\b/i
 const QUOTED_NAME = /"[^"]*"/g
 const INSERT_OR_MERGE = /\b(insert|merge)\s+into\b/i
-/** `select delete from …` reads a column. A real DELETE follows a parenthesis, or a SEARCH or CYCLE clause. */
+/**
+ * Matches a DELETE in a WITH statement, where it follows a parenthesis or a SEARCH or CYCLE clause. It doesn't match
+ * `select delete from …`, which reads a column named `delete`.
+ */
 const DELETE_IN_WITH = /([()]|\b(set|using)\s+\S+\s)\s*delete\s+from\b/i
 /** The target of an assignment in a SET clause: one column, or a list in parentheses. */
 const ASSIGNMENT = /(?:\bset\b|,)\s*("[^"]*"|[\w$\x80-\uffff]+|\([^()]*\))\s*=/gi
@@ -56,7 +59,7 @@ export function wordsOf(text: string): string[] {
   return text.toLowerCase().match(WORD) ?? []
 }
 
-/** Returns the word by which a table or column is recognized, however a statement quotes or qualifies its name. */
+/** Returns a name's last word in lowercase, so that `public."Users"` and `users` both become `users`. */
 export function lastWordOf(name: string): string {
   return wordsOf(name).at(-1) ?? ''
 }
