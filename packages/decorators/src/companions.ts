@@ -23,9 +23,9 @@ export interface CachePutOptions<T = any, A extends any[] = any[], S = any, I = 
   /** The `namespace` of the `withCache` function that reads the results. */
   namespace: string
   /**
-   * Receives the call's arguments and returns the value that identifies the result in the `withCache` function, as in
-   * `(user) => user.id`. It's called both before and after your function, so it can use an ID that's `undefined` until
-   * your function assigns it. If it changes from any other value, including `null`, the result isn't cached.
+   * Receives the call's arguments and returns the value that the `withCache` function uses as its key, as in
+   * `(user) => user.id`. It's called both before and after your function, so the ID can be `undefined` until your
+   * function assigns it. If the ID changes in any other way, even from `null`, the result isn't cached.
    */
   key: (this: I, ...args: AndMore<A>) => unknown
 }
@@ -104,8 +104,8 @@ async function put(decorated: Decorated, self: unknown, args: unknown[]): Promis
       await cache.set(key, result, fingerprint === undefined ? storing : { ...storing, fingerprint })
       settledKey = key
     } catch (error) {
-      // mtaio's shared caches handle deleting the previous value after a failed `set`. A second delete would add a
-      // tombstone to a server that may be full.
+      // After a failed `set`, mtaio's shared caches delete the previous value themselves. Don't delete it again,
+      // because a delete writes a tombstone, and the server may be out of memory.
       if (error instanceof CacheConnectionError && findNamespace(cache) !== undefined) settledKey = key
       throw error
     }

@@ -7,7 +7,10 @@ export type Fits<R, O> = [Exclude<R, undefined>] extends [O]
     ? true
     : false
 
-/** Whether a schema with the output `O` leaves a result `R` as it is: it transforms nothing and strips no property. */
+/**
+ * Whether a schema with output type `O` preserves the result type `R`, without transforming values or stripping
+ * properties.
+ */
 export type Keeps<O, R> = [Fits<R, O>, Shape<O>] extends [true, Shape<R>] ? true : false
 
 /**
@@ -16,5 +19,7 @@ export type Keeps<O, R> = [Fits<R, O>, Shape<O>] extends [true, Shape<R>] ? true
  */
 type Literal<T> = T extends (...args: never[]) => unknown ? T : { [K in keyof T]: Literal<T[K]> }
 
-/** The names of the properties of `T`, at every depth. An index signature stands for all names. */
+/**
+ * Reduces `T` to its nested property names, ignoring value types. An object with an index signature matches any names.
+ */
 type Shape<T> = T extends object ? (string extends keyof T ? any : { [K in keyof T]-?: Shape<T[K]> }) : never

@@ -1,6 +1,6 @@
 /**
- * Determines from a function's source which parts of a call it can read. Comments and literals are ignored. Removing them is slower
- * than searching the raw source, so each check does that only if it could change the result.
+ * Inspects a function's source to determine whether it can read `this` or undeclared arguments. Comments and literals
+ * must be ignored, but stripping them is slow, so each check tries the raw source first.
  */
 import { bareCodeOf } from '@mtaio/core/engine'
 import type { AnyFunction } from '../types.js'
@@ -8,7 +8,10 @@ import type { AnyFunction } from '../types.js'
 /** An arrow function without parentheses. Compilers may write a non-ASCII name with escapes, such as `\u{20BB7}`. */
 const SINGLE_PARAMETER_ARROW = /^(async\s+)?[\p{ID_Continue}$\\{}]+\s*=>/u
 const PARENTHESIZED_ARROW = /^(async\s*)?\(/
-/** A list of names and object patterns, without defaults or rest parameters. `""` is a quoted method or property name. */
+/**
+ * Matches a parameter list that has only names and object patterns, without defaults or rest parameters. `""` is what
+ * remains of a quoted method or property name after literals are stripped.
+ */
 const FIXED_PARAMETERS = /^(?:[^('"`[/=]|"")*\((?:[\p{ID_Continue}$\\\s,{}:]|"")*\)/u
 const READS_ANY_ARGUMENT = /(?<!\p{ID_Continue})(arguments|eval|native code)(?!\p{ID_Continue})/u
 const THIS = /(?<!\p{ID_Continue})this(?!\p{ID_Continue})/u

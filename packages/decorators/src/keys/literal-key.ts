@@ -57,8 +57,8 @@ function encodeValue(value: unknown, walk: Walk, isArgument: boolean): string | 
 }
 
 function encodeArray(array: readonly unknown[], walk: Walk): string | undefined {
-  // A dense array's only keys are its indices and `length`. An extra property could offset a hole in that count, so
-  // each index is checked too.
+  // Rule out arrays with holes or extra properties. Counting the keys (the indices plus `length`) misses an array that
+  // has one of each, so the loop checks every index too.
   if (array.length > MAX_WIDTH || Reflect.ownKeys(array).length !== array.length + 1) return undefined
   for (let index = 0; index < array.length; index++) {
     if (!Object.prototype.propertyIsEnumerable.call(array, index)) return undefined
@@ -101,7 +101,7 @@ function quote(text: string): string {
   return ESCAPED.test(text) ? JSON.stringify(text) : `"${text}"`
 }
 
-/** For a few names, `Array.prototype.sort` takes several times as long. */
+/** Sorts in place. For short lists, this is several times faster than `Array.prototype.sort`. */
 function insertionSort(names: string[]): void {
   for (let next = 1; next < names.length; next++) {
     const name = names[next]!

@@ -30,8 +30,8 @@ export interface Fingerprint {
 }
 
 /**
- * Whether a function or class name looks minified, meaning that it has at most three characters. Real names such as
- * `get` can have three too, so those only count if the source also lacks whitespace before the body.
+ * Whether a function or class name looks minified. One- and two-character names always do. A three-character name could
+ * be real, such as `get`, so it only counts if the source also has no whitespace before the body.
  */
 export function hasMinifiedName(named: object): boolean {
   let verdict = verdicts.get(named)
