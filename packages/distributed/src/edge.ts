@@ -1,9 +1,10 @@
 /**
- * A stub of `@mtaio/distributed` for the `edge-light` export condition. The Next.js edge runtime has no sockets.
+ * A stub that replaces `@mtaio/distributed` in the Next.js edge runtime (the `edge-light` export condition), which has
+ * no sockets.
  *
- * Next.js bundles cache handlers into middleware and edge routes, along with the module that creates the cache. It
- * loads them there, but then uses the handlers in the Node.js server. Creating and configuring a cache must therefore
- * succeed here, while any operation that needs a server fails.
+ * Next.js bundles its cache handlers, and therefore the user's module that creates the cache, into middleware and edge
+ * routes. That module is evaluated there, even though the handlers only run in the Node.js server. Creating and
+ * configuring a cache must therefore succeed here, while any operation that needs a server fails.
  */
 import { CacheConfigError } from '@mtaio/exceptions'
 
@@ -79,7 +80,8 @@ export class SqliteCache extends DistributedCache {}
 export class StoreCache extends DistributedCache {}
 
 /**
- * Returns a stub even for `memory:`, because an in-memory cache in the edge bundle would be separate from the server's.
+ * Returns a stub even for `memory:`, because an in-memory cache in the edge runtime wouldn't share entries with the one
+ * in the Node.js server.
  */
 export function createCache(): DistributedCache {
   return new DistributedCache()

@@ -23,8 +23,8 @@ export const realSetInterval: Timers['setInterval'] = original('setInterval')
 export const realClearInterval: Timers['clearInterval'] = original('clearInterval')
 
 /**
- * The `node:test` fakes are bound private methods that don't expose the real functions. In that case, use
- * `scheduler.yield`, which it doesn't fake.
+ * A `setImmediate` that works under fake timers. The fake from `node:test`, whose name starts with `bound #`, gives no
+ * access to the real function. The fallback in that case is `scheduler.yield`, which `node:test` doesn't fake.
  */
 export const realSetImmediate: (task: () => void) => void = timers.setImmediate.name.startsWith('bound #')
   ? (task) => void promisedTimers.scheduler.yield().then(task)

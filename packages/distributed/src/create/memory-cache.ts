@@ -16,9 +16,9 @@ export function memoryCache<T>(options: CreateCacheOptions<T>, codec: ValueCodec
 }
 
 /**
- * An in-memory cache that round-trips values through a codec, so that each reader gets a fresh copy, as it would from a
- * shared cache. It keeps the decoded value as well as the bytes, because events and counters use the stored value
- * directly.
+ * An in-memory cache that decodes a fresh copy of the value for each reader, as a Redis or SQLite cache does. Besides
+ * the encoded bytes, it keeps one decoded copy, because event listeners and `increment` use the stored value without
+ * decoding it.
  */
 class EncodingCache<T> extends TTLCache<T> {
   readonly #codec: ValueCodec
@@ -29,7 +29,8 @@ class EncodingCache<T> extends TTLCache<T> {
     const { weigher } = options
     const weighBoth = (value: T, key: string): number =>
       weigher!(value, key) + (bytes.get(value as object)?.payload.length ?? 0)
-    // Copy the weigher's properties to the wrapper, because the `memoryLimit` weigher uses one of them to weigh tags.
+    // The weigher that `memoryLimit` creates has a property for estimating the size of tags, so copy its properties to
+    // the wrapper.
     super({ ...options, weigher: weigher && Object.assign(weighBoth, weigher) })
     this.#codec = codec
     this.#bytes = bytes

@@ -1,27 +1,30 @@
 /**
- * Decides whether to delete a key's previous value after a change fails. Every failed change goes through this policy.
+ * Decides whether to delete a key's previous value after a write or deletion fails. The code calls this deletion a
+ * *cleanup*.
  *
- * A change was *refused* if it definitely had no effect. Its outcome is *unknown* if it may have been applied or may
- * still arrive. A *partial* change, which reached too few replicas, needs no cleanup because the store propagates it.
+ * An application normally writes to the cache because the data source changed. If the write fails, the previous value
+ * is stale, and deleting it costs only a reload. The decision depends on the operation, and on whether it definitely
+ * had no effect (*refused*) or may have been applied or still arrive (*unknown*):
  *
- * | Change                                             | Refused                   | Unknown                   |
- * | -------------------------------------------------- | ------------------------- | ------------------------- |
- * | `'outdates-old'`: `set`, `expire`, a forced load   | Delete the previous value | Delete the previous value |
- * | `'deletion'`: `delete`                             | Retry                     | Retry                     |
- * | `'commit'`: a transaction, `take`                  | Do nothing                | Delete its keys           |
- * | `'keeps-old'`: `add`, `increment`, `touch`, a load | Do nothing                | Do nothing                |
+ * | Operation                                             | Refused                   | Unknown                   |
+ * | ----------------------------------------------------- | ------------------------- | ------------------------- |
+ * | `'outdates-old'`: `set`, `expire`, loads with `force` | Delete the previous value | Delete the previous value |
+ * | `'deletion'`: `delete`                                | Retry                     | Retry                     |
+ * | `'commit'`: a transaction, `take`                     | Do nothing                | Delete its keys           |
+ * | `'keeps-old'`: `add`, `increment`, `touch`, loads     | Do nothing                | Do nothing                |
  *
- * A cached value is normally written because its source changed, so the previous value is stale, and deleting it costs
- * only a reload. Data in an `originals` namespace, such as a session, can't be reloaded. In those namespaces, every
- * change except a deletion is treated as `'keeps-old'`.
+ * There are two exceptions. If a write reached some replicas but too few, nothing is deleted, because the store
+ * propagates it to the rest. For data that can't be reloaded, such as sessions (`originals: true`), every operation
+ * except `delete` is treated as `'keeps-old'`.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import type { StoreCall, StoreNamespace } from '../store/cache-store.js'
 import { outcomeOf } from '../store/outcome.js'
 
 /**
- * The cleanup policy for a failed change: a row of the table in this file's header. Writes to `originals` namespaces
- * also use `'outdates-old'`, but `outdatesOldValue` exempts them.
+ * Whether a key's previous value is deleted when an operation fails: yes for `'outdates-old'` and `'deletion'`, no for
+ * `'keeps-old'`, and for `'commit'` only if the operation may have taken effect. `outdatesOldValue` applies the
+ * exceptions.
  */
 export type ChangeKind = 'outdates-old' | 'deletion' | 'commit' | 'keeps-old'
 
@@ -35,8 +38,8 @@ export function outdatesOldValue(kind: ChangeKind, call: Pick<StoreCall, 'isOrig
 }
 
 /**
- * Deletes the previous values after a failed change. Call this before any later change to these keys reaches the store.
- * It never rejects, because the store queues deletions that it can't apply.
+ * Deletes the stale values that a failed write left behind. Call this before sending any later write to these keys, or
+ * it could delete the newer value. It never rejects, because the store queues failed deletions for retry.
  */
 export async function deleteOldValues(
   store: StoreNamespace,
@@ -44,17 +47,17 @@ export async function deleteOldValues(
   failed: StoreCall,
   error: unknown,
 ): Promise<void> {
-  // If the server rejected the write, delete only existing keys, because tombstones for missing keys would use more
-  // memory on a full server. Any other failure needs the tombstone. It blocks the failed write if that arrives late, as
-  // well as loads that read the data source before it changed.
+  // Deleting a missing key normally writes a tombstone. That blocks the failed write if it arrives late, and stops
+  // in-flight loads from caching stale data. But a server that rejected the write may be out of memory, so in that
+  // case, delete only keys that exist.
   const ifPresent = error instanceof CacheConnectionError && outcomeOf(error) === 'refused'
   const call = cleanUpCall(failed)
   await Promise.allSettled(keys.map(async (key) => store.remove(key, call, { ifPresent })))
 }
 
 /**
- * Returns the `StoreCall` for cleaning up after a failed operation. It keeps the original deadline, ignores the abort
- * signal, and doesn't wait for a store that's down.
+ * Returns the settings for the deletion that follows a failed operation. It keeps that operation's deadline, ignores
+ * the abort signal, and doesn't wait for a store that's down.
  */
 export function cleanUpCall(failed: StoreCall): StoreCall {
   return { ...failed, isOptional: true, signal: undefined }

@@ -28,13 +28,12 @@ export interface CallSettings {
   /** The operation's timeout, in milliseconds. */
   readonly timeout?: number | undefined
   readonly consistency?: StoreCall['consistency']
-  /** Set by the `originals` option of `cache.namespace`, not by `cache.with`. */
+  /** Whether the data can't be reloaded, such as sessions. Set by `cache.namespace(name, { originals: true })`. */
   readonly isOriginal?: boolean | undefined
 }
 
 /**
- * An operation that can continue without the store, such as `getOrSet`, waits for it for only this fraction of its
- * timeout.
+ * The fraction of its timeout that an operation waits for the store if it has a fallback, as `getOrSet` has its loader.
  */
 export const OPTIONAL_TIMEOUT_FRACTION = 1 / 4
 
@@ -72,7 +71,7 @@ export class ClientState {
   /** The listeners that `verifyHits` registers to observe cache hits. */
   hitListeners: readonly HitListener[] | undefined
   isClosed = false
-  /** The number of in-flight changes (see `track`). `close` waits in `#waiting` until it reaches zero. */
+  /** The number of in-flight writes and other store operations that `close` must wait for. */
   #changes = 0
   readonly #waiting: (() => void)[] = []
   readonly #keepAlive: KeepAlive
@@ -150,8 +149,8 @@ export class ClientState {
   }
 
   /**
-   * Returns a promise if the store must initialize first. Exceptions become rejections, so that they can't leave a
-   * key's queue partially updated.
+   * Returns a promise if the store must initialize first. An exception from the store becomes a rejection, because
+   * throwing while an operation is being queued would leave the queue inconsistent.
    */
   whenReady(call: StoreCall): Promise<void> | undefined {
     try {
@@ -182,7 +181,7 @@ export class ClientState {
     return result
   }
 
-  /** Tracks an in-flight change. Until `result` settles, `close` waits and the process stays alive. */
+  /** Makes `close` wait, and keeps the process alive, until `result` settles. */
   track<R>(result: Promise<R>): Promise<R> {
     this.beginChange()
     return result.then(this.#succeeded, this.#failed)
@@ -207,7 +206,8 @@ export class ClientState {
   }
 
   async #close(): Promise<void> {
-    // Yield first: the caller aborts in-flight loads next, and their lease releases must count as changes to wait for.
+    // Right after calling this, `Front.close` aborts in-flight loads, which release any locks that they hold in the
+    // store. Yield first, so that `#changes` includes those releases.
     await Promise.resolve()
     if (this.#changes > 0) await new Promise<void>((resolve) => void this.#waiting.push(resolve))
     this.near?.close()

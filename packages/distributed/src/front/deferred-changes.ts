@@ -47,7 +47,8 @@ export class DeferredChanges<T> implements DeferrableWrites<T> {
   }
 
   async deleteMany(keys: readonly string[]): Promise<Map<string, boolean>> {
-    // Start the reads first, because `defer` deletes immediately if the transaction has already rolled back.
+    // Check which keys exist before calling `defer`. If the database transaction has already rolled back, `defer`
+    // deletes immediately, and every key would be reported as missing.
     const [found] = await Promise.all([this.#areLive(keys), this.defer('deleteMany', keys)])
     return found
   }

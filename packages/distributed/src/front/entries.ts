@@ -52,8 +52,8 @@ export class Entries<T> {
   readonly now = (): number => this.client.store.now()
 
   /**
-   * Returns the current time for converting a user's `expiresAt` to a TTL, in milliseconds since the epoch. It can
-   * differ from `now`, because the conversion may happen before the store has synchronized its clock.
+   * Returns the current time for converting a user's `expiresAt` to a TTL, in milliseconds since the epoch. `now` is
+   * unsuitable for that, because it may not be synchronized with the servers yet.
    */
   readonly date = (): number => this.client.dependencies.date?.() ?? this.now()
 
@@ -78,9 +78,9 @@ export class Entries<T> {
   /**
    * Returns the entry from a read result, or `undefined` if it's missing or stale.
    *
-   * @param withValue - Whether the caller will decrypt the entry. If not, this method authenticates the entry's
-   *   metadata by verifying its seal.
-   * @throws `CacheSerializationError` if the entry is unreadable or fails verification.
+   * @param withValue - Whether the caller will decrypt the entry, which detects tampering. If not, this method checks
+   *   an encrypted entry's metadata for tampering instead.
+   * @throws `CacheSerializationError` if the entry is unreadable or fails that check.
    */
   liveIn(key: string, { entry, staleSince, error }: Lookup, withValue = true): StoredEntry | undefined {
     if (error !== undefined) throw error
@@ -89,7 +89,10 @@ export class Entries<T> {
     return entry
   }
 
-  /** Whether an entry is a bare number. The store increments such a counter itself, so counters are never encrypted. */
+  /**
+   * Whether an entry is a plain number without metadata such as tags. Such counters are stored unencrypted, so that the
+   * store can increment them.
+   */
   isCounter({ codec, seal, tags, sliding, fingerprint }: StoredEntry): boolean {
     return codec === NUMBER && seal === undefined && tags.length === 0 && !sliding && fingerprint === undefined
   }
@@ -168,8 +171,8 @@ export class Entries<T> {
   }
 
   /**
-   * Updates the entry in `found` to the lifetime of `changed`. This can safely bypass the key's queue, because the
-   * store rejects the update if the key has changed.
+   * Copies the expiration fields of `changed` to the stored entry. This doesn't need to wait for queued writes to the
+   * key, because the store rejects the update if the key has changed since `found` was read.
    */
   touch(key: string, changed: StoredEntry, found: Lookup, call: StoreCall): Promise<boolean> {
     const { near } = this

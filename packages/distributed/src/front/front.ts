@@ -92,8 +92,8 @@ export interface FrontDependencies<T> {
   /** Tracks whether this namespace handle is closed. `undefined` for the root cache. */
   readonly handle: Handle | undefined
   /**
-   * The cache that a `with` view was created from. The view holds this reference because their shared handle closes
-   * when that cache is garbage collected.
+   * The cache object on which `with` was called to create this one. The reference keeps that object from being garbage
+   * collected, which would close the `handle` that both use.
    */
   readonly origin?: object
 }
@@ -103,7 +103,10 @@ const CONSISTENCIES: readonly unknown[] = [undefined, 'one', 'quorum', 'all']
 /** The maximum backoff before retrying a transaction after a conflict, in milliseconds. */
 const MAX_RETRY_PAUSE = 100
 
-/** Builds the dependencies of a new cache's root `Front`, and the reporter for the store's events. */
+/**
+ * Builds the constructor argument for a new top-level cache. The result includes the `reporter`, so that the store can
+ * emit events on the cache.
+ */
 export function rootOf<T>(dependencies: ClientDependencies): FrontDependencies<T> & { readonly reporter: Reporter<T> } {
   const state: NamespaceState<T> = new NamespaceState<T>(
     new ClientState(dependencies, (error) => state.reporter.reportError(error)),
@@ -165,8 +168,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   /**
-   * Returns a view that behaves as if opened with `originals: true`, or `undefined` if this handle already does. Called
-   * by core's `openOriginals`.
+   * Returns a view of this cache for data that can't be reloaded, such as sessions, as if it had been opened with
+   * `originals: true`. Returns `undefined` if that option is already set. Called by `openOriginals` in `@mtaio/core`.
    */
   [Symbol.for('@mtaio/originals')](): Front<T> | undefined {
     if (this.#settings.isOriginal) return undefined
@@ -189,13 +192,13 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   /**
-   * Reads a value, and returns it with a `touch` that can renew its TTL without a second read. Core's
-   * `interop/sighting.ts` describes the result.
+   * Reads a key and returns `{ value, ttl, touch }`, or `undefined` on a miss. `touch` can renew the TTL without
+   * reading the key again. `isUse` determines whether the read counts in the statistics and renews a sliding TTL.
    */
   [Symbol.for('@mtaio/sight')](key: string, isUse: boolean): Promise<object | undefined> {
     const { entries, reads, reporter } = this.#state
-    // If the key has queued operations, use a plain read, which can be served from the queue. A `FOR_CHANGE` read
-    // always needs a round trip to the store.
+    // A `FOR_CHANGE` read lets `touch` skip its own read, but always costs a round trip. If the key has pending writes,
+    // use a plain read instead, which can be answered locally from the value being written.
     const options = entries.callOrder.isBusy(key) ? WITH_VALUE : FOR_CHANGE
     return this.#read(key, options, (found, call) =>
       andThen(reads.valueIn(key, found, isUse, call), (value) => {
@@ -269,7 +272,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     try {
       this.#checkOpen()
       this.#recordRead(key)
-      // Fast path: a near cache hit returns without creating a `StoreCall`. This method isn't `async`, because that
+      // Fast path: a near cache hit returns without setting up a deadline. This method isn't `async`, because that
       // overhead would exceed the cost of the hit.
       const kept = this.#settings.signal?.aborted ? undefined : this.#near?.get(key)
       if (kept !== undefined) return Promise.resolve(this.#counted(key, kept.value, fallback))
@@ -360,8 +363,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   /**
-   * Inside a database transaction, a forced load doesn't cache its result, so this schedules the previous values for
-   * deletion.
+   * Handles `force: true` inside a database transaction. The loaded values aren't cached, because the transaction may
+   * roll back, so the values that they should replace are deleted when it ends.
    */
   async #withDeletion<R>(keys: readonly string[], loading: Promise<R>): Promise<R> {
     await Promise.allSettled([loading, this.#deferred()?.defer('deleteMany', keys)])
@@ -388,8 +391,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   set(key: string, value: T, ttl?: Duration | SetOptions): Promise<void> {
     const { entries } = this.#state
     const writes = this.#writes()
-    // `set` uses `#call` instead of `#change`, which saves a promise. `close` still waits for it, because `close` waits
-    // for the key's queue.
+    // Other writes use `#change` to make `close` wait for them. `set` skips that to avoid allocating a promise, which
+    // is safe because `close` also waits for every queued write.
     return this.#call((call) => {
       checkValue(key, value)
       const checked = checkSetOptions(ttl, this.#client.options.defaultTtl, entries.date)
@@ -491,7 +494,10 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.#deferred() ?? this.#state.writes
   }
 
-  /** Inside `aroundTransaction`, returns the object that defers the caller's changes. Otherwise returns `undefined`. */
+  /**
+   * Inside a database transaction (`aroundTransaction`), returns an object that turns cache writes into invalidations
+   * to apply when it ends. Otherwise returns `undefined`.
+   */
   #deferred(): DeferredChanges<T> | undefined {
     const transaction = scopes.transactionOver?.(this.#state.loads)
     if (transaction === undefined) return undefined
@@ -500,11 +506,12 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   /**
-   * Validates values against the handle's schema, checks their tags, and reports the writes to the enclosing load, if
-   * any. Returns a promise only if the schema is asynchronous.
+   * Validates values and their tags before a write. If called from inside a loader, it also records which keys that
+   * loader writes. Returns a promise only if the schema is asynchronous.
    *
-   * @throws `CacheValueError` if a value fails validation.
-   * @throws `CacheConfigError` if a tag refers to a database whose changes this namespace doesn't receive through CDC.
+   * @throws `CacheValueError` if a value fails schema validation.
+   * @throws `CacheConfigError` if a tag relies on change data capture (CDC) from a database that isn't connected to
+   *   this namespace.
    */
   #validate(values: readonly (readonly [string, NewValue<T>])[]): Promise<unknown> | undefined {
     for (const [key, { options }] of values) {
@@ -514,7 +521,7 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
     return this.#schema && validateValues(this.#schema, this.#client.options.codec, values)
   }
 
-  // Invalidating. Each method first marks this client's matching in-flight loads as outdated (it breaks their fences),
+  // Invalidation methods. Each first marks this client's matching in-flight loads as outdated (through `loads.fences`),
   // so that their results aren't cached even if the store is unreachable.
 
   clear(): Promise<void> {
@@ -764,8 +771,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
   }
 
   /**
-   * Calls `run`. In an `originals` namespace, redacts keys from its errors, because keys such as session IDs are
-   * secrets.
+   * Calls `run`. If the namespace holds data such as sessions (`originals: true`), redacts keys from its errors,
+   * because session IDs are secrets.
    */
   #hidingSecrets<R>(run: () => R): R {
     return this.#settings.isOriginal ? hidingKeys(run) : run()
@@ -809,8 +816,8 @@ export class Front<T> extends CacheAliases<T> implements SharedCache<T> {
 }
 
 /**
- * Creates the handle of a namespace. A closure inside `Front` would keep the `Front` from being garbage collected, so
- * this is a separate function.
+ * Creates a `Handle` that releases the namespace's state when it's closed. If the callback were created in a `Front`
+ * method, it would retain that `Front` and keep it from being garbage collected.
  */
 function handleOf(state: NamespaceState<unknown>): Handle {
   return new Handle(() => state.release())

@@ -71,8 +71,8 @@ function missingMethods(object: unknown, needed: readonly string[], optional: re
 
 function guardNamespace(space: StoreNamespace, deadlines: Deadlines): StoreNamespace {
   /**
-   * A write that completes after timing out may overwrite a newer value, so its keys are then deleted again.
-   * `originals` namespaces are exempt, because their data can't be reloaded.
+   * Returns a callback that deletes the keys when a timed-out write finally completes, because that write may have
+   * overwritten a newer value. Data that can't be reloaded (`isOriginal`), such as a session, is left alone.
    */
   const deleteLater = (keys: Iterable<string>, call: StoreCall) => async (): Promise<void> => {
     if (call.isOriginal) return
@@ -151,8 +151,8 @@ function guardScan<B>(batches: AsyncIterable<B>, deadlines: Deadlines, timeout: 
 }
 
 /**
- * Adds a timeout to `verify`. A timeout is treated like a lost connection: without verification, the near cache
- * automatically stops serving entries.
+ * Adds a timeout to the change feed's health check, `verify`. Failures can be ignored, because the near cache stops
+ * serving entries unless checks keep succeeding.
  */
 function guardFeed(feed: ChangeFeed, deadlines: Deadlines, timeout: number): ChangeFeed {
   const missing = missingMethods(feed, ['verify', 'close'], [])

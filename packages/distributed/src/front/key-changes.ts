@@ -1,6 +1,7 @@
 /**
- * Submits write operations to `CallOrder`, and records their statistics and events. `Front` has already validated the
- * options, but for some operations, such as `take`, `expire`, and `touch`, the key is validated only here.
+ * Implements `set`, `delete`, and the other writes to individual keys: queues them in `CallOrder`, and records their
+ * statistics and events. Options arrive already validated, but `take`, `expire`, `touch`, and some others must validate
+ * the key here.
  */
 import type { CheckedSetOptions, Fences } from '@mtaio/core/engine'
 import type { Counter, EncodedValue, Lookup, StoreCall } from '../store/cache-store.js'
@@ -31,16 +32,16 @@ export interface Seen<T> {
   readonly value: T
   readonly expiresAt: number
   /**
-   * The store's read result, if the read had the purpose `'change'`. A conditional write can reuse it instead of
-   * reading again.
+   * The store's raw read result, if it has the state that a compare-and-set needs (`purpose: 'change'`). `touch` can
+   * reuse it instead of reading again.
    */
   readonly found?: Lookup | undefined
 }
 
 const DELETION: Request = { kind: 'delete', cleanUp: 'deletion' }
 /**
- * In an `originals` namespace, `touch` is skipped if it would move the expiration time by less than 1 second or 1% of
- * the TTL, whichever is smaller. Session cookies only have one-second precision anyway.
+ * For data such as sessions (`originals: true`), `touch` is skipped if it would move the expiration time by less than 1
+ * second or 1% of the TTL, whichever is smaller. Session cookies only have one-second precision anyway.
  */
 const MAX_RENEWAL_TOLERANCE = 1000
 const RENEWAL_TOLERANCE_FRACTION = 0.01
@@ -102,8 +103,8 @@ export class KeyChanges<T> {
   }
 
   /**
-   * Rejects a write whose values can't be encoded. Except in an `originals` namespace, the previous values are deleted
-   * first, because the caller has probably already updated the data source.
+   * Rejects a write whose values can't be encoded. The previous values are deleted first, because the caller has
+   * probably already updated the data source. Data that can't be reloaded, such as a session, is kept.
    */
   async refuse(keys: readonly string[], call: StoreCall, error: unknown): Promise<never> {
     if (outdatesOldValue('outdates-old', call, error)) await this.#overwriteMany(keys, undefined, call)
@@ -131,8 +132,8 @@ export class KeyChanges<T> {
         if (--open === 0) resolve(results)
       }
       const caller: Caller = {
-        // Report one microtask later, as `set` and `delete` do, so that operations sharing a round trip emit their
-        // events in order.
+        // `set` and `delete` emit their events from a promise callback. Add the same one-microtask delay here, so that
+        // operations that complete together emit their events in call order.
         resolve: (wasThere, key) => void Promise.resolve().then(() => report(key, wasThere)),
         reject: (reason, key) => {
           results.failed.add(key, reason)
@@ -186,8 +187,8 @@ export class KeyChanges<T> {
    * @param seen - The entry that the caller just read or wrote. Passing it can save a read.
    */
   touch(key: string, ttlMs: number, call: StoreCall, seen?: Seen<T>): Promise<boolean> {
-    // Session stores call `touch` on every request. Skip tiny TTL changes in `originals` namespaces, because they would
-    // keep conflicting with session saves from other processes.
+    // Session stores call `touch` on every request. Skip tiny TTL changes for such data (`isOriginal`), because those
+    // writes would keep conflicting with other processes that are saving the session.
     const tolerance = call.isOriginal ? Math.min(MAX_RENEWAL_TOLERANCE, ttlMs * RENEWAL_TOLERANCE_FRACTION) : 0
     if (seen && Math.abs(this.entries.now() + ttlMs - seen.expiresAt) < tolerance) return Promise.resolve(true)
     const apply = (draft: Draft): boolean => draft.touch(ttlMs, tolerance)
@@ -212,7 +213,8 @@ export class KeyChanges<T> {
 
   expire(key: string, call: StoreCall): Promise<boolean> {
     this.entries.checkKey(key)
-    // `false` tells in-flight loads that the entry isn't deleted, and remains available as a stale value.
+    // Stop in-flight loads from caching their results. `false` means that the entry isn't deleted, so they can still
+    // fall back to it as a stale value.
     this.fences.breakKey(key, false)
     return this.#update(key, { needsValue: true, cleanUp: 'outdates-old', apply: (draft) => draft.expire() }, call)
   }

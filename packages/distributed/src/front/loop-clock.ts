@@ -22,8 +22,8 @@ export class LoopClock implements Required<Clock> {
   readonly now = (): number => {
     const now = systemClock.now()
     if (this.cancelBeat === undefined) this.beatIn(BEAT_INTERVAL, now)
-    // Subtract blocked time now, before the overdue heartbeat fires. Otherwise, an operation that starts now would
-    // later see the clock jump backward, and wait too long.
+    // If the event loop was just blocked, subtract that time now instead of when the overdue heartbeat timer fires.
+    // Otherwise, a deadline computed now would include the blocked time, and so expire too late.
     else if (this.discountBlock(now)) this.beatIn(0, now)
     this.isUsed = true
     return now - this.blocked

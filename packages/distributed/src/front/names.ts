@@ -24,9 +24,9 @@ export function toWellFormed(name: string): string {
 }
 
 /**
- * Moves a call's tags from its options to a `setTags` call in its loader. Tags often contain user input, so malformed
- * Unicode must not fail the call. A malformed tag that's set by the loader only prevents the value from being cached,
- * and the cache reports the error.
+ * Keeps a tag with malformed Unicode from failing a `getOrSet` call, because tags often contain user input. Such a tag
+ * throws if it's in the options, so this sets the tags from inside the loader instead. The caller then gets the value
+ * uncached, and the cache reports an `'error'` event.
  */
 export function withLateTags<T>(load: Load<T>, options: CheckedLoading): [Load<T>, CheckedLoading] {
   const { tags = [] } = options

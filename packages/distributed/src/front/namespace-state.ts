@@ -1,4 +1,7 @@
-/** The reference-counted state that all handles to one namespace share. */
+/**
+ * The reference-counted state of one namespace. Each `cache.namespace(name)` call returns a separate object (a
+ * *handle*), and those for the same name share this state.
+ */
 import { awaitedRefreshes, closedError } from '@mtaio/core/engine'
 import type { ClientState } from './client.js'
 import { Entries } from './entries.js'
@@ -8,8 +11,8 @@ import { Reads } from './reads.js'
 import { Reporter } from './reporter.js'
 
 /**
- * The maximum number of namespaces that keep their statistics, near cache entries, and background loads without an open
- * handle. Each uses about 4 KB.
+ * The maximum number of unused namespaces whose statistics, near cache entries, and background loads are kept in case
+ * they're reopened. Each uses about 4 KB.
  */
 const MAX_IDLE_NAMESPACES = 1000
 
@@ -88,7 +91,7 @@ export class NamespaceState<T> {
    */
   #forget(): void {
     const { client, names, path, callOrder } = this.entries
-    // Keep the state while changes are pending, because operations on a new handle must be ordered after them.
+    // Keep the state while writes are pending. If the namespace is reopened, its new operations must queue behind them.
     if (!callOrder.detach(() => this.release())) return this.#use()
     this.tree.idle.delete(this as NamespaceState<unknown>)
     this.tree.count--

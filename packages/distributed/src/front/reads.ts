@@ -55,14 +55,16 @@ export class Reads<T> {
   }
 
   /**
-   * Returns how many milliseconds an entry has been treated as stale because change data capture (CDC) is lagging, or
-   * `undefined` if it can be served.
+   * An entry is treated as stale while change data capture (CDC) lags for its database, because an invalidation may be
+   * outstanding. Returns how many milliseconds that has been the case, or `undefined` if the entry can be served.
    */
   withheldFor({ tags }: StoredEntry): number | undefined {
     return scopes.lag?.ageOf({ shared: this.entries.client, path: this.entries.path }, tags)
   }
 
-  /** With `inheritTags`, adds the tags of the entry that was read to the enclosing load, if any. */
+  /**
+   * With `inheritTags`, if a loader made this read, adds the entry's tags to the value that the loader is computing.
+   */
   passTags(found: Lookup | undefined): void {
     const { client, path } = this.entries
     if (scopes.inheritsTags) scopes.load?.usePart({ shared: client, path }, found?.entry?.tags)

@@ -13,7 +13,10 @@ const DUPLICATE_WINDOW = 100
 export class Reporter<T> {
   counts = { ...NO_COUNTS }
   degradedCalls = 0
-  /** Whether to redact keys from errors. Set once the namespace is opened with `originals: true`. */
+  /**
+   * Whether to redact keys from errors, because they may be session IDs. Set once the namespace is opened with
+   * `originals: true`.
+   */
   hasSecretKeys = false
   readonly events: Emitter<Events<T>>
   #reported = { text: '', at: 0 }

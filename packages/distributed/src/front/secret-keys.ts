@@ -1,6 +1,7 @@
 /**
- * Redacts keys from errors in `originals` namespaces, because session IDs and tokens are secrets, and errors end up in
- * logs. Codecs and stores don't know which keys are secret, so the cache redacts each error just before exposing it.
+ * Redacts keys from errors in namespaces that hold data such as sessions (`originals: true`). Session IDs and tokens
+ * are secrets, and errors end up in logs. Codecs and stores don't know which keys are secret, so the cache redacts each
+ * error just before exposing it.
  */
 import { isPromise, quoted, StagedTransaction } from '@mtaio/core/engine'
 import { CacheBatchError, CacheError, CacheTransactionError } from '@mtaio/exceptions'

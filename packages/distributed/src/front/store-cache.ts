@@ -1,4 +1,4 @@
-/** Connects `Front`, the shared `Cache` implementation, to a custom store. */
+/** The public cache class for custom storage backends. */
 import { checkKnownOptions } from '@mtaio/core/engine'
 import type { CacheStore } from '../store/cache-store.js'
 import { Front, rootOf } from './front.js'
@@ -17,8 +17,8 @@ export interface StoreCacheOptions<T = any> extends Omit<SharedCacheOptions<T>, 
 
 const KNOWN = ['store', ...SHARED_OPTIONS.filter((name) => name !== 'namespace')] as const
 
-// Cast to the public interface, so that the published declarations expose its overloads and none of `Front`'s
-// internals.
+// `Front` implements the cache methods. Cast it to the public interface, so that the published types show that
+// interface's overloads and no internals.
 export const SharedCacheBase = Front as new <T>(root: object) => SharedCache<T>
 
 /**

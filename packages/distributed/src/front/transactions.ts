@@ -1,6 +1,6 @@
 /**
- * Cache transactions for shared caches. Core stages the writes. On commit, the store checks that the keys that were
- * read haven't changed, and applies the writes atomically.
+ * Implements `cache.transaction` for shared caches. `@mtaio/core` buffers the writes until the commit. The store then
+ * checks that the keys that were read haven't changed, and applies the writes atomically.
  */
 import type { StandardSchema } from '@mtaio/core'
 import {
@@ -68,7 +68,8 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
     async commit(changes) {
       const deferred = scope.deferred()
       if (deferred === undefined) return commitNow(changes)
-      // Inside a database transaction, both writes and deletions become deletions that are deferred until it ends.
+      // The enclosing database transaction may roll back, so don't cache the new values. Delete the affected keys when
+      // it ends, and commit only the TTL updates now.
       const touches = new Map([...changes.writes].filter(([, { kind }]) => kind === 'touch'))
       const outdated = [...changes.writes.keys()].filter((key) => !touches.has(key))
       await Promise.all([deferred.defer('deleteMany', outdated), commitNow({ ...changes, writes: touches })])
@@ -77,8 +78,8 @@ export function storeBackend<T>(scope: TransactionScope<T>): TransactionBackend<
 }
 
 async function commit<T>({ entries, loads }: NamespaceState<T>, changes: Changes<T>, call: StoreCall): Promise<void> {
-  // Stop in-flight loads from caching only once the previous values are known to be gone, because a rejected commit
-  // shouldn't affect them.
+  // Stops in-flight loads of the written keys from caching their results. This runs after the commit, because a commit
+  // that's rejected changes nothing, and those results are then still valid.
   const breakLoads = (): void => {
     for (const [key, { kind }] of changes.writes) if (kind !== 'touch') loads.fences.breakKey(key)
   }
@@ -152,7 +153,8 @@ async function apply<T>(
         key,
         entryOf((await codec.compress(write.payload)) ?? write.payload, write.options, calledAt),
       )
-    // Don't re-encrypt the payload, because a store may compare its bytes to tell that the value is unchanged.
+    // For `touch`, update only the `seal` that authenticates the expiration time. Re-encrypting would change the
+    // payload's bytes, which a store may compare to tell that the value is unchanged.
     const found = reads.get(key)!.token.entry!
     const entry = touched(found, write.ttlMs, calledAt)
     return { ...entry, seal: encryption.reseal(entries.fullKeyOf(key), found, entry) }
@@ -171,8 +173,8 @@ async function apply<T>(
  * @throws `CacheTransactionError` if any of them is no longer live.
  */
 async function checkRenewed<T>(entries: Entries<T>, keys: readonly string[], call: StoreCall): Promise<void> {
-  // Treat a failed read as a conflict. Nothing was written, so the error must not look like a commit with an unknown
-  // outcome.
+  // Treat a failed read as a conflict. A connection error would suggest that the commit may have been applied, but
+  // nothing has been written yet.
   const found = await Promise.all(
     keys.map((key) => entries.store.read(key, WITHOUT_VALUE, call).catch(() => undefined)),
   )

@@ -63,8 +63,9 @@ export interface Lookup {
   /** Set if the stored data is unreadable, because it's corrupt or another application wrote it. */
   readonly error: Error | undefined
   /**
-   * Set this to `true` on the read that starts a forced load to guarantee that, if its `fill` returns `'changed'`, the
-   * previous value is gone. Without that guarantee, the cache checks for the previous value and deletes it.
+   * An optional guarantee for reads with `ReadOptions.isForced` (`getOrSet` with `force: true`). Set it to `true` if
+   * the entry that was read is certain to be gone whenever the following `fill` returns `'changed'`. Otherwise, the
+   * cache reads the key again, and deletes that entry if it's still there.
    */
   readonly isForced?: boolean | undefined
 }
@@ -73,7 +74,7 @@ export interface Lookup {
 export interface StoreCall {
   /** When the operation must finish, in milliseconds on `CacheStore.clock`. */
   readonly deadline: number
-  /** The operation's timeout, in milliseconds. In a scan over all keys, it applies to each step. */
+  /** The operation's timeout, in milliseconds. In a scan over all keys, it applies to each batch. */
   readonly timeout: number
   /**
    * Whether the caller can continue without the store. If so, a store that's known to be down should fail immediately.
@@ -89,8 +90,9 @@ export interface StoreCall {
    */
   readonly isOriginal?: boolean | undefined
   /**
-   * The earliest deadline among the callers that share this write. A store that can't send the write by then should
-   * give up, so that the first caller to time out learns that nothing changed. @defaultValue `deadline`
+   * If this write combines several callers' operations, the earliest of their deadlines. A store that can't send the
+   * write by then should give up, so that the first caller to time out can be told that nothing changed. @defaultValue
+   * `deadline`
    */
   readonly sendBy?: number | undefined
 }
@@ -98,8 +100,8 @@ export interface StoreCall {
 /** Options for {@link StoreNamespace.remove}. */
 export interface RemoveOptions {
   /**
-   * If `true`, the store doesn't need to write a tombstone for a missing key. Set after the store rejects a write,
-   * because it may be full.
+   * If `true`, the store doesn't need to write a tombstone for a missing key. The cache sets this when it deletes a
+   * stale value after a rejected write, because the store may be out of space.
    */
   readonly ifPresent?: boolean | undefined
 }
@@ -116,12 +118,13 @@ export interface ReadOptions {
   /** A hint: the tags that the entry probably has or is about to get. */
   readonly tags?: readonly string[] | undefined
   /**
-   * Whether this read starts a forced load, which takes precedence over earlier loads. From now on, the store must
-   * reject any `fill` that's based on an earlier, unforced read of the key. The read doesn't modify the entry.
+   * Whether this read starts a load with `force: true`, which takes precedence over loads of the key that started
+   * earlier. The read doesn't modify the entry, but it determines what happens to their results:
    *
-   * The store should still accept an earlier forced load until a later load is stored. The later load then overwrites
-   * that value, through `fill` or through `replace` with `undefined`. A store may reject the earlier load instead, but
-   * then nothing is cached for as long as forced loads of the key keep overlapping.
+   * - If the earlier load didn't use `force`, the store must reject its `fill`.
+   * - If it did, the store should accept its `fill` until a later load is stored. The later load must still be able to
+   *   overwrite that value with `fill`, or delete it with `replace`. Rejecting the earlier load is allowed too, but
+   *   then nothing is cached for as long as such loads keep overlapping.
    */
   readonly isForced?: boolean | undefined
 }
@@ -146,9 +149,9 @@ export interface InvalidationProgress {
   /** Signals that the invalidation is visible to reads and writes, and that any remaining work only frees space. */
   tookEffect(): void
   /**
-   * Signals that a prefix invalidation has blocked in-flight loads from being stored, and is now deleting keys one by
-   * one. Each deletion must go through the returned function. It skips keys that this client deleted ahead of the scan,
-   * because they may have been rewritten since.
+   * Call this during a prefix invalidation, after blocking in-flight loads from being stored and before deleting keys
+   * one by one. The cache then lets later operations proceed, and first deletes any matching key that they use. Pass
+   * each of the store's deletions to the returned function, which skips those keys because they may hold new values.
    */
   beginWalk(): (key: string, remove: () => Promise<void>) => Promise<void>
 }
@@ -185,15 +188,16 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
    */
   fill(key: string, entry: StoredEntry, found: Found, call: StoreCall): Promise<FillResult>
   /**
-   * Watches for writes to a key during the load that follows the read `found`. Implement this if the store forgets a
-   * write soon after its entry expires.
+   * Called when a load starts, so that the store can watch for writes to the key. `fill` must reject the loaded value
+   * after any such write, even one that has already expired. Implement this if the store would otherwise forget those
+   * writes.
    *
    * @returns A function that the cache calls when the load ends.
    */
   watchLoad?(key: string, found: Found): () => void
   /**
-   * Returns whether, between two reads, the key was filled or changed in a way that would reject a `fill`. If in doubt,
-   * return `false`.
+   * Compares two reads of a key, and returns whether it was written, deleted, or invalidated between them. Storing a
+   * loaded value counts, but `touch` doesn't. If in doubt, return `false`.
    */
   hasChanged(key: string, earlier: Found, later: Found): boolean
   /** Deletes a key; returns whether it held a live entry. */
@@ -220,12 +224,12 @@ export interface StoreNamespace<Found extends Lookup = Lookup> {
    */
   incrementAndTouch?(key: string, by: number, expiresAt: number, call: StoreCall): Promise<Counter | undefined>
   /**
-   * Atomically applies all writes, provided that no key in `reads` has changed since it was read. Neither `touch` nor
-   * the start of a forced load should count as a change.
+   * Atomically applies all writes, provided that no key in `reads` has changed since it was read. Neither `touch` nor a
+   * read with `isForced` should count as a change.
    *
    * @param writes - The entries to store. `undefined` deletes a key.
-   * @param touched - The keys in `writes` that only get a new lifetime. Like `touch`, these writes shouldn't block a
-   *   `fill`.
+   * @param touched - The keys in `writes` that only get a new lifetime. Like `touch`, these writes shouldn't stop an
+   *   in-flight load from being stored.
    * @returns `undefined` on success, or the keys that are known to have changed.
    */
   commit(
@@ -314,8 +318,8 @@ export interface CacheStore<Found extends Lookup = Lookup> {
   now(): number
   /**
    * Returns a promise if the store must initialize before `now` is valid. The cache awaits it before each operation. If
-   * it rejects, the cache still calls `remove` and `invalidate`, with an expired deadline, so that the store can queue
-   * them.
+   * it rejects, deletions must not be lost, so the cache still calls `remove` and `invalidate`, with an expired
+   * deadline. The store can then queue them for retry.
    */
   ready?(call: StoreCall): Promise<void> | undefined
   /** Checks that the store can be reached. */

@@ -7,7 +7,8 @@
  * - `'stale'`: It expired through its TTL or a tag, but is kept for `staleWhileRevalidate` and `staleIfError`.
  * - `'expired'`: It expired and can no longer be served as a stale value.
  * - `'deleted'`: It was deleted by key or by prefix.
- * - `'invalidated'`: It was invalidated by a tag or `clear`, or the marker that proves its validity was lost.
+ * - `'invalidated'`: It was invalidated by a tag or `clear`, or the server lost the key that records such
+ *   invalidations.
  * - `'unreadable'`: The stored data can't be decoded.
  * - `'absent'`: Nothing is stored. Expired, deleted, and invalidated entries become absent once the store purges them.
  */
@@ -18,7 +19,9 @@ export type InvalidatedBy =
   | { readonly kind: 'tag'; readonly tag: string }
   | { readonly kind: 'clear'; readonly namespace: string }
   | { readonly kind: 'prefix'; readonly prefix: string }
-  /** The server has lost the marker of a tag or of a namespace, so it cannot tell whether the entry was invalidated. */
+  /**
+   * The server lost the key that records when a tag or namespace was last invalidated, so the entry can't be trusted.
+   */
   | { readonly kind: 'lost-marker'; readonly tag?: string; readonly namespace?: string }
 
 /** The state of a key on one server. */

@@ -1,14 +1,14 @@
 /**
- * Decides what to drop when a store's retry queue overflows. Dropping a deletion can force its whole namespace to be
- * discarded, so the queue drops the namespaces that flood it, and keeps the deletions of other namespaces regardless of
- * age.
+ * Decides what to drop when a store's retry queue overflows. A dropped deletion would leave a stale entry, so the store
+ * may have to discard that entry's whole namespace. To affect as few namespaces as possible, the queue drops the items
+ * of the namespaces that have the most, rather than the oldest items.
  */
 
 /** The capacity of each Redis server's retry queue. A queued write uses about 400 bytes. */
 export const MAX_MISSED_WRITES = 30_000
 /**
- * The maximum number of namespaces with dropped deletions that a store tracks. Beyond that, it discards the whole
- * cache.
+ * A store remembers which namespaces lost deletions when its retry queue overflowed, so that it can discard their
+ * entries. Beyond this many namespaces, it discards the whole cache instead.
  */
 export const MAX_LOST_NAMESPACES = 100_000
 /** An overflow frees at least this fraction of the queue, so that the full scan in `groupsToDrop` runs rarely. */

@@ -6,8 +6,8 @@
  *
  * | File                                         | Step                                                 | Limit                     |
  * | -------------------------------------------- | ---------------------------------------------------- | ------------------------- |
- * | `front/client.ts`                            | An optional read, or storing a loaded value          | 1/4 of the timeout        |
- * | `front/loading/lookups.ts`                   | Retrying a failed optional read                      | 3/4 of the timeout        |
+ * | `front/client.ts`                            | The read or the write in `getOrSet`                  | 1/4 of the timeout        |
+ * | `front/loading/lookups.ts`                   | Retrying a failed read in `getOrSet`                 | 3/4 of the timeout        |
  * | `front/order/call-order.ts`                  | Tag invalidation waiting on writes with unknown tags | 1/4 of the timeout        |
  * | `front/order/update-round.ts`                | Failing early when a shared write can't be sent      | 1/8 of the timeout        |
  * | `sqlite/sqlite-namespace.ts`                 | Reclaiming the space of invalidated entries          | 1/2 of the timeout        |
@@ -16,10 +16,10 @@
  * | `redis/layouts/slots.ts`                     | Searching for a namespace's slots                    | 1/2 of the rest           |
  * | `redis/layouts/slots.ts`                     | One command in that search                           | 1/4 of the rest           |
  * | `redis/replicas/readiness.ts`                | The margin for reporting why no server is ready      | 1/2 of the rest, or 25 ms |
- * | `redis/replicas/notes/known-notes.ts`        | Waiting for the servers' notes on missed writes      | 1/2 of the rest           |
+ * | `redis/replicas/notes/known-notes.ts`        | Fetching reports of which servers missed writes      | 1/2 of the rest           |
  * | `redis/replicas/writes/decision.ts`          | One attempt at a retryable write                     | 1/4 of the rest (*)       |
  * | `redis/replicas/writes/replicate.ts`         | Rolling back a rejected write of a loaded value      | 1/2 of the rest           |
- * | `redis/replicas/writes/replicate.ts`         | Waiting for a slow replica before writing a note     | 1/2 of the rest           |
+ * | `redis/replicas/writes/replicate.ts`         | Waiting before reporting a slow replica as behind    | 1/2 of the rest           |
  * | `redis/replicas/writes/acknowledgement.ts`   | Waiting for stragglers                               | 1/2 of the rest, or 50 ms |
  * | `redis/replicas/retry.ts`                    | The time reserved for the reply to a retry           | 1/2 of the rest           |
  * | `redis/transport/pending-reply.ts`           | Waiting before checking a silent connection          | 1/4 of the rest           |

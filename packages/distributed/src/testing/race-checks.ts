@@ -8,8 +8,9 @@ import { CHANGES } from './fence-checks.js'
 import { type StoreCheck, type StoreChecks, type StoreClient, TTL } from './store-client.js'
 
 /**
- * How long after the conditional write the competing change starts (negative means before), since the two may need
- * different numbers of round trips. The unit is one read, so that the delay scales with the store's latency.
+ * The delays between starting a conditional write and starting the operation that races with it (negative means that
+ * the latter starts first). Several are tried because the two may need different numbers of round trips. The unit is
+ * the duration of one read, so that delays scale with the store's latency.
  */
 const LAGS = [-2, -1, 0, 1, 2]
 /**

@@ -28,7 +28,7 @@ export async function explain(cache: Cache<any, any>, key: string): Promise<Expl
     return { ...explanationOf(key, '', { state }, 0), ttl, tags }
   }
   const { entries } = stateOf(cache, 'explain')
-  // `getStats` throws if this handle is closed.
+  // Called only because it throws if the cache or namespace is closed.
   cache.getStats()
   const report = await reportOn(entries, key, EVERYTHING, entries.client.call({}))
   const checked = await checkValue(report, (entry) => entries.decode(key, entry))

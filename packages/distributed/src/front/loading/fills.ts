@@ -2,8 +2,9 @@
  * Writes a loaded value to the store (a *fill*). To prevent the cache-aside race condition, the write succeeds only if
  * no client has changed the key since it was read before the load.
  *
- * The caller gets the value even if it can't be stored. If it can't be serialized or is too large, or if the write of a
- * forced load fails, the previous value is removed, except in an `originals` namespace.
+ * The caller gets the value even if it can't be stored. The previous value is then removed if the new one is too large
+ * or can't be serialized, or if the call used `force: true`. Data that can't be reloaded (`originals: true`) keeps its
+ * previous value.
  */
 import type { Fence, Storing } from '@mtaio/core/engine'
 import { CacheConnectionError } from '@mtaio/exceptions'
@@ -36,7 +37,8 @@ export class Fills<T> {
     const { force, schema } = found.call.options
     const mayStore = (): boolean => storing.isStored && fence.holds(storing.tags) && !client.isClosed
     const { value, encoded } = this.#encode(key, loaded, hasPlace && mayStore())
-    // The caller receives the value through the schema, so fail the load if serialization makes the value invalid.
+    // Serialization can change a value, as when JSON turns a `Date` into a string. Fail the load if the schema rejects
+    // the changed value, because that's the one that callers receive.
     const checked = schema && checkReadable(schema, client.options.codec, key, loaded, value)
     if (checked !== undefined) await checked
     const isCurrent = mayStore()
@@ -47,12 +49,12 @@ export class Fills<T> {
       await this.#keepInOutage(key, encoded, storing, fence, keepInOutage!)
     } else if (isWanted && encoded !== undefined) {
       const stored = client.track(this.#store(key, value, encoded, storing, found))
-      // If other callers joined this load, wait for the write. Only the store knows whether a tag was invalidated, in
-      // which case they can't use the value.
+      // Callers that joined this load must not get its value if another client invalidated one of its tags in the
+      // meantime. Only the store's reply to the write reveals that, so wait for it.
       const needsVerdict = found.mayHaveJoiners === true && (storing.tags?.length ?? 0) > 0
       const waits = client.options.waitsForWrite || needsVerdict || found.releaseLease !== undefined
-      // Don't wait for the write while the store is unreachable. A forced load always waits, because like `set`, it
-      // must know whether the previous value is gone.
+      // Don't wait for the write while the store is unreachable. With `force: true`, always wait, because the caller
+      // expects the previous value to be gone when the call returns.
       if (force || (waits && this.#isStoreReachable)) await stored
     }
     if (isWanted) this.recent.add(key)
@@ -73,19 +75,19 @@ export class Fills<T> {
   }
 
   /**
-   * Removes the entry that was read before the load. A forced load removes it even if it has been expired since, which
-   * would normally block the conditional delete.
+   * Deletes the entry that was read before the load, unless it has changed. Being marked as stale counts as a change,
+   * but with `force: true`, such an entry must be deleted too, so it's read again for a second attempt.
    */
   async #removeFound(found: LoadLookup<T>, lookup: Lookup, call: StoreCall): Promise<void> {
     const { entries } = this
     const { key } = found
-    // `'changed'` may mean that a later forced load superseded this one. Deleting the key would then stop that load
-    // from caching its value.
+    // If the store rejected the loaded value as `'changed'`, a newer load with `force: true` may be running. Deleting
+    // the key would stop that load from caching its value.
     const mayHaveGivenWay = found.fillResult === 'changed'
     const isRemoved = !mayHaveGivenWay && (await entries.removeIfUnchanged(key, lookup, call, cleanUpOf(found)))
     if (isRemoved || !found.call.options.force || (mayHaveGivenWay && found.live === undefined)) return
-    // A store that doesn't order forced loads rejects this one as soon as a later one starts, so the previous value may
-    // still be there.
+    // A store sets `lookup.isForced` to guarantee that the previous value is gone if it rejects the loaded one. Other
+    // stores may reject it merely because a newer load started, so check whether the previous value is still there.
     const mayBeOld = !lookup.isForced
     const latest = await entries.read(key, { withValue: mayBeOld, purpose: 'change' }, call)
     if (latest.staleSince !== undefined || (mayBeOld && isSameEntry(lookup.entry, latest.entry))) {
@@ -95,7 +97,7 @@ export class Fills<T> {
 
   /** Removes the previous value when the newly loaded one can't be stored. Never rejects. */
   async #removeOld(key: string, found: LoadLookup<T>): Promise<void> {
-    // An `originals` namespace keeps the previous value after a failed write, because it can't be reloaded.
+    // Data that can't be reloaded, such as a session, keeps its previous value after a failed write.
     if (found.call.settings.isOriginal) return
     if (found.lookup?.entry !== undefined || found.call.options.force) this.remove(key, found)
     await found.removal
@@ -169,8 +171,8 @@ function isSameEntry(a: StoredEntry | undefined, b: StoredEntry | undefined): bo
 }
 
 /**
- * Returns the cleanup policy for a failed write. As with `set`, a forced load deletes the previous value, either
- * immediately or through the store's retry queue.
+ * Returns what happens to the previous value if storing a loaded value fails. With `force: true`, it's deleted, as
+ * after a failed `set`. Otherwise, it's kept.
  */
 function cleanUpOf<T>({ call }: LoadLookup<T>): ChangeKind {
   return call.options.force ? 'outdates-old' : 'keeps-old'

@@ -1,12 +1,16 @@
 /**
- * Delays the return of a forced load that was superseded by a later operation from this client. A superseded load
- * writes nothing, so other clients keep reading the stale value until the later operation replaces it.
+ * A caller of `getOrSet` with `force: true` expects the previous value to be gone when the call returns. But if this
+ * client writes or reloads the key in the meantime, the first load is superseded and stores nothing. This module makes
+ * it wait until the newer operation has replaced the value.
  */
 import { type Entries, WITHOUT_VALUE } from '../entries.js'
 import type { Reporter } from '../reporter.js'
 import type { LoadLookup } from './found.js'
 
-/** The in-flight store update for a forced load, which either writes the new value or removes the previous one. */
+/**
+ * The in-flight store update that follows a load with `force: true`. It either writes the new value or removes the
+ * previous one.
+ */
 interface Delivery<T> {
   readonly found: LoadLookup<T>
   readonly ended: Promise<void>
@@ -14,8 +18,8 @@ interface Delivery<T> {
 
 export class ForcedResults<T> {
   /**
-   * The latest in-flight update for each key. The key's queue can't track this, because it's empty between the store
-   * calls of one update.
+   * The latest in-flight store update for each key. Checking the key's queue of pending writes isn't enough, because an
+   * update can take several requests, and the queue is empty between them.
    */
   readonly #latest = new Map<string, Delivery<T>>()
 
@@ -24,7 +28,10 @@ export class ForcedResults<T> {
     private readonly reporter: Reporter<T>,
   ) {}
 
-  /** Records that a forced load has produced a result, which supersedes earlier loads of the same key. */
+  /**
+   * Records that a load with `force: true` is about to update the store, so that earlier loads of the key can wait for
+   * it.
+   */
   begin(found: LoadLookup<T>): void {
     if (found.endDelivery !== undefined) return
     const ended = new Promise<void>((resolve) => {
@@ -34,16 +41,16 @@ export class ForcedResults<T> {
   }
 
   /**
-   * Resolves once the store has this load's result or the change that superseded it. Never rejects.
+   * Resolves once the store has either this load's result or the newer write that superseded it. Never rejects.
    *
-   * @param hasGivenWay - Whether the load produced a result but was superseded.
+   * @param hasGivenWay - Whether the load's result was discarded in favor of a newer operation on the key.
    */
   async end(found: LoadLookup<T>, hasGivenWay: boolean): Promise<void> {
     const { key, removal, fillResult } = found
     if (removal !== undefined) await removal
     else if (hasGivenWay && fillResult !== 'stored') {
-      // The store has responded to this write, so release the earlier loads now. If each load also waited for the next,
-      // steady traffic could block them forever.
+      // The store has responded to this load's write, so unblock the earlier loads that are waiting for it before
+      // waiting for newer ones. Otherwise, a steady stream of loads would form an endless chain of waits.
       if (fillResult !== undefined) found.endDelivery?.()
       await this.#awaitLaterCalls(found)
     }

@@ -29,22 +29,25 @@ export interface LoadLookup<T> {
   stale: { readonly value: T; readonly since: number; readonly fingerprint: string | undefined } | undefined
   /** Caches the loaded value in the near cache instead of the store. Set only if the store didn't respond. */
   keepInOutage?: ((value: T, entry: EntryFacts) => void) | undefined
-  /** True once another caller has considered joining the load that began with this read. */
+  /** Whether other callers may be sharing this load. Set when one of them checks whether it can join. */
   mayHaveJoiners?: boolean
-  /** Releases the key's lease so that other clients can load it. Set only if this client holds the lease. */
+  /** Releases the lock that stops other clients from loading the key. Set only if this client holds it. */
   releaseLease?: (() => void) | undefined
-  /** Whether this client got the value from another client that held the lease and loaded it. */
+  /** Whether another client loaded the value while this one waited (`singleFlight: 'cluster'`). */
   wasLoadedElsewhere?: boolean
   /** Stops the store from watching for concurrent writes to the key. Set while `watchLoad` is active. */
   stopWatching?: (() => void) | undefined
   /** Whether the store accepted the loaded value, and if not, why. */
   fillResult?: FillResult
   /**
-   * The pending removal of an outdated value that this load doesn't overwrite. Either the load or a later operation
-   * performs it.
+   * If the load doesn't overwrite the outdated cached value, this resolves once the attempt to delete or replace that
+   * value has finished. `getOrSet` waits for it before returning.
    */
   removal?: Promise<unknown>
-  /** Unblocks the earlier loads that this forced load superseded. Set once its result is being written to the store. */
+  /**
+   * With `force: true`, earlier loads of the key may wait for this load to update the store. Calling this function
+   * unblocks them.
+   */
   endDelivery?: () => void
 }
 

@@ -1,6 +1,6 @@
 /**
- * Implements `singleFlight: 'cluster'`. The client that holds a key's lease loads it, while other clients poll for the
- * value. Leases are only an optimization: if the store doesn't respond, every client loads.
+ * Implements `singleFlight: 'cluster'`. One client takes a lease (an expiring lock) on the key and loads it, while
+ * other clients poll for the value. Leases are only an optimization: if the store doesn't respond, every client loads.
  */
 import type { Load, LoadContext } from '@mtaio/core'
 import { type CheckedLoading, onAbort, setWaitingTimer } from '@mtaio/core/engine'
@@ -45,8 +45,9 @@ export class Leases<T> {
         }
         if (signal.aborted) throw signal.reason
         if (found.releaseLease !== undefined) {
-          // The load only starts now, so use a fresh lookup, or changes made during the wait would stop its value from
-          // being cached. A forced load needs a forced read, or any refresh that starts later would block its value.
+          // The loaded value is cached only if the key hasn't changed since `found.lookup` was read. Changes during the
+          // wait for the lease are harmless, so switch to a fresh read. With `force`, that read must come from
+          // `beginAgain`, or a later background refresh could take precedence over this load.
           if (!force) found.lookup = latest.lookup
           else if (isNew) found.lookup = await this.lookups.beginAgain(key, found.call)
           return load(context)

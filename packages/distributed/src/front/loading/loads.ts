@@ -124,8 +124,8 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
   }
 
   /**
-   * Whether a load of this key finished while the read that missed was in flight. It's too late to join that load, but
-   * a second read finds its value.
+   * Whether a cache miss may already be outdated, because another caller finished loading the key while the read was in
+   * flight. Reading again then avoids a duplicate load.
    */
   #isOvertaken({ key, hit, call }: LoadLookup<T>, fillsBefore: number): boolean {
     return hit === undefined && !call.options.force && this.#fills.recent.hasSince(fillsBefore, key)
@@ -192,8 +192,9 @@ export class Loads<T> implements LoadTarget<T, LoadLookup<T>>, Probe<T> {
   }
 
   /**
-   * Decides whether callers that joined an in-flight load can use its result. Each caller's own tags were checked when
-   * it joined. If the load has other tags, one extra read, shared by all callers, checks whether they were invalidated.
+   * Decides whether callers that joined an in-flight load can use its result, which they can't if one of its tags was
+   * invalidated. The tags that a caller passed were checked when it joined. If the result has additional tags, this
+   * reads the key once more to check them for all callers.
    */
   forJoiners(answer: Answer<T>, begun: LoadLookup<T>): LoadOutcome<T, LoadLookup<T>> {
     const { tags = [] } = answer

@@ -52,8 +52,8 @@ export class Lookups<T> {
     this.entries.checkKey(key)
     if (call.options.isPrivate) return nothingFound(key, call)
     if (near !== undefined) {
-      // If the near cache's value fails validation, read from the store, because a load needs that lookup to replace
-      // the value.
+      // If the near cache's value fails schema validation, read from the store before loading. Storing the loaded value
+      // is a compare-and-set, which needs that read.
       return andThen(this.#withHit(foundNear(key, call, near)), (found) =>
         found.hit === undefined ? this.find(key, call) : found,
       )
@@ -89,8 +89,8 @@ export class Lookups<T> {
   }
 
   /**
-   * Repeats a forced load's initial read, so that the store treats the load as starting now. Returns `undefined` if the
-   * read fails.
+   * Repeats the read that precedes a load with `force: true`. The store orders competing loads by that read, so it then
+   * treats this load as starting now. Returns `undefined` if the read fails.
    */
   beginAgain(key: string, { options, settings }: LoadCall<T>): Promise<Lookup | undefined> {
     const storeCall = this.entries.client.optionalCall({ consistency: settings.consistency })
@@ -144,8 +144,8 @@ export class Lookups<T> {
       keep?.(value, entry, renewalTime(entry))
       if (entry.sliding === undefined) return this.#withHit(found)
       return andThen(this.#withHit(found), () => {
-        // Don't renew the sliding TTL if a refresh is due, because the refresh needs the entry to be unchanged since
-        // this read.
+        // Don't renew the sliding TTL if a background refresh is about to start. Renewing modifies the entry, and the
+        // refreshed value is stored only if the entry is unchanged since this read.
         const renews = found.hit !== undefined && !this.isRefreshDue(entry, call.options)
         return renews ? andThen(this.reads.renew(key, lookup, call.settings), () => found) : found
       })
@@ -158,7 +158,9 @@ export class Lookups<T> {
     }
   }
 
-  /** Sets `found.hit` if the live value matches the call's fingerprint and schema, and the load isn't forced. */
+  /**
+   * Sets `found.hit` if the live value matches the call's `fingerprint` and `schema` options, and `force` isn't set.
+   */
   readonly #withHit = (found: LoadLookup<T>): MaybePromise<LoadLookup<T>> => {
     const { live, call } = found
     const { options } = call

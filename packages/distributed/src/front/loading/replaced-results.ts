@@ -1,14 +1,14 @@
 /**
  * Detects when two builds, such as a web server and a worker, keep overwriting each other's `withCache` results.
- * Without the `namespace` option, they use the same keys but different fingerprints, so each build's result is a cache
- * miss for the other.
+ * Without the `namespace` option, they use the same keys. But each entry has a fingerprint of the code that produced
+ * it, so each build treats the other's result as a miss and replaces it.
  */
 import { matchesFingerprint, ORIGIN_MARK, quoted, warn } from '@mtaio/core/engine'
 import type { LoadLookup } from './found.js'
 
 /**
- * Warn only on the third repeated overwrite. A normal deployment overwrites each result once, and possibly again while
- * both versions are running.
+ * How many times this process must overwrite another build's result for a key that it has already overwritten before it
+ * warns. An occasional repeat is normal during a rolling deployment.
  */
 const REPETITIONS = 3
 const MAX_KEYS = 1000

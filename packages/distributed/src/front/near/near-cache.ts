@@ -1,8 +1,8 @@
 /**
  * The near cache keeps in-process copies of entries until the store reports that they've changed.
  *
- * The copies are valid only while the store's change feed is uninterrupted. After a gap, every entry must be read from
- * the store again.
+ * The copies are valid only while the store's stream of change notifications (its *change feed*) is uninterrupted. If a
+ * notification may have been missed, every entry must be read from the store again.
  */
 import { type Clock, memoryLimit } from '@mtaio/core'
 import { FOREVER, LONG_AGO, scopes, systemClock } from '@mtaio/core/engine'
@@ -26,8 +26,8 @@ import type { CheckedNearOptions } from './options.js'
 /** The interval between health checks of the store's change feed, in milliseconds. */
 const VERIFY_INTERVAL = MAX_STALENESS / 4
 /**
- * Stop checking the change feed after this many checks without a read. That's one minute, by which time most near cache
- * entries have expired.
+ * Health checks of the change feed stop once this many have run without anyone reading the cache. That takes one
+ * minute, by which time most near cache entries have expired.
  */
 const MAX_IDLE_CHECKS = 120
 
@@ -111,12 +111,14 @@ export class NearCache implements ChangeListener, NearDependencies {
   }
 
   /**
-   * Fetches pending change notifications, so that a lock's next holder doesn't read stale values. If the returned
-   * function is called before they arrive, reads bypass the near cache until they do. This way, a slow feed doesn't
-   * delay the lock, and a fast one doesn't cause misses.
+   * Starts fetching pending change notifications, so that a lock's next holder sees the previous holder's writes.
+   *
+   * @returns A function to call before the new holder reads. If the notifications haven't arrived by then, reads bypass
+   *   the near cache until they do, so the holder never has to wait for them.
    */
   catchUp(): (() => void) | undefined {
-    // An idle near cache doesn't need to catch up, because it serves nothing until the change feed is verified again.
+    // If health checks have stopped and the last one has expired, the near cache isn't serving entries, so it can't
+    // return stale ones.
     if (this.#cancelBeat === undefined && this.clock.now() >= this.period.completeUntil) return undefined
     let hasArrived = false
     const arrival = this.#feed.verify().then(() => {
@@ -156,8 +158,9 @@ export class NearCache implements ChangeListener, NearDependencies {
     if (completeUntil > LONG_AGO) {
       if (this.period.completeUntil === LONG_AGO) this.#recovered()
       this.period.completeUntil = completeUntil
-      // Skip the wall-clock limit with a custom clock. `date()` then uses the store's time, which jumps when the first
-      // server responds.
+      // Also record the limit as a wall-clock time, which keeps advancing while the machine is suspended. Skip this
+      // with a custom clock, because `date()` then returns the store's time, which jumps when it first syncs with a
+      // server.
       if (this.clock === systemClock) this.period.completeUntilDate = this.date() + completeUntil - this.clock.now()
     }
   }
@@ -207,6 +210,6 @@ const ENTRY_BYTES = 100
 function byMemory(bytes: number): { maxWeight: number; weigher: (entry: NearEntry<unknown>, key: string) => number } {
   const { maxWeight, weigher } = memoryLimit(bytes)
   const weighEntry = ({ value }: NearEntry<unknown>, key: string): number => ENTRY_BYTES + weigher(value, key)
-  // Copy the weigher's properties to the wrapper, because one of them is used to weigh tags.
+  // `weigher` has a property for estimating the size of tags, so copy its properties to the wrapper.
   return { maxWeight, weigher: Object.assign(weighEntry, weigher) }
 }

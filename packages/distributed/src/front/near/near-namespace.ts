@@ -8,9 +8,12 @@ import { CacheConnectionError } from '@mtaio/exceptions'
 import { type CacheStore, MAX_STALENESS, type StoredEntry } from '../../store/cache-store.js'
 import type { CheckedNearOptions } from './options.js'
 
-/** A span of time during which the store's change feed had no gaps. */
+/** A span of time during which no change notification from the store was missed. */
 export interface Period {
-  /** The time until which the change feed can be trusted, in milliseconds on the monotonic clock. */
+  /**
+   * The time until which entries can be served without another health check of the store's change notifications, in
+   * milliseconds on the monotonic clock.
+   */
   completeUntil: number
   /**
    * `completeUntil` on the wall clock (`NearDependencies.date`), which keeps running while the machine is suspended.
@@ -25,8 +28,8 @@ export type EntryFacts = Pick<StoredEntry, 'expiresAt' | 'staleFor' | 'sliding' 
 export interface NearEntry<T> extends Omit<EntryFacts, 'tags'> {
   readonly value: T
   /**
-   * The gap-free period of the change feed in which the value was read. `get` serves only entries from the current
-   * period.
+   * The period in which the value was read. A new period starts whenever a change notification may have been missed, so
+   * `get` serves only entries from the current one.
    */
   readonly period: Period
   /** When the value must be read from the store again, on the wall clock (`NearDependencies.date`). */
@@ -55,11 +58,11 @@ export interface NearDependencies {
   readonly period: Period
   /** The number of change feed health checks since the last read. */
   idle: number
-  /** The number of times that the change feed has started or recovered from a gap. */
+  /** The number of times that the store's change notifications have started, or resumed after an interruption. */
   readonly recoveries: number
   /**
-   * The number of lock holders whose change notifications haven't arrived yet. The near cache is bypassed while this is
-   * nonzero.
+   * The number of callers that acquired a lock before pending change notifications arrived. While it's nonzero, reads
+   * bypass the near cache, which may not reflect the previous lock holder's writes.
    */
   readonly overdueCatchUps: number
   /** Starts periodic health checks of the change feed, which continue as long as the cache is being read. */
@@ -75,7 +78,7 @@ export interface NearDependencies {
 /** Tags the values that were loaded during an outage, so that they can be dropped on recovery. */
 const OUTAGE_TAG = '\0outage'
 
-/** A shared empty cache that replaces a namespace's own cache after `leave`. */
+/** An empty placeholder cache, shared by all namespaces whose near cache has been discarded. */
 let empty: Local<unknown> | undefined
 
 /** Creates a synchronous in-memory cache, typed to expose the internal methods that keep an entry beyond its TTL. */
@@ -135,7 +138,8 @@ export class NearNamespace<T> {
     near.keepVerified()
     this.counts.misses++
     const { period } = near
-    // The fence detects changes to the key during the read, including those reported for other clients.
+    // Watch the key during the read. `fence.holds` returns `false` if this client changes it or the store reports a
+    // change.
     const fence = local.fences.open(key)
     const before = near.options.serveStaleOnOutage > 0 ? this.#kept(key) : undefined
     try {
@@ -175,8 +179,8 @@ export class NearNamespace<T> {
     const since = clock.now()
     return (value, entry) => {
       if (near.recoveries !== recoveries) return
-      // Give the entry its own `Period`, which never matches the current one, so that `getInOutage` returns it but
-      // `get` doesn't.
+      // This value must be served only during the outage. `get` ignores entries whose `period` isn't `near.period`, so
+      // a separate object makes it visible only to `getInOutage`.
       const period = { completeUntil: since + MAX_STALENESS }
       this.#put(key, value, { ...entry, tags: [...entry.tags, OUTAGE_TAG] }, entry.expiresAt, period)
       near.onOutageEntry(this as NearNamespace<unknown>, since + options.serveStaleOnOutage)

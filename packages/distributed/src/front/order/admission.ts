@@ -18,19 +18,22 @@ import { Backlog } from './backlog.js'
 const MAX_KEYS_AT_ONCE = 10_000
 const MAX_CLEAN_UPS_AT_ONCE = 1000
 /**
- * Operations that use more than this many bytes normally go to `batchBacklog`. The threshold is a few percent of the
- * smallest typical backlog limit.
+ * Operations that use more than this many bytes normally count against a separate memory budget (`batchBacklog`), so
+ * that they don't crowd out other operations. This is a few percent of the smallest typical budget.
  */
 const LARGE_CALL = 4 * 2 ** 20
 /**
- * Operations that use up to this many bytes can use the reserved backlog. That covers a logout, a counter, or a 15 KB
- * session.
+ * Operations of up to this many bytes can use reserved memory, even when larger writes are being rejected. That's
+ * enough to delete a key, increment a counter, or save a 15 KB session.
  */
 const SMALL_CALL = 32 * 2 ** 10
-/** The backlog capacity reserved for small operations, in bytes. It's enough for about 1,000 concurrent logins. */
+/**
+ * The memory reserved for small pending operations, in bytes. It's enough to save about 1,000 new sessions
+ * concurrently.
+ */
 const RESERVE = 2 * 2 ** 20
 
-/** A key's queue that's waiting for a concurrency slot in a `Window`. */
+/** One key's queue of operations, waiting for a slot in a concurrency limiter (`Window`). */
 export interface Applicant {
   /**
    * Offers the queue a slot. Returns `false` if it no longer needs one. Otherwise, the queue must call `Window.leave`
@@ -42,17 +45,22 @@ export interface Applicant {
 /** The concurrency and memory limits shared by all of a client's key queues, across namespaces. */
 export class Admission {
   readonly window = new Window(this, MAX_KEYS_AT_ONCE)
-  /** Limits concurrency for cleanups, which delete the previous value after a full backlog rejects a write. */
+  /**
+   * When a write is rejected because too many are pending, the key's stale value must be deleted. This limits the
+   * concurrency of those deletions.
+   */
   readonly cleanUps = new Window(this, MAX_CLEAN_UPS_AT_ONCE)
   /**
-   * Limits concurrency for cleanups that don't fit in the backlog either. They don't wait for the store, so these slots
-   * free up quickly.
+   * Used instead of `cleanUps` when there's no memory left even to queue a deletion. Such deletions don't wait for the
+   * store, so these slots free up quickly.
    */
   readonly overflow = new Window(this, MAX_CLEAN_UPS_AT_ONCE)
   readonly backlog = new Backlog()
-  /** A separate backlog for large operations, so that one of them can't cause all other operations to be rejected. */
+  /**
+   * A separate memory budget for large operations, so that one of them can't cause all other operations to be rejected.
+   */
   readonly batchBacklog = new Backlog()
-  /** Small operations use this backlog first, so that they're still accepted during a burst of large values. */
+  /** A memory budget reserved for small operations, so that they're still accepted during a burst of large values. */
   readonly reserve = new Backlog()
   /** Whether the most recent request from a key's queue reached the store. */
   isStoreAnswering = true
@@ -65,7 +73,7 @@ export class Admission {
     readonly storeName: () => string = () => 'the store',
   ) {}
 
-  /** Selects the backlog for an operation, given the estimated memory use of all its keys in bytes. */
+  /** Selects the memory budget that a pending operation counts against, given its estimated size in bytes. */
   backlogFor(weight: number): Backlog {
     const { reserve, backlog, batchBacklog } = this
     if (weight <= SMALL_CALL && reserve.bytes < RESERVE) return reserve
@@ -85,7 +93,10 @@ export class Admission {
     return isOptional ? deadline : Math.max(deadline, this.#progressAt + timeout)
   }
 
-  /** Returns `call` with its deadline extended if the store has been draining a backlog while it waited. */
+  /**
+   * Returns `call` with its timeout restarted from the last time that the store made progress on queued operations.
+   * This keeps a long but moving queue from causing timeouts.
+   */
   extended(call: StoreCall): StoreCall {
     const deadline = this.deadlineOf(call)
     return deadline === call.deadline ? call : { ...call, deadline }
@@ -138,8 +149,9 @@ export class Admission {
   }
 
   /**
-   * Returns the `StoreCall` for cleaning up after an operation that failed while queued. If the store is responding,
-   * the cleanup gets a fresh deadline, because the store would mistake an expired one for an outage.
+   * Returns the settings for deleting stale data after an operation failed while queued. If the store is responding,
+   * the deletion gets a fresh deadline. With the expired one, it would time out immediately, which would look like an
+   * outage.
    */
   afterLate(call: StoreCall, timeout: number): StoreCall {
     return this.isStoreAnswering ? { ...call, timeout, deadline: this.clock.now() + timeout } : call

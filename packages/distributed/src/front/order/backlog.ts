@@ -1,7 +1,7 @@
 /**
- * Limits the memory used by pending changes. Timeouts alone don't, because they restart as long as the store makes
- * progress. Callers that never await their writes could otherwise outpace the store until the process runs out of
- * memory.
+ * Limits the memory used by pending writes (the *backlog*). Timeouts don't limit it, because they restart as long as
+ * the store makes progress. Callers that never await their writes could otherwise outpace the store until the process
+ * runs out of memory.
  */
 import { CacheConnectionError } from '@mtaio/exceptions'
 import { builtin } from '../../builtins.js'
@@ -11,11 +11,14 @@ import type { Request } from './step.js'
 /** The estimated memory overhead of a queued operation. The caller's own promises add about 50% more. */
 const BYTES_PER_STEP = 1024
 /**
- * The estimated memory use of the deletion that follows a rejected write. It's small because it holds no value or
- * caller.
+ * The estimated memory use of a queued deletion that removes the stale value after a write is rejected. It's small
+ * because it holds no value and nobody awaits it.
  */
 export const BYTES_PER_CLEAN_UP = 512
-/** Deletions that clean up after rejected writes may exceed the backlog limit by this fraction. */
+/**
+ * When a full backlog rejects a write, the key's stale value must still be deleted. Those deletions may exceed the
+ * memory limit by this fraction.
+ */
 const CLEAN_UP_RESERVE = 1 / 8
 /**
  * The part of the heap that's unavailable to the backlog: up to 192 MB for V8's young generation, and the rest for
@@ -53,8 +56,9 @@ export class Backlog {
   }
 
   /**
-   * Whether the backlog can hold another cleanup deletion. Cleanups take priority over new changes, because the store's
-   * retry queue is small, and overflowing it discards a namespace's entries.
+   * Whether there's room to queue the deletion of a stale value after a rejected write. These deletions get extra room,
+   * because they'd otherwise go to the store's small retry queue. If that overflows, a whole namespace's entries are
+   * discarded.
    */
   get hasRoomForCleanUp(): boolean {
     return this.#isBelow(1 + CLEAN_UP_RESERVE)

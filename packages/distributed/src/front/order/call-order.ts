@@ -84,14 +84,14 @@ interface Submission {
    * `calledAt`, because the store's time isn't valid until it's initialized.
    */
   readonly ready: Promise<number> | undefined
-  /** The part of `ready` that waits for the store. */
+  /** Resolves when the store has initialized. Unlike `ready`, it doesn't wait for schema validation. */
   readonly preparing: Promise<void> | undefined
   readonly window: Window
 }
 
 /**
- * A tag invalidation waits at most a quarter of its timeout for changes whose tags are unknown. Those changes may be
- * stuck on another server.
+ * The fraction of its timeout that a tag invalidation waits for earlier operations, such as `touch`, on entries whose
+ * tags the client doesn't know. The wait is capped because those operations may be stuck on an unrelated server.
  */
 const UNCERTAIN_WAIT_FRACTION = 1 / 4
 /** How many keys of a large batch are queued at a time: one chunk in flight, and one ready to follow it. */
@@ -128,8 +128,8 @@ export class CallOrder implements QueueOwner {
    */
   read(key: string, options: ReadOptions, call: StoreCall): Promise<Lookup> {
     const { store, client } = this.entries
-    // Track a queued read, or `close` would close the store as soon as the earlier changes finish, just as the read is
-    // sent.
+    // `track` makes `close` wait for a read that's queued behind writes. Otherwise, the store would close as soon as
+    // those writes finish, just as the read is sent.
     if (this.isBusy(key)) return client.track(this.#readInTurn(key, options, call, options.purpose !== 'look'))
     return client.whenReady(call)?.then(() => store.read(key, options, call)) ?? store.read(key, options, call)
   }
@@ -150,8 +150,8 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Returns the key's queue, if any. If an earlier large batch includes the key but hasn't queued its change yet, that
-   * change is queued first to preserve order.
+   * Returns the key's queue of pending operations, if any. A large `setMany` or `deleteMany` queues its keys gradually,
+   * so if one still has this key to come, it's queued now to preserve call order.
    */
   #queueOf(key: string): KeyQueue | undefined {
     if (this.#batches.size > 0) for (const batch of this.#batches) batch.bringForward(key)
@@ -232,8 +232,8 @@ export class CallOrder implements QueueOwner {
     return new Promise((resolve, reject) => {
       const caller = { resolve: resolve as Caller['resolve'], reject }
       const backlog = this.entries.client.admission.backlogFor(weightOf(request))
-      // Conditional writes (loaded values and commits) are accepted even if the backlog is full. They never wait for a
-      // concurrency slot, so their deadlines already limit their memory use.
+      // The memory limit for pending writes doesn't apply to loaded values and transaction commits (`'conditional'`).
+      // They never wait for a concurrency slot, so they finish or time out before they can pile up.
       const refusal = request.kind === 'conditional' ? undefined : backlog.refusal()
       if (refusal === undefined) this.#submit(key, request, this.#submission(call, validation), caller, backlog)
       else this.#refuse(key, request, call, refusal, caller)
@@ -297,8 +297,8 @@ export class CallOrder implements QueueOwner {
     const counters = [batch]
     for (const key of keys) {
       near?.drop(key)
-      // Queue the change now if the key already has a pending one. Only for idle keys is it certain that no other
-      // operation can get in between.
+      // Most keys of the batch are queued later, to save memory. A key that already has pending operations is queued
+      // now, so that no later operation can get ahead of this one.
       if (this.#queueOf(key) !== undefined) batch.bringForward(key)
     }
     batch.advance(STEPS_PER_BATCH)
@@ -317,8 +317,8 @@ export class CallOrder implements QueueOwner {
     } else {
       this.#queues.set(key, queue)
       this.#opened()
-      // Conditional writes (loaded values and commits) bypass the concurrency limit. A commit's keys wait for each
-      // other, so waiting for slots could deadlock.
+      // Loaded values and transaction commits bypass the concurrency limit. A commit is sent only when all of its keys
+      // are ready, so it could deadlock if some held slots while the rest waited for one.
       if (step.request.kind === 'conditional') queue.admit(undefined)
       else window.enter(queue)
     }
@@ -326,8 +326,8 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Rejects a change because the backlog is full. If that leaves the previous value stale, queues a deletion in its
-   * place.
+   * Rejects a write because pending writes have reached their memory limit. If that leaves the previous value stale,
+   * queues a deletion in its place.
    */
   #refuse(key: string, request: Request, refused: StoreCall, error: Error, caller: Caller): void {
     caller.reject(error, key)
@@ -375,7 +375,8 @@ export class CallOrder implements QueueOwner {
     const steps = [...requests].map(([key, request]) =>
       this.change(key, { ...request, send: arrive }, call).catch(giveUp),
     )
-    // Wait for every key's step too, so that cleanup after a failure finishes before the caller sees the error.
+    // A failed commit may have to delete its keys' stale values. Wait for each key, so that this finishes before the
+    // caller sees the error.
     await Promise.allSettled([sent, ...steps])
     await sent
   }
@@ -391,8 +392,8 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * If a running `deleteByPrefix` hasn't reached the key yet, deletes it ahead of the scan. Returns a promise while
-   * that deletion is in flight.
+   * If a running `deleteByPrefix` covers the key but hasn't reached it yet, deletes it now, so that the next operation
+   * doesn't have to wait for the whole scan. Returns a promise while that deletion is in flight.
    */
   deleteAhead(key: string): Promise<unknown> | undefined {
     if (this.#walks.size === 0) return undefined
@@ -487,8 +488,8 @@ export class CallOrder implements QueueOwner {
         uncertain && withTimeout(clock, uncertain, call.timeout * UNCERTAIN_WAIT_FRACTION, ignore).catch(ignore),
       ])
     }
-    // Only the first pending invalidation of a prefix has to scan the queues. After that, `#addToLanes` adds each new
-    // matching change to `changes`.
+    // `changes` tracks the pending writes that match the prefix. If another invalidation of this prefix is pending,
+    // it's already being kept up to date, so only the first one has to scan the queues.
     const { changes, isEmpty } = series[0]!
     const prefix = invalidation.kind === 'prefix' ? invalidation.prefix : undefined
     if (isEmpty) this.#collectChanges(prefix, changes)
@@ -497,7 +498,7 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Returns a completion promise for each large batch that still has an unqueued key with the prefix.
+   * Returns a completion promise for each large `setMany` or `deleteMany` that has yet to queue a key with the prefix.
    *
    * @param prefix - `undefined` matches all keys, including those in nested namespaces.
    */
@@ -509,7 +510,8 @@ export class CallOrder implements QueueOwner {
   }
 
   /**
-   * Adds the pending changes for keys with the prefix to `lane`.
+   * Adds the pending writes and deletions of keys with the prefix to `lane`, so that the caller can wait for them with
+   * `lane.ended()`.
    *
    * @param prefix - `undefined` matches all keys, including those in nested namespaces.
    */

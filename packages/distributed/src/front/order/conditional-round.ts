@@ -1,7 +1,9 @@
 /**
- * Sends a key's queued conditional writes: loaded values and transaction commits. Those that read the key first are
- * sent concurrently, and the store picks the winner. Commits that didn't read the key are also sent concurrently,
- * except for the last one, which waits so that its value is final.
+ * Sends a key's queued conditional writes: loaded values and transaction commits.
+ *
+ * Writes that are based on a read of the key are sent concurrently, because the store detects conflicts between them.
+ * Commits that write the key without reading it can't conflict, so the last one must win. It's therefore held back
+ * until the others have finished.
  */
 import { leading, NO_TAGS, Round } from './round.js'
 import type { ConditionalRequest, Step } from './step.js'
@@ -23,9 +25,9 @@ export class ConditionalRound extends Round {
     const { hasRead } = this.first.request as ConditionalRequest
     const changes = this.queue.steps.filter(({ request, isEnded }) => request.kind !== 'read' && !isEnded)
     const steps = leading(changes, ({ request, isReady, position }, index) => {
-      // Skip over queued `add` and `touch` calls. If they leave the value unchanged, they can't cause a conflict, and
-      // stopping at each would keep splitting the batch. Don't skip them while an invalidation is pending, because it
-      // could wait for them while a commit in this batch waits for it.
+      // Look past queued `add` and `touch` calls, so that they don't split the writes into many round trips. They can't
+      // cause a conflict as long as they leave the value unchanged. With an invalidation pending, this could deadlock:
+      // a commit would wait for the invalidation, which waits for the skipped call, which waits for the commit.
       if (request.kind === 'update') return hasRead && !request.needsValue && invalidations.isEmpty
       if (request.kind !== 'conditional' || !isReady || request.hasRead !== hasRead) return false
       const next = changes[index + 1]?.position ?? Number.POSITIVE_INFINITY

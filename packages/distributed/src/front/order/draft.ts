@@ -7,8 +7,8 @@ import type { Counter, EncodedValue, StoredEntry } from '../../store/cache-store
 import { type EntryOptions, entryOf, expired, touched } from '../lifetime.js'
 
 /**
- * Encodes and decodes the values of one key. Unlike `ValueCodec`, it's synchronous, because compressed entries are
- * decoded in advance.
+ * Encodes and decodes the values of one key synchronously. Decompression is asynchronous, so an implementation must
+ * decode a compressed entry in advance.
  */
 export interface DraftCodec {
   encode(value: unknown): EncodedValue
@@ -72,8 +72,8 @@ export class Draft {
   }
 
   /**
-   * Applies an invalidation to the draft. `write` is left unchanged, because the store applies the invalidation
-   * separately.
+   * Makes the following operations see the entry as deleted or stale. The pending `write` is left unchanged, because
+   * the invalidation is sent to the store separately.
    */
   invalidate(effect: 'delete' | 'expire', now: number): void {
     if (effect === 'delete') this.entry = undefined
@@ -93,8 +93,8 @@ export class Draft {
   }
 
   /**
-   * Marks the entry as stale, and returns whether it was live. Even a missing key is written, so that in-flight loads
-   * don't cache their results.
+   * Marks the entry as stale, and returns whether it was live. If the key is missing, a deletion is still sent to the
+   * store, because that stops in-flight loads from caching their results.
    */
   expire(): boolean {
     const { isLive, entry } = this

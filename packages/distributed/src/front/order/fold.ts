@@ -12,21 +12,22 @@ export type Outcome = { readonly result: unknown } | { readonly error: unknown }
 /** A group of queued operations, their results, and the single write that applies them all. */
 export interface Plan {
   readonly steps: readonly Step[]
-  /** The result or error to deliver for each step once the write succeeds. */
+  /** The result or error to deliver for each operation in `steps` once the write succeeds. */
   readonly outcomes: Outcome[]
   readonly write: PendingWrite
-  /** The last step that changes the key. */
+  /** The last operation in `steps` that modifies the key. */
   readonly last: Step
   /** Whether an invalidation that's already pending will delete the written entry. */
   readonly isSuperseded: boolean
 }
 
 /**
- * Combines as many queued operations as possible into one write. Returns `undefined` if even the first has to wait for
- * an invalidation.
+ * Combines as many of a key's queued operations as possible into one write. Returns `undefined` if even the first has
+ * to wait for an invalidation.
  *
- * @param queue - All of the key's queued operations. The first is a change, and `draft` is the entry's state before it.
+ * @param queue - All of the key's queued operations. The first must not be a read.
  * @param limit - The maximum number of operations to combine.
+ * @param draft - A local model of the entry before the first operation. The operations are applied to it.
  */
 export function fold(
   key: string,
@@ -74,8 +75,8 @@ export function isOverwrite({ kind }: Request): boolean {
 function canJoin(first: Step, { request, call, isReady }: Step, { write }: Draft): boolean {
   if (request.kind === 'read') return isReady
   if (!isReady || call.consistency !== first.call.consistency) return false
-  // Include a conditional write only if the value that it read has changed, so that it can be rejected without a round
-  // trip.
+  // A compare-and-set is certain to fail if an earlier operation in this group changes the value. In that case, include
+  // it so that it's rejected without a round trip. Otherwise, it must be sent separately.
   if (request.kind === 'conditional') return request.hasRead && write.value !== 'same'
   // Don't merge `set` or `delete` into a read-modify-write, where conflicts with other clients could make it fail.
   return isOverwrite(first.request) || !isOverwrite(request)
@@ -89,8 +90,9 @@ function canJoin(first: Step, { request, call, isReady }: Step, { write }: Draft
  */
 function writeAfter(first: Step, last: Step, draft: Draft, isSafe: boolean): PendingWrite | undefined {
   const { write } = draft
-  // A store may retry an unconditional write after a lost reply, so that write must never contain the result of an
-  // update. A leading `delete` must also be sent as a deletion, because its return value comes from the store.
+  // A group that starts with `set` is written unconditionally, and the store may resend that write after a lost reply.
+  // It can store a value only if it also ends with `set`, because an update such as `increment` must take effect at
+  // most once. A group that starts with `delete` must be sent as a deletion, to learn whether the key existed.
   const canWrite = !isOverwrite(first.request) || (first.request.kind === 'set' && last.request.kind === 'set')
   if (canWrite) return isSafe ? write : undefined
   return draft.entry === undefined ? { ...write, entry: undefined } : undefined
@@ -124,8 +126,8 @@ function apply(first: Step, { request, call }: Step, draft: Draft): unknown {
 }
 
 /**
- * Serves a read from the draft. Returns `undefined` for a sliding entry, because renewing it requires a real lookup
- * from the store.
+ * Answers a read from the locally computed entry. Returns `undefined` if it has a sliding TTL, because renewing that
+ * requires a real read from the store.
  */
 function lookupOf({ entry, staleSince }: Draft): Lookup | undefined {
   return entry?.sliding === undefined ? { entry, staleSince: entry && staleSince, error: undefined } : undefined

@@ -24,9 +24,15 @@ export class InvalidValue extends Error {}
 
 export class KeyQueue implements RoundQueue, Applicant {
   readonly steps: Step[]
-  /** `'parked'` means waiting for a concurrency slot, and `'idle'` means waiting for the first step to become ready. */
+  /**
+   * `'parked'` means waiting for a concurrency slot. `'idle'` means that the first operation is waiting for store
+   * initialization or schema validation.
+   */
   #state: 'parked' | 'idle' | 'running' = 'parked'
-  /** The concurrency limiter in which this queue holds a slot. The slot is released after the first round. */
+  /**
+   * The concurrency limiter in which this queue holds a slot. The slot is released once the first group of operations
+   * finishes.
+   */
   #window: Window | undefined
 
   constructor(
@@ -38,7 +44,8 @@ export class KeyQueue implements RoundQueue, Applicant {
   }
 
   /**
-   * Whether the queue already ends with a cleanup deletion that hasn't started, which makes another one unnecessary.
+   * Whether the last queued operation is an unsent deletion that follows a failed write. If another write fails, it
+   * doesn't need its own deletion.
    */
   get awaitsCleanUp(): boolean {
     return this.#state === 'parked' && this.steps.at(-1)?.request.kind === 'clean-up'
@@ -55,13 +62,16 @@ export class KeyQueue implements RoundQueue, Applicant {
     this.steps.push(step)
     this.limitWait(step)
     if (this.#state !== 'parked' || this.steps.length > 2) return
-    // Another operation now depends on this key, so request a shared concurrency slot instead of waiting behind the
-    // rest of a `setMany`.
+    // The first operation may belong to a large `setMany`, and be waiting behind its other keys. Now that it's blocking
+    // a second operation, also request a slot from the client-wide limiter, which may have one sooner.
     this.limitWait(this.steps[0]!)
     this.owner.entries.client.admission.window.enter(this)
   }
 
-  /** Blocks a step, and those queued behind it, until `ready` resolves to the step's corrected call time. */
+  /**
+   * Blocks an operation, and those queued behind it, until the store has initialized and the value is validated.
+   * `ready` then resolves to the time at which the operation was called, on the store's clock.
+   */
   holdUntil(step: Step, ready: Promise<number>, preparing: Promise<void> | undefined): void {
     step.isReady = false
     step.preparing = preparing
@@ -71,7 +81,8 @@ export class KeyQueue implements RoundQueue, Applicant {
       this.#wake()
     }
     ready.then(onReady, (error: unknown) => {
-      // A validation failure is a usage error and doesn't imply that the previous value is stale, so skip the cleanup.
+      // A validation failure is a usage error and doesn't imply that the previous value is stale, so don't delete that
+      // value.
       if (error instanceof InvalidValue) {
         this.end(step, { error: error.cause })
       } else {
@@ -107,14 +118,14 @@ export class KeyQueue implements RoundQueue, Applicant {
     if (step.caller === undefined || step.cancelTimer !== undefined) return
     const onLate = (deadline: number): void => {
       if (step.sentUntil === undefined) this.abandon(step, this.#lateError(step))
-      // Time out here only if the in-flight write has a later deadline. Otherwise, the store is about to fail it with a
-      // more specific error.
+      // The operation was already sent, possibly in one write with others. Time out here only if that write has a later
+      // deadline. Otherwise, the store is about to fail it with a more specific error.
       else if (step.sentUntil > deadline) this.#answer(step, { error: this.#unansweredError(step) })
     }
     step.cancelTimer = this.owner.entries.client.admission.setDeadlineTimer(step.call, (deadline) => {
       if (step.preparing === undefined) return onLate(deadline)
-      // Store initialization times out at this same deadline. Wait for it, so that `holdUntil` can report its more
-      // specific error.
+      // If the store is still initializing, that times out at this same deadline with a more specific error. Report a
+      // generic timeout only if initialization succeeds.
       void step.preparing.then(() => onLate(deadline)).catch(() => undefined)
     })
   }
@@ -139,8 +150,8 @@ export class KeyQueue implements RoundQueue, Applicant {
   }
 
   /**
-   * Returns the first pending change, after releasing the reads ahead of it and dropping steps that have finished or
-   * timed out.
+   * Returns the first queued operation that modifies the key. Reads ahead of it are allowed to proceed, and operations
+   * that have finished or timed out are dropped.
    */
   #firstChange(): Step | undefined {
     const { steps } = this

@@ -4,7 +4,10 @@
  */
 import type { Step, StepCounter } from './step.js'
 
-/** The steps that were added between two calls of `ended`. */
+/**
+ * Counts the pending operations that were added between two calls to `Lane.ended`. Grouping them lets each caller wait
+ * only for operations that came before its call.
+ */
 interface Group extends StepCounter {
   open: number
   onEmpty?: () => void
@@ -13,10 +16,10 @@ interface Group extends StepCounter {
 export class Lane {
   #open = 0
   #latest: Group | undefined
-  /** Resolves when the steps of all earlier groups have ended. */
+  /** Resolves when all operations that were added before the last call to `ended` have finished. */
   #earlier: Promise<unknown> | undefined
 
-  /** @param onEmpty - Called whenever the number of pending steps drops to zero. */
+  /** @param onEmpty - Called whenever the number of pending operations drops to zero. */
   constructor(private readonly onEmpty?: () => void) {}
 
   add(step: Step): void {
@@ -28,8 +31,8 @@ export class Lane {
   }
 
   /**
-   * Returns a promise that resolves when all currently pending steps have finished, or `undefined` if there are none.
-   * O(1).
+   * Returns a promise that resolves when all currently pending operations have finished, or `undefined` if there are
+   * none. O(1).
    */
   ended(): Promise<unknown> | undefined {
     const group = this.#latest

@@ -1,7 +1,7 @@
 /**
- * Handles a `setMany` or `deleteMany` with more keys than can be in flight concurrently. Creating a `Step` and a queue
- * for every key up front would multiply its memory use. Instead, the whole batch gets one sequence number, and each key
- * is queued shortly before it's sent, or when another operation needs it.
+ * Handles a `setMany` or `deleteMany` with more keys than can be in flight concurrently. Creating a queue for every key
+ * up front would multiply its memory use. Instead, the whole batch takes one place in the call order, and each key is
+ * queued shortly before it's sent, or when another operation uses that key.
  */
 import { type Backlog, weightOf } from './backlog.js'
 import type { Request, StepCounter } from './step.js'
@@ -9,7 +9,7 @@ import type { Request, StepCounter } from './step.js'
 /** The measured memory overhead of a key that hasn't been queued yet, in bytes. */
 const BYTES_PER_KEY = 400
 
-/** The backlog and callbacks that `CallOrder` provides to a batch. */
+/** The memory budget that a batch counts against, and the callbacks through which it queues its keys. */
 export interface BatchOwner {
   readonly backlog: Backlog
   /** Queues the change for one key. The batch's `stepEnded` is called when that change finishes. */
@@ -95,7 +95,10 @@ export class LargeBatch implements StepCounter {
     return tags.some((tag) => stored.has(tag))
   }
 
-  /** Whether any unqueued change might be a deletion. Only the store knows the tags of the entry being deleted. */
+  /**
+   * Whether the rest of the batch might affect entries whose tags the client doesn't know. That's the case for
+   * deletions, because only the store knows an existing entry's tags.
+   */
   get hasUnknownTags(): boolean {
     return this.#collectTags().hasUnknown
   }

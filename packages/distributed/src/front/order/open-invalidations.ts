@@ -9,14 +9,16 @@ import { Lane } from './lane.js'
 interface Member {
   readonly position: number
   hasTakenEffect: boolean
-  /** Resolves when this invalidation and all earlier ones of its series have taken effect. */
+  /**
+   * Resolves when this invalidation, and all earlier ones of its kind for the same tag or prefix, have taken effect.
+   */
   readonly ended: Promise<void>
   readonly end: () => void
 }
 
 /** The pending invalidations of one kind for a single tag or prefix, in call order. */
 export class Series {
-  /** The pending changes to the keys that match this prefix. Unused for tags. */
+  /** The pending writes to keys with this prefix, which a new invalidation must wait for. Unused for tags. */
   readonly changes = new Lane()
   readonly #members: Member[] = []
   #onGrowth: (() => void)[] = []
@@ -56,15 +58,16 @@ export class Series {
     return members[low - 1]
   }
 
-  /** Resolves when another invalidation joins the series. */
+  /** Resolves the next time that an invalidation is added for this tag or prefix. */
   grown(): Promise<void> {
     return new Promise((resolve) => void this.#onGrowth.push(resolve))
   }
 }
 
 /**
- * A linked-list node with the tags that were invalidated during one time span. Past nodes are referenced only by
- * overlapping reads, so they're garbage collected when those reads finish.
+ * One chunk of a linked log of invalidated tags. A read remembers the chunk that was current when it started, and later
+ * follows `next` to see which tags were invalidated in the meantime. Old chunks are garbage collected once no read
+ * refers to them.
  */
 interface Stretch {
   readonly tags: Set<string>
@@ -92,7 +95,10 @@ export class OpenInvalidations {
     return !this.hasTags && this.#prefixes.size === 0 && !this.#hasClears()
   }
 
-  /** Returns the series to add an invalidation to: one per tag, or a single one for a prefix or `clear`. */
+  /**
+   * Returns the lists of pending invalidations to add this one to: one list per tag, or a single list for a prefix or
+   * `clear`.
+   */
   seriesOf(invalidation: Invalidation): Series[] {
     if (invalidation.kind === 'prefix') return [this.#seriesOfPrefix(invalidation.prefix)]
     if (invalidation.kind === 'clear') {
@@ -131,12 +137,12 @@ export class OpenInvalidations {
   }
 
   /**
-   * Whether an entry can be written now. An earlier invalidation that's still pending could reach the store after the
-   * write and wrongly affect it. That's harmless only if a later invalidation has at least the same effect before the
-   * key's next change.
+   * Whether an entry can be written without waiting for earlier invalidations. One that's still pending could reach the
+   * store after the write, and wrongly delete or expire the new entry. That's harmless only if another invalidation,
+   * issued between this write and the key's next one, would do so anyway.
    *
    * @param position - The sequence number of the operation that created the entry.
-   * @param next - The sequence number of the key's next change.
+   * @param next - The sequence number of the key's next write.
    */
   allowsWrite(key: string, tags: readonly string[], position: number, next: number): boolean {
     const earlier = this.effectOn(key, tags, 0, position)
@@ -154,7 +160,10 @@ export class OpenInvalidations {
     return ends.length === 0 ? undefined : Promise.all(ends)
   }
 
-  /** Resolves when the result of `allowsWrite` may have changed. */
+  /**
+   * Resolves when a write that's blocked by invalidations should check again: either they've taken effect, or another
+   * matching one was issued.
+   */
   changed(key: string, tags: readonly string[], position: number): Promise<unknown> {
     return Promise.race([this.ended(key, tags, position), ...this.#hitting(key, tags).map((series) => series.grown())])
   }
@@ -163,8 +172,8 @@ export class OpenInvalidations {
    * Call this when a read starts. An entry's tags are unknown until it's read, so reads check them afterward instead of
    * waiting for every pending tag invalidation.
    *
-   * @returns A function that checks whether any of the given tags has been invalidated since, or `undefined` if no tag
-   *   invalidation is pending.
+   * @returns A function that checks whether any of the given tags was invalidated during the read, or `undefined` if no
+   *   tag invalidation is pending.
    */
   watchTags(): ((tags: readonly string[]) => boolean) | undefined {
     if (!this.hasTags) return undefined
@@ -178,7 +187,8 @@ export class OpenInvalidations {
   }
 
   /**
-   * Like `watchTags`, but also detects a `clear` or `deleteByPrefix` that covers the key and was issued before
+   * Call this when a read starts. The returned function checks whether a pending invalidation of the entry took effect
+   * during the read: either of one of its tags, or a `clear` or `deleteByPrefix` with a sequence number below
    * `position`.
    */
   watch(key: string, position: number): (tags: readonly string[]) => boolean {
@@ -193,7 +203,9 @@ export class OpenInvalidations {
     if (!this.hasTags) this.#stretch = undefined
   }
 
-  /** Returns the current `Stretch`, or starts a new one if it holds more than `count` tags. */
+  /**
+   * Returns the latest chunk of the log of invalidated tags, or starts a new one if it holds more than `count` tags.
+   */
   #stretchWithAtMost(count: number): Stretch {
     const current = this.#stretch
     if (current !== undefined && current.tags.size <= count) return current
@@ -223,7 +235,10 @@ export class OpenInvalidations {
   }
 }
 
-/** Gets or creates the series for a tag or prefix. It's removed from the map once it has no pending invalidations. */
+/**
+ * Gets or creates the list of pending invalidations for a tag or prefix. The list removes itself from the map once it's
+ * empty.
+ */
 function seriesIn(byName: Map<string, Series>, name: string, onEnd: () => void): Series {
   const series =
     byName.get(name) ??

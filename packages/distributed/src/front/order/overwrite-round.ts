@@ -1,7 +1,7 @@
 /**
- * Sends a group of queued operations that starts with `set`, `delete`, or the cleanup of a failed change. After `set`
- * or `delete`, the client knows the entry without reading it. It therefore evaluates the following operations locally,
- * and sends only the last `set` or a deletion.
+ * Sends a group of one key's queued operations that starts with `set` or a deletion. After either, the client knows the
+ * entry without reading it. It therefore evaluates the following operations locally, and sends only the last `set` or a
+ * deletion.
  */
 import type { StoreCall, StoredEntry } from '../../store/cache-store.js'
 import { deleteOldValues } from '../clean-up.js'
@@ -59,8 +59,8 @@ export class OverwriteRound extends Round {
       this.finished = { steps, outcomes: [{ result: await store.remove(key, this.send(steps)) }] }
       return
     }
-    // `delete` returns whether the key had a live value, but the store may not have received this client's tag
-    // invalidations yet. Read the entry's tags first to check them locally. If that read fails, treat the entry as
+    // `delete` must return `false` if an earlier call invalidated one of the entry's tags, even if the store hasn't
+    // received that call yet. Read the entry's tags first to check that locally. If the read fails, treat the entry as
     // invalidated.
     const { hasTags } = invalidations
     const found = hasTags ? await store.read(key, WITHOUT_VALUE, this.take([first])).catch(() => undefined) : undefined
@@ -77,10 +77,10 @@ export class OverwriteRound extends Round {
   }
 
   /**
-   * Deletes the previous value after a failed change. Consecutive cleanups at the head of the queue share one deletion.
+   * Deletes the stale value that a failed write left behind. Consecutive failed writes share one deletion.
    *
-   * @param isOverflow - Whether the backlog is too full even for cleanups, in which case this one gets no extra time to
-   *   wait for the store.
+   * @param isOverflow - Whether pending operations use too much memory for this deletion to wait for the store. If so,
+   *   it doesn't get a fresh deadline.
    */
   async #cleanUp(error: unknown, isOverflow = false): Promise<void> {
     const { client, store } = this.entries

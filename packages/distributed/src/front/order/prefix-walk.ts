@@ -5,8 +5,8 @@
  */
 export class PrefixWalk {
   /**
-   * The keys that were deleted ahead of the scan. They're remembered until it ends, because it can reach a key at any
-   * time, and more than once.
+   * The keys that were deleted early because another operation needed them. They may hold new values by now, so the
+   * scan must skip them. They're remembered until it ends, because it can return a key more than once.
    */
   readonly #early = new Map<string, Promise<void>>()
   /** All in-flight deletions, whether started by the scan or ahead of it. */
@@ -33,8 +33,9 @@ export class PrefixWalk {
   }
 
   /**
-   * Stops starting deletions and waits for those in flight. The store waits only for keys that its scan found, so an
-   * early deletion of another key could otherwise remove a value written after `deleteByPrefix` returns.
+   * Stops starting deletions and waits for those in flight. The store waits only for keys that its scan found, but
+   * `deleteAhead` may be deleting others. Such a deletion could otherwise remove a value written after `deleteByPrefix`
+   * returns.
    */
   async finish(): Promise<void> {
     this.#isOver = true

@@ -49,8 +49,8 @@ export interface QueueContext {
   readonly entries: EntryAccess
   readonly invalidations: OpenInvalidations
   /**
-   * If a running `deleteByPrefix` covers the key, deletes it ahead of the scan. Returns a promise while that deletion
-   * is in flight.
+   * If a running `deleteByPrefix` covers the key, deletes it now instead of waiting for the scan to reach it. Returns a
+   * promise while that deletion is in flight.
    */
   deleteAhead(key: string): Promise<unknown> | undefined
 }
@@ -59,8 +59,8 @@ export interface QueueContext {
 export interface RoundQueue {
   readonly key: string
   /**
-   * The queued operations, starting with a change that's ready to send. While a round runs, more can be appended, and
-   * some may finish early.
+   * The queued operations, starting with a write or deletion that's ready to send. While a request is in flight, more
+   * can be appended, and some may finish early, for example by timing out.
    */
   readonly steps: readonly Step[]
   end(step: Step, outcome: Outcome): void
@@ -69,7 +69,7 @@ export interface RoundQueue {
    * queue.
    */
   abandon(step: Step, error: unknown): void
-  /** Starts a timer that rejects the step's caller at its deadline. */
+  /** Starts a timer that rejects the operation at its deadline. */
   limitWait(step: Step): void
 }
 
@@ -78,18 +78,18 @@ export const NO_TAGS: readonly string[] = []
 
 export abstract class Round implements DraftCodec {
   /**
-   * `false` if the round's outcome doesn't show whether the store is reachable, for example because it only waited or
-   * cleaned up.
+   * Whether the outcome of `run` shows if the store is reachable. It's `false` if, for example, `run` only waited or
+   * handled the store's errors itself.
    */
   hasAskedStore = true
   protected readonly key: string
   protected readonly first: Step
   protected readonly entries: EntryAccess
-  /** The deadline and settings shared by all changes in this round. */
+  /** The deadline and settings shared by the operations that are sent together. */
   protected call: StoreCall
-  /** The steps to complete if `run` succeeds, and their results. This may be set before anything is sent. */
+  /** The operations to complete if `run` succeeds, and their results. This may be set before anything is sent. */
   protected finished: Pick<Plan, 'steps' | 'outcomes'> | undefined
-  /** The changes to reject if the store request fails. */
+  /** The operations to reject if the store request fails. */
   #changes: readonly Step[] | undefined
 
   constructor(
@@ -103,8 +103,8 @@ export abstract class Round implements DraftCodec {
   }
 
   /**
-   * Runs the round. The caller must then call `succeed` or `fail`. A round may just wait without completing any step,
-   * in which case the queue starts another.
+   * Sends the next group of queued operations. The caller must then call `succeed` or `fail`. If the operations are
+   * blocked, for example by an invalidation, this only waits, and the queue then tries again.
    */
   abstract run(): Promise<unknown>
 
@@ -114,12 +114,16 @@ export abstract class Round implements DraftCodec {
     for (let index = 0; index < steps.length; index++) this.queue.end(steps[index]!, outcomes[index]!)
   }
 
-  /** Fails the changes in this round. Reads and conditional writes stay queued, because they weren't sent. */
+  /**
+   * Rejects the operations that were part of the failed request. Reads and conditional writes that were grouped with
+   * them stay queued, because they weren't sent.
+   */
   async fail(error: unknown): Promise<void> {
     const changes = (this.#changes ?? [this.first]).filter(({ isEnded }) => !isEnded)
     const isAboutLastValue = error instanceof CacheValueError && changes.at(-1)?.request.kind === 'set'
     if (changes.length < 2 || !isAboutLastValue) return this.failAll(changes, this.call, error)
-    // An oversized value should fail only its own `set`, so the earlier operations stay queued for the next round.
+    // The store rejected the last `set`'s value, for example as too large. Fail only that call, and leave the
+    // operations that were combined with it queued for another attempt.
     for (const step of changes) step.sentUntil = undefined
     this.queue.abandon(changes.at(-1)!, error)
   }
@@ -137,8 +141,8 @@ export abstract class Round implements DraftCodec {
   }
 
   /**
-   * Records which changes belong to this round, so that they're rejected if the store request fails. Returns the
-   * `StoreCall` with the latest deadline among them. Callers with earlier deadlines may time out first.
+   * Records which operations share the next store request, so that they're rejected if it fails. Returns the settings
+   * for that request, which uses the latest of their deadlines. Callers with earlier deadlines may time out first.
    */
   protected take(steps: readonly Step[], isOriginal?: boolean): StoreCall {
     this.#changes = steps.length === 1 ? steps : steps.filter(isCarried)
@@ -150,8 +154,8 @@ export abstract class Round implements DraftCodec {
   }
 
   /**
-   * Like `take`, but called just before a write; it sends nothing itself. It marks the steps as sent, so a step that
-   * times out from now on may have taken effect.
+   * Marks operations as sent, and returns the settings for their shared write. Call this just before writing; it sends
+   * nothing itself. An operation that times out from now on may have taken effect.
    */
   protected send(steps: readonly Step[], isOriginal?: boolean): StoreCall {
     const call = this.take(steps, isOriginal)
@@ -193,7 +197,7 @@ function isCarried({ request }: Step): boolean {
   return request.kind !== 'read' && request.kind !== 'conditional'
 }
 
-/** Returns the leading steps that pass `test`, like `takeWhile`. */
+/** Returns the operations at the start of `steps` that pass `test`, like `takeWhile`. */
 export function leading(steps: readonly Step[], test: (step: Step, index: number) => boolean): Step[] {
   const count = steps.findIndex((step, index) => !test(step, index))
   return steps.slice(0, count === -1 ? steps.length : count)

@@ -19,7 +19,10 @@ export interface SetRequest extends BaseRequest {
   readonly kind: 'set'
   readonly encoded: EncodedValue
   readonly options: EntryOptions
-  /** Called instead of the store's `write` method, if set. Single-key commits use this. */
+  /**
+   * Called instead of the store's `write` method, if set. A transaction that only sets one key is queued as a `set`,
+   * and uses this to call `commit`.
+   */
   readonly write?: ((entry: StoredEntry, call: StoreCall) => Promise<unknown>) | undefined
 }
 
@@ -41,15 +44,15 @@ export interface UpdateRequest extends BaseRequest {
    */
   readonly seen?: Lookup | undefined
   /**
-   * Applies the update to the draft and returns the operation's result. It runs again after a conflict, and must leave
-   * the draft unchanged if it throws.
+   * Applies the update to `draft`, a local model of the entry, and returns the operation's result. It runs again if
+   * another client's write causes a conflict, and must leave `draft` unchanged if it throws.
    */
   apply(draft: Draft): unknown
 }
 
 /**
- * A write that the store accepts or rejects based on the caller's earlier read: caching a loaded value, or one key of a
- * commit.
+ * A write that the store rejects if the data has changed since the caller read it. It either caches a loaded value or
+ * represents one key of a transaction's commit.
  */
 export interface ConditionalRequest extends BaseRequest {
   readonly kind: 'conditional'
@@ -71,9 +74,8 @@ export type Request =
   /** Deletes the key, and resolves to whether it had a live value. */
   | (BaseRequest & { readonly kind: 'delete' })
   /**
-   * Replaces a change that failed before it was sent, and deletes the previous value instead. If the backlog has no
-   * room even for cleanups (`isOverflow`), it runs with an expired deadline, which sends it to the store's bounded
-   * retry queue.
+   * Deletes the stale value after a write failed without being sent. `isOverflow` means that there's no memory left for
+   * the deletion to wait here. It then times out immediately, which moves it to the store's size-limited retry queue.
    */
   | (BaseRequest & { readonly kind: 'clean-up'; readonly error: unknown; readonly isOverflow?: boolean })
   /**
@@ -91,7 +93,7 @@ export interface Caller {
   reject(error: unknown, key: string): void
 }
 
-/** Counts pending steps, and is notified as each one finishes. */
+/** Counts pending operations, and is notified as each one finishes. */
 export interface StepCounter {
   stepEnded(): void
 }
@@ -99,20 +101,22 @@ export interface StepCounter {
 export class Step {
   /** `false` while waiting for store initialization or asynchronous schema validation. */
   isReady = true
-  /** The store's initialization promise, if this step had to wait for it. */
+  /** The store's initialization promise, if this operation had to wait for it. */
   preparing: Promise<void> | undefined
-  /** The deadline of the in-flight write that includes this step, or `undefined` if the step isn't in flight. */
+  /**
+   * The deadline of the in-flight write that includes this operation, or `undefined` if the operation isn't in flight.
+   */
   sentUntil: number | undefined
   isEnded = false
   /**
-   * `false` only while the step is being enqueued, when it can't have timed out yet and the deadline check is skipped.
+   * Whether the operation has spent time in the queue. If not, it can't have timed out, so its deadline isn't checked.
    */
   hasWaited = false
-  /** The estimated bytes that this step adds to its backlog. */
+  /** The operation's estimated memory use in bytes, which is included in `backlog.bytes` until it finishes. */
   weight = 0
   backlog: { bytes: number } | undefined
   cancelTimer: CancelTimer | undefined
-  /** The counters to notify when this step finishes. Later invalidations use them to wait for it. */
+  /** The counters to notify when this operation finishes. Later invalidations use them to wait for it. */
   counters: StepCounter[] | undefined
 
   /**

@@ -14,12 +14,12 @@ import { leading, NO_TAGS, Round } from './round.js'
 import type { IncrementRequest, Step } from './step.js'
 
 /**
- * If a shared write can't be sent, the operation with the earliest deadline fails. Any other operation fails with it if
- * it has at most this fraction of its timeout left at that deadline. The rest are retried.
+ * When several operations are combined into one write that can't be sent by the earliest of their deadlines, those with
+ * at most this fraction of their timeout left fail. The rest are retried.
  */
 const GIVE_UP_FRACTION = 1 / 8
 
-/** The effect of `touch` calls that are combined with increments in one write. */
+/** The expiration times that result from combining `touch` and `increment` calls into one write. */
 interface Renewal {
   readonly expiresAt: number
   /** The expiration time that each increment returns, as set by the last `touch` before it. */
@@ -27,7 +27,7 @@ interface Renewal {
 }
 
 export class UpdateRound extends Round {
-  /** The changes included in the in-flight write. */
+  /** The operations that were combined into the in-flight write. */
   #sent: readonly Step[] = []
   /** The stored entry's value, decoded in advance if it's compressed, because `decode` must be synchronous. */
   #decompressed: PromiseSettledResult<unknown> | undefined
@@ -60,8 +60,8 @@ export class UpdateRound extends Round {
   }
 
   /**
-   * Sets `sendBy` to the earliest caller's deadline. The combined write is all-or-nothing, so it must not be resent
-   * after a caller has timed out and can no longer learn the outcome.
+   * Tells the store not to send a combined write after the earliest caller's deadline (`sendBy`). The write includes
+   * every caller's operation, so sending it later would apply one whose caller has already received a timeout.
    */
   protected override send(steps: readonly Step[], isOriginal?: boolean): StoreCall {
     const call = super.send(steps, isOriginal)
@@ -106,8 +106,8 @@ export class UpdateRound extends Round {
       const found = await entries.store.read(key, options, this.take(steps))
       const draft = await this.#draftOf(found, withValue)
       if (first.isEnded || first.request.kind === 'clean-up') return
-      // `fold` accounts only for pending invalidations. If one completed during the read, the result may be stale, so
-      // let the next round read again.
+      // If an invalidation of this entry completed during the read, `found` may predate it. Return with the operations
+      // still queued, so that the queue starts over with a new read.
       if (hasMissed(found.entry?.tags ?? NO_TAGS)) return this.queue.limitWait(first)
       const plan = this.fold(draft, steps.length)
       if (plan === undefined) return this.awaitInvalidations()
@@ -118,8 +118,8 @@ export class UpdateRound extends Round {
       const pause = attempt === 1 ? 0 : (clock.now() - startedAt) * (dependencies.random ?? Math.random)()
       if (clock.now() + pause >= this.call.deadline) throw starvedError(key)
       if (pause >= 1) await new Promise<void>((resolve) => void setWaitingTimer(clock, resolve, pause))
-      // Start a new round that includes the operations queued in the meantime. Otherwise, they'd have to compete with
-      // other clients all over again.
+      // After repeated conflicts, return so that the queue starts over and includes newly queued operations in the same
+      // write. Otherwise, they'd have to win their own race against the other clients afterward.
       if (attempt > 1 && this.queue.steps.length > queued) return this.queue.limitWait(first)
     }
   }
@@ -152,8 +152,8 @@ export class UpdateRound extends Round {
   }
 
   /**
-   * Applies a plan using the store method that's least likely to conflict: `increment`, `touch`, or `replace`. Each
-   * takes effect at most once. Returns `false` on a conflict.
+   * Writes the combined result of the queued operations, using the store method that's least likely to conflict with
+   * other clients: `increment`, `touch`, or `replace`. Each takes effect at most once. Returns `false` on a conflict.
    */
   async #writeIfUnchanged(plan: Plan, found: Lookup, firstFound: Lookup): Promise<boolean> {
     const { entry, value, isRenewed } = plan.write
@@ -177,8 +177,8 @@ export class UpdateRound extends Round {
   }
 
   /**
-   * Applies a plan's increments atomically in the store, so that they can't conflict with other clients. Returns
-   * `false` if the value isn't a counter.
+   * Sends the queued increments through the store's atomic `increment`, so that they can't conflict with other clients.
+   * Returns `false` if the stored value isn't a plain number.
    */
   async #addInStore(plan: Plan, renews = false): Promise<boolean> {
     const increments = plan.steps.filter(({ request, isEnded }) => request.kind === 'increment' && !isEnded)
@@ -194,8 +194,8 @@ export class UpdateRound extends Round {
     const failure = failures.find(({ reason }) => outcomeOf(reason) !== 'refused') ?? failures[0]
     if (failure !== undefined) throw failure.reason
     if (!increments.some(({ isEnded }) => isEnded)) return false
-    // Leave reads queued so that they go to the store, because the local draft doesn't include other clients'
-    // increments.
+    // Leave reads queued so that they go to the store, because the locally computed value doesn't include other
+    // clients' increments.
     for (const [index, step] of plan.steps.entries()) {
       const { kind } = step.request
       if (kind !== 'increment' && kind !== 'read') this.queue.end(step, plan.outcomes[index]!)
@@ -225,8 +225,9 @@ export class UpdateRound extends Round {
 }
 
 /**
- * Whether another client set roughly the desired expiration time during this round. If so, the local `touch` is treated
- * as having happened first and needs no write. This avoids contention when many processes renew the same key.
+ * Whether another client set roughly the desired expiration time between this client's first read and its latest one.
+ * If so, this client's `touch` needs no write, as if the other had overwritten it. This avoids contention when many
+ * processes renew the same key.
  */
 function isRenewedByOthers(wanted: StoredEntry, { entry }: Lookup, firstFound: Lookup, tolerance: number): boolean {
   if (entry === undefined || entry.sliding !== undefined || firstFound.entry === undefined) return false

@@ -1,6 +1,6 @@
 /**
- * Wires the cache layer (`Front`) to a Redis store. The network, time, and randomness are injected, so that the
- * simulator can run the same client.
+ * Builds a Redis store and the cache state on top of it. The network, time, and randomness are injected, so that
+ * simulation tests can run the production client deterministically.
  */
 import { type FrontDependencies, rootOf } from '../../front/front.js'
 import type { CheckedSharedOptions } from '../../front/options.js'
@@ -36,8 +36,8 @@ export function assemble<T>(
     },
   }
   const countsOf = (): Counts[] => [...root.state.withDescendants()].map(({ reporter }) => reporter.counts)
-  // A custom clock indicates a test. Skip background reporting there, because tests jump forward in time and count
-  // commands.
+  // `ReportingStore` sends statistics to Redis in the background. A custom clock indicates a test, where advancing the
+  // time would trigger those commands and skew the test's command counts.
   const store: RedisStore = options.clock === undefined ? new ReportingStore(parts, countsOf) : new RedisStore(parts)
   const storeStats = (): object => ({
     nodes: Object.freeze(store.replicas.all.map(statsOf)),

@@ -61,8 +61,8 @@ export interface ClusterCache<T = any, Input = T> extends SharedCache<T, Input> 
   ): () => void
 }
 
-// Cast to the public interface, so that the published declarations expose its overloads and none of `Front`'s
-// internals.
+// `Front` implements the cache methods. Cast it to the public interface, so that the published types show that
+// interface's overloads and no internals.
 const ClusterCacheBase = Front as unknown as new <T>(root: object) => ClusterCache<T>
 
 /**
@@ -150,8 +150,8 @@ export class DistributedCache<T = any> extends ClusterCacheBase<T> {
 
   /**
    * Resyncs the replicas by scanning every entry, restoring missing copies, and removing entries from servers that no
-   * longer own them. Call it after adding, removing, or restarting a server. Once it resolves, you can stop the next
-   * server.
+   * longer own them. Call it after adding, removing, or restarting a server. In a rolling restart, wait for it to
+   * resolve before you stop the next server.
    *
    * @throws `CacheConnectionError` if a server is down, rejects the writes, or makes no progress resyncing for ten
    *   seconds.

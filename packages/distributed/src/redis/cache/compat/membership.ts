@@ -19,7 +19,10 @@ export function membersOf(nodes: readonly string[]): MembersView {
   return Object.freeze({ epoch: 0, nodes: nodes.map((id) => ({ id, weight: 1 })), moving: false })
 }
 
-/** `rebalanced()` can't delegate to `repair()`, which would move entries off servers that other clients still use. */
+/**
+ * Returns the error for the removed `rebalanced()` method. Calling `repair()` in its place would be unsafe: other
+ * clients may still use the old server list, and it would move entries off their servers.
+ */
 export function rebalancingError(): CacheConfigError {
   return removedError(
     'rebalanced()',

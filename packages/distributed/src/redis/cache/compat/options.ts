@@ -1,6 +1,6 @@
 /**
- * Converts deprecated options to their current equivalents. An option that only tuned a removed feature is ignored with
- * a warning. An option that guaranteed something about results is rejected.
+ * Converts deprecated options to their current equivalents. Options for removed features are ignored with a warning,
+ * unless the application may rely on them for correctness, as with `consistency`. Those throw an error.
  */
 import type { Duration } from '@mtaio/core'
 import { checkBoolean, isRecord, parseDuration } from '@mtaio/core/engine'
@@ -22,7 +22,7 @@ import { acceptsUnencrypted, CodecList, EncryptionWithFallback, isEncryptionOpti
 export interface DeprecatedNearOptions {
   /** @deprecated Has no effect. For negative caching, store `null`. */
   negativeTtl?: Duration | undefined
-  /** @deprecated The limit is fixed at 2 seconds, and lower values are rejected. */
+  /** @deprecated The near cache's staleness limit is fixed at 2 seconds, and lower values are rejected. */
   maxStaleness?: Duration | undefined
 }
 
