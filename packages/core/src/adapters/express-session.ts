@@ -68,8 +68,8 @@ export class SessionStore extends Store {
    */
   readonly #sightings = new TTLCache<Sighting<string>>({ maxSize: 1000, defaultTtl: '10s' }).sync
   /**
-   * Whether to use `#sightings`. It's off with a near cache, which saves more because its hits need no round trip at
-   * all.
+   * Whether to remember each session read so that renewal can skip a second read. It's off with a near cache, because
+   * such reads would bypass it, and a near cache hit needs no round trip at all.
    */
   readonly #usesSightings: boolean
   /**
@@ -211,8 +211,8 @@ export class SessionStore extends Store {
   }
 
   /**
-   * Returns the session's remaining lifetime in milliseconds. `session` can be `null` if a heartbeat passes the result
-   * of `get` straight to `touch`.
+   * Returns the session's remaining lifetime in milliseconds. `session` can be `null` if the application passes the
+   * result of `get` straight to `touch`.
    */
   #timeLeft(session: SessionData | null): number {
     const cookie = session?.cookie
@@ -258,8 +258,8 @@ function answer<R>(work: () => Promise<R>, callback: (error: unknown, result: R)
 }
 
 /**
- * Rethrows an error as an uncaught exception. Normal callbacks avoid `queueMicrotask` because Jest's fake timers would
- * block them.
+ * Rethrows an error as an uncaught exception. Only this error path uses `queueMicrotask`, because Jest's fake timers
+ * would otherwise block every session callback.
  */
 function throwUncaught(error: unknown): void {
   queueMicrotask(() => {

@@ -185,7 +185,10 @@ export function createCacheHandler(
       return runDetached(() => write().catch(responses.report))
     }
 
-    /** Revalidates the tags for both handlers, and records them on disk if `#marksBuild` is set. */
+    /**
+     * Revalidates the tags for both responses and `'use cache'` results. With a local cache, it may also record them on
+     * disk to survive a restart.
+     */
     async revalidateTag(names: string | string[], durations?: Durations): Promise<void> {
       const tags = [names].flat()
       await Promise.all([runDetached(() => revalidations.revalidate(tags, durations)), this.#mark(tags)])
@@ -194,8 +197,8 @@ export function createCacheHandler(
     resetRequestCache(): void {}
 
     /**
-     * Looks for a page under this build's key, then under the legacy key without a build ID, and finally in the
-     * prerendered files.
+     * Looks for a page under this build's key, then under the key without a build ID that older mtaio versions used,
+     * and finally in the prerendered files.
      */
     async #findRoute(
       entries: Cache<StoredResponse>,
@@ -208,7 +211,8 @@ export function createCacheHandler(
       const earlier = hasEarlier && (await entries.get(key))
       if (earlier) {
         if (isFromBuild(build!, earlier.value?.html, earlier.timestamp)) return earlier
-        // Delete another build's legacy entry, or every request for the prerendered page would fetch it again.
+        // This entry belongs to a different build. Delete it, or every request for the page would fetch and reject it
+        // again.
         await entries.delete(key)
       }
       return this.#prerendered(key, build, context)
@@ -227,9 +231,9 @@ export function createCacheHandler(
     }
 
     /**
-     * Expires the versions of a page that a new render replaces even though no tag was revalidated. This covers the
-     * prerendered page, which would otherwise reappear if the new entry were evicted. After `res.revalidate()`, it also
-     * covers other builds' pages and slower renders on other servers.
+     * Expires the older versions of a page that has just been rendered. Otherwise, the version from `next build` would
+     * reappear if the new entry were evicted. After `res.revalidate()`, this also expires other builds' versions, and
+     * earlier renders still in flight on other servers.
      */
     async #supersede(
       key: string,
@@ -333,8 +337,9 @@ export function createUseCacheHandler(cache: Cache, options: NextHandlerOptions 
     refreshTags: async () => {},
     getExpiration: (tags) => runDetached(() => revalidations.lastExpiry(tags).catch(now)),
     async updateTags(tags, durations) {
-      // The edge runtime has no `'use cache'`, and its copy of the cache is not the server's. Next.js also passes the
-      // revalidation to the server's `cacheHandler`, which applies it to the entries of both handlers.
+      // Skip the edge runtime, which doesn't support `'use cache'` and has a separate cache instance. Nothing is lost,
+      // because Next.js also sends the revalidation to the server's `cacheHandler`, which applies it to `'use cache'`
+      // entries too.
       if ('EdgeRuntime' in globalThis) return
       await runDetached(() => revalidations.revalidate(tags, durations))
     },

@@ -66,7 +66,7 @@ export class RateLimitStore {
   async increment(key: string) {
     await this.#decrements.of(key)
     const { value, ttl } = await this.#add(key, 1)
-    // Report at least 1, because the count is briefly too low while `decrement` undoes a step below zero.
+    // Report at least 1, because a concurrent `decrement` can briefly make the counter negative before correcting it.
     return infoOf({ value: Math.max(value, 1), ttl })
   }
 
@@ -168,7 +168,7 @@ export class NestThrottlerStorage {
     const isCounted = ttl > 0 || (limit < 1 && blockDuration > 0)
     const count = (isCounted && (await this.#unlessDown(addTo(this.#counts, name, 1, ttl)))) || first
     const timeToExpire = Math.ceil(count.ttl)
-    // Nest's own storage rounds a fractional limit in these two ways.
+    // Match Nest's built-in storage, which rounds a fractional limit down if `blockDuration` is set, and up otherwise.
     const allowed = blockDuration > 0 ? Math.floor(limit) : Math.ceil(limit)
     if (count.value <= allowed) return { totalHits: count.value, timeToExpire, isBlocked: false, timeToBlockExpire: 0 }
 

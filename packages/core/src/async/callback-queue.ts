@@ -17,13 +17,14 @@ import { callSafely } from './events.js'
 
 const CALLBACKS_PER_TURN = 100_000
 /**
- * The callback budget while checking for an endless loop. It's below `CALLBACKS_PER_TURN`, so that a loop spanning two
- * caches exhausts it before the other cache defers its callbacks.
+ * How many additional callbacks may run before they're considered an endless loop. It's lower than `CALLBACKS_PER_TURN`
+ * for the case where two caches' callbacks trigger each other: this cache must detect the loop before the other one
+ * postpones its callbacks, which would make the loop appear to end.
  */
 const CALLBACKS_PER_ISOLATED_TURN = 90_000
 /**
- * The backlog at which async operations pause. If they paused for any backlog, an endless loop could be paused during
- * every isolated turn and never be detected.
+ * Async cache operations pause once this many callbacks are queued. Pausing for even one would also pause the writes of
+ * an endless `onEvicted` loop, so the loop might never run long enough to be detected.
  */
 const MAX_BACKLOG = 1000
 /** How long `flush` waits, in milliseconds. Without a limit, a callback that awaits `flush` would deadlock. */
@@ -34,11 +35,20 @@ export class CallbackQueue {
   readonly #running = new Set<Promise<unknown>>()
   #isDraining = false
   #budget = CALLBACKS_PER_TURN
-  /** A turn is `'synchronous'` from its first callback until microtasks run, and `'dropping'` once it detects a loop. */
+  /**
+   * The queue's state in the current event loop turn:
+   *
+   * - `idle`: No callback has run yet.
+   * - `synchronous`: Callbacks have started, but microtasks haven't run yet.
+   * - `counting`: Every callback counts against the turn's budget.
+   * - `deferring`: The budget is spent, so callbacks wait for a later turn.
+   * - `isolated`: The deferred callbacks are running on their own, to check for an endless loop.
+   * - `dropping`: A loop was detected, so new callbacks are discarded.
+   */
   #phase: 'idle' | 'synchronous' | 'counting' | 'deferring' | 'isolated' | 'dropping' = 'idle'
-  /** The size of the backlog when the isolated turn began. */
+  /** The queue's length when the check for an endless loop began, used to tell whether the queue is shrinking. */
   #initialBacklog = 0
-  /** Resolves once the backlog has run. */
+  /** The promise that paused cache operations wait for. It resolves once the deferred callbacks have run. */
   #pause: Promise<void> | undefined
   #resume: (() => void) | undefined
 
@@ -52,16 +62,17 @@ export class CallbackQueue {
     if (this.#phase !== 'dropping') this.#waiting.push(call)
   }
 
-  /** Returns the result of an async operation, delayed until the backlog has run if the backlog is full. */
+  /** Applies backpressure: if too many callbacks are queued, delays an operation's result until they've run. */
   throttle<R>(result: R): R | Promise<Awaited<R>> {
     return this.isBacklogFull ? Promise.resolve(result).finally(() => this.#pause) : result
   }
 
-  /** Runs the queued callbacks. Inside a callback, it leaves them to the outer call. Never throws. */
+  /** Runs the queued callbacks. A reentrant call does nothing, because the outer call will run them. Never throws. */
   drain(): void {
     if (this.#isDraining || this.#waiting.length === 0) return
     if (this.#phase === 'idle') this.#startTurn()
-    // No callback of this turn has resumed from an `await` yet, so the application caused everything in the queue.
+    // Don't count these callbacks toward the limit that detects endless loops. No async callback from this turn has
+    // resumed yet, so the application's own operations must have queued them.
     if (this.#phase === 'synchronous') this.#budget += this.#waiting.length
     this.#runWithinBudget()
     if (this.#waiting.length === 0 || this.#phase === 'deferring') return
@@ -104,7 +115,10 @@ export class CallbackQueue {
     this.#setTimers()
   }
 
-  /** Sets both timers together, so that no timer of the application runs during the isolated turn. */
+  /**
+   * Schedules the start and end of the check for an endless callback loop. The timers are set back to back so that no
+   * application timer fires between them, since its writes would be mistaken for part of a loop.
+   */
   #setTimers(): void {
     setBackgroundTimer(() => this.#startIsolatedTurn(), 0)
     setBackgroundTimer(() => this.#endTurn(), 0)
@@ -130,15 +144,17 @@ export class CallbackQueue {
 
   #defer(): void {
     this.#phase = 'deferring'
-    // A fake timer may never fire, and Cloudflare Workers cancel a timer when its request ends.
+    // Only pause cache operations if a timer is sure to resume them. A fake timer may never fire, and Cloudflare
+    // Workers cancel a timer when its request ends.
     if (!isFake() && !isWorker) {
       this.#pause ??= new Promise((resolve) => {
         this.#resume = resolve
       })
     }
-    // The earlier timers may have fired already, or have been fake.
+    // Set new timers, because those from `#startTurn` may have already fired, or may have been fake timers.
     this.#setTimers()
-    // This timer keeps the process alive for the backlog. In a Worker, it would throw outside of a request.
+    // Keep the process alive until the deferred callbacks run. Skip this in Cloudflare Workers, where setting a timer
+    // outside a request throws.
     if (!isWorker) setWaitingTimer(systemClock, () => undefined, 0)
   }
 
@@ -160,7 +176,8 @@ export class CallbackQueue {
   #dropLoop(): void {
     this.#phase = 'dropping'
     this.#waiting = []
-    // A loop that filled the backlog has paused its own writes, which would restart it if they resumed in a later turn.
+    // If the queue was full, the looping callbacks' own writes are paused. Resume them now, while new callbacks are
+    // being discarded, because resuming them later would restart the loop.
     if (this.#initialBacklog >= MAX_BACKLOG) this.#resume?.()
     this.failed(new CacheError('endless callback loop: check for writes in onEvicted', { code: 'CALLBACK_LOOP' }))
   }

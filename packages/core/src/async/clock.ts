@@ -35,7 +35,7 @@ interface Timer extends CancelTimer {
   [KEEP_ALIVE]?(): void
 }
 
-/** Deadlines less than this many milliseconds away are checked against the exact time instead of the coarse time. */
+/** Deadlines less than this many milliseconds away are checked with a fresh clock reading instead of the cached one. */
 const MARGIN = 10_000
 /** A longer delay overflows `setTimeout`, which then fires immediately. */
 const MAX_DELAY = 2 ** 31 - 1
@@ -49,8 +49,9 @@ const timeOrigin = Number(performance.timeOrigin) || 0
 export const isWorker = 'WebSocketPair' in globalThis
 
 /**
- * Index 0 holds the coarse time. Index 1 holds that time plus `MARGIN`, or `Infinity` if the coarse time is out of
- * date. This is a typed array because V8 allocates memory for each double that's assigned to a variable.
+ * The cached (coarse) clock reading. Index 0 holds the time. Index 1 holds that time plus `MARGIN`, or `Infinity` if
+ * the reading is out of date. This is a typed array because V8 allocates memory for each double that's assigned to a
+ * variable.
  */
 export const coarse = new Float64Array([0, FOREVER])
 /** Replaces `coarse` in caches with a custom clock. It's always out of date, which forces them to read their clock. */
@@ -61,17 +62,17 @@ function release(): void {
 }
 
 /**
- * Whether fake timers are installed, in which case the coarse time wouldn't advance with them. The check is free
- * because V8 treats unchanged globals as constants.
+ * Whether a test has installed fake timers, in which case the cached clock reading wouldn't advance with them. The
+ * check is free because V8 treats unchanged globals as constants.
  */
 export function isFake(): boolean {
   return setTimeout !== importedTimeout || Date !== RealDate
 }
 
-/** Returns the exact time, and updates the coarse time. */
+/** Returns the current time, and caches the reading in `coarse`. */
 function readClock(): number {
-  // `node:test` and Vitest's `setSystemTime` replace `Date` but not `performance`. `Date.now()` drops fractions of a
-  // millisecond, so add 1 to keep entries that were stored earlier from expiring late.
+  // Follow a mocked `Date`, because `node:test` and Vitest's `setSystemTime` don't mock `performance`. `Date.now()`
+  // rounds down, so add 1 ms to keep entries stored before the mock from expiring late.
   if (Date !== RealDate) return Date.now() - timeOrigin + 1
   const now = performance.now()
   if (isWorker || isFake()) return now
@@ -95,7 +96,8 @@ export function setBackgroundTimer(fire: () => void, delay: number): CancelTimer
     timer = runDetached(() => (Zone?.root ? Zone.root.run(set) : set()))
     ;(timer as { unref?(): void }).unref?.()
   } catch {
-    // Cloudflare Workers don't allow timers outside a request. A later cache write sets the timer.
+    // Cloudflare Workers don't allow timers outside a request. Background cleanup is rescheduled by a later cache
+    // write.
   }
   const cancel: Timer = () => timer !== undefined && clearTimeout(timer)
   cancel[KEEP_ALIVE] = () => {

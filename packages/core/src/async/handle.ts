@@ -5,8 +5,9 @@
 import { CacheClosedError } from '@mtaio/exceptions'
 
 /**
- * Up to this many namespaces, an unclosed handle keeps its namespace and statistics alive. Above the limit, the
- * application is probably creating names per request, so new handles are closed when they're garbage-collected.
+ * Normally, a namespace and its statistics stay in memory until the application closes it. With more than this many
+ * namespaces, the application is probably creating one per request, so new ones are closed automatically when they're
+ * garbage-collected.
  */
 const MAX_KEPT_NAMESPACES = 1000
 

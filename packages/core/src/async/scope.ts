@@ -18,7 +18,10 @@ export const scopes: Scopes = runtime.scopes
  */
 export const IGNORES_RESULT: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/ignores-result')
 
-/** Captures the current scope. Returns a function that runs a callback in that scope, for use after an `await`. */
+/**
+ * Captures the load and transaction that the caller is running in. Returns a function that runs a callback in that same
+ * context, for use after an `await`.
+ */
 export function withinThisLoad(): <R>(run: () => R) => R {
   const { current } = scopes
   return (run) => scopes.run(current, run)

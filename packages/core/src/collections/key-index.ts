@@ -38,17 +38,19 @@ const MAX_STEPS = 128
 const WINDOW = 256
 /** The number of keys at which the index first selects which characters to hash. */
 const FIRST_LEARNED = 64
-/** With at least this many keys, six characters are hashed, and they're reselected only if probe sequences get long. */
+/**
+ * Below this many keys, the index hashes four characters per key, and reselects their positions as it grows. Larger
+ * indexes hash six, and only reselect if collisions become frequent.
+ */
 const MANY = 4096
 /**
- * The maximum distance of a hashed character from the end of its key, limited by a 10-bit field. Longer keys are
- * treated as this length.
+ * Hashed characters are selected from only this many at the end of a key, because each position is stored in 10 bits.
  */
 const REACH = 1023
 
 /**
- * The `#places` value that hashes every character. Small indexes share it to save memory, since each tenant may have a
- * namespace.
+ * The setting that makes an index hash whole keys instead of selected characters. All small indexes share this array to
+ * save memory, because an application may have one index per tenant.
  */
 const ALL_CHARACTERS: Int32Array = /* @__PURE__ */ new Int32Array(2)
 
@@ -323,8 +325,8 @@ function learnPlaces(all: readonly string[]): Int32Array {
 /** Returns six character positions within `reach` of the end of the keys, the most varied first. */
 function differingPlaces(keys: readonly string[], reach: number): number[] {
   const places: { back: number; kinds: number; apart: number }[] = []
-  // The distance from the last position that varies. Ties favor nearby positions, because a growing ID changes those
-  // digits next.
+  // `apart` is the distance from the last position at which the keys differ. Among positions that don't vary yet,
+  // prefer the closest, because an increasing numeric ID will change those digits next.
   let apart = REACH
   for (let back = 1; back <= reach; back++) {
     const kinds = new Set(keys.map((key) => key.charCodeAt(key.length - back))).size
@@ -332,7 +334,8 @@ function differingPlaces(keys: readonly string[], reach: number): number[] {
     places.push({ back, kinds, apart })
   }
   places.sort((a, b) => b.kinds - a.kinds || a.apart - b.apart)
-  // If many positions are good, spread the selection across them, because adjacent characters may be correlated.
+  // If many positions vary almost as much as the best one, spread the selection across them, because adjacent
+  // characters may be correlated.
   const good = places.filter(({ kinds }) => 4 * kinds >= 3 * places[0]!.kinds).length
   const step = Math.max(1, good / 6)
   return Array.from({ length: 6 }, (_, index) => places[Math.floor(index * step) % reach]!.back)

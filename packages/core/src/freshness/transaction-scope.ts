@@ -28,9 +28,9 @@ import type { LocalEntries } from '../local/local-entries.js'
 import { isPartTag } from '../runtime/scopes/part-tags.js'
 
 /**
- * How long a failed transaction's scope keeps turning writes into deletions, in ms. A limit is needed because timers
- * and connections created in the transaction keep its scope forever, and before Node.js 24, an open scope slows down
- * every `await`.
+ * Work that a failed transaction left running may hold rolled-back rows, so its cache writes become deletions for this
+ * many milliseconds. The limit is needed because timers and connections inherit the transaction's async context
+ * forever, and tracking it slows down every `await` before Node.js 24.
  */
 const FAILED_SCOPE_LIFETIME = 60_000
 
@@ -50,7 +50,7 @@ export class TransactionScope implements ScopedTransaction {
    */
   #namespace: CacheNamespace<unknown> | undefined
 
-  /** Opens the scope. The caller must call `end`. */
+  /** Starts tracking a database transaction. The caller must call `end`. */
   constructor(namespace: CacheNamespace<unknown>) {
     this.#namespace = namespace
     scopes.transactions++
@@ -108,7 +108,8 @@ export class TransactionScope implements ScopedTransaction {
     this.#waiting.clear()
     const flushed = waiting.map(([namespace, each]) => {
       if (outer) return handOver(outer, namespace, each)
-      // Leave the scope first, because a failed transaction's scope would intercept its own invalidations again.
+      // Run outside the transaction's async context. After a failure, it's still active and would intercept these
+      // invalidations again.
       const applied = runIn(undefined, () => apply(namespace, each))
       return andThen(applied, () => each.handle.close())
     })
@@ -135,8 +136,9 @@ function handOver(outer: ScopedTransaction, namespace: ScopedNamespace, { handle
 }
 
 /**
- * Starts all invalidations concurrently, so that each reaches the retry queue during an outage. The internal tags that
- * link parent entries to their children go last, so that a parent can't be rebuilt from a stale child.
+ * Applies the deferred invalidations. They start concurrently, so that all of them are queued for retry during an
+ * outage. Entries that were built from other `withCache` results are invalidated last, or they could be rebuilt from
+ * results that are still stale.
  */
 function apply(namespace: ScopedNamespace, { handle, calls }: Waiting): MaybePromise<unknown> {
   const report = (error: unknown): void => namespace.reportError(error)

@@ -54,8 +54,8 @@ export interface StopVerifying {
 }
 
 /**
- * Limits the queue with `share: 1`, because each queued check keeps its loader's closure, and so an HTTP request, in
- * memory.
+ * The maximum number of queued checks when every hit is verified (`share: 1`). Each one keeps its loader's closure in
+ * memory, which often includes an HTTP request.
  */
 const MAX_WAITING_CHECKS = 10_000
 /**
@@ -249,8 +249,8 @@ function pause<T>({ namespace }: Hit<T>, delay: number): Promise<void> {
  * Reloads the key, and returns the value as a cache hit would return it, or `undefined` if the loader calls
  * `noStore()`.
  *
- * Nested cached calls also run their loaders, and don't store the results. Writes and invalidations work normally,
- * because a task queue may run another request's operations in this async context.
+ * Nested `getOrSet` calls bypass the cache too. Writes and invalidations aren't suppressed, because they may belong to
+ * an unrelated request: task queues can leak async context between tasks.
  */
 async function loadAgain<T>(hit: Hit<T>): Promise<{ readonly value: unknown } | undefined> {
   const { namespace, key, load, options } = hit

@@ -47,8 +47,8 @@ export function parseDuration(value: Duration, name: string, isWait?: boolean): 
 }
 
 /**
- * Like `parseDuration`, but for timeouts. They're usually short, so round numbers as low as 100 trigger the warning
- * about milliseconds.
+ * Like `parseDuration`, but for timeouts. They're usually short, so even a round number as low as 100 triggers a
+ * warning that the unit is seconds, not milliseconds.
  */
 export function parseWait(value: Duration, name: string): number {
   return parseDuration(value, name, true)
@@ -63,8 +63,8 @@ export function parseDurationOrZero(value: Duration, name: string, isWait?: bool
   // A number of seconds greater than a year was probably meant as milliseconds, so it's rejected below.
   if (seconds >= 0 && seconds <= YEAR) {
     const isRound = isWait ? seconds >= 100 && seconds % 50 === 0 : seconds >= 10_000 && seconds % 1000 === 0
-    // Warn that a large round number may be meant as milliseconds, unless it's a whole number of days, or of hours
-    // below 100,000 seconds.
+    // A large round number, such as 60000, was probably meant as milliseconds. Don't warn if it also makes sense as
+    // seconds: a whole number of hours below 100,000, or a whole number of days above that.
     if (isRound && seconds % (seconds < 100_000 ? 3600 : 86_400) !== 0) {
       warn(name, `${name}: ${explainSeconds(seconds)}. For milliseconds write '${seconds}ms'.`)
     }

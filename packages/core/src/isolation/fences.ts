@@ -14,29 +14,30 @@ import { FOREVER } from '../input/duration.js'
 import { TagLog } from './tag-log.js'
 
 export class Fence {
-  /** Whether a transaction, a load or a forced load (one with `force`) has opened this fence. */
+  /** The operation that is watching the key for changes. A `'forced-load'` is a load with `force: true`. */
   kind: 'transaction' | 'load' | 'forced-load' = 'transaction'
   /**
-   * Whether new callers must start their own load. Unlike `isBroken`, this still lets a forced load store its result.
+   * Whether new callers must start their own load instead of sharing this one. Unlike `isBroken`, this doesn't prevent
+   * the result from being cached.
    */
   isSuperseded = false
   /**
-   * Whether the key changed or one of `tags` was invalidated after the fence opened. If so, the result must not be
-   * stored.
+   * Whether the key changed, or one of `tags` was invalidated, during the load or transaction. If so, its result must
+   * not be stored.
    */
   isBroken = false
   /**
-   * Whether the key's entry may be newer than the one that the load originally read, in which case the load must not
-   * remove it. This is set when the key is written or deleted, or when a forced load takes precedence. Invalidating a
-   * tag sets only `isBroken`.
+   * Whether the cache may now hold a newer value for the key, which this load must not remove. It's set when the key is
+   * written or deleted, or when a later load with `force: true` takes precedence. Invalidating a tag sets only
+   * `isBroken`.
    */
   isOvertaken = false
   /**
-   * The tags whose invalidation breaks the fence: see `Fences.watch`. The array may belong to a call or an entry, so it
-   * is never changed.
+   * Invalidating any of these tags sets `isBroken`. Never mutate the array, because a call's options or a cache entry
+   * may share it.
    */
   tags: readonly string[] | undefined
-  /** The end position of the tag invalidation log (`Fences.log`) when the fence was opened. This isn't a timestamp. */
+  /** How many tag invalidations had been logged when the load or transaction started. This isn't a timestamp. */
   readonly openedAt: number
 
   constructor(
@@ -47,16 +48,16 @@ export class Fence {
   }
 
   /**
-   * Whether a value with these tags may be stored: the fence is unbroken, and none of the tags was invalidated since it
-   * was opened.
+   * Whether it's still safe to cache a loaded value with these tags: neither its key nor any of its tags was
+   * invalidated during the load.
    */
   holds(tags?: readonly string[]): boolean {
     return !this.isBroken && this.firstInvalidation(tags) === FOREVER
   }
 
   /**
-   * Returns the log position at which one of `tags` was first invalidated since the fence was opened, or `FOREVER` if
-   * none was. Watched tags are skipped, because their invalidation sets `isBroken`.
+   * Searches the log for the first invalidation of any of `tags` during this load. Returns its position, or `FOREVER`
+   * if there's none. Tags in `this.tags` are skipped, because invalidating them sets `isBroken` directly.
    */
   firstInvalidation(tags?: readonly string[]): number {
     let first = FOREVER
@@ -68,8 +69,8 @@ export class Fence {
 }
 
 /**
- * Tracks the in-flight loads and transactions of one namespace by their fences. If there are none, a write pays for
- * only one comparison.
+ * Tells a namespace's in-flight loads and transactions when their keys change. Each of them registers a `Fence`, which
+ * records the change.
  */
 export class Fences {
   readonly log: TagLog = new TagLog(() =>
@@ -77,19 +78,22 @@ export class Fences {
   )
   readonly #byKey = new FewByKey<Fence>()
   /**
-   * The fences that watch each tag. Most loads end before any tag is invalidated, so the first invalidation builds this
-   * index. It is dropped when the last fence closes.
+   * Finds in-flight loads by tag. Most loads finish before any tag is invalidated, so this index isn't built until the
+   * first invalidation.
    */
   #byTag: FewByKey<Fence> | undefined
-  /** The fence of the forced load that is writing or removing its key right now: see `changeFor`. */
+  /**
+   * Identifies the `force: true` load that's currently writing or deleting its key, so that `breakKey` can tell that
+   * change from one made by the application.
+   */
   #writingForcedLoad: Fence | undefined
 
-  /** The number of keys with an open fence. */
+  /** The number of keys that are being watched for changes. */
   get size(): number {
     return this.#byKey.size
   }
 
-  /** Returns the open fences of a key, the newest last. */
+  /** Returns one `Fence` for each load or transaction that's watching the key, oldest first. */
   of(key: string): readonly Fence[] {
     return this.#byKey.of(key)
   }
@@ -104,8 +108,8 @@ export class Fences {
   }
 
   /**
-   * Registers tags whose invalidation breaks an open fence. If one has already been invalidated since the fence was
-   * opened, the fence breaks immediately.
+   * Makes a load depend on these tags, so that invalidating any of them keeps its result out of the cache.
+   * Invalidations that happened earlier in the load count too.
    */
   watch(fence: Fence, tags: readonly string[] | undefined): void {
     if (!fence.holds(tags)) fence.isBroken = true
@@ -123,10 +127,10 @@ export class Fences {
   }
 
   /**
-   * Breaks the fences of a key that has changed. If the change is the result of a forced load, the loads that began
-   * after that load are spared.
+   * Marks a key's in-flight loads and transactions as outdated because the key has changed. If a `force: true` load
+   * made the change, loads that started after it stay valid, because their data is at least as recent.
    *
-   * @param isOvertaken - `false` if the entry was only expired, and stays as a stale value
+   * @param isOvertaken - Pass `false` if the entry was only expired and remains available as a stale value.
    */
   breakKey(key: string, isOvertaken = true): void {
     const source = this.#writingForcedLoad
@@ -141,9 +145,10 @@ export class Fences {
   }
 
   /**
-   * Called when a forced load starts, to keep the key's ordinary loads from storing their results. Earlier forced loads
-   * accept no new callers, but can still store a result until a later one finishes. Otherwise, continuously overlapping
-   * forced loads would never store anything.
+   * Called when a load with `force: true` starts, so that the key's ordinary in-flight loads don't cache their results.
+   *
+   * Earlier `force` loads stop accepting new callers, but can still cache a result until a later one finishes.
+   * Otherwise, a steady stream of overlapping `force` calls would never cache anything.
    */
   beginForcedLoad(key: string): void {
     for (const fence of this.of(key)) {
@@ -153,8 +158,8 @@ export class Fences {
   }
 
   /**
-   * Called when a load returns. If it was a forced load, this keeps earlier loads of the key from storing their
-   * results.
+   * Called when a load returns. If it used `force: true`, this prevents the key's earlier loads from overwriting its
+   * result.
    */
   overtakeEarlier(fence: Fence): void {
     if (fence.kind !== 'forced-load') return
@@ -165,8 +170,8 @@ export class Fences {
   }
 
   /**
-   * Runs `change`, which writes or removes a key on behalf of a load. For a forced load, the change doesn't invalidate
-   * loads that started later.
+   * Runs `change`, which writes or deletes a key on behalf of a load. A write normally invalidates all of the key's
+   * in-flight loads, but if this load used `force: true`, those that started after it stay valid.
    */
   changeFor(fence: Fence, change: () => unknown): void {
     this.#writingForcedLoad = fence.kind === 'forced-load' ? fence : undefined
@@ -181,7 +186,7 @@ export class Fences {
     for (const fence of this.all()) if (fence.key.startsWith(prefix)) fence.isBroken = true
   }
 
-  /** Logs the invalidation of these tags, and breaks the fences that watch any of them. */
+  /** Records that these tags were invalidated, so that in-flight loads with any of them don't cache their results. */
   invalidate(tags: readonly string[]): void {
     if (this.size === 0) return
     this.#byTag ??= this.#indexByTag()

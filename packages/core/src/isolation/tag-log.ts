@@ -11,8 +11,8 @@ import { hashString, randomSeed } from '../collections/key-index.js'
 import { FOREVER } from '../input/duration.js'
 
 /**
- * The number of recent invalidations that running loads can rely on (4 MB). The log grows 50% beyond this before
- * dropping older ones.
+ * The number of recent tag invalidations that the log can always hold (4 MB of hashes). Older ones are dropped once it
+ * grows 50% beyond this.
  */
 const MAX_LENGTH = 2 ** 20
 const MIN_ROOM = 256

@@ -27,8 +27,8 @@ export interface PreparedValue<T, Payload> {
 }
 
 /**
- * A buffered write to one key. TTLs are always positive. A `touch` implies that the key was read and had a value, and
- * it turns off sliding expiration.
+ * A write that's buffered until the commit. Its TTL is always positive. A `touch` is only buffered for a key that
+ * existed when the transaction read it, and replaces any sliding expiration with a fixed TTL.
  */
 export type TransactionWrite<T, Payload> =
   | ({ readonly kind: 'set'; readonly options: CheckedSetOptions } & PreparedValue<T, Payload>)
@@ -223,8 +223,8 @@ export class StagedTransaction<T, Token, Payload> implements Transaction<T> {
   }
 
   /**
-   * Closes the transaction to further operations, runs `last`, and releases all read tokens, including those of
-   * in-flight reads.
+   * Blocks further operations and runs `last` (the commit or rollback). Once all in-flight work has settled, it tells
+   * the backend to stop tracking the keys that were read.
    */
   #end(last: () => MaybePromise<void>): MaybePromise<void> {
     this.isEnded = true

@@ -34,13 +34,14 @@ export function batched<T>(loadMany: LoadMany<T>, maxBatchSize = FOREVER): Load<
   return async (context) => {
     const { key } = context
     const scope = scopes.current
-    // Don't batch across transactions, which see uncommitted rows, or across `verifyHits` checks, whose nested calls
-    // bypass the cache.
+    // Start a new batch if this load is in a different database transaction, so that uncommitted rows don't leak to
+    // other callers. Likewise, keep `verifyHits` reloads separate, because their nested calls bypass the cache.
     if (open?.scope?.transaction !== scope?.transaction || open?.scope?.check !== scope?.check) open = undefined
     // A duplicate key starts a new batch. Otherwise, only one of its two loads would receive the entry's TTL and tags.
     if (!open || open.contexts.has(key) || open.contexts.size >= maxBatchSize) open = openBatch(scope)
     const [run, first] = [scope?.load?.run, open.scope?.load?.run]
-    // All keys in the batch share their nested cache calls, because there's no way to tell which key each call was for.
+    // If `loadMany` reads other cache entries, there's no way to tell which key needed them. Treat every key in the
+    // batch as depending on all of them.
     if (run && first) run.parts = first.parts
     open.contexts.set(key, context)
     return checkFound(key, (await open.values).get(key))

@@ -7,10 +7,10 @@ import { batched } from './batches.js'
 import { type CheckedLoading, checkLoading, isForMissOnly } from './options.js'
 
 /**
- * The default load functions and options of a namespace.
+ * A namespace's default loaders and loading options.
  *
- * The methods take the arguments of `getOrSet` or `getOrSetMany` that follow the key. `load` is a load function, or the
- * options if the call passes no function. `more` is the options that follow a function.
+ * The methods accept both call forms. For `getOrSet(key, loader, options)`, `load` is the loader and `more` is the
+ * options. For `getOrSet(key, options)`, `load` is the options.
  */
 export class DefaultLoading<T> {
   readonly #one: Load<T> | undefined
@@ -31,12 +31,20 @@ export class DefaultLoading<T> {
     this.#many = many ?? load
   }
 
-  /** Returns the function that loads the key of `getOrSet`. @throws CacheConfigError if there is none */
+  /**
+   * Returns the loader passed to `getOrSet`, or the cache's default loader.
+   *
+   * @throws CacheConfigError if there's neither
+   */
   one(load: unknown): Load<T> {
     return checkLoader(load, this.#one)
   }
 
-  /** Returns the function that loads each key of `getOrSetMany`. @throws CacheConfigError if there is none */
+  /**
+   * Returns a per-key loader for `getOrSetMany`, using the caller's batch loader or the cache's default.
+   *
+   * @throws CacheConfigError if there's neither
+   */
   many(load: unknown): Load<T> {
     return typeof load === 'function' ? batched(load as LoadMany<T>) : checkLoader(load, this.#many)
   }
@@ -47,8 +55,8 @@ export class DefaultLoading<T> {
     try {
       return given === undefined ? this.defaults : checkLoading(given, this.defaults)
     } catch (error) {
-      // The caller may have passed a loaded value instead of a load function. If the cache has no default function
-      // either, `one` throws a more helpful error.
+      // The invalid "options" may be a loader's result, as in `getOrSet(key, find(id))`. In that case, let `this.one`
+      // throw its more helpful error about the missing loader.
       this.one(load)
       throw error
     }

@@ -4,14 +4,15 @@ import { quoted } from '../input/checks.js'
 import type { CheckedLoading } from './options.js'
 
 /**
- * Precedes the origin, the part of a `withCache` fingerprint that identifies the function. Entries written by
- * `cachePut` or by mtaio 1.0 have no origin.
+ * The separator before the last part of a `withCache` fingerprint (its origin), which identifies the wrapped function.
+ * Entries written by `cachePut` or by mtaio 1.0 don't have that part.
  */
 export const ORIGIN_MARK = '\x1f'
 
 /**
- * Whether a call can use an entry with the `stored` fingerprint. A call without a fingerprint accepts any entry. A call
- * whose fingerprint has an origin (see `ORIGIN_MARK`) also accepts the same fingerprint without one.
+ * Whether a call's `fingerprint` option allows it to use an entry with the `stored` fingerprint. A call without the
+ * option accepts any entry. Otherwise, they must be equal, except that the stored one may lack the suffix that
+ * `withCache` adds to identify its function.
  */
 export function matchesFingerprint(
   { fingerprint }: Pick<CheckedLoading, 'fingerprint'>,

@@ -16,10 +16,10 @@ import { NoValueError } from './rules.js'
 import type { LoadTarget, Storing } from './target.js'
 
 /**
- * The key and options that a caller wants loaded.
+ * The key and options that a caller wants loaded, along with the result of its cache lookup (`found`).
  *
- * This is a class because V8 may decide to allocate every object of an object literal in the old generation. Each
- * finished request would then keep its options and `found` alive until the next full garbage collection.
+ * This is a class because V8 may allocate object literals directly in its old generation. Finished requests would then
+ * keep their data in memory until the next full garbage collection.
  */
 export class LoadRequest<T, Found> {
   constructor(
@@ -45,7 +45,7 @@ export class Run<T, Found> implements Storing, ScopedRun {
   readonly refreshAhead: number
   isStored = true
   wasInvalidated: boolean | undefined
-  /** Whether the load's result shows that the old value is outdated, even if no new value is stored. */
+  /** Whether the load showed that the previously cached value is outdated, even if there's no new value to store. */
   outdatesOld = false
   /**
    * Whether this is a background refresh, or a load that continues after `softTimeout` gave its caller a stale value.
@@ -53,11 +53,11 @@ export class Run<T, Found> implements Storing, ScopedRun {
   isBackground = false
   isSync = false
   readonly scope: LoadScope = { run: undefined }
-  /** The load whose function made this call and waits for its value. */
+  /** The enclosing load, if this load was started from inside another loader. */
   outer: LoadScope | undefined
   /** All keys in this load's `loadMany` batch. */
   together: ReadonlyMap<string, unknown> | undefined
-  /** What the cache calls inside the load function have reported: their tags, and whether any value was stale. */
+  /** Describes the other cache entries that the loader has used: their tags, and whether any was stale. */
   parts: Parts = {}
   /** In Cloudflare Workers, shows whether the HTTP request that's running this load is still alive. */
   readonly heartbeat = currentHeartbeat()
@@ -68,8 +68,8 @@ export class Run<T, Found> implements Storing, ScopedRun {
     readonly target: Pick<LoadTarget<T>, 'clock' | 'defaultTtl' | 'shared' | 'path' | 'reportError'>,
     readonly request: LoadRequest<T, Found>,
     /**
-     * The number of callers that arrived before this run started. Later callers may have to reload if the run was
-     * invalidated.
+     * The number of callers that were already waiting when the loader was called. Callers that join later may have to
+     * reload, because they may have arrived after an invalidation.
      */
     readonly callersBefore = 0,
   ) {
@@ -92,7 +92,10 @@ export class Run<T, Found> implements Storing, ScopedRun {
     return this.request.options.isInCheck
   }
 
-  /** Whether the run has outlasted its own `timeout` or the given one, or, in a Worker, its HTTP request has ended. */
+  /**
+   * Whether the loader has exceeded its own `timeout` or the given one. In Cloudflare Workers, it's also overdue if the
+   * HTTP request that started it has ended.
+   */
   isOverdueFor({ timeout }: CheckedLoading): boolean {
     if (this.heartbeat?.hasStopped) return true
     const limit = Math.min(timeout, this.request.options.timeout)
@@ -118,8 +121,8 @@ export class Run<T, Found> implements Storing, ScopedRun {
     const context = new Context<T>(this)
     return scopes.run(this.#openScope(), () => {
       const loading = load(context)
-      // This inlines `started()`. V8 needs 40 kB of stack to compile a function on its first call, and a stack overflow
-      // here would leave the loader's promise unhandled.
+      // Don't replace this with the equivalent `started()` helper. V8 needs 40 kB of stack to compile a function on its
+      // first call, and a stack overflow here would leave the loader's promise unhandled.
       return isPromise(loading) ? Promise.resolve(loading) : loading
     })
   }
@@ -151,9 +154,9 @@ export class Run<T, Found> implements Storing, ScopedRun {
   }
 
   /**
-   * Ends the load's scope, and decides whether its value is stored and with which TTL.
+   * Called when the loader returns. Closes its async context, and decides whether to cache the value and for how long.
    *
-   * @throws NoValueError if the value is `undefined` and would be stored
+   * @throws NoValueError if the value is `undefined` and would be cached
    */
   accept(value: unknown): void {
     this.leaveScope()
@@ -161,8 +164,8 @@ export class Run<T, Found> implements Storing, ScopedRun {
     if (this.ttl <= 0) this.isStored = false
     if (this.isStored && value === undefined) throw new NoValueError(this.key)
     const { parts } = this
-    // A result built from a stale child entry is no fresher than the cached value, so keep that value unless the load
-    // was forced.
+    // If the loader used stale cache entries, its result may be no fresher than the key's cached value. Keep the cached
+    // value in that case, unless the caller passed `force: true`.
     this.outdatesOld = !parts.isStale || this.request.options.force
     if (scopes.tagGuard?.admits(this.target, this.tags) === false || parts.isStale) this.isStored = false
     if (this.isStored && scopes.hasTooManyTags?.(this)) this.isStored = false
@@ -172,28 +175,31 @@ export class Run<T, Found> implements Storing, ScopedRun {
   }
 
   /**
-   * Whether the load ends without storing a value, so that `mustRemoveOld` must decide what happens to the previous
-   * one. This is true if storing was turned off, as with `noStore()`, or if a forced load was invalidated. It's false
-   * for an ordinary load that was only invalidated, because that load doesn't touch the key.
+   * Whether the load didn't cache its result, so the key's previous value may need to be deleted. That applies if
+   * caching was turned off (by `noStore()`, for example), or if a `force: true` load was invalidated while in flight.
+   * An ordinary load that was invalidated leaves the key alone.
    */
   leavesNoValue(fence: Fence): boolean {
     return !this.isStored || (this.request.options.force && (this.wasInvalidated ?? !fence.holds(this.tags)))
   }
 
   /**
-   * Whether the old value must be removed if the load stores no new one. An ordinary load removes it only if its fence
-   * is unbroken. A forced load also removes it after an invalidation, but not if the entry may be newer than the one
-   * that the load found (`Fence.isOvertaken`).
+   * Whether to delete the key's previous value when the load has no replacement to cache. An ordinary load skips the
+   * deletion after any invalidation. A `force: true` load skips it only if a newer value may have been written in the
+   * meantime.
    */
   mustRemoveOld(fence: Fence): boolean {
     return this.outdatesOld && !(this.request.options.force ? fence.isOvertaken : fence.isBroken)
   }
 
-  /** Ends the load's scope. With `inheritTags`, the load receives the tags of the cache calls inside it here. */
+  /**
+   * Stops attributing nested cache calls to this load. With `inheritTags`, this is when their tags are added to the
+   * load's own.
+   */
   leaveScope(): void {
     if (!this.scope.run) return
-    // `AsyncLocalStorage` keeps the scope alive for as long as any connection that the load has opened. The scope must
-    // not keep the run, and so the cache, in memory too.
+    // Clear the reference, because a connection that the loader opened keeps this `AsyncLocalStorage` context alive,
+    // and would otherwise keep the whole cache in memory.
     this.scope.run = undefined
     scopes.close?.(this)
   }

@@ -9,12 +9,18 @@ import { type CheckedLoading, checkLoading } from './options.js'
 
 export const STALE_WINDOWS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/stale-windows')
 
-/** Carries stale windows on `set` options and `getEntry` results. The entry is kept for the longest window. */
+/**
+ * A hidden property of `set` options and `getEntry` results that says how long to keep an entry after it expires. The
+ * longest listed duration applies.
+ */
 export interface WithStaleWindows {
   readonly [STALE_WINDOWS]?: readonly Pick<LoadingOptions, 'staleWhileRevalidate' | 'staleIfError'>[]
 }
 
-/** Sets `staleFor` to the longest stale window in `given`. Omitted settings default to the cache's `loading` option. */
+/**
+ * Sets `staleFor`, the time to keep an entry after it expires, to the longest `staleWhileRevalidate` or `staleIfError`
+ * in `given`. Omitted settings default to the cache's `loading` option.
+ */
 export function withStaleWindows(
   checked: CheckedSetOptions,
   given: Duration | SetOptions | undefined,
@@ -28,7 +34,7 @@ export function withStaleWindows(
   }
 }
 
-/** Attaches the entry's stale window to it as a non-enumerable property. */
+/** Adds a non-enumerable property that says how long the entry is kept after it expires. */
 export function showingStaleWindow<T>(entry: CacheEntry<T>, staleFor = 0): CacheEntry<T> {
   return staleFor > 0
     ? Object.defineProperty(entry, STALE_WINDOWS, { value: [{ staleIfError: staleFor / 1000 }] })

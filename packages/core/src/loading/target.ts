@@ -25,8 +25,8 @@ export interface Storing {
    */
   readonly refreshAhead: number
   /**
-   * Whether the value should be stored. It is `false` after `noStore()`, and in the cases that `Run.accept` lists, such
-   * as a TTL of 0. It stays `true` if the fence or the store then refuses the value.
+   * Whether the cache should try to store the value. It's `false` after `noStore()` or with a TTL of 0, for example. It
+   * doesn't indicate success, because an invalidation can still prevent the write.
    */
   isStored: boolean
   /** Whether the load is part of a `verifyHits` check, which excludes it from statistics and events. */
@@ -34,9 +34,9 @@ export interface Storing {
   /** How long the load has taken, in seconds. */
   readonly seconds: number
   /**
-   * Whether another process invalidated the value during its load. `fill` sets this if it finds out. It decides what
-   * the callers that joined the running load do: if `true`, they share one new load; if `false`, they accept the value;
-   * if `undefined`, they ask the cache (`LoadTarget.forJoiners`).
+   * Whether another process invalidated the value while it was loading. The cache sets this when it tries to store the
+   * value. Callers that joined mid-load reload if it's `true`, accept the value if it's `false`, and check with the
+   * cache if it's `undefined`.
    */
   wasInvalidated: boolean | undefined
 }
@@ -49,7 +49,7 @@ export interface Stale<T> {
   readonly fingerprint?: string | undefined
 }
 
-/** Called on a hit of a call that could have loaded the value, such as `getOrSet`. */
+/** Called when `getOrSet` or a similar method has a cache hit. It receives the loader that a miss would have run. */
 export type HitListener = <T>(namespace: CacheNamespace<T>, key: string, load: Load<T>, options: CheckedLoading) => void
 
 /** A read layer, such as a near cache, that sees other clients' changes after a short delay. */
@@ -77,8 +77,8 @@ export interface SharedByNamespaces {
 }
 
 /**
- * A namespace of a cache, as loads see it. `Found` is what the cache's read learned about a key. Loads only pass it
- * back to the cache, which needs it to store the value.
+ * The operations that the loading logic needs from a cache namespace. `Found` is the cache's own lookup result, which
+ * is treated as opaque and passed back when the loaded value is stored.
  */
 export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
   readonly shared: SharedByNamespaces
@@ -88,14 +88,14 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
   /** Whether the cache has `enabled: false`, in which case every caller runs its own load. */
   readonly isDisabled?: boolean
   /**
-   * Stores a loaded value if `storing.isStored` and `fence.holds(storing.tags)` are both true. Returns the value to
-   * give to callers.
+   * Caches a loaded value, unless caching was turned off (`storing.isStored`) or the key or its tags were invalidated
+   * during the load (`fence.holds`). Returns the value to give to callers.
    */
   fill(key: string, value: T, storing: Storing, fence: Fence, found: Found): MaybePromise<T>
   /**
-   * Returns the key's expired value, if that is still kept.
+   * Returns the key's expired value, if the cache still has it.
    *
-   * @param isForced - whether to return a live value too, as the fallback for a forced load that has failed
+   * @param isForced - Whether to return an unexpired value too, as the fallback for a failed `force: true` load.
    */
   stale(key: string, found: Found, isForced?: boolean): Stale<T> | undefined
   /** Like `stale`, but reads the key again. Called after a failed load or a `softTimeout`. @defaultValue `stale` */
@@ -105,7 +105,10 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
    * `parseStored`
    */
   present?(key: string, value: T, schema: StandardSchema | undefined): MaybePromise<T | undefined>
-  /** Returns the key's live value as it is stored, if it was written after the read and has a matching fingerprint. */
+  /**
+   * Returns a value that was written after the lookup that produced `found`, if it's unexpired and matches the call's
+   * `fingerprint` option. Hooks and schemas aren't applied.
+   */
   newerValue?(key: string, found: Found, options: CheckedLoading): T | undefined
   /** Returns the tags of the entry that a load replaces: invalidating one of them invalidates the load, too. */
   replacedTags?(key: string, found: Found): readonly string[] | undefined
@@ -124,20 +127,20 @@ export interface LoadTarget<T, Found = undefined> extends ScopedNamespace {
    */
   findAgain?(key: string, found: Found): MaybePromise<Found>
   /**
-   * Returns the outcome for callers that joined a running load, if `fill` has not learned whether another process
-   * invalidated that load.
+   * Decides what callers that joined mid-load receive when it's unknown whether another process invalidated the load,
+   * for example because the loader threw and nothing was written.
    *
-   * @param begun - the result of the read before the load
-   * @defaultValue the answer
+   * @param begun - The result of the cache lookup that preceded the load.
+   * @defaultValue `answer`, unchanged
    */
   forJoiners?(answer: Answer<T>, begun: Found): LoadOutcome<T, Found>
   /** Wraps the loader just before it starts, for example to acquire a distributed lease first. @defaultValue `load` */
   wrapLoad?(load: Load<T>, options: CheckedLoading, found: Found): Load<T>
   /**
-   * Called once for each load that has started, after it has stored its value, failed or been aborted.
+   * Called once per load, after it has stored its value, failed, or been aborted.
    *
-   * @param hasGivenWay - whether the load has a result, but a later write, deletion or forced load in this process has
-   *   taken precedence
+   * @param hasGivenWay - Whether the load's result was superseded by a later write, deletion, or `force: true` load in
+   *   this process.
    */
   loadEnded?(found: Found, hasGivenWay: boolean): void
   servedStale(key: string): void

@@ -8,11 +8,14 @@ import type { LoadRequest } from './run.js'
 import type { Caller, Flight } from './single-flight.js'
 
 export class Wait<T, Found> implements Caller<T, Found> {
-  /** The caller's number in order of arrival, from 1; 0 if the caller never has to load again. */
+  /**
+   * The caller's position in arrival order, starting at 1. It's 0 for a caller that accepts the result even if the load
+   * was invalidated.
+   */
   number = 0
-  /** A position in the log of invalidated tags, not a time: the end of that log when the caller joined. */
+  /** How many tag invalidations had been logged when the caller joined the load. This isn't a timestamp. */
   joinedAt = 0
-  /** Resolves the promise that the call awaits now. Only the first outcome counts. */
+  /** Resolves the promise from the latest `nextOutcome` call. Calling it again has no effect. */
   settle!: (outcome: LoadOutcome<T, Found>) => void
   /** The result for a caller that stopped waiting early, for example on a timeout. It overrides the load's outcome. */
   earlyAnswer: Answer<T> | undefined
@@ -42,8 +45,8 @@ export class Wait<T, Found> implements Caller<T, Found> {
   }
 
   /**
-   * Ends the wait before its load is over. The answer is also kept in `earlyAnswer`, because the current promise may be
-   * resolved already, and the next one not yet created.
+   * Gives the caller a result before the load finishes, for example on a timeout. The result is also saved in
+   * `earlyAnswer`, because a caller that's about to reload has no pending promise to resolve.
    */
   leave(answer: Answer<T>): void {
     this.earlyAnswer ??= answer
@@ -51,8 +54,9 @@ export class Wait<T, Found> implements Caller<T, Found> {
   }
 
   /**
-   * Registers a function that removes a timer or listener when the wait ends. The functions are chained, because V8 may
-   * allocate an array literal in the old generation, where it would keep them alive until a full garbage collection.
+   * Registers a function that removes a timer or listener when the call stops waiting. The functions are chained
+   * instead of kept in an array, because V8 may allocate the array in its old generation, which would keep them in
+   * memory until a full garbage collection.
    */
   onEnd(undo: () => void): void {
     const earlier = this.end

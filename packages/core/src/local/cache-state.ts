@@ -73,8 +73,9 @@ export class CacheState<T> implements SharedByNamespaces {
   }
 
   /**
-   * Queues `onEvicted` calls and events for the pending removals, lets `event` queue the caller's own event after them,
-   * and then runs the queue.
+   * Runs the `onEvicted` callback and event listeners for entries removed since the last call.
+   *
+   * @param event - Queues one more event, which is emitted after those for the removals.
    */
   settle(event?: () => void): void {
     const { onEvicted, evictionReasons } = this.options

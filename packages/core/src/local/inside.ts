@@ -10,7 +10,10 @@ import type { Probe } from '../loading/target.js'
 import type { LocalEntries } from './local-entries.js'
 import { openHandle, SyncTTLCache } from './sync-cache.js'
 
-/** Opens a handle for deferred invalidations. The namespace can't be released until this handle is closed. */
+/**
+ * Returns the object that applies a transaction's deferred invalidations. It keeps the namespace in memory until it's
+ * closed.
+ */
 export function invalidatorOf<T>(view: LocalEntries<T>): Invalidator {
   return new SyncTTLCache(view.shared, view.space, undefined, openHandle(view))
 }

@@ -29,7 +29,8 @@ export function localBackend<T>(cache: SyncTTLCache<T>): TransactionBackend<T, F
 
 function commit<T>(cache: SyncTTLCache<T>, { reads, writes, uses }: Changes<T>): void {
   const changed = [...reads].filter(([key, { value, token }]) => {
-    // Fences detect writes and deletions, but not eviction or expiration, so check for those separately.
+    // `token.isBroken` reports writes and deletions, but not eviction or expiration, so also check that the entry still
+    // exists.
     const isGone = value !== undefined && cache.stored(key) === undefined
     return token.isBroken || isGone
   })

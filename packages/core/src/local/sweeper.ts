@@ -6,8 +6,8 @@ import type { Store } from './store.js'
 /** The number of slots to scan between clock checks. It's small because the scan is slow until V8 optimizes it. */
 const SLICE = 256
 /**
- * The maximum number of slices per event loop turn. A sweep normally yields after about 1 ms, but in Cloudflare Workers
- * the clock doesn't advance while code runs.
+ * The maximum number of `SLICE`-sized batches to scan per event loop turn. The scan normally yields after about 1 ms,
+ * but that limit doesn't work in Cloudflare Workers, where the clock doesn't advance while code runs.
  */
 const MAX_SLICES = 16
 /** TTLs shorter than `cleanupInterval` make sweeps more frequent, down to this interval in milliseconds. */

@@ -8,7 +8,8 @@
 import { grown } from '@mtaio/policies'
 import { type KeyColumns, KeyIndex } from '../collections/key-index.js'
 
-// A link is the offset of these fields in one array. `NEXT` is the entry's next link, or the next free link.
+// Each tag-to-entry link takes five consecutive integers in one array, at these offsets. `OLDER` and `NEWER` point to
+// links with the same tag. `NEXT` points to the same entry's next link, or to the next free link.
 const TAG_ID = 0
 const SLOT = 1
 const OLDER = 2
@@ -40,13 +41,13 @@ export class TagIndex extends KeyIndex {
 
 /** The arrays that link tags to entries. All namespaces in a store share them. */
 export class TagLinks implements KeyColumns {
-  /** A tag's text is at `2 * id`, and its oldest link is at `2 * id + 1`. */
+  /** A tag's text is at `2 * id`, and the head of its linked list of entries is at `2 * id + 1`. */
   readonly pairs: unknown[] = [undefined, 0]
   /** The hash of each tag. For an ID on the free list, it holds the next free ID instead. */
   hashes: Int32Array = new Int32Array(FIRST_CAPACITY)
   /** The number of entries that have each tag. */
   counts: Int32Array = new Int32Array(FIRST_CAPACITY)
-  /** The number of links in use. */
+  /** The number of tag-to-entry links in use. */
   used = 0
   /** The number of links that are in use or on the free list. */
   allocated = 0

@@ -19,7 +19,8 @@ export class Victims {
   next(): number {
     const victim = this.#batch.pop() ?? this.policy.victim()
     if (!this.#kept.has(victim)) return victim
-    // A search may have to skip every kept slot, so searching once per victim would take quadratic time.
+    // The policy chose an entry that the transaction wrote, so scan the eviction order for others. Collect a whole
+    // batch, because skipping the same protected entries for every eviction would take quadratic time.
     for (const slot of this.policy.order()) {
       if (!this.#kept.has(slot)) this.#batch.push(slot)
       if (this.#batch.length === this.#batchSize) break

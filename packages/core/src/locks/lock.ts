@@ -32,8 +32,8 @@ export interface Lock {
 type Locks = Cache<string> & { with?(options: { signal?: AbortSignal; timeout?: string }): Locks }
 
 /**
- * A commit conflict comes from either another holder or this holder's own renewal. The next read shows which, so a few
- * attempts are enough.
+ * The maximum number of attempts for a lock update that conflicts with another write. A few are enough: either another
+ * caller took the lock, which ends the retries, or the update raced with this holder's own renewal.
  */
 const MAX_ATTEMPTS = 3
 
@@ -77,8 +77,8 @@ export class SharedLock implements Lock {
     let requireCaughtUp: (() => void) | undefined
     try {
       const isAcquired = await this.#changeIf(this.#locks, [undefined], (txn) => {
-        // The lock is free, so the previous holder's writes are complete. Fetch their near cache invalidations in
-        // parallel with the commit.
+        // The new holder must not read near cache values that the previous holder has changed. The lock is free, so
+        // those writes are complete, and their invalidations can be fetched in parallel with the commit.
         requireCaughtUp = this.near?.catchUp()
         return txn.set(this.key, this.#token, this.#duration)
       })
@@ -125,8 +125,8 @@ export class SharedLock implements Lock {
           this.holder = await txn.get(this.key)
           isChanging = expected.includes(this.holder)
           if (isChanging) await change(txn)
-          // Roll back to save the round trip of a read-only commit. A possible holder still commits to validate the
-          // read, which may have come from a replica that never received the lock.
+          // There's nothing to write, so roll back to save a round trip. If this caller may hold the lock, commit
+          // anyway to validate the read, which may have come from a replica that never received the lock.
           else if (!this.#mayBeStored) await txn.rollback()
           return isChanging
         })
@@ -169,7 +169,8 @@ export class LocalLock implements Lock {
   }
 
   release(): boolean {
-    // Closing a cache removes its locks, but no other caller can have acquired them since.
+    // Report success if the cache was closed. That removed the lock, but no other caller can acquire it from a closed
+    // cache.
     if (this.view.shared.isClosed) return true
     return this.#holders.get(this.key) === this && this.#holders.delete(this.key)
   }

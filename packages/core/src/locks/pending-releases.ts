@@ -18,7 +18,8 @@ import type { Lock } from './lock.js'
 const MIN_PAUSE = 125
 const MAX_PAUSE = 250
 /**
- * The timeout in ms for the quick retries between full-length attempts. A shorter `operationTimeout` takes precedence.
+ * The timeout in ms for most release retries during a long outage. It's short so that recovery is noticed quickly. A
+ * shorter `operationTimeout` takes precedence.
  */
 const BRIEF_TIMEOUT = 2000
 const BATCH_SIZE = 50
@@ -52,8 +53,8 @@ export class PendingReleases {
   #isRepeating = false
   #keepsAliveUntil = LONG_AGO
   /**
-   * The earliest time for another attempt with the full timeout. By then, earlier commands have ended and the process
-   * has had a chance to exit.
+   * The earliest time for another retry with the normal timeout instead of `BRIEF_TIMEOUT`. Unanswered commands keep
+   * the process alive, so waiting until they've all timed out gives it a chance to exit.
    */
   #nextFullAttemptAt = LONG_AGO
 

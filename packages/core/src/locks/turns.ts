@@ -17,22 +17,23 @@ import { randomToken } from './lock.js'
 import { MAX_PAUSE } from './waiter.js'
 
 /**
- * How often a lock's holder checks whether another client has requested a turn, and how often waiters renew their
- * requests, in ms.
+ * How often a lock's holder checks whether another client is waiting, and how often a waiting client rewrites the cache
+ * entry that says so, in ms.
  */
 const TURN = 500
 /**
- * How long a caller waits for a lock before requesting a turn, in ms. Most waits are shorter, so they avoid the extra
- * write.
+ * How long a caller waits for a lock before writing a cache entry that asks the holder to yield, in ms. Most waits are
+ * shorter, so they never write one.
  */
 const REQUEST_AFTER = 250
 /**
- * Long enough for a turn request to survive a late renewal, but short enough to expire soon after its waiter crashes.
+ * The TTL of the entry that asks a lock's holder to yield. It's long enough to survive a late renewal, but expires soon
+ * after the waiting client crashes.
  */
 const REQUEST_TTL = '1500ms'
 /**
- * A client's turn ends if it leaves the lock free for this many milliseconds, because other clients have had a chance
- * to acquire it.
+ * If a client leaves a lock free for this many milliseconds, it no longer counts as holding it continuously, because
+ * other clients have had a chance to acquire it.
  */
 const MAX_GAP = 50
 /** How long a client backs off after another client requests the lock, in milliseconds. */
@@ -52,15 +53,18 @@ interface Turn {
 interface ClientTurns {
   readonly id: string
   /**
-   * The turns of recently released locks, by key, oldest first. A turn continues if the client quickly reacquires the
-   * lock.
+   * This client's recently released locks, by key, oldest first. They're kept so that quickly reacquiring one counts as
+   * holding it continuously.
    */
   readonly released: Map<string, Turn>
 }
 
 const byNamespace = /* @__PURE__ */ new WeakMap<object, ClientTurns>()
 
-/** Requests and yields turns on behalf of one `withLock` call, so that clients share the lock fairly. */
+/**
+ * Shares a lock fairly between clients, on behalf of one `withLock` call. While waiting, it asks the holder to yield.
+ * When releasing, it checks whether another client has asked.
+ */
 export class Turns {
   readonly #client: ClientTurns
   #nextRequestAt: number
@@ -106,7 +110,8 @@ export class Turns {
   }
 
   /**
-   * Continues this client's turn if it only just released the lock, or starts a new turn.
+   * Records that this client acquired the lock. If it released the same lock less than `MAX_GAP` ms earlier, both count
+   * as one continuous use (a `Turn`).
    *
    * @param sentAt - When the successful attempt started.
    */
@@ -122,8 +127,8 @@ export class Turns {
   }
 
   /**
-   * Periodically checks whether another client wants the lock. The read runs concurrently with the release, which takes
-   * one more round trip.
+   * Periodically checks whether another client wants the lock. The read isn't awaited: the release needs one more round
+   * trip than the read does, so the answer normally arrives first.
    */
   beforeRelease(hasWaiters: boolean): void {
     const turn = this.#turn!
@@ -147,13 +152,16 @@ export class Turns {
     released.set(this.key, this.#turn!)
   }
 
-  /** Reads or writes turn requests. It uses a transaction to bypass both the near cache and the retry queue. */
+  /**
+   * Reads or writes the entries in which waiting clients ask for a lock. It uses a transaction, so that reads bypass
+   * the near cache and failed writes aren't queued for retry.
+   */
   async #inRequests(body: (txn: Transaction<string>) => Promise<unknown>): Promise<void> {
     try {
       const requests = openOriginals<string>(this.cache, 'lock-request')
       await requests.transaction(body).finally(() => requests.close())
     } catch {
-      // Turn requests are only hints, and operations on the lock itself will report a cache failure.
+      // Ignore the failure, which only affects fairness. Acquiring or releasing the lock will report a cache outage.
     }
   }
 }

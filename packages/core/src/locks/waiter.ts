@@ -25,7 +25,10 @@ const MAX_FIRST_ATTEMPTS = 10
 interface Queue {
   /** The callers waiting for the lock, in arrival order. */
   readonly waiters: Set<Waiter>
-  /** The waiters that have joined since the latest attempt ended. */
+  /**
+   * The callers that arrived after the last attempt to acquire the lock, and so don't know yet whether the cache is
+   * reachable.
+   */
   readonly newcomers: Set<Waiter>
 }
 
@@ -52,8 +55,8 @@ export class Waiter {
   readonly #queue: Queue
   #backoff = FIRST_PAUSE
   /**
-   * Records a wake-up, so that the next pause is skipped if the lock is released while an unsuccessful attempt is in
-   * flight.
+   * Set by `wake`. If the lock is released while this caller is busy with a failing attempt, the flag makes it retry
+   * immediately instead of sleeping.
    */
   #isWoken = false
   #endPause: (() => void) | undefined

@@ -114,7 +114,7 @@ class LockCall {
   readonly #locks: Cache<string>
   /** The internals of the lock namespace, or `undefined` for a custom `Cache` implementation. */
   readonly #namespace: CacheNamespace<unknown> | undefined
-  /** Identifies this client's lock namespace. Calls with the same owner share their wait queues. */
+  /** The key for looking up this client's wait queues, so that `withLock` calls on the same cache share them. */
   readonly #owner: object
   readonly #clock: Required<Clock>
   readonly #random: () => number
@@ -124,7 +124,8 @@ class LockCall {
   /** The latest attempt to acquire the lock. */
   #attempt: MaybePromise<boolean> = false
   /**
-   * A reference count for `#locks`: one for this call, plus one per background release. The handle is closed at zero.
+   * A reference count for the `#locks` namespace, which is closed at zero. This call counts as one, as does each
+   * background release.
    */
   #users = 1
 
@@ -164,8 +165,8 @@ class LockCall {
     const { timeout, signal } = this.options
     const clock = this.#clock
     const deadline = clock.now() + timeout
-    // Also watch the signal of a `cache.with` view. It only aborts cache operations, and a queued caller isn't running
-    // any.
+    // Also watch a signal passed to `cache.with({ signal })`. On its own, it only aborts cache operations, so it
+    // wouldn't interrupt a caller that's sleeping between attempts.
     const signals = [signal, describeCache(this.#locks)?.signal].filter((each) => each !== undefined)
     const waiter = new Waiter(this.#owner, this.key, clock, this.#random, signals)
     const timeToYield = (): number => Math.min(this.#turns?.yieldsUntil ?? LONG_AGO, deadline) - clock.now()

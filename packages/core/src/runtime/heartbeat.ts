@@ -21,8 +21,9 @@ const MAX_SILENCE = 1000
 const MAX_BACKGROUND_TIME = 30_000
 
 /**
- * Calls in the same tick come from the same request, so they share a heartbeat. This lets another request take over a
- * whole batch together, and keeps large batches below the limit of 10,000 timers per request.
+ * The heartbeat shared by all calls in the current tick, which come from the same HTTP request. Sharing it keeps a
+ * large batch of loads below Cloudflare's limit of 10,000 timers per request. If the request ends, its loads are also
+ * detected as lost together, so they can restart as one batch.
  */
 let ofThisTurn: Heartbeat | undefined
 

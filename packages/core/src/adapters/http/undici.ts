@@ -34,8 +34,8 @@ interface UndiciResponse {
 interface StoredResponse extends UndiciResponse {
   body: Buffer
   /**
-   * The URL's deletion ID when the request started (see {@link RequestStart}). Entries in the legacy format don't have
-   * one.
+   * The random ID of the URL's latest invalidation when the request started. If a different ID is recorded later, this
+   * response is outdated. Entries written by older mtaio versions don't have this field.
    */
   lastDeletion?: string | null
 }
@@ -49,8 +49,8 @@ interface RequestStart {
 }
 
 /**
- * How long to keep a deletion ID, in milliseconds (twice undici's default `headersTimeout`). Responses that take longer
- * aren't cached.
+ * How long to remember that a URL was invalidated, in milliseconds (twice undici's default `headersTimeout`). Slower
+ * responses aren't cached, because they could have missed an invalidation.
  */
 const DELETION_TTL = 600_000
 /** The methods that undici can cache. */
@@ -69,8 +69,8 @@ export class HttpCacheStore {
   readonly #responses: GuardedCache
   readonly #deletionIds: Cache<string>
   /**
-   * The snapshot taken at the start of each request, or `undefined` if the cache failed. This relies on undici passing
-   * the same key object to `get` and `createWriteStream`.
+   * Each request's start time and its URL's latest invalidation at that time, or `undefined` if the cache failed. This
+   * relies on undici passing the same key object to `get` and `createWriteStream`.
    */
   readonly #starts = new WeakMap<UndiciKey, RequestStart | undefined>()
   /** In-flight writes and deletions, by URL. undici doesn't await them, so the next read has to. */
@@ -173,23 +173,23 @@ export class HttpCacheStore {
     const variesBy = Object.keys(vary ?? {})
     const ms = deleteAt - Date.now()
     const storedKey = await save(cache, targetOf(key), (name) => headers[name], variesBy, stored, ms, [url.key])
-    // A deletion between the first check and the write would have missed this response. Delete it now, or it would
-    // become valid when the deletion ID expires.
+    // Check again, because the URL may have been invalidated just before the write. Reads would only reject this
+    // response until the record of that invalidation expires, so delete it now.
     if (storedKey !== undefined && (await isOutdated())) await cache.delete(storedKey)
   }
 
   async #delete(cache: Cache, key: UndiciKey): Promise<void> {
     const url = urlOf(key)
     try {
-      // Write the deletion ID first, so that a request that stores its response too late for `deleteByTag` still
-      // detects the deletion.
+      // Record the invalidation before deleting the responses. A request that caches its response just after
+      // `deleteByTag` will then see the record and discard that response.
       await this.#deletionIds.set(url.key, randomUUID(), lifetime(DELETION_TTL))
     } finally {
       await cache.deleteByTag(url.key)
     }
     if (url.unhashedKey === url.key) return
-    // Tags may be readable on the server, so only send the unhashed query string as a tag if a legacy entry already
-    // exposes it.
+    // Older mtaio versions tagged responses with the unhashed URL. Only invalidate that tag if such a response exists,
+    // because the query string may contain credentials, and tags may be readable on the server.
     const unhashed = await Promise.all(
       SAFE_METHODS.map((method) => cache.has(targetOf({ ...key, method }).unhashedKey)),
     )

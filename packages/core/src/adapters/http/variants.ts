@@ -15,8 +15,8 @@ import type { Cache } from '../../cache.js'
 import { lifetime } from '../namespace.js'
 
 /**
- * A URL's cache key, in which the query string is hashed, and its legacy unhashed key. Without a query string, they're
- * the same.
+ * The cache keys for a URL. `key` has a hashed query string, and `unhashedKey` is the plain form that older mtaio
+ * versions wrote. Without a query string, they're the same.
  */
 export interface Resource {
   readonly key: string
@@ -29,11 +29,13 @@ export type HeaderOf = (name: string) => string | string[] | null | undefined
 interface Index {
   /** The header names from the response's `Vary` header, sorted. */
   variesBy: string[]
-  /** A random value that's hashed into each variant's key. Legacy indexes don't have one. */
+  /**
+   * A random value that's hashed into the key of each of the URL's responses. Older mtaio versions didn't write one.
+   */
   salt?: string
   /**
-   * Whether this index replaced a legacy one, whose variants may still exist under unhashed keys. This field is stored
-   * in the cache, so don't rename it.
+   * Whether an older mtaio version may have cached responses for this URL under keys with unhashed header values. This
+   * field is stored in the cache, so don't rename it.
    */
   hasPlainKeys?: boolean
 }
@@ -46,8 +48,8 @@ export function resourceOf(unhashedKey: string): Resource {
 }
 
 /**
- * Returns the responses that match a request, with their keys. There can only be two if an older client wrote a legacy
- * key after the hashed key was written, so the legacy response comes first.
+ * Returns the responses that match a request, with their keys. A response that an older mtaio version stored under an
+ * unhashed key comes first. `save` deletes those, so one that still exists must be the more recent.
  */
 export async function find<E extends object>(
   cache: Cache,
@@ -67,7 +69,8 @@ export async function find<E extends object>(
     ]
     return Promise.all(keys.map(async (variant) => [variant, await lookUp(variant)]))
   }
-  // Use `peek` for the legacy key. It's almost always missing, and that shouldn't count as a miss in the statistics.
+  // Only older mtaio versions write the unhashed key, so it's almost always missing. Use `peek` so that this doesn't
+  // count as a miss.
   const found = await Promise.all([key === unhashedKey ? [] : under(unhashedKey, 'peek'), under(key, read)])
   return found.flat().filter((pair): pair is [string, E] => pair[1] !== undefined)
 }
@@ -99,8 +102,8 @@ export async function save(
 }
 
 /**
- * Creates or extends the `Vary` index for these headers so that it lasts at least `ms` milliseconds, and returns its
- * salt.
+ * Creates or extends the entry that lists a URL's `Vary` headers, so that it lasts at least `ms` milliseconds. Returns
+ * its random salt, which is needed to compute the keys of the URL's responses.
  */
 async function saltFor(
   cache: Cache,

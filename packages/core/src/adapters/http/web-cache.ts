@@ -238,8 +238,9 @@ function freshnessOf(headers: Headers): number {
 }
 
 /**
- * Returns whether a normal lookup would still find this response. A variant whose `Vary` index is gone may be outdated,
- * because `put` and `delete` can no longer find it.
+ * Returns whether a normal lookup would still find this response. Lookups depend on a separate entry that lists the
+ * URL's `Vary` headers. If that was evicted, the response may be outdated, because `put` and `delete` can't find it
+ * either.
  */
 async function isReachable(cache: Cache, key: string, { url, varies }: WebResponse): Promise<boolean> {
   if (varies.length === 0) return true

@@ -46,8 +46,8 @@ const FOLDERS: Readonly<Record<string, string>> = { APP_PAGE: 'app', APP_ROUTE: 
 /** Matches a cache key that's prefixed with its route, and captures the request path. */
 const ROUTE_KEY = /^\/route-cache\/[^/]+\/[^/]+\/\$(\/.*)$/s
 /**
- * The maximum number of marker files for revalidated tags. If two tags hash to the same file, the only cost is an extra
- * render.
+ * A revalidated tag is recorded on disk as an empty file named after its hash. This limits the number of files. If two
+ * tags share one, the only cost is an extra render.
  */
 const MAX_MARKS = 4096
 
@@ -57,7 +57,8 @@ export class BuildOutput {
   readonly #ownMarks: Set<string>
 
   /**
-   * @param ownMarks - The paths of the revalidation marker files that this process wrote. All requests share this set.
+   * @param ownMarks - The paths of the files that this process wrote to record revalidated tags. All requests share
+   *   this set.
    */
   constructor(fs: NextFileSystem, serverDistDir: string, ownMarks: Set<string>) {
     this.#fs = fs
@@ -80,7 +81,8 @@ export class BuildOutput {
     if (found === undefined) return undefined
     const { base, meta } = found
     const isShell = kind === 'APP_PAGE' && isRoutePPREnabled === true && meta.postponed != null
-    // Next.js reads the shell of a partial prerender both as a fallback and as a page.
+    // Don't serve a fallback as a regular page, or vice versa. The static shell of a partially prerendered page is an
+    // exception, because Next.js requests it as both.
     if (meta.routeCache && meta.routeCache.isFallback !== isFallback && !isShell) return undefined
     try {
       const { mtime } = await this.#fs.stat(base + (kind === 'APP_ROUTE' ? '.body' : '.html'))
@@ -95,7 +97,7 @@ export class BuildOutput {
     }
   }
 
-  /** Writes marker files so that processes that start later know these tags were revalidated. It never rejects. */
+  /** Writes an empty file per tag, so that processes that start later know that it was revalidated. Never rejects. */
   async mark(tags: readonly string[]): Promise<void> {
     try {
       for (const path of tags.map((tag) => this.#markOf(tag))) {
@@ -110,13 +112,14 @@ export class BuildOutput {
     }
   }
 
-  /** Returns whether another process has written a revalidation marker file for any of these tags. */
+  /** Returns whether another process has recorded on disk that any of these tags was revalidated. */
   isMarked(tags: readonly string[]): boolean {
     return tags.map((tag) => this.#markOf(tag)).some((path) => !this.#ownMarks.has(path) && this.#fs.existsSync(path))
   }
 
   /**
-   * The directory for revalidation marker files. `next build` empties its parent, so each build starts without markers.
+   * The directory of files that record revalidated tags. `next build` empties its parent, so each build starts with
+   * none.
    */
   get #marks(): string {
     return `${this.#directory}/mtaio-revalidated`

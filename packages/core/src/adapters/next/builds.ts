@@ -56,9 +56,9 @@ export function announceBuild(identify: () => Promise<BuildIdentity | undefined>
 }
 
 /**
- * Returns the build to add to a `'use cache'` key, or `undefined` if the key doesn't need it. Next.js distinguishes
- * results by a hash of their code, the server's `deploymentId`, or the `BUILD_ID`. The `BUILD_ID` isn't enough for
- * builds with a `deploymentId`, which may all share it.
+ * Returns the current build if a `'use cache'` key needs it as a prefix to be unique across deployments. That's the
+ * case if the key relies on `BUILD_ID` and the build has a `deploymentId`, because Next.js may give all such builds the
+ * same `BUILD_ID`.
  */
 export async function buildMissingFrom(key: string): Promise<BuildIdentity | undefined> {
   const build = await host[SERVED_BUILD]?.()
@@ -74,7 +74,7 @@ export function keyInBuild(build: BuildIdentity | undefined, key: string): strin
   return build === undefined ? key : `build:${build.id}:${key}`
 }
 
-/** Returns whether `build` rendered a page that's stored under a legacy key, which doesn't include a build ID. */
+/** Guesses whether `build` rendered a page that an older mtaio version cached without a build ID in its key. */
 export function isFromBuild(build: BuildIdentity, html: unknown, timestamp: number): boolean {
   const hasScripts = typeof html === 'string' && html.includes('/_next/static/')
   return hasScripts ? idsOf(build).every((id) => html.includes(id)) : timestamp >= build.writtenAt

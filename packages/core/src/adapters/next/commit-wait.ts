@@ -18,8 +18,8 @@ const LEAD_FACTOR = 1.5
 /** The furthest in the future that a revalidation's timestamp can be, in milliseconds. */
 const MAX_LEAD = 1000
 /**
- * The maximum number of writes per revalidation. Even if they all finish late, each repeat invalidates one more level
- * of derived data.
+ * The maximum number of attempts to write a revalidation before its timestamp passes. Even a late attempt helps,
+ * because it invalidates entries that were built from stale data during the previous one.
  */
 const MAX_ROUNDS = 4
 

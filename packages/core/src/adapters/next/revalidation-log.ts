@@ -15,7 +15,10 @@ import { expiryAt, type History, hashOfTag, merge, NO_HISTORY, now } from './his
 type Row = [tagHash: number, expiredAt: number, staleAt: number, staleUntil: number]
 
 interface Shard {
-  /** The merged history of rows that were dropped or lost. It applies to every tag in the shard. */
+  /**
+   * The combined revalidation times of rows that were dropped or lost. Their tags are no longer known, so these times
+   * apply to every tag in the shard.
+   */
   readonly forgotten: History
   /** One row per tag, with the most recently revalidated tag last. */
   readonly rows: readonly Row[]
@@ -30,7 +33,7 @@ interface Head {
 type Revalidation = readonly [tagHash: number, history: History]
 
 const HEAD = 'head'
-/** The key of the legacy single-entry log, which is migrated when the shards are created. */
+/** The key under which older mtaio versions stored the whole log. Its rows are migrated when the shards are created. */
 const UNSHARDED_LOG = 'log'
 const SHARD_KEYS = Array.from({ length: 256 }, (_, index) => `shard:${index}`)
 /** The maximum number of rows per shard. A full shard takes about 500 bytes. */
@@ -122,16 +125,16 @@ export class RevalidationLog {
   async #create(): Promise<Head> {
     const cache = this.#cache
     const unsharded = await cache.get<Head & Shard>(UNSHARDED_LOG)
-    // A cache's first log starts empty, so that prerendered pages and legacy entries stay valid. A replacement log has
-    // to expire everything that's older.
+    // If this process has seen a log before, that log was lost along with its revalidations, so all existing entries
+    // must expire. Otherwise, start with an empty history, so that prerendered pages and existing entries stay valid.
     const isFirst = this.#oldest === Number.POSITIVE_INFINITY
     const head = { createdAt: unsharded?.createdAt ?? now() }
     const empty = { forgotten: unsharded?.forgotten ?? (isFirst ? NO_HISTORY : expiryAt(head.createdAt)), rows: [] }
     const taken = byShard((unsharded?.rows ?? []).map((row) => [row[0], historyOfRow(row)]))
     await Promise.all(SHARD_KEYS.map((key) => cache.add(key, appended(empty, taken.get(key) ?? []), FOREVER)))
     const isAdded = await cache.add(HEAD, head, FOREVER)
-    // Delete the legacy log. If the shards were lost later, it would be migrated again and mistaken for the complete
-    // history.
+    // Delete the unsharded log now that it's migrated. Otherwise, if the shards were lost later, it would be migrated
+    // again and mistaken for the complete history.
     if (unsharded) await cache.delete(UNSHARDED_LOG)
     return isAdded ? head : ((await cache.get<Head>(HEAD)) ?? { createdAt: now() })
   }
@@ -143,9 +146,9 @@ export class RevalidationLog {
   }
 
   /**
-   * Recreates all lost shards, because each one would otherwise waste the render that discovers it. A cache server that
-   * has evicted one shard is probably about to evict the rest, and reading them marks them as recently used. This
-   * method never rejects.
+   * Recreates all missing shards of the log. Recreating a shard expires everything rendered earlier, so discovering
+   * them one at a time could waste a render for each. Reading the other shards also marks them as recently used, which
+   * protects them from eviction. Never rejects.
    */
   async #restoreAll(): Promise<void> {
     if (this.#isRestoring) return
@@ -169,8 +172,8 @@ export class RevalidationLog {
       )
     } catch (error) {
       if (!isRefusal(error)) throw error
-      // Fall back to deleting the shard, which needs neither a quorum nor free memory. This causes misses for all of
-      // its tags, except those whose history is already cached.
+      // Fall back to deleting the shard, which needs neither a quorum nor free memory. Readers of a missing shard
+      // assume that all of its tags were just revalidated, so the only cost is extra misses.
       await this.#cache.delete(key)
       await this.#replaceLost(key, revalidations).catch(() => undefined)
     }

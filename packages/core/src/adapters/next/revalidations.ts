@@ -48,8 +48,8 @@ export interface Provenance {
   /** When the entry started rendering, in milliseconds since the epoch. */
   timestamp: number
   /**
-   * The creation time of the revalidation log that existed when the entry was stored. Prerendered pages and legacy
-   * entries don't have one.
+   * The creation time of the revalidation log when this entry was stored, used to detect that the log was later lost
+   * and recreated. It's missing for prerendered pages and entries from older mtaio versions.
    */
   logCreatedAt?: number
 }
@@ -65,8 +65,8 @@ interface Summary extends History {
 const READER_SUMMARY_TTL = 3_600_000
 
 /**
- * Revalidations started in the current tick, keyed by cache and then by tags and profile, so that the handlers can
- * deduplicate them.
+ * Revalidations started in the current tick, by cache and then by tags and expiration. Next.js sends each revalidation
+ * to every cache handler, and this lets them run it only once.
  */
 const justBegun = new WeakMap<Cache, Map<string, Promise<void>>>()
 
@@ -152,16 +152,17 @@ export class Revalidations {
     if (entry.logCreatedAt !== undefined) this.#log.remember(entry.logCreatedAt)
     const own = new Set(entry.tags)
     const others = readerTags.filter((tag) => !own.has(tag))
-    // Check the retry queue first. A retry could finish and leave the queue while the reads below are returning older
-    // results.
+    // Check the failed revalidations before reading the cache. Otherwise, one that's retried successfully during the
+    // reads could be missing from both the read results and the retry queue.
     const waiting = this.#failed.historiesOf([...own, ...others])
     const [recorded, ...summaries] = await Promise.all([
       readTagRecords(this.#records, [...own, ...others]),
       ...setsOf(own).map((tags) => this.#summaryOf(tags, ms)),
       ...setsOf(others).map((tags) => this.#summaryOf(tags, READER_SUMMARY_TTL)),
     ])
-    // A server that starts after the log was lost assumes that its new log is complete. An entry that was stored under
-    // an older log reveals the gap, and has to be treated as expired.
+    // If the revalidation log was recreated after this entry was stored, revalidations of the entry may have been lost,
+    // so treat it as expired. The new log may not record the loss, because a newly started server can't tell that an
+    // earlier log existed.
     const gaps = summaries.flatMap(({ logCreatedAt }) => {
       const oldest = this.#log.remember(logCreatedAt)
       return logCreatedAt > (entry.logCreatedAt ?? oldest) ? [expiryAt(logCreatedAt)] : []
@@ -189,8 +190,8 @@ export class Revalidations {
   }
 
   /**
-   * Records a revalidation. A local cache can skip the commit wait, because its write finishes within one event loop
-   * turn, before a new render could read outdated history.
+   * Records a revalidation. A shared cache has to wait until every server can see it (see `commit-wait.ts`). A local
+   * cache doesn't, because its write finishes within one event loop turn, before another render can start.
    */
   #publish(record: (time: number) => Promise<void>): Promise<void> {
     return this.#isLocal ? record(now()) : recordWithCommitWait(record)

@@ -44,8 +44,8 @@ export class TaggedEntries<E extends Provenance> {
     try {
       const entry = await find(this.#entries)
       const verdict = entry && (await this.revalidations.judge(entry, this.#lifeOf(entry), readerTags))
-      // Next.js is about to regenerate the entry. The result is only valid if the revalidation log exists before
-      // rendering starts.
+      // Next.js is about to regenerate the entry, so make sure that the revalidation log exists. If the log were
+      // recreated after rendering started, the new entry would be treated as expired.
       if (verdict !== 'fresh') await this.revalidations.watch()
       return entry && verdict !== 'expired' ? { entry, isStale: verdict === 'stale' } : undefined
     } catch (error) {
@@ -58,7 +58,8 @@ export class TaggedEntries<E extends Provenance> {
     const ms = this.#lifeOf(given)
     if (ms <= 0) return void (await this.#entries.delete(key))
     const entry = { ...given, logCreatedAt: await this.revalidations.watch() }
-    // This check also caches the tags' revalidation history (their summary) before the log drops the relevant rows.
+    // As a side effect, `judge` caches when these tags were last revalidated. Later hits rely on that, because the
+    // revalidation log only keeps recent history.
     if ((await this.revalidations.judge(entry, ms)) === 'expired') return
     // Tags beyond the cache's limit still take effect, because each read checks the revalidation history of all tags.
     const tags = entry.tags.filter(Boolean).slice(0, MAX_TAGS)

@@ -1,8 +1,9 @@
 /**
- * Scopes that persist across `await`, and the features that depend on them: tag inheritance and database transactions.
+ * Tracks which load and database transaction a cache call is running in (its scope), even after an `await`. Tag
+ * inheritance and `aroundTransaction` depend on this.
  *
- * They require `AsyncLocalStorage`, which slows down every `await` in the process before Node.js 24. On those versions,
- * it's created only when a feature calls `follow`, and is enabled only while a scope is open.
+ * It requires `AsyncLocalStorage`, which slows down every `await` in the process before Node.js 24. On those versions,
+ * the storage is created only when a feature calls `follow`, and is enabled only while a scope is open.
  */
 import { CacheValueError } from '@mtaio/exceptions'
 import { coarsened, isPartTag } from './part-tags.js'
@@ -40,8 +41,8 @@ export interface ScopeRuntime {
  */
 const MAX_TAGS = 1000
 /**
- * Up to this many tags, a parent entry tracks each nested `withCache` result individually. It's the most that record
- * format 1 can store in Redis.
+ * An entry gets an internal tag for each `withCache` result that its loader used. If that brings it above this many
+ * tags, the internal ones are merged by key prefix. Version 1 of the Redis entry format can't store more.
  */
 const MAX_EXACT_TAGS = 255
 /**
@@ -60,9 +61,12 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   readonly originals = new WeakSet<NamespaceName>()
   readonly #runtime: ScopeRuntime
   #storage: Storage | undefined
-  /** How many scopes are open. */
+  /** The number of loads, transactions, and `verifyHits` checks that currently need async context tracking. */
   #open = 0
-  /** The number of stale values served to callers that weren't inside any tracked load. */
+  /**
+   * Counts stale values served to callers with no known enclosing load. Such a caller may really be a loader that
+   * started before async context tracking was enabled (see `close`).
+   */
   #untraced = 0
   #privateCalls = 0
   #hasWarnedOfFullPage = false
@@ -83,8 +87,8 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
 
   override run<R>(scope: Scope | undefined, call: () => R): R {
     if (!scope || this.#open === 0) return call()
-    // Synchronous loads skip `runFast`. Its extra frames would reduce the recursion depth, and push the caller out of
-    // ten-frame stack traces.
+    // Synchronous loads skip `runFast`. Its extra stack frames would make recursive loaders overflow sooner, and push
+    // application code out of stack traces, which show only ten frames by default.
     if (this.#storage?.runFast && !scope.load?.run?.isSync) return this.#storage.runFast(scope, call)
     return this.#storage ? this.#storage.run(scope, call) : super.run(scope, call)
   }
@@ -129,8 +133,8 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   }
 
   loadingOptions<O extends { readonly force: boolean }>(namespace: ScopedNamespace, options: O): O {
-    // Like other writes, forced loads work normally in a `verifyHits` check, because a task queue may run another
-    // request's work in its context.
+    // Calls inside a `verifyHits` check bypass the cache, but `force: true` calls must still write. They may belong to
+    // an unrelated request, because task queues can leak async context between tasks.
     const isInCheck = this.checks > 0 && !options.force && this.current?.check?.shared === namespace.shared
     if (!isInCheck && !this.transactionOver(namespace)) return options
     // A unique fingerprint keeps the call from joining another load or using a stale value.
@@ -183,8 +187,8 @@ class FollowingScopes extends SynchronousScopes implements Scopes {
   }
 
   /**
-   * Fits a parent entry's internal tags within the tag limit, by merging or dropping them, so that they never prevent
-   * caching it.
+   * Returns the internal tags that link an entry to the `withCache` results that its loader used. If there are too
+   * many, they're merged or dropped, so that the tag limit doesn't prevent caching the entry.
    */
   #fitted({ key, tags = [] }: ScopedRun, internalTags: Set<string>): Iterable<string> | undefined {
     if (tags.length + internalTags.size <= MAX_EXACT_TAGS) return internalTags
@@ -228,7 +232,10 @@ function nameOf({ path }: NamespaceName): string {
   return path === '' ? 'the root namespace' : `the namespace '${path}'`
 }
 
-/** Returns the scopes of the process. The ESM and the CommonJS build share one object, because a process may load both. */
+/**
+ * Returns the process-wide async context tracker. It's global because a process may load both the ESM and CommonJS
+ * builds.
+ */
 export function followingScopes(runtime: ScopeRuntime): Scopes {
   // Raise the number when an interface in `types.ts` changes, so that two releases in one process do not share the object.
   const name = Symbol.for('@mtaio/scopes/3')

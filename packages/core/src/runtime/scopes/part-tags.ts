@@ -26,30 +26,33 @@ const ANY = 'mtaio:part-any:'
  */
 const MAX_KEY_LENGTH = 2000
 
-/** The property under which `getEntry` returns the internal tags. It is not enumerable. */
+/** A non-enumerable property of `getEntry` results that holds the entry's internal `mtaio:part-*` tags. */
 export const PART_TAGS: unique symbol = /* @__PURE__ */ Symbol.for('@mtaio/part-tags')
 
 export function isPartTag(tag: string): boolean {
   return tag.startsWith(PREFIX)
 }
 
-/** Returns the internal tags for a parent entry that uses the `withCache` result with this key. */
+/** Returns the internal tags to add to an entry whose loader used the `withCache` result with this key. */
 export function tagsOfPart(key: string): string[] {
   return [KEY + shortened(key), ALL + namespaceIn(key)]
 }
 
-/** Returns the key of the result that an internal tag stands for, or `undefined` if the tag may stand for several results. */
+/**
+ * Extracts the `withCache` key from an internal tag. Returns `undefined` if the tag covers a whole prefix or its key
+ * may be truncated.
+ */
 export function keyOfPart(tag: string): string | undefined {
   const key = tag.slice(KEY.length)
   return tag.startsWith(KEY) && key.length < MAX_KEY_LENGTH - 1 ? key : undefined
 }
 
-/** Returns the tags to invalidate after the results under these keys have changed. */
+/** Returns the tags that invalidate every entry built from the `withCache` results with these keys. */
 export function tagsOfChangedParts(keys: Iterable<string>): string[] {
   return [...keys].flatMap((key) => [KEY + shortened(key), ANY + namespaceIn(key)])
 }
 
-/** Returns the tags to invalidate after all results whose keys have this prefix were removed. */
+/** Returns the tags that invalidate every entry built from any `withCache` result with this key prefix. */
 export function tagsOfRemovedParts(prefix: string): string[] {
   return [ALL + namespaceIn(prefix), ANY + namespaceIn(prefix)]
 }
@@ -59,7 +62,7 @@ export function tagsOfRemovedParts(prefix: string): string[] {
  * entry.
  */
 export function coarsened(partTags: Iterable<string>): Set<string> {
-  // The three kinds of tags have prefixes of the same length.
+  // `KEY`, `ALL`, and `ANY` have the same length, so this slice strips any of them.
   return new Set(Array.from(partTags, (tag) => ANY + namespaceIn(tag.slice(KEY.length))))
 }
 

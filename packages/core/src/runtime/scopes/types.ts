@@ -9,7 +9,7 @@ export interface NamespaceName {
   readonly shared: object
   /** The names from the outermost namespace inward, joined by `/`; `''` for the cache itself. */
   readonly path: string
-  /** The underlying namespace object that all of its handles share. Only set on a local cache's handles. */
+  /** The underlying object that all `namespace()` results with this path share. Only set for local caches. */
   readonly view?: NamespaceName
 }
 
@@ -20,7 +20,7 @@ export interface ScopedNamespace extends NamespaceName {
 
 /** Information collected from a load's *parts*: the nested cache calls that its loader makes. */
 export interface Parts {
-  /** The tags of the child entries that the loader used. Only collected with `inheritTags`. */
+  /** The tags of the other cache entries that the loader used. Only collected with `inheritTags`. */
   tags?: Set<string>
   /**
    * Internal tags that track nested `withCache` results (see `part-tags.ts`). They don't count toward the limit on
@@ -32,8 +32,9 @@ export interface Parts {
   /** Whether a nested cache call returned a stale value, or a value built from one. */
   isStale?: boolean
   /**
-   * How many stale values had been served outside of any known load when this load began. It is set only if the process had no
-   * `AsyncLocalStorage` then: see `FollowingScopes.close`.
+   * Only set if this load began before `AsyncLocalStorage` was enabled, so its nested calls can't be traced. It holds
+   * the number of stale values that untraced callers had received by then. If that number grows, this load may have
+   * used one.
    */
   untracedBefore?: number
 }
@@ -58,11 +59,14 @@ export interface ScopedRun {
   together: ReadonlyMap<string, unknown> | undefined
   parts: Parts
   addTags(tags: Iterable<string> | undefined): void
-  /** Records that the loader used a child entry from the namespace `from`. */
+  /** Records that the loader used another cache entry, which belongs to the namespace `from`. */
   usePart(from: NamespaceName, tags: readonly string[] | undefined, isStale?: boolean): void
 }
 
-/** Points to the load that a call is made in. `run` is cleared when the load ends, because a scope can outlive its load. */
+/**
+ * The async context's reference to the current load. `run` is cleared when the load ends, because timers and
+ * connections can keep the context alive much longer.
+ */
 export interface LoadScope {
   run: ScopedRun | undefined
 }
@@ -84,8 +88,8 @@ export interface Invalidator {
 /** A database transaction, as the cache calls inside it see it. */
 export interface ScopedTransaction {
   /**
-   * Returns the innermost transaction that covers the namespace and is open or has just failed. That is this transaction, or one
-   * around it.
+   * Returns this transaction or the nearest enclosing one that applies to the namespace. A recently failed transaction
+   * still counts, because work that it left running may hold rolled-back data.
    */
   over(namespace: NamespaceName): ScopedTransaction | undefined
   /** The innermost transaction that is still open, whichever namespace it covers. */
@@ -116,12 +120,15 @@ export interface Scope {
  * `follow/guard.ts`.
  */
 export interface TagGuard {
-  /** Updates `Scopes.lag` before a method such as `getOrSet` looks up its key. */
+  /**
+   * Checks whether change data capture has fallen behind, and updates `Scopes.lag`. Called before `getOrSet` and
+   * similar methods look up a key.
+   */
   beforeLookup(namespace: NamespaceName): void
   /**
-   * Whether a loaded value with these tags can be stored now.
+   * Whether a loaded value with these tags can be cached now.
    *
-   * @throws CacheConfigError if no CDC follower would ever invalidate the value
+   * @throws CacheConfigError if the value has a database tag that change data capture would never invalidate
    */
   admits(namespace: NamespaceName, tags: readonly string[] | undefined): boolean
   /**
@@ -132,8 +139,8 @@ export interface TagGuard {
 }
 
 /**
- * Tracks CDC followers that have been out of contact with their database for `maxLag`. Reads treat entries for their
- * tables as stale.
+ * Tracks databases whose changes haven't been received for longer than `maxLag`. Entries tagged with their tables may
+ * have missed an invalidation, so reads treat them as stale.
  */
 export interface Lag {
   /**
@@ -152,25 +159,31 @@ export interface Lag {
 export interface Scopes {
   /** Set once any cache starts change data capture (CDC), for example with `followPostgres`. */
   tagGuard?: TagGuard
-  /** Set only while a CDC follower is more than `maxLag` behind its database. */
+  /** Set only while change data capture is more than `maxLag` behind a database. */
   lag?: Lag | undefined
-  /** Whether any cache in the process uses `inheritTags`. If not, hits skip the scope lookup. */
+  /**
+   * Whether any cache in the process uses `inheritTags`. If not, hits don't need to check whether they're inside a
+   * loader.
+   */
   inheritsTags: boolean
-  /** How many transactions are open or have just failed. While there are none, writes skip looking up their scope. */
+  /**
+   * The number of `aroundTransaction` calls that are running or recently failed. At 0, writes don't need to check
+   * whether they're inside one.
+   */
   transactions: number
   /** The number of `verifyHits` reloads in flight. */
   checks?: number
-  /** The caller's scope. */
+  /** The load, database transaction, and `verifyHits` check that the caller is running in, if any. */
   readonly current: Scope | undefined
   /** The load whose loader is making the current call, if any. */
   readonly load: ScopedRun | undefined
-  /** Calls a function in the given scope. */
+  /** Runs `call` with `scope` as its async context. */
   run<R>(scope: Scope | undefined, call: () => R): R
   /** Returns the caller's transaction, if that transaction covers the namespace. */
   transactionOver?(namespace: NamespaceName): ScopedTransaction | undefined
   /**
-   * The namespaces opened with `originals: true`, identified by the object that their handles share.
-   * `aroundTransaction` ignores them, because their values don't come from the database.
+   * The namespaces for data that can't be reloaded, such as sessions (`originals: true`). `aroundTransaction` ignores
+   * them, because their values don't come from the database.
    */
   readonly originals?: WeakSet<NamespaceName>
   /**
@@ -183,18 +196,21 @@ export interface Scopes {
    * check.
    */
   loadingOptions?<O extends { readonly force: boolean }>(namespace: ScopedNamespace, options: O): O
-  /** Enables tracking scopes across `await`. Returns `false` if the runtime doesn't have `AsyncLocalStorage`. */
+  /** Enables async context tracking across `await`. Returns `false` if the runtime doesn't have `AsyncLocalStorage`. */
   follow?(): boolean
   /**
-   * Registers an open scope. Pass `run` if the scope belongs to a load. Tracking is only active while at least one
-   * scope is open.
+   * Keeps async context tracking active until the matching `close`. Call it when a transaction, `verifyHits` check, or
+   * load starts, and pass `run` for a load.
    */
   open?(run?: ScopedRun): void
-  /** Closes a scope registered with `open`. For a load, this also adds the tags inherited from its child entries. */
+  /** Reverses `open`. For a load, this also adds the tags that it inherits from the entries that its loader used. */
   close?(run?: ScopedRun): void
   /** Records that a stale value was served to a caller that isn't inside any tracked load. */
   servedStale?(): void
-  /** Collects a child entry's tags for the load that used it, if that load's cache has `inheritTags`. */
+  /**
+   * Collects the tags of an entry that a loader used, so that its result inherits them. Does nothing without
+   * `inheritTags`.
+   */
   inherit?(run: ScopedRun, from: NamespaceName, tags: readonly string[] | undefined): void
   /** Records that the caller's load has read a key, whether or not it has found a value. */
   noteRead?(namespace: NamespaceName, key: string): void
