@@ -57,7 +57,7 @@ export interface RecordPlace {
   /** The full Redis key. It seeds the checksum, so the record fails to decode under any other key. */
   readonly key: string
   readonly owner: number
-  /** The number of enclosing namespaces, including the cache itself. The record stores a stamp for each. */
+  /** The number of enclosing namespaces, including the cache itself. The record stores a generation ID for each. */
   readonly depth: number
 }
 
@@ -70,7 +70,10 @@ export const STAMPS_AT = 31
 export const STAMP_BYTES = 4
 export const SEAL_BYTES = 40
 export const MAX_TAGS = 1000
-/** The tag limit for records that store the tag count in one byte: format 1, and format 2 without the wide layout. */
+/**
+ * The most tags that a one-byte count can express. Format 2 uses a different layout for more tags, and format 1 rejects
+ * them.
+ */
 export const MAX_NARROW_TAGS = 255
 export const NO_TAGS: readonly string[] = []
 export const NO_BYTES = new Uint8Array(0)
@@ -98,7 +101,8 @@ const MAX_STALE_MINUTES = 0xffff
 const MINUTE = 60_000
 const CHECKSUM_SEED = 0x6d746131
 /**
- * mtaio's format numbers stay below this value, so that text and other foreign data aren't mistaken for a newer format.
+ * A record's first byte is its format number, which always stays below this value. A higher first byte means that the
+ * data belongs to another application, not to a newer version of mtaio.
  */
 const FIRST_FOREIGN_FORMAT = 0x10
 
@@ -107,7 +111,8 @@ export const DELETION: StoredEntry = {
   codec: 0,
   compressed: false,
   payload: NO_BYTES,
-  // The expiry must be finite, because format 1 treats a tombstone that never expires as an invalidation timestamp.
+  // The expiry must be finite. In legacy record format 1, a tombstone without an expiry represents an invalidation
+  // instead of a deleted key.
   expiresAt: 1,
   staleFor: 0,
   sliding: undefined,
@@ -129,7 +134,8 @@ export function isRemoval(entry: StoredEntry): boolean {
 }
 
 /**
- * Encodes a record into a new array, with zeroed stamps for the server to fill in. O(size).
+ * Encodes a record into a new array. The generation IDs (stamps) of its namespaces and tags are left as zeros for the
+ * server to fill in. O(size).
  *
  * @param replaced - An existing record on the server with the same payload. If given, only a header is encoded, with
  *   the same length as the existing header.
@@ -180,8 +186,8 @@ export function encodeRecord(
 }
 
 /**
- * Whether the header stores a separate payload checksum. Tombstones and plain numbers don't need one, because they're
- * short enough to always be read whole. Plain numbers are also written by the server-side increment script.
+ * Whether the header stores a separate payload checksum, which lets it be verified without the payload. Tombstones and
+ * plain numbers, such as counters, don't need one, because they're short enough to always be read whole.
  */
 function hasPayloadSum(flags: number, tagCount: number): boolean {
   return (flags & TOMBSTONE) === 0 && (flags !== NUMBER_CODEC << 4 || tagCount > 0)
@@ -267,7 +273,7 @@ function encodeText(text: string, what: string): Uint8Array {
   return bytes
 }
 
-/** The seed of the checksum for a key. */
+/** Derives a record's checksum seed from its key, so that the record fails to decode under any other key. */
 export function checksumSeed(key: string): number {
   return murmur3(key, CHECKSUM_SEED)
 }
@@ -410,14 +416,17 @@ export function isTombstone(bytes: Uint8Array): boolean {
 }
 
 /**
- * Whether a record is a gap: a tombstone that supersedes older records but doesn't mean that the key was deleted. See
- * `GAP`.
+ * Whether a record is a *gap*: a tombstone that only says that this server missed a write to the key. Other replicas
+ * may still have a value.
  */
 export function isGap(bytes: Uint8Array): boolean {
   return isTombstone(bytes) && (bytes[1]! >>> 4 === GAP.codec || timeOf(bytes, VERSION_AT) === 0)
 }
 
-/** Returns the record's stamp at `index`. Namespace stamps come first, followed by tag stamps. */
+/**
+ * Returns one of the generation IDs (stamps) stored in a record. Those of its namespaces come first, followed by those
+ * of its tags.
+ */
 export function stampIn(bytes: Uint8Array, index: number): number {
   return wordAt(bytes, STAMPS_AT + STAMP_BYTES * index)
 }

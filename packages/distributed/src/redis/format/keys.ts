@@ -36,7 +36,10 @@ import { SLOT_COUNT, slotOf } from './slot.js'
 
 export type SignalKind = 'clear' | 'tag-deleted' | 'tag-expired'
 
-/** The entry or invalidation signal that a Redis key represents. `path` is the namespace path, joined with `/`. */
+/**
+ * A parsed Redis key: either an entry, or a short-lived key that notifies near caches of an invalidation. `path` is the
+ * namespace path, joined with `/`.
+ */
 export type ParsedKey = { readonly kind: 'entry' | SignalKind; readonly path: string; readonly name: string }
 
 export const TAG_SEED = 0x746167
@@ -45,7 +48,10 @@ export const TAG_SEED = 0x746167
 export class KeySpace {
   /** The prefix of this namespace's entry keys, without the trailing colon. */
   readonly path: string
-  /** The marker keys of this namespace and its ancestors, root first. With hash slots, use `markersIn` instead. */
+  /**
+   * The keys that record invalidations of this namespace and its ancestors, root first. With hash slots, use
+   * `markersIn` instead.
+   */
   readonly markers: readonly string[]
   /** `path` without the name of the cache. */
   readonly #suffix: string
@@ -88,7 +94,7 @@ export class KeySpace {
     return key.startsWith(this.#prefix) || key.startsWith(`${this.path}/`)
   }
 
-  /** Returns the marker keys of this namespace and its ancestors for one Redis Cluster slot. */
+  /** Returns the keys that record invalidations of this namespace and its ancestors in one Redis Cluster slot. */
   markersIn(slot: number): string[] {
     return this.#suffixes.map((suffix) => `${this.root}#//{${hashTagOf(slot)}}space${suffix}`)
   }
@@ -137,7 +143,9 @@ export class KeySpace {
     return `${escapeGlob(this.path)}[:/]*`
   }
 
-  /** A `SCAN` pattern for all of the cache's markers. It also matches other internal keys. */
+  /**
+   * A `SCAN` pattern for the metadata keys (markers) of all namespaces and tags. It also matches other internal keys.
+   */
   get markerPattern(): string {
     return `${escapeGlob(this.root)}#//*`
   }
@@ -148,8 +156,8 @@ export class KeySpace {
   }
 
   /**
-   * Whether the key is a marker for this namespace, a nested one, or one of their tags. Backup copies (spares) are
-   * excluded.
+   * Whether the key holds the invalidation metadata of this namespace, a nested one, or one of their tags. Backup
+   * copies are excluded.
    */
   ownsMarker(key: string): boolean {
     const suffix = this.#parseMarker(key)?.[2]
@@ -175,7 +183,7 @@ export function mayBeBookkeeping(name: string): boolean {
   return /\/\/|\+[0-9a-f]{28}[:/]/.test(name)
 }
 
-/** Returns the key of a namespace marker's backup copy. */
+/** Returns the key of the backup copy of a namespace's metadata, which is used if the original is evicted. */
 export function spareOf(marker: string): string {
   return marker.replace('#//space', '#//spare')
 }
@@ -184,7 +192,10 @@ export function isSpare(key: string, root: string): boolean {
   return key.startsWith('#//spare', root.length)
 }
 
-/** Returns an unused key in the same slot as `marker`, as a placeholder for script steps that only touch markers. */
+/**
+ * Returns a dummy key in the same hash slot as `marker`. The write script requires a record key for every operation,
+ * even one that only updates metadata.
+ */
 export function unusedKeyBeside(marker: string): string {
   return marker.replace('#//', '#//unused')
 }
@@ -207,8 +218,8 @@ export function channelOf(root: string): string {
 }
 
 /**
- * Parses a Redis key of the cache named `root`. Returns `undefined` if it's neither an entry nor an invalidation
- * signal.
+ * Parses a Redis key of the cache named `root`. Returns `undefined` unless it's an entry, or a key that notifies near
+ * caches of an invalidation.
  */
 export function parseKey(root: string, key: string): ParsedKey | undefined {
   if (!key.startsWith(root)) return undefined
@@ -237,7 +248,10 @@ export function escapeGlob(text: string): string {
   return text.replace(/[\\*?[\]^-]/g, '\\$&')
 }
 
-/** The hash tag that puts the marker and the signals of a tag into one slot. */
+/**
+ * Returns the Redis Cluster hash tag for a cache tag. It puts all of the tag's internal keys in one slot, so that one
+ * script can update them.
+ */
 export function hashTagForTag(tag: string): string {
   return `{${(murmur3(tag, TAG_SEED) >>> 12).toString(36)}}`
 }
@@ -245,8 +259,8 @@ export function hashTagForTag(tag: string): string {
 let hashTags: readonly string[] | undefined
 
 /**
- * Returns the smallest base-36 number that Redis Cluster hashes to the slot. Never change this, because all clients
- * must use the same marker keys.
+ * Returns the smallest base-36 number that Redis Cluster hashes to the slot. Never change this, because the result
+ * appears in key names that all clients must agree on.
  */
 function hashTagOf(slot: number): string {
   if (hashTags === undefined) {

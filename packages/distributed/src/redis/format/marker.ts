@@ -32,8 +32,8 @@ export interface Expiration {
 
 export interface Marker {
   /**
-   * The ID of the background sweep that's checking whether any record still needs this marker. Every write resets it to
-   * 0.
+   * The ID of the background scan that's checking whether any record still uses this marker. Every write resets it to
+   * 0, which stops the scan from shortening the marker's TTL.
    */
   readonly sweep: number
   readonly stamp: number
@@ -46,13 +46,13 @@ export interface Marker {
   readonly run: number
   /** When the marker expires on the server, in ms since the epoch. */
   readonly keptUntil: number
-  /** An upper bound on the versions of the records that this marker has stamped. */
+  /** An upper bound on the versions of the records written with this tag or in this namespace. */
   readonly newest: Instant
   /** The latest invalidation of any kind. Records with older versions count as expired or deleted. */
   readonly invalidated: Instant
   /** The latest `deleteByTag` or `clear`. Records with older versions count as deleted. */
   readonly deleted: Instant
-  /** The sequence number (see `sequence`) assigned to this marker's last invalidation. */
+  /** The value of the `sequence` counter when this tag or namespace was last invalidated. */
   readonly changed: number
   /**
    * In the cache's root marker, a number that increases with every invalidation on this server. It roughly tracks the
@@ -70,14 +70,16 @@ export type Markers = ReadonlyMap<string, Marker | null>
 
 export const MARKER_BYTES = 76
 /**
- * A marker lists fewer `expireByTag` calls than this. It must stay small because every read of a tagged entry fetches
- * it. Only the script of 1.0.0 clients fills the list, and it then drops the oldest item, so a full list may be
- * incomplete.
+ * The exclusive limit on the number of `expireByTag` calls listed in a tag's metadata. It's small because every read of
+ * a tagged entry fetches the list.
+ *
+ * mtaio 1.0.0 clients let the list reach this length and then drop its oldest item, so a list of exactly this length
+ * may be incomplete.
  */
 export const MAX_EXPIRATIONS = 8
 /**
- * How long markers are kept after an invalidation, and tombstones after a deletion, in ms. Loads that take longer
- * aren't cached.
+ * How long a server remembers an invalidation or a deletion, in ms. A load that takes longer could miss one, so its
+ * result isn't cached.
  */
 export const INVALIDATION_TTL = 300_000
 
@@ -85,10 +87,11 @@ const EXPIRATION_BYTES = 16
 const NO_EXPIRATIONS: readonly Expiration[] = []
 
 /**
- * Appends an expiration, and keeps the list short by merging adjacent items. A merged item takes the later `instant`
- * and the earlier `at`, so a stale value may appear older than it is but never younger, and the first expiration is
- * never lost. The pair with the smallest gap relative to its age is merged. Ages under about a second are treated as
- * equal.
+ * Adds an `expireByTag` call to a tag's history. If the list gets too long, merges the two adjacent calls that are
+ * closest in time relative to their age.
+ *
+ * A merged item covers the records of both calls (the later `instant`), but keeps the earlier time (`at`). A stale
+ * value may therefore appear older than it is, but never younger.
  */
 export function withExpiration(expirations: readonly Expiration[], added: Expiration): Expiration[] {
   const list = [...expirations, added]

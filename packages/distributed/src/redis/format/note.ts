@@ -24,11 +24,11 @@ import { MIN_TTL } from './envelope.js'
 import { murmur3 } from './hash.js'
 import { INVALIDATION_TTL } from './marker.js'
 
-/** All times are ms since the epoch. */
+/** Tells other clients that certain servers have missed a client's writes. All times are in ms since the epoch. */
 export interface Note {
   /** The ID of the client that wrote the note. */
   readonly writer: number
-  /** When the writer created this revision. */
+  /** When the client last updated the note. */
   readonly at: number
   /** The IDs of the servers that may have missed changes. Empty for a receipt, which marks the note as resolved. */
   readonly servers: readonly string[]
@@ -38,23 +38,29 @@ export interface Note {
   readonly until: number
   readonly isAbandoned?: boolean
   /**
-   * When a receipt may be dropped. Until then it overrides older revisions, which a client may still remember from a
-   * server that is now down.
+   * When a resolved note may be dropped. It's kept for a while to override unresolved copies, which a client may still
+   * remember from a server that is now down.
    */
   readonly keptUntil?: number
 }
 
-/** How often a writer renews its note, in ms. */
+/** How often a client with undelivered writes refreshes its note about them, in ms, to show that it's still running. */
 export const RENEW_EVERY = 1000
-/** How long after renewing its note a writer may keep acknowledging changes without renewing it again, in ms. */
+/**
+ * How long a stored note also covers further writes that its servers miss, in ms. After that, the client must renew the
+ * note before reporting such a write as successful.
+ */
 export const NOTE_LEASE = 2000
 /**
- * A note counts as abandoned if it hasn't been renewed for this many ms. This exceeds `NOTE_LEASE` to allow for clock
- * skew between writers and readers.
+ * If a note hasn't been renewed for this many ms, other clients assume that its author has exited. This exceeds
+ * `NOTE_LEASE` to allow for clock skew between clients.
  */
 export const ABANDONED_AFTER = 3500
 export const RECEIPT_TTL = INVALIDATION_TTL
-/** How long after a change its record or tombstone can be assumed to exist on the servers that stored it, in ms. */
+/**
+ * How long a written record or tombstone can be assumed to stay on a server, in ms. After that, it may have expired and
+ * left no trace of the write.
+ */
 export const EVIDENCE_LASTS = MIN_TTL - 5000
 /** A record younger than this many ms may still be in flight to the other replicas. */
 const REPLICATION_GRACE = 5000
@@ -63,12 +69,15 @@ const REPLICATION_GRACE = 5000
  * same keys.
  */
 const NOTE_KEYS = 16
-/** The `until` of a restart note. It is below 0 because the version of a loaded value can have the time 0. */
+/**
+ * A timestamp below that of every record, so that a note about a restart doesn't make any value look stale. It's
+ * negative because a loaded value can have the timestamp 0.
+ */
 const BEFORE_ALL_VERSIONS = -1
 
 /**
- * Returns all keys that store notes. They share a hash tag, so one command can read them even on a server with hash
- * slots.
+ * Returns all keys that store notes about missed writes. They share a hash tag, so one command can read them even on a
+ * server with hash slots.
  */
 export function noteKeysOf(root: string): string[] {
   return Array.from({ length: NOTE_KEYS }, (_, number) => noteKeyOf(root, number))
@@ -78,12 +87,15 @@ export function noteKeyOf(root: string, writer: number): string {
   return `${root}#//{notes}${writer % NOTE_KEYS}`
 }
 
-/** The key that holds the progress of the catch-up, which is the scan that settles abandoned notes. */
+/** Returns the key that stores the progress of the anti-entropy scan, so that another client can resume it. */
 export function catchUpKeyOf(root: string): string {
   return `${root}#//{notes}catch-up`
 }
 
-/** The key that exists on a server while it may hold copies in place of owners that were down (sloppy quorum). */
+/**
+ * Returns the key that flags a server as a fallback. It exists while the server may hold entries that it accepted
+ * because their replicas were down (sloppy quorum).
+ */
 export function standInKeyOf(root: string): string {
   return `${root}#//{notes}stand-in`
 }
@@ -93,8 +105,8 @@ export function receiptFor({ writer, at }: Pick<Note, 'writer' | 'at'>, now: num
 }
 
 /**
- * Returns the restart note of a server. Its `writer` is derived from the server's id, and is above those of all
- * clients. So each server has one restart note, and a further restart makes a later revision of it.
+ * Creates a note that asks clients to resync a restarted server. Its `writer` is a hash of the server's ID, outside the
+ * range of client IDs, so a second restart replaces the note instead of adding another.
  */
 export function restartNoteFor(server: string, now: number): Note {
   const at = Math.floor(now)
@@ -111,8 +123,8 @@ export function isReceipt({ servers }: Note): boolean {
 }
 
 /**
- * Whether `a` replaces `b`, a note of the same writer. The later revision wins. Other clients abandon or settle a note
- * without changing its time, so in a tie a receipt beats an abandoned note, which beats any other.
+ * Whether `a` is a later state of the same client's note than `b`. Other clients can mark a note as abandoned or
+ * resolved without changing its timestamp, so ties are broken in this order: resolved, abandoned, active.
  */
 export function supersedes(a: Note, b: Note): boolean {
   const stageOf = (note: Note): number => (isReceipt(note) ? 2 : Number(note.isAbandoned === true))
@@ -126,16 +138,20 @@ export function notesIn(content: unknown): Note[] {
   return Array.isArray(content) ? content.filter(isNote) : []
 }
 
-/** How many receipts and how many notes a key holds before old receipts are dropped and abandoned notes are merged. */
+/**
+ * Limits the size of a key that stores notes. Beyond this count, the oldest resolved notes are dropped, and unresolved
+ * notes from clients that have exited are merged.
+ */
 const MAX_NOTES = 8
 
 /**
- * Returns the notes of one key with `note` added, or `undefined` if `stored` has this revision or a later one.
+ * Adds a note about missed writes to the list stored under one key. Returns `undefined` if the list already has the
+ * same or a later state of that note.
  *
- * Short-lived processes can leave any number of notes during a long outage. So a full key merges its abandoned notes,
- * which leaves one note per running writer and one per set of named servers, besides the restart notes.
+ * Short-lived processes can leave any number of notes during a long outage, so a full list merges the notes of clients
+ * that have exited.
  *
- * @param newWriter - returns the `writer` for a merged note, which must map to the same key
+ * @param newWriter - Returns the `writer` ID for a merged note, which must map to the same key.
  */
 export function withNote(
   stored: readonly Note[],
@@ -151,8 +167,9 @@ export function withNote(
 }
 
 /**
- * Merges the abandoned notes that name the same servers, except restart notes. A merged note gets a new `writer`,
- * because an original writer may only have been paused, and its receipt must not settle the notes of others.
+ * Merges missed-write notes that list the same servers and whose authors appear to have exited. A merged note gets a
+ * new `writer` ID. Otherwise, an author that was only paused could resume and resolve it, although the other authors'
+ * writes are still undelivered.
  */
 function merged(notes: readonly Note[], now: number, newWriter: () => number): Note[] {
   const kept = notes.filter((note) => isRestartNote(note) || !isAbandonedAt(note, now))
@@ -181,7 +198,12 @@ export function writerBeside(writer: number, random: number): number {
   return Math.floor(random * 2 ** 28) * NOTE_KEYS + (writer % NOTE_KEYS)
 }
 
-/** @param readAt - when the note was read from a server */
+/**
+ * Whether the note's author has closed the cache or stopped renewing the note, so another client must repair the
+ * servers.
+ *
+ * @param readAt - When the note was read from a server.
+ */
 export function isAbandonedAt(note: Note, readAt: number): boolean {
   return note.isAbandoned === true || readAt - note.at > ABANDONED_AFTER
 }
@@ -193,7 +215,7 @@ export function isAbandonedAt(note: Note, readAt: number): boolean {
 export interface Testimony {
   /** The time of the value's version. */
   readonly writtenAt: number
-  /** The servers that have the value, and whose markers show it to be valid. */
+  /** The servers that have the value and the namespace and tag metadata to validate it. */
   readonly holders: readonly string[]
   /** The key's replicas that responded. */
   readonly answered: readonly string[]
@@ -209,20 +231,19 @@ export interface Testimony {
   readonly isDenied: boolean
 }
 
-/** Whether one of the missed changes that the note covers may have replaced, deleted, or invalidated the value. */
+/** Whether a value that was read may be stale, given a note saying that certain servers have missed writes. */
 export function castsDoubt(note: Note, testimony: Testimony, now: number): boolean {
   const { writtenAt, holders, answered, isQuorum, isDenied } = testimony
   // The value is trusted if it's newer than the missed changes, or if a server that didn't miss them also holds it.
   if (writtenAt > note.until || !holders.every((id) => note.servers.includes(id))) return false
-  // A witness is a responding replica that didn't miss the note's changes. A strict quorum also counts as a witness.
+  // A witness is a responding replica that didn't miss the writes. A strict read quorum always includes one.
   const hasWitness = isQuorum || answered.some((id) => !note.servers.includes(id))
   if (note.isAbandoned && !hasWitness) return true
-  // Trust a value that every responding replica holds. If the note is abandoned, they include a witness (checked
-  // above). Otherwise, the writer will still deliver its changes, and distrusting values until then would turn every
-  // read into a miss.
+  // Trust a value that every responding replica holds. Either one of them is up to date, or the note's author is still
+  // running and will deliver the missed writes. Distrusting values until then would turn every read into a miss.
   if (answered.every((id) => holders.includes(id))) return false
   if (!note.isAbandoned && now < writtenAt + REPLICATION_GRACE) return false
-  // Within `EVIDENCE_LASTS` of a change, an up-to-date replica would have returned the newer record or tombstone. After
-  // that, it may have expired.
+  // No replica returned a newer record or tombstone, but after `EVIDENCE_LASTS` that proves nothing, because it may
+  // have expired.
   return isDenied || now >= Math.max(note.since, writtenAt) + EVIDENCE_LASTS
 }

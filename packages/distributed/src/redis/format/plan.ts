@@ -18,13 +18,13 @@ import { allocate, DELETION, encodeRecord, NO_TAGS } from './envelope.js'
 import { spareOf } from './keys.js'
 import { instantOf, makeVersion, VERSION_BYTES, type Version } from './version.js'
 
-/** The operations that a script step can perform on its key, with their opcodes. */
+/** The operations that the Lua write script can perform on a key, with their opcodes. */
 export const Action = {
   /** Stores a record unless there is a newer one. */
   store: 1,
   /**
-   * Checks for conflicts without writing: compares the markers with the step's version, and the stored record with the
-   * expected version, if any.
+   * Checks for conflicts without writing. Fails if a namespace or tag was invalidated after the given version, or the
+   * stored record is newer than expected.
    */
   check: 2,
   /** Deletes the key unless it holds a newer record. */
@@ -32,28 +32,36 @@ export const Action = {
   /** Replaces the record's header if the record has the expected version. */
   patch: 4,
   /**
-   * Updates the markers as if a record were being stored, and returns them. Used when the record is in a different
-   * slot.
+   * Updates and returns namespace or tag metadata as if a record were being stored. Used in Redis Cluster when the same
+   * script can't access the record itself.
    */
   claim: 5,
   /**
-   * Records an invalidation in the group's last marker, and writes the step's key to notify near caches. The group's
-   * first marker, normally the cache's root marker, supplies the sequence number.
+   * Invalidates the tag or namespace that comes last in `Step.markers`, and briefly sets `Step.key` to notify near
+   * caches. The first key in `Step.markers` supplies the invalidation's sequence number.
    */
   delete: 6,
   expire: 7,
   /**
-   * Appends to the prefix log at the step's key and returns the new item's number. The `ttl` field proposes the number,
-   * which is raised if it's already taken.
+   * Appends a `deleteByPrefix` call to the namespace's log of such calls, and returns its sequence number. The `ttl`
+   * field carries a proposed number, which is raised if necessary to keep the log in order.
    */
   logPrefix: 8,
-  /** Writes the number returned by `logPrefix`, passed in the `ttl` field, into the group's last marker. */
+  /**
+   * Stores the number from `logPrefix` (passed as `ttl`) in the namespace's metadata, which tells in-flight loads to
+   * check the log.
+   */
   markPrefix: 9,
-  /** Deletes the cache's root marker if the server has restarted since the marker was written. */
+  /**
+   * If the server's run ID shows a restart, invalidates all restored entries by deleting the cache's root metadata key.
+   */
   checkRun: 10,
-  /** Flags a non-expiring marker as being swept. The sweep ID is passed in the writer field of the step's version. */
+  /**
+   * Flags a non-expiring metadata key before a background scan checks whether any record still uses it. The scan's ID
+   * is passed in the version's writer field.
+   */
   beginSweep: 11,
-  /** Sets the marker's TTL, unless a write has cleared the flag set by `beginSweep`. */
+  /** Sets the metadata key's TTL, unless a write has used the key since `beginSweep`. */
   endSweep: 12,
 } as const
 export type Action = (typeof Action)[keyof typeof Action]
@@ -61,9 +69,14 @@ export type Action = (typeof Action)[keyof typeof Action]
 export const Flag = {
   EXPECTS: 1,
   FENCED: 2,
-  /** Rewrites the record with the current stamps, even if the same version is already stored. */
+  /**
+   * Rewrites the record even if the same version is already stored, to refresh its namespace and tag generation IDs.
+   */
   RESTAMPS: 4,
-  /** Stores the record even if a marker has already invalidated it, because it must still replace the older record. */
+  /**
+   * Stores the record even if a newer invalidation already applies to it, because it must still replace the older
+   * record.
+   */
   REPLACES_ANYWAY: 8,
   MOVED: 16,
   /**
@@ -81,20 +94,20 @@ export const Flag = {
 } as const
 
 /**
- * The status codes that a script returns per step. A step can instead return a newer version (14 bytes) or a prefix log
- * number (8 bytes).
+ * The status codes that a Lua script returns for each operation. An operation can instead return the newer version that
+ * it found (14 bytes), or the sequence number from `logPrefix` (8 bytes).
  */
 export const Answer = {
   done: 1,
-  /** A marker was invalidated after the record's version. */
+  /** The record is older than an invalidation of one of its namespaces or tags. */
   older: 2,
-  /** A marker has changed since the read that the step depends on. */
+  /** A namespace or tag was invalidated, or lost its metadata, after the read that this write is based on. */
   fenced: 3,
   /** There's no record to patch or increment. */
   missing: 4,
   /** The invalidation succeeded and affected records that never expire. */
   immortal: 5,
-  /** The server is out of memory, and the step must be resent on its own. */
+  /** The server is out of memory, and the write must be resent on its own. */
   full: 6,
   /** `INCREMENT` only: the value is not a plain number. */
   notANumber: 7,
@@ -103,12 +116,15 @@ export const Answer = {
 /** The script's entire reply when it did nothing because `PlanRules.watchedKey` exists. */
 export const WATCHED_KEY_EXISTS = 0
 /**
- * A namespace marker sets its `newest` version this many ms ahead, so that most writes don't have to update it. `clear`
- * uses a version beyond the reserved range.
+ * A namespace's metadata holds an upper bound on its records' versions. The bound is set this many ms into the future,
+ * so that most writes don't have to update it. `clear` uses a version above the bound.
  */
 export const RESERVED_MS = 1000
 
-/** The keys of the markers that a step checks or updates. */
+/**
+ * The keys that a write checks or updates besides its record. Each is a *marker*, which records when a namespace or tag
+ * was last invalidated.
+ */
 export interface MarkerGroup {
   /** The marker keys of the record's namespaces, root first. */
   readonly spaces: readonly string[]
@@ -121,12 +137,12 @@ export interface MarkerGroup {
 export const NO_MARKERS: MarkerGroup = { spaces: NO_TAGS, tags: NO_TAGS, watched: NO_TAGS }
 
 /**
- * The marker state that a read saw on one server. The dependent write is rejected if a marker has since been
- * invalidated or recreated.
+ * The state of namespace and tag metadata that a read saw on one server. A write based on that read is rejected if the
+ * metadata now shows an invalidation or has been recreated.
  */
 export interface StepFence {
   readonly sequence: number
-  /** The stamp that the marker must still have; 0 for any. */
+  /** Returns the generation ID that a metadata key must still have, or 0 to accept any. */
   stampOf(key: string): number
 }
 
@@ -148,19 +164,23 @@ export interface Step {
   readonly flags?: number | undefined
 }
 
-/** Creates a step that only operates on markers. Its envelope just carries the version and isn't stored. */
+/**
+ * Creates a script operation that only affects namespace or tag metadata. The encoded tombstone just carries the
+ * version and isn't stored.
+ */
 export function markerStep(action: Action, key: string, version: Version, markers: MarkerGroup, ttl = 0): Step {
   return { action, key, envelope: encodeRecord(DELETION, version, { key, owner: 0, depth: 0 }), ttl, markers }
 }
 
-/** The plan settings that depend on whether the servers use hash slots. */
+/** The Lua script settings that depend on whether the servers use hash slots. */
 export interface PlanRules {
   /** If this key exists, the script returns without doing anything. */
   readonly watchedKey: string | undefined
-  /** Whether each namespace marker has a backup copy. */
+  /** Whether each namespace's metadata key has a backup copy. */
   readonly hasSpares: boolean
   /**
-   * How far ahead a namespace marker reserves versions, in ms (see `RESERVED_MS`). `Infinity` reserves all versions.
+   * How far into the future to set the upper bound on a namespace's record versions, in ms (see `RESERVED_MS`). With
+   * `Infinity`, the bound never needs updating.
    */
   readonly reservedMs: number
 }
@@ -170,12 +190,12 @@ export interface PlanSettings extends PlanRules {
   readonly isAtomic: boolean
   /** The current time, in ms since the epoch. */
   readonly now: number
-  /** A random, nonzero stamp for any markers that the script creates. */
+  /** A random, nonzero generation ID for any namespace or tag metadata that the script creates. */
   readonly stamp: number
   readonly run: number
 }
 
-/** Server-specific data for a plan's steps, indexed by step. */
+/** Script inputs that differ between servers. Each array has one item per operation in the batch. */
 export interface StepExtras {
   readonly fences?: readonly (StepFence | undefined)[] | undefined
   /**
@@ -195,8 +215,8 @@ export interface Plan {
 const HEAD_BYTES = 43
 const STEP_BYTES = 14
 /**
- * If the new records are at most this many bytes, the old ones are probably small too, so one `MGET` is cheaper than a
- * `GETRANGE` per record.
+ * The script reads the records that it replaces to compare versions. If the new records are at most this many bytes,
+ * the old ones are probably small too, so one `MGET` is cheaper than a `GETRANGE` per record.
  */
 const SMALL_RECORD = 1024
 
@@ -254,7 +274,9 @@ export function planOf(steps: readonly Step[], settings: PlanSettings, { fences,
   return { keys: waitingKeys === undefined ? keys : [...keys, ...waitingKeys], args, markers }
 }
 
-/** All markers of a group, in the order of the record's stamps. */
+/**
+ * Returns all of a group's keys in the order that records and scripts expect: namespaces, tags, and then watched tags.
+ */
 export function keysOf({ spaces, tags, watched }: MarkerGroup): readonly string[] {
   return tags.length === 0 && watched.length === 0 ? spaces : [...spaces, ...tags, ...watched]
 }

@@ -27,7 +27,10 @@ export class PrefixLog {
   /** Log items up to this sequence number may have been dropped or lost. */
   readonly #forgotten: number
 
-  /** @param latest - The sequence number in the namespace marker. If the log doesn't contain it, the log was lost. */
+  /**
+   * @param latest - The sequence number of the last `deleteByPrefix`, from the namespace's metadata. If the log doesn't
+   *   contain it, the log was lost.
+   */
   constructor(bytes: Uint8Array, latest: number) {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
     const count = Math.floor(bytes.length / PREFIX_ITEM_BYTES)

@@ -1,13 +1,13 @@
 /**
- * Determines whether a record is live, stale, or invalid, as a pure function of the replicas' copies, their markers,
- * and the time. See `marker.ts` for the validity rule and its rationale.
+ * Determines whether a record is live, stale, or invalid, as a pure function of the replicas' copies, their namespace
+ * and tag metadata (*markers*), and the time. See `marker.ts` for the validity rule and its rationale.
  */
 
 import { isGap, keptUntil, type StoredRecord, stampIn, VERSION_AT } from './envelope.js'
 import { MAX_EXPIRATIONS, type Marker } from './marker.js'
 import { compareVersions, instantOf, timeOf, type Version } from './version.js'
 
-/** The markers that one server returned. */
+/** The markers that one server returned. Each records when a namespace or tag was last invalidated. */
 export interface MarkerSource {
   /** Returns `null` if the server doesn't have the marker, or `undefined` if the marker wasn't read. */
   marker(key: string): Marker | null | undefined
@@ -40,21 +40,27 @@ export interface CopyWithMarkers extends MarkerSource {
   readonly record: Uint8Array | undefined
 }
 
-/** The keys of a record's markers. */
+/** The namespace and tag metadata keys that are needed to validate a record. */
 export interface RecordMarkers {
-  /** The markers whose stamps must match the record's, in the order that the record stores them. */
+  /** The keys whose generation IDs must match those in the record, in the order that the record stores them. */
   readonly stamping: readonly string[]
-  /** The markers whose invalidations apply to the record. */
+  /** The keys to check for invalidations that are newer than the record. */
   readonly ruling: readonly string[]
 }
 
 export interface Verdict {
   readonly state: KeyState
-  /** The key of the marker that invalidated or expired the record, or that's missing or has a different stamp. */
+  /**
+   * The metadata key of the namespace or tag that made the record stale or invalid, either through an invalidation or
+   * because the key was lost.
+   */
   readonly by?: string | undefined
   /** When a `'stale'` entry became stale, in ms since the epoch. */
   readonly staleSince?: number | undefined
-  /** True if a server has lost a marker. It may have lost an invalidation with it, so the other replicas should be asked, too. */
+  /**
+   * Whether a server has lost namespace or tag metadata. It may have lost an invalidation with it, so the other
+   * replicas should be queried too.
+   */
   readonly isInDoubt?: boolean
 }
 
@@ -69,8 +75,8 @@ export function newestOf<Copy extends CopyWithMarkers>(copies: readonly Copy[]):
 }
 
 /**
- * Determines the state of a key's newest record. To be valid, it needs matching marker stamps on at least one server
- * that holds it, and no invalidation on any server.
+ * Determines the state of a key's newest record. The record is valid if no server has invalidated it, and its namespace
+ * and tag generation IDs are still current on at least one server that holds it.
  *
  * @param now - The current time, in ms since the epoch.
  */
@@ -100,7 +106,8 @@ export function verdictOn(
   if (!isVouched) return { state: 'unvouched', by: lostMarker, isInDoubt }
 
   if (invalidated === undefined && now < record.expiresAt) return { state: 'live', isInDoubt }
-  // Servers keep every record for `MIN_TTL`, so a record can outlast its stale time.
+  // Servers keep every record for at least `MIN_TTL`, so a record may still exist when it's too old to serve even as
+  // stale.
   if (now >= keptUntil(record)) return { state: 'expired', by, isInDoubt }
   return { state: 'stale', by, staleSince: Math.min(invalidated?.staleSince ?? now, record.expiresAt, now), isInDoubt }
 }
@@ -118,16 +125,17 @@ export function hasRead(server: MarkerSource, keys: readonly string[]): boolean 
 
 /** An invalidation that applies to a record. */
 export interface Invalidated {
-  /** The key of the marker that holds the invalidation. */
+  /** The metadata key of the namespace or tag that was invalidated. */
   readonly by: string
   /** When the record became stale, in ms since the epoch, or `undefined` if it was deleted. */
   readonly staleSince: number | undefined
 }
 
 /**
- * Returns the key of the first marker that's missing or doesn't match the record's stamp, or `undefined` if all match.
+ * Returns the first metadata key that was lost after the record was written, meaning that it's missing or has a
+ * different generation ID (stamp). Returns `undefined` if all match.
  *
- * @param keys - The record's marker keys, in stamp order.
+ * @param keys - The metadata keys of the record's namespaces and tags, in the order that the record stores their IDs.
  */
 export function firstUnvouched(bytes: Uint8Array, keys: readonly string[], server: MarkerSource): string | undefined {
   for (let i = 0; i < keys.length; i++) {
@@ -137,8 +145,8 @@ export function firstUnvouched(bytes: Uint8Array, keys: readonly string[], serve
 }
 
 /**
- * Searches all servers' markers for an invalidation newer than `version`. Returns a deletion if there is one, and
- * otherwise the earliest expiration.
+ * Searches the given namespace and tag metadata keys on all servers for an invalidation newer than `version`. Returns a
+ * deletion if there is one, and otherwise the earliest expiration.
  */
 export function invalidationOf(
   version: Version,

@@ -21,15 +21,18 @@ export type Version = Uint8Array
 
 export const VERSION_BYTES = 14
 /**
- * The kinds of write that derive their version from an earlier one, from lowest to highest precedence: a TTL change, a
- * loaded value, the start of a forced load (or its result, if forced loads overlap), and any other change, such as
- * `expire`.
+ * The kinds of write that derive their version from the one they read, from lowest to highest precedence:
+ *
+ * - `'renewal'`: a TTL change.
+ * - `'fill'`: storing a loader's result.
+ * - `'forced-load'`: the start of a reload that bypasses the cached value, or its result if such reloads overlap.
+ * - `'change'`: anything else, such as `expire`.
  */
 export type Derivation = 'renewal' | 'fill' | 'forced-load' | 'change'
 
 /**
- * The maximum distance between the versions of two loads that read the same version. Independent versions from two
- * writers are almost always further apart.
+ * Two loads that read the same version write versions that differ by less than this. Unrelated versions from two
+ * clients almost always differ by more.
  */
 const MAX_SPREAD = 2 ** 20
 /**
@@ -38,8 +41,8 @@ const MAX_SPREAD = 2 ** 20
  */
 const GRID = 16
 /**
- * The average version step for a forced load. It's large enough that the steps of many loads and changes, including
- * those from older clients, don't add up to it.
+ * How far a forced load (a reload that bypasses the cached value) advances a version, on average. It's large so that
+ * many smaller advances, including those from older clients, aren't mistaken for one.
  */
 const FORCED_LOAD_STEP = 2 ** 30
 /**
@@ -47,16 +50,17 @@ const FORCED_LOAD_STEP = 2 ** 30
  * writes.
  */
 const STEPS: Readonly<Record<Derivation, { readonly least: number; readonly spread: number }>> = {
-  // A loaded value still outranks at least 128 consecutive TTL renewals.
+  // Renewals advance the version so little that a concurrently loaded value still wins after 128 of them.
   renewal: { least: GRID, spread: 2 ** 16 },
   fill: { least: 2 ** 23 + 1, spread: MAX_SPREAD },
-  // This step averages `FORCED_LOAD_STEP`, so the steps of many forced loads add up to nearly a multiple of it.
+  // The range is centered on `FORCED_LOAD_STEP`, so repeated advances add up to nearly a multiple of it.
+  // `isWithinForcedLoads` relies on that.
   'forced-load': { least: FORCED_LOAD_STEP - 2 ** 15, spread: 2 ** 16 },
   change: { least: FORCED_LOAD_STEP + 2 ** 25 + 1, spread: MAX_SPREAD },
 }
 /**
- * Versions further apart than this are treated as unrelated. Versions that two writers generate in the same instant
- * almost always differ by more than 1,024 forced-load steps.
+ * Versions further apart than this are treated as unrelated. Client IDs are random, so two clients' versions almost
+ * always differ by more, even with the same timestamp and counter.
  */
 const MAX_DERIVED_DISTANCE = 1024 * FORCED_LOAD_STEP
 export const MAX_COUNTER = 0xffff
@@ -99,8 +103,8 @@ export function writerOf(version: Version): number {
 }
 
 /**
- * Whether the version was generated at the time that it shows. Versions with a nonzero counter or edition may have been
- * created before their timestamp.
+ * Whether the version's timestamp is its actual creation time. If the counter or the last two bytes are nonzero, the
+ * timestamp may have been taken from another version that was ahead of the clock.
  */
 export function isOfItsTime(version: Version): boolean {
   return counterOf(version) === 0 && version[12] === 0 && version[13] === 0
@@ -140,7 +144,7 @@ export function successorOf(version: Version, random: number, derivation: Deriva
   )
 }
 
-/** Whether `later` is a successor of `earlier`, or of one of its successors. */
+/** Whether `later` could result from calling `successorOf` on `earlier` one or more times. */
 export function isDerivedFrom(later: Version, earlier: Version): boolean {
   return instantOf(later) === instantOf(earlier) && tailOf(later) > tailOf(earlier)
 }
@@ -151,8 +155,8 @@ export function areSiblings(a: Version, b: Version): boolean {
 }
 
 /**
- * Whether `later` is close enough to `earlier` to result from TTL renewals alone. All successors from 1.0.0 clients
- * fall in this range.
+ * Whether `later` is close enough to `earlier` to result from TTL renewals alone. mtaio 1.0.0 clients use this range
+ * for every version that they derive from another, not just for renewals.
  */
 export function isWithinRenewals(later: Version, earlier: Version): boolean {
   const distance = tailOf(later) - tailOf(earlier)
@@ -160,7 +164,8 @@ export function isWithinRenewals(later: Version, earlier: Version): boolean {
 }
 
 /**
- * Whether `later` derives from `earlier` through one or more forced loads, with no other changes except TTL renewals.
+ * Whether the only events between the two versions were TTL renewals and at least one forced load (a reload that
+ * bypasses the cached value).
  */
 export function isWithinForcedLoads(later: Version, earlier: Version): boolean {
   const distance = tailOf(later) - tailOf(earlier)
@@ -170,9 +175,11 @@ export function isWithinForcedLoads(later: Version, earlier: Version): boolean {
 }
 
 /**
- * Whether `later` could derive from `earlier` through TTL renewals and forced loads alone. This allows more renewals
- * than `isWithinRenewals` and `isWithinForcedLoads`. Ordinary loads only add up to a multiple of `GRID` after `GRID`
- * loads, which covers the same distance as about 4,000 renewals.
+ * Whether `later` could result from `earlier` through TTL renewals and forced reloads alone. This allows more renewals
+ * than `isWithinRenewals` and `isWithinForcedLoads` do.
+ *
+ * Both kinds of write advance a version by a multiple of `GRID`. An ordinary load adds a multiple plus 1, so it takes
+ * `GRID` loads to look the same. That's the distance of about 4,000 renewals.
  */
 export function mayBeRenewedFrom(later: Version, earlier: Version): boolean {
   const distance = tailOf(later) - tailOf(earlier)
@@ -180,7 +187,7 @@ export function mayBeRenewedFrom(later: Version, earlier: Version): boolean {
   return distance < FORCED_LOAD_STEP || distance % FORCED_LOAD_STEP < GRID * STEPS.fill.least
 }
 
-/** Returns the writer and edition fields as one 48-bit number. */
+/** Returns the part of a version after its time and counter as one 48-bit number. */
 function tailOf(version: Version): number {
   return writerOf(version) * 0x1_0000 + version[12]! * 0x100 + version[13]!
 }
@@ -209,8 +216,8 @@ export function predecessorOf(version: Version): Version {
 
 /**
  * A version's time and counter (its first eight bytes), reinterpreted as a float64. Instants sort in the same order as
- * their versions, and both Lua and JavaScript can compare them in one operation. A version's successors share its
- * instant.
+ * their versions, and both Lua and JavaScript can compare them in one operation. Versions derived with `successorOf`
+ * share the original's instant.
  */
 export type Instant = number
 

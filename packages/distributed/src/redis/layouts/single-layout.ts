@@ -1,6 +1,7 @@
 /**
- * The key layout for servers without hash slots, where a command can access any keys. Each namespace has one marker and
- * a backup copy of it. One command reads a record with all its markers, and one script writes it.
+ * The key layout for servers without hash slots, where a command can access any keys. Each namespace has one key that
+ * records its invalidations (its *marker*), and a backup copy of that key. One command reads a record with all its
+ * markers, and one script writes it.
  */
 import type { CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../format/envelope.js'
@@ -60,7 +61,10 @@ export class SingleLayout implements Layout {
     return keys
   }
 
-  /** The cache's root marker holds the sequence counter for all invalidations on a server. */
+  /**
+   * Returns the key that holds the invalidation counter. Without hash slots, all namespaces and tags share the root
+   * namespace's counter.
+   */
   counterOf({ spaces }: MarkerGroup): string {
     return spaces[0]!
   }
@@ -97,8 +101,8 @@ export class SingleLayout implements Layout {
   }
 
   /**
-   * Returns the markers that need a second read. Markers that were already found are skipped, because the first read
-   * also covered the namespace markers' backup copies.
+   * Returns the metadata keys that need a second read: those not read yet, and those that a non-atomic read found
+   * missing. Keys that were found aren't reread, because only the first read also checks their backup copies.
    */
   markersToComplete(copy: Copy, markers: readonly string[]): readonly string[] {
     return markers.filter((key) => copy.marker(key) === undefined || (!copy.fetched.isAtomic && !copy.marker(key)))
@@ -113,7 +117,8 @@ export class SingleLayout implements Layout {
   }
 
   /**
-   * Loads need no preparation here: `clear` creates the marker if it's missing, so an in-flight load always detects it.
+   * Loads need no preparation without hash slots. `clear` always leaves its version in the namespace's metadata key, so
+   * an in-flight load can detect it.
    */
   prepareLoad(): undefined {
     return undefined
@@ -133,7 +138,8 @@ export class SingleLayout implements Layout {
       version ?? replicas.time.versionAhead(MAX_LEAD),
       call,
     )
-    // An explicit version is used for records that the marker doesn't track, so assume that some of them never expire.
+    // Callers pass `version` to clear records that the namespace's metadata doesn't track. Their TTLs are unknown, so
+    // assume that some never expire.
     return isImmortal || version !== undefined
   }
 
@@ -152,8 +158,8 @@ export class SingleLayout implements Layout {
   }
 
   /**
-   * Invalidates the namespace on one server by deleting its marker. Unlike `clear`, this leaves the copies on other
-   * servers valid.
+   * Invalidates the namespace on one server by deleting the metadata key that its records are validated against. Unlike
+   * `clear`, this leaves the copies on other servers valid.
    */
   async forgetOn(server: RemoteServer, { markers, clearSignal }: KeySpace): Promise<CacheError | undefined> {
     const options = { deadline: server.probeDeadline, background: true }

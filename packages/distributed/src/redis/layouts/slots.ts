@@ -10,7 +10,10 @@ import type { ReplicaSet } from '../replicas/replica-set.js'
 import { pauseBeforeRetry } from '../replicas/retry.js'
 import type { Call } from '../server/call.js'
 
-/** The scan stops after this many pages, or two million keys. Beyond that, a command for every slot is much faster. */
+/**
+ * The scan for a namespace's slots stops after this many pages, or two million keys. Beyond that, it's much faster to
+ * send a command to all 16,384 slots.
+ */
 const MAX_PAGES = 200
 /** How long to skip the scan after finding that the cluster is too large for it, in ms. */
 const RETRY_SCAN_AFTER = 60_000
@@ -30,8 +33,8 @@ export class Slots {
   }
 
   /**
-   * Returns the slots where the namespace may have a marker. Falls back to all slots if a short scan can't determine
-   * them. Never rejects.
+   * Returns the hash slots that the namespace may be using, by scanning for its per-slot metadata keys. Falls back to
+   * all slots if a short scan can't determine them. Never rejects.
    */
   async usedBy(space: KeySpace, call: Call): Promise<readonly number[]> {
     const { replicas } = this

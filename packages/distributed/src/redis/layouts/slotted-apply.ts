@@ -1,9 +1,10 @@
 /**
  * Applies writes in Redis Cluster, where a script's keys must all be in one slot and on one server.
  *
- * Markers that the script can't access are *claimed* first: a separate script registers the write's version in each
- * marker and returns its stamp, which the client copies into the record. An invalidation between the claim and the
- * write exceeds the claimed version, so the record is already invalid when it's stored.
+ * A write must also update the metadata keys (*markers*) of its namespaces and tags. Markers that its script can't
+ * access are *claimed* first: a separate script registers the write's version in each marker and returns the marker's
+ * generation ID (*stamp*), which the client copies into the record. An invalidation between the claim and the write
+ * gets a higher version, so it still applies to the record.
  *
  * Tag markers always need a claim. Namespace markers need one while their slot is migrating, which can last
  * indefinitely after an interrupted resharding.
@@ -23,7 +24,8 @@ export async function applyBySlot(writes: readonly Write[], options: ApplyOption
   const own = isSplittable ? { ...options, isSplittable } : options
   const applied = await (writes.some(hasTags) ? applyAfterClaims(writes, own, send, false) : send(writes, own))
   const isMoving = applied.error !== undefined && applied.error.code === 'TRYAGAIN' && !applied.mayHaveRun
-  // Under the hashing policy of Redis Enterprise, a brace in a tag can put the tag's marker and its signal into different slots.
+  // Invalidating a tag writes two keys that normally share a slot. Redis Enterprise parses hash tags differently, so a
+  // brace in the tag's name can separate them.
   const isTagApart = applied.error?.code === 'CROSSSLOT' && write.markers.spaces.length === 0
   return isSplittable && (isMoving || isTagApart) ? applyApart(write, options, send) : applied
 }
@@ -37,8 +39,8 @@ function canGoApart({ action, markers }: Write): boolean {
 }
 
 /**
- * Applies a write as a series of single-key scripts. When a step's key is its marker, the script treats that key only
- * as a marker.
+ * Applies a write as a series of single-key scripts, for when one script can't access all of its keys. To update a
+ * metadata key alone, it's also passed as the record key, which the script then ignores.
  */
 async function applyApart(write: Write, options: ApplyOptions, send: SendPlan): Promise<Applied> {
   const { action, markers, fence, flags = 0 } = write
@@ -51,14 +53,18 @@ async function applyApart(write: Write, options: ApplyOptions, send: SendPlan): 
     return signal.error === undefined ? applied : signal
   }
   if (fence === undefined || fence.followsValue) return applyAfterClaims([write], options, send, true)
-  // Store the record before claiming its markers, so that a `deleteByPrefix` that starts after the claims finds the
-  // key. The record stays invalid until it gets its stamps.
+  // Store the record before checking for invalidations, so that a `deleteByPrefix` that starts after the check finds
+  // the key in its scan. Reads ignore the record until the second write below adds its generation IDs (stamps).
   const placed = await send([{ ...withStamps(write, DONE, true), fence: undefined }], options)
   if (placed.error !== undefined || placed.outcomes[0]!.kind !== 'done') return placed
   return applyAfterClaims([{ ...write, flags: flags | Flag.RESTAMPS }], options, send, true)
 }
 
-/** @param claimsSpaces - Whether to claim the namespace markers in addition to the tag markers. */
+/**
+ * Registers the writes in their tags' metadata keys with separate scripts, and then stores the records.
+ *
+ * @param claimsSpaces - Whether the namespaces' metadata keys also need separate scripts.
+ */
 async function applyAfterClaims(
   writes: readonly Write[],
   options: ApplyOptions,
@@ -85,8 +91,8 @@ async function applyAfterClaims(
 }
 
 /**
- * Claims the given markers with one script call each. Returns a single outcome that contains all the markers, or the
- * outcome of a failed claim.
+ * Registers a write in the given metadata keys, with one script call each. Returns a single outcome with the contents
+ * of all the keys, or the outcome of a call that failed.
  */
 async function claimAll(
   write: Write,
@@ -96,7 +102,7 @@ async function claimAll(
 ): Promise<Applied> {
   const { ttl, fence } = write
   const envelope = write.envelope.subarray(0, OWNER_AT)
-  // Claiming a marker is idempotent, so the transport may retry it.
+  // These script calls are idempotent, so the transport may retry them.
   const own = { ...options, once: false, isAtomic: false, isSplittable: false }
   const claim = (key: string): Promise<Applied> => {
     const markers = write.action === Action.check ? { ...NO_MARKERS, watched: [key] } : groupOf(key, write.markers)
@@ -121,8 +127,8 @@ function groupOf(marker: string, { spaces, tags }: MarkerGroup): MarkerGroup {
 }
 
 /**
- * Returns a copy of the write with the claimed markers' stamps in its record, and with those markers removed from its
- * group.
+ * Returns a copy of the write whose record contains the generation IDs (stamps) from `claim`. The copy no longer lists
+ * the metadata keys that they came from, so its script won't access them.
  */
 function withStamps(write: Write, claim: WriteOutcome, claimsSpaces: boolean): Write {
   const { spaces, tags } = write.markers

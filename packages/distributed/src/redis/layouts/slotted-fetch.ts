@@ -32,9 +32,10 @@ export function fetchBySlot(source: FetchSource, fetches: readonly Fetch[], deli
 }
 
 /**
- * Fetches a record together with the markers in its slot, and every other marker with a separate command.
+ * Fetches a record together with the metadata keys in its slot. Each metadata key in another slot takes a separate
+ * command.
  *
- * @param shared - The separate marker requests made in this tick, for reuse. Pass `undefined` to read every key
+ * @param shared - The separate requests already made in this tick, for reuse. Pass `undefined` to read every key
  *   individually.
  */
 function fetchOne(

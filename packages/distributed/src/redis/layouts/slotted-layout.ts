@@ -2,9 +2,9 @@
  * The key layout for Redis Cluster, where all of a command's keys must be in one hash slot, and no shard should be a
  * single point of failure.
  *
- * A namespace has a marker in each slot where it has entries, and `clear` deletes these markers. A tag has one marker,
- * in a slot derived from the tag, so reads and writes access it with additional commands (`slotted-fetch.ts`,
- * `slotted-apply.ts`).
+ * A record is valid only while the metadata keys (*markers*) of its namespaces and tags exist. A namespace has a marker
+ * in each slot where it has entries, and `clear` deletes them. A tag has one marker, in a slot derived from the tag, so
+ * reads and writes access it with additional commands (`slotted-fetch.ts`, `slotted-apply.ts`).
  */
 import { CacheConfigError, type CacheError } from '@mtaio/exceptions'
 import { NO_TAGS } from '../format/envelope.js'
@@ -27,13 +27,14 @@ import { applyBySlot } from './slotted-apply.js'
 import { fetchBySlot } from './slotted-fetch.js'
 
 /**
- * Namespace markers don't need to track versions here, because `clear` deletes them. Scripts can't check the watched
- * key, because it's in a different slot.
+ * The script settings for Redis Cluster. There's no `watchedKey`, because a script can't read a key in another slot.
+ * `reservedMs` is infinite because `clear` deletes a namespace's metadata, and so doesn't need to know its newest
+ * version.
  */
 const PLAN_RULES: PlanRules = { watchedKey: undefined, hasSpares: false, reservedMs: Number.POSITIVE_INFINITY }
 /**
- * Before a load starts, its slot's namespace markers are created or extended unless they have more than this many ms
- * left.
+ * Before a load starts, the namespace metadata keys in its slot are created or extended unless they have more than this
+ * many ms to live.
  */
 const MARKER_MARGIN = 30_000
 /** Slots are processed in batches of this size, each with its own operation timeout. */
@@ -43,8 +44,7 @@ export class SlottedLayout implements Layout {
   readonly kind = 'slotted'
   readonly maxWritesPerScript = 1
   /**
-   * A caveat for diagnostics: `clear` deletes the namespace's markers, so it can't be distinguished from their
-   * eviction.
+   * A caveat for diagnostics: `clear` deletes the namespace's metadata keys, which looks the same as their eviction.
    */
   readonly deletedMarkerRemark =
     'In a Redis Cluster it looks the same if the server has evicted the marker of the namespace.'
@@ -75,8 +75,8 @@ export class SlottedLayout implements Layout {
   }
 
   /**
-   * Returns the marker that holds the invalidation sequence counter for `marker`. A tag marker keeps its own counter,
-   * because it isn't colocated with the other markers.
+   * Returns the key whose counter numbers the invalidations of a namespace or tag. Namespaces share the root
+   * namespace's counter, but each tag has its own because it's in a different slot.
    */
   counterOf({ spaces }: MarkerGroup, marker: string): string {
     return spaces.includes(marker) ? spaces[0]! : marker
@@ -132,8 +132,8 @@ export class SlottedLayout implements Layout {
   }
 
   /**
-   * Keeps the response from the record's shard if a tag marker can't be read, because the tag's shard may stay down for
-   * a long time.
+   * Keeps the response from the record's shard if a tag's metadata can't be read, because the tag's shard may stay down
+   * for a long time.
    */
   afterFailedCompletion(fetched: Fetched, failure: CacheError): Fetched {
     return { ...fetched, failure }
@@ -144,8 +144,8 @@ export class SlottedLayout implements Layout {
   }
 
   /**
-   * Ensures that the slot's namespace markers exist before a load starts. `clear` works by deleting them, so the load
-   * couldn't detect it otherwise.
+   * Ensures that the slot's namespace metadata keys exist before a load starts. `clear` works by deleting them, so if
+   * they were already missing, the load couldn't detect a concurrent `clear`.
    */
   prepareLoad(spaceMarkers: readonly string[], found: RedisLookup, call: Call): Promise<void> | undefined {
     const copy = found.copies[0] as Copy<Replica>
@@ -156,7 +156,8 @@ export class SlottedLayout implements Layout {
   async clear(space: KeySpace, progress: ClearProgress, call: Call): Promise<boolean> {
     const error = await this.#deleteMarkers(space, progress, call)
     if (error !== undefined) throw error
-    // The markers were deleted without being read, so assume that some of the cleared records never expire.
+    // The metadata that would show whether all cleared records have a TTL was deleted unread, so assume that some never
+    // expire.
     return true
   }
 
@@ -165,8 +166,8 @@ export class SlottedLayout implements Layout {
   }
 
   /**
-   * Schedules only the key's slot for clearing, so that a long outage of one shard doesn't invalidate entries on the
-   * others.
+   * Handles a write that was dropped from the retry queue. Only its key's slot is scheduled for clearing, so that a
+   * long outage of one shard doesn't invalidate entries on the others.
    */
   withLostKey(progress: ClearProgress | undefined, key: string | undefined): ClearProgress {
     if (key === undefined) return {}
@@ -209,7 +210,10 @@ export class SlottedLayout implements Layout {
     if (outcome.kind === 'done' && outcome.markers !== undefined) copy.add(outcome.markers)
   }
 
-  /** Deletes the namespace's marker in each pending slot. If any slots fail, resolves with one of their errors. */
+  /**
+   * Clears the namespace in each pending slot by deleting its metadata key there. If any slots fail, resolves with one
+   * of their errors.
+   */
   async #deleteMarkers(space: KeySpace, progress: ClearProgress, call: Call): Promise<CacheError | undefined> {
     const server = this.replicas.all[0]!
     if (progress.slotsLeft === undefined)

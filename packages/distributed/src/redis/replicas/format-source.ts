@@ -15,15 +15,18 @@ export interface FormatSource {
   /** Runs before each operation. Returns a promise to await if `current` may be out of date. */
   refresh(deadline: number): Promise<void> | undefined
   /**
-   * Refreshes `current` even if it was checked recently. Doesn't wait long for an unresponsive server, and never
+   * Rechecks the record format even if it was checked recently. Doesn't wait long for an unresponsive server, and never
    * rejects.
    */
   refreshNow(deadline: number): Promise<void>
   /**
-   * Whether the record format has changed since `at` (ms since the epoch). A read from before the change fetched
-   * different markers, so it can't be used to guard a write now.
+   * Whether the record format has changed since `at` (ms since the epoch). Formats track invalidations in different
+   * keys, so a conditional write can't rely on a read from before the change.
    */
   hasChangedSince(at: number): boolean
-  /** Called with the newest record that a read has found. Returns a promise if `current` may turn out to be wrong for the record. */
+  /**
+   * Called before a read validates the newest record that it found. Returns a promise to await if the record suggests
+   * that `current` is out of date.
+   */
   beforeJudging?(key: string, server: Replica, record: Uint8Array, deadline: number): Promise<unknown> | undefined
 }

@@ -46,7 +46,7 @@ export class Readiness {
   readonly #checkingIn = new Set<Replica>()
   /** Whether this client has run long enough to reach its first periodic check. */
   #isLongRunning = false
-  /** The differing list of servers that `OTHER_NODES` last reported, so that the same list is not reported again. */
+  /** The server list from the last `OTHER_NODES` error, kept so that the same mismatch isn't reported again. */
   #otherList: string | undefined
 
   constructor(private readonly replicas: Servers) {
@@ -96,7 +96,8 @@ export class Readiness {
 
   async #compareLists(replica: Replica): Promise<void> {
     const { replicas } = this
-    // The format check awaits the same response, so its read is batched with the server list read below.
+    // The record format check also waits for this `TIME` response. Both then resume in the same tick, so their reads
+    // are batched.
     this.#reportIfUnusable(replica, await replica.timeCheck.join().answered)
     replicas.mergeSeeds()
     if (!replicas.all.includes(replica)) return

@@ -106,7 +106,7 @@ export class ReplicaSet<Formats extends FormatSource = FormatSource> {
     return this.layouts.current
   }
 
-  /** The current servers (`all`) and the former ones, which were removed recently and which reads still ask. */
+  /** The current servers, plus recently removed ones that reads still query. */
   get withFormer(): readonly Replica[] {
     if (this.routing.placementCount === 1) return this.all
     this.routing.forgetOldPlacements()

@@ -64,7 +64,7 @@ export async function firstAnswer<R>(
     timeForAnswer ??= Math.min(Math.max(...[...candidates].map((each) => each.slowAfter())), (sendBy - clock.now()) / 2)
     await pause
     // Don't retry without enough time for a response. A timeout would turn a definite failure into an unknown outcome,
-    // which makes a commit delete its keys.
+    // after which a transaction has to delete its keys to be safe.
     if (sendBy - clock.now() < timeForAnswer) throw unreachable(replicas, errors)
   }
 }

@@ -54,7 +54,10 @@ export class Routing {
     return this.#former
   }
 
-  /** How many placements a read consults. */
+  /**
+   * The number of key-to-server mappings that a read consults: the current one, plus one per recent change to the
+   * server list.
+   */
   get placementCount(): number {
     return 1 + this.#former.length
   }
@@ -111,8 +114,8 @@ export class Routing {
 
   /**
    * Returns the servers that can coordinate a conditional write or an increment, in preference order. Each iteration
-   * reevaluates the fallback servers, because replicas may fail during the operation. Notes about missed changes are
-   * ignored: clients see them at different times, and would choose different coordinators.
+   * reevaluates the fallback servers, because replicas may fail during the operation. Other clients' reports of missed
+   * writes don't affect the order: clients see them at different times, and would choose different coordinators.
    */
   decidersOf(route: Route, key: string, quorums: Quorums): Iterable<Replica> {
     if (route.all.length === 1) return route.all
@@ -130,8 +133,9 @@ export class Routing {
   }
 
   /**
-   * Drops expired placements and releases the servers that only they used. Those servers have missed invalidations
-   * whose records may now expire on the other servers.
+   * Drops expired key-to-server mappings, and disconnects the removed servers that only they used. Those servers no
+   * longer receive invalidations, so reading them is only safe while the other servers still remember the
+   * invalidations.
    */
   forgetOldPlacements(): void {
     const now = this.deps.clock.now()

@@ -45,13 +45,13 @@ interface Poll {
   /** When the last poll began, successful or not. */
   startedAt: number
   running: Promise<void> | undefined
-  /** `startedAt` on the monotonic clock, which excludes time when the event loop was blocked. */
+  /** When the last poll began on the monotonic clock, which excludes time when the event loop was blocked. */
   sentAt: number
   /** How many commands the server had answered when the last poll began. */
   answers: number
   /**
-   * The number of the connection on which the notes were last read, or `undefined` if its restart check hadn't
-   * finished.
+   * Identifies the connection that the last successful poll used. It's `undefined` if the client hadn't finished
+   * checking that connection for a server restart.
    */
   connection: number | undefined
 }
@@ -60,8 +60,8 @@ const POLL_EVERY = 1000
 /** The minimum interval between poll attempts after a failure, in ms. */
 const RETRY_AFTER = 100
 /**
- * If the last successful poll is this many ms old, an operation waits for a new poll, which runs alongside its own
- * command.
+ * If the last successful poll for missed writes is this many ms old, an operation waits for a new poll. The poll runs
+ * concurrently with the operation's own command.
  */
 export const MAX_AGE = 1500
 /**
@@ -75,24 +75,25 @@ const POLL_WAIT = 400
  */
 const SHORT_POLL_WAIT = 50
 /**
- * A failure counts as sustained once its note has been renewed this many ms after the oldest missed change
- * (`at - since`). Most notes are resolved at their first renewal.
+ * A server's failure counts as sustained if a client still reports undelivered writes this many ms after the first was
+ * missed. After a brief failure, they're usually delivered before the client's next report.
  */
 const LASTING_FAULT = RENEW_EVERY / 2
 /**
- * By this age in ms, a note should have been renewed or resolved, unless its writer exited without closing the cache.
+ * By this age in ms, a note about missed writes should have been renewed or resolved, unless its author exited without
+ * closing the cache.
  */
 const OVERDUE = 1.25 * RENEW_EVERY
 /**
- * Notes read from a server that's now down are discarded after this many ms. That must happen before the receipts that
- * resolve them expire.
+ * Notes read from a server that's now down are discarded after this many ms. The other servers only remember for
+ * `RECEIPT_TTL` that a note was resolved, so after that, an old copy would look unresolved again.
  */
 const FORGET_AFTER = RECEIPT_TTL - 60_000
 
 export class KnownNotes {
   /**
-   * The latest revision of each unresolved note about changes that one of this client's servers missed. Restart notes
-   * are excluded. So is this client's own note, because its retry queues are more precise.
+   * Other clients' unresolved notes, each saying that one of our servers has missed writes. This client's own note is
+   * excluded, because its retry queues show exactly which keys are affected.
    */
   standing: readonly Note[] = []
   /**
@@ -100,13 +101,16 @@ export class KnownNotes {
    * any value.
    */
   restarts: readonly Note[] = []
-  /** `standing` and `restarts`, plus the notes about servers that this client does not list or spells differently. */
+  /**
+   * All unresolved notes except this client's own, including those about servers that it doesn't use or knows by
+   * another address.
+   */
   unsettled: readonly Note[] = []
   /** When a note was last resolved, in ms since the epoch. */
   settledAt = LONG_AGO
   /**
-   * Called whenever the notes are updated. `isNews` is true if a server is newly known to be behind, meaning that its
-   * failure is sustained (`LASTING_FAULT`) or that a note about it is abandoned or overdue.
+   * Called whenever the notes are updated. `isNews` is true if a server is newly known to lack writes that may not
+   * arrive soon, because it keeps failing or the client that queued them seems to have exited.
    */
   readonly listeners = new Set<(isNews: boolean) => void>()
   #named: ReadonlySet<string> = new Set()
@@ -129,8 +133,8 @@ export class KnownNotes {
   }
 
   /**
-   * Whether the server may need a resync. That's the case if it has a restart note, or if its notes haven't been read
-   * since the current connection's restart check, which may have stored one.
+   * Whether the server may have restarted and not been resynced yet. After a reconnect, this is assumed until the
+   * client has checked for a restart and then polled the server's notes.
    */
   mayAwaitRefill(server: Replica): boolean {
     const isKnown = this.#pollOf(server).connection === server.restartCheck.connection
@@ -163,8 +167,8 @@ export class KnownNotes {
   }
 
   /**
-   * Whether the server's notes were read within `EVIDENCE_LASTS`. Newer notes may be unknown, but the records of their
-   * changes still exist, so a read sees those changes without the notes.
+   * Whether the server's notes about missed writes were read within `EVIDENCE_LASTS`. That's recent enough, because the
+   * records of any later writes haven't expired yet, so a read finds them directly.
    */
   hasRead(server: Replica): boolean {
     return this.#ageOf(this.#pollOf(server).readAt) < EVIDENCE_LASTS
@@ -176,8 +180,8 @@ export class KnownNotes {
   }
 
   /**
-   * Whether the server answers commands, but its notes have not been read within `MAX_AGE`. The unread notes may name
-   * another server, so that server's copy must not be trusted alone.
+   * Whether the server responds to commands, but its notes haven't been read within `MAX_AGE`. They could reveal that
+   * another replica has missed writes, so a read must not rely on that replica alone.
    */
   readonly areMissingFrom = (server: Replica): boolean => {
     const { running, readAt, answers } = this.#pollOf(server)
@@ -196,7 +200,7 @@ export class KnownNotes {
     await Promise.all(this.replicas.withFormer.filter(({ isUp }) => isUp).map(pollAnew))
   }
 
-  /** Starts the polls that are due. The layout of the servers must be known. */
+  /** Starts the polls that are due. Only call this once it's known whether the servers use hash slots. */
   refresh(): void {
     const { withFormer, time } = this.replicas
     if (withFormer.length === 1) return
@@ -210,7 +214,10 @@ export class KnownNotes {
     }
   }
 
-  /** Returns a promise if the operation must wait for fresh notes. The wait uses at most half of its remaining time. */
+  /**
+   * Returns a promise if an operation must wait for a poll to learn which servers have missed writes. The wait uses at
+   * most half of the time until `deadline`.
+   */
   whenKnown(deadline: number): Promise<unknown> | undefined {
     const { withFormer, deps } = this.replicas
     if (withFormer.length === 1 || !withFormer.some(this.#isOutOfDate)) return undefined
@@ -243,9 +250,9 @@ export class KnownNotes {
   }
 
   /**
-   * Returns how long to wait for a poll of the server, in ms. The wait is short if a note younger than `NOTE_LEASE`
-   * shows that the server is still failing. Older notes don't count: the server may have recovered, and may hold the
-   * only note about another server's later failure.
+   * Returns how long to wait for a poll of the server, in ms. The wait is short if another client has reported within
+   * `NOTE_LEASE` that the server is failing. Older reports don't count: the server may have recovered, and may now be
+   * the only one that knows about another server's missed writes.
    */
   #pollWaitFor(server: Replica): number {
     const showsFault = ({ servers, isAbandoned, at, since }: Note): boolean =>

@@ -23,7 +23,7 @@ interface Servers {
   readonly deps: { readonly root: string; readonly clock: Required<Clock>; readonly isVisitor?: boolean | undefined }
 }
 
-/** A change that hasn't reached all of its servers yet. */
+/** A write or invalidation that hasn't reached all of its servers yet. */
 export interface Debt {
   /** The servers that don't have the change. For each of them, it's either queued or still in flight. */
   readonly lacking: readonly Replica[]
@@ -35,7 +35,7 @@ export interface Debt {
   readonly time: number
 }
 
-/** The progress of publishing this client's note to one server. */
+/** The progress of storing this client's note about missed writes on one server. */
 interface Holder {
   stored?: Note
   running?: Promise<void> | undefined
@@ -44,12 +44,13 @@ interface Holder {
 
 /**
  * How long a write waits for the remaining servers after reaching its quorum, in ms. Healthy servers respond within
- * this time, which avoids publishing a note about a missed change. Once a server is known to be slower, later writes
- * don't wait for it.
+ * this time, so other clients needn't be told that they missed the write. Once a server is known to be slower, later
+ * writes don't wait for it.
  */
 export const STRAGGLER_WAIT = 50
 /**
- * How long `close` waits for each of its two steps, in ms: delivering queued changes, and publishing the final note.
+ * How long `close` waits for each of its two steps, in ms: delivering queued writes, and telling other clients whether
+ * any remain.
  */
 const CLOSING_TIME = 300
 
@@ -119,8 +120,8 @@ export class OwnNote {
   async #close(): Promise<void> {
     const { notes, timers, deps } = this.replicas
     const deliver = async (server: Replica): Promise<void> => {
-      // Other clients can't reach this server either. Waiting would delay every short-lived process during a long
-      // outage, and would save a repair scan at best.
+      // Skip a server that other clients can't reach either. Waiting for it would delay the exit of every short-lived
+      // process during a long outage.
       if (!server.isUp && server.hasCopies && notes.names(server)) return
       await Promise.all([...(this.#stragglers.get(server) ?? [])].map(({ answered }) => answered))
       await server.missedWrites.flush()
@@ -154,12 +155,12 @@ export class OwnNote {
       (!needsLease || (time <= note.until && now < note.at + NOTE_LEASE))
     const knows = (server: Replica): boolean => {
       const { stored, error } = this.#holders.get(server) ?? {}
-      // A server that permanently rejects notes, such as an embedded server limited to format 1, must not make every
-      // write fail.
+      // Skip a server that can never store the note, such as an older embedded server. Otherwise, every write would
+      // fail.
       return covers(stored) || (error !== undefined && !mayPass(error))
     }
-    // The latest revision must cover the change too: it may be an in-flight receipt that's about to resolve the stored
-    // notes.
+    // Check the local note as well as the stored copies. An update that marks those copies as resolved may already be
+    // in flight.
     if (!covers(this.#note)) return false
     // A strict read may share only one server with the write quorum, so the whole quorum needs the note. Other reads
     // consult every server's notes, so one copy is enough.
@@ -187,7 +188,8 @@ export class OwnNote {
         await timers.pause(Math.min(RETRY_PAUSES.base, Math.max(0, deadline - deps.clock.now())))
       }
     }
-    // Accept an overdue note. On a congested connection, every renewal is late, so no write could succeed otherwise.
+    // Accept a stored note that lists the right servers, even if it wasn't renewed in time. On a congested connection,
+    // every renewal is late, so no write could succeed otherwise.
     if (!call.quorums.isStrict && this.#isKnown(debt, call, false)) return
     // The change may take effect even though the call fails, so keep publishing the note.
     if (!this.replicas.isClosed) {
@@ -206,8 +208,8 @@ export class OwnNote {
   }
 
   /**
-   * Creates the note's next revision, listing the servers that still have undelivered changes. If there are none, it's
-   * a receipt, which resolves the note.
+   * Updates this client's note to list the servers that still have undelivered writes. If there are none, marks the
+   * note as resolved.
    */
   #revise(more: readonly Replica[], isLast = false): void {
     const { time, deps } = this.replicas
@@ -267,14 +269,14 @@ export class OwnNote {
     } while (holder.error === undefined && holder.stored !== this.#note && isFinal(this.#note!))
     holder.running = undefined
     if (holder.error !== undefined) this.#queueReceipt(server)
-    // Queued writes are rarely retried after a long run of rejections. This server accepts writes again, so deliver
-    // them now.
+    // The retry queue backs off after many rejections. Storing the note shows that the server accepts writes again, so
+    // deliver the queue now.
     else if (server.isLeftAlone) server.missedWrites.deliver()
   }
 
   /**
-   * Queues the receipt for a server that missed it. Otherwise, the server would come back with a note that looks
-   * unresolved and trigger an unnecessary scan.
+   * If this client's note is resolved, queues that update for a server that couldn't be told. Otherwise, the server
+   * would come back with the unresolved note and trigger an unnecessary repair scan.
    */
   #queueReceipt(server: Replica): void {
     const receipt = this.#note!
@@ -286,8 +288,8 @@ export class OwnNote {
 }
 
 /**
- * Whether this revision won't be renewed. No later renewal would deliver it, so it's sent as soon as the previous
- * revision is stored.
+ * Whether the note is in its final state. No periodic renewal will follow to publish that state, so it must be sent as
+ * soon as any in-flight update completes.
  */
 function isFinal(note: Note): boolean {
   return isReceipt(note) || note.isAbandoned === true

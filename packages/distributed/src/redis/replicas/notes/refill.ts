@@ -21,8 +21,8 @@ interface Servers {
 }
 
 /**
- * How long the restart check of an empty server waits for the other servers, in ms, since one may hang. After that, the
- * check continues in the background.
+ * When a server is found empty, the others are asked whether it should hold entries. This is how long to wait for them,
+ * in ms, in case one hangs. After that, the check continues in the background.
  */
 const OTHERS_GRACE = 100
 
@@ -30,16 +30,17 @@ const OTHERS_GRACE = 100
  * Requests a resync of a server that appears to have restarted. An empty server may just be new, so it's only resynced
  * if another server shows that it belongs to a cache in use.
  *
- * @returns The error, if the restart note couldn't be stored.
+ * @returns The error, if the request couldn't be stored.
  */
 export function noteRestart(replicas: Servers, server: Replica, sign: RestartSign): Promise<CacheError | undefined> {
   const { clock, isVisitor, patience } = server.deps
-  // A visitor (the `mtaio` command) may know the server by a name that no client uses, so a visitor always checks the
-  // clients' list of servers first.
+  // A changed run ID proves a restart. But the CLI (`isVisitor`) may know the server by an address that no other client
+  // uses, so it always checks their server list first.
   if (sign === 'another run' && !isVisitor) return requestRefill(replicas, server)
   const others = replicas.all.filter((other) => other !== server && other.isUp)
-  // The note is stored as soon as one other server shows that this one should hold entries. Waiting for all is unsafe:
-  // if one hangs, a short-lived process exits without a note, after its writes have erased the signs of the restart.
+  // Request the resync as soon as one other server confirms that this one should hold entries. If we waited for a
+  // server that hangs, a short-lived process could write to the empty server and exit first, and no later client would
+  // notice the restart.
   let note: Promise<CacheError | undefined> | undefined
   const consult = async (other: Replica): Promise<void> => {
     if (await hasSharedEntries(other, server)) note ??= requestRefill(replicas, server)
@@ -50,11 +51,11 @@ export function noteRestart(replicas: Servers, server: Replica, sign: RestartSig
 }
 
 /**
- * Whether `other` shows that `blank` should hold entries: `other` has the cache's marker, and its list of servers, if
- * it has one, includes `blank`.
+ * Whether the empty server `blank` should hold entries, judging by `other`. It should if the cache already exists on
+ * `other`, and the server list stored there, if any, includes `blank`.
  *
- * A new cache has no marker anywhere. A server that other clients do not list yet is being added. Those clients would
- * not update the copies on that server, so filling it is left to `repair()`.
+ * A server that isn't in the list is still being added. Other clients wouldn't update the copies on it, so populating
+ * it is left to `repair()`.
  */
 async function hasSharedEntries(other: Replica, blank: Replica): Promise<boolean> {
   const [marker] = new KeySpace(other.deps.root).markers
@@ -73,7 +74,8 @@ export async function requestRefill({ notes }: Servers, server: Replica): Promis
   if (!server.hasCopies) return undefined
   if (!time.isKnown) await server.timeCheck.join().measured
   const error = await storeNote(server, restartNoteFor(server.id, time.now()))
-  // Poll the notes now, because only a poll starts the resync, and the next operation that polls may be a long way off.
+  // The resync starts when a client polls and finds the request. Poll now, because an idle client wouldn't do so until
+  // its next operation.
   if (error === undefined) void server.restartCheck.run().then(() => notes.pollNow())
   return error
 }

@@ -19,7 +19,7 @@ import type { ReplicaSet } from '../replica-set.js'
 /**
  * Whether the record may be stale because every server that holds it may have missed a change to it.
  *
- * @param stamping - The keys of the markers whose stamps must match the record's.
+ * @param stamping - The namespace and tag metadata keys whose generation IDs must match the record's.
  */
 export function mayBeOutdated(
   { notes, time, deps }: ReplicaSet,
@@ -40,8 +40,8 @@ export function mayBeOutdated(
     isQuorum: answered.length >= quorum,
   }
   const lacking = answered.filter((copy) => copy.record === undefined && !notes.names(copy.server))
-  // A missing key doesn't suggest a deletion if the server restarted before the note's changes and is still awaiting a
-  // resync. Such a server received those changes, but may have lost older records in the restart.
+  // If an up-to-date replica lacks the key, the key may have been deleted. The exception is a replica that restarted
+  // before the writes were missed and hasn't been resynced: it may simply have lost the key in the restart.
   const denies = ({ id }: Replica, { since }: Note): boolean =>
     !notes.restarts.some(({ servers, at }) => at <= since && servers.includes(id))
   return notes.standing.some((note) => {
@@ -51,12 +51,12 @@ export function mayBeOutdated(
 }
 
 /**
- * Returns the version that a loaded value must exceed to be newer than the missed changes in abandoned notes.
- * Otherwise, its version would be just above the one that was read, so reads would distrust it, and a server that
- * missed changes couldn't cache anything.
+ * Returns a version above the writes that exited clients left undelivered, as a lower bound for a loaded value's
+ * version. Reads distrust older values on a server that missed those writes, so without this bound, that server
+ * couldn't cache anything.
  *
- * @param readAt - When the key was read, in ms since the epoch. The result is older than any write that this read
- *   didn't see.
+ * @param readAt - When the key was read, in ms since the epoch. The result stays below this time, so later writes still
+ *   take precedence.
  */
 export function afterMissedChanges({ notes }: ReplicaSet, readAt: number): Version {
   const times = notes.standing.filter(({ isAbandoned }) => isAbandoned).map(({ until }) => until + 1)
@@ -65,8 +65,8 @@ export function afterMissedChanges({ notes }: ReplicaSet, readAt: number): Versi
 }
 
 /**
- * Returns the version that a forced load must exceed. A replica that the read didn't reach may hold a newer value than
- * the one that was read, and the load must replace that value too.
+ * Returns a lower bound for the version of a reload that must replace the cached value. A replica that the read didn't
+ * reach may hold a newer value than the one that was read, and the reload must replace that value too.
  *
  * @param readAt - When the key was read, in ms since the epoch.
  */

@@ -70,8 +70,8 @@ function replaceOlder(
     replicas.repairs++
     void server.storeOrQueue(() => deletionOf(replicas, key, record.version))
   } else if (canCopy(found)) {
-    // If the replica had no value, make the write conditional: a loaded value may have been stored and rolled back
-    // since the read.
+    // If the replica had no value, only write if it's unchanged since the read. The value being copied may have been
+    // rolled back there in the meantime, and must not be restored.
     const isEmpty = old === undefined || isTombstone(old)
     return sendCopy(
       replicas,
@@ -89,7 +89,10 @@ function replaceOlder(
   return undefined
 }
 
-/** Repairs a server that has the newest record but may have lost a marker or missed an invalidation. */
+/**
+ * Repairs a server that has the newest record, but may have missed an invalidation or lost the metadata that validates
+ * the record.
+ */
 function repairSame(replicas: ReplicaSet, entry: Entry, found: RedisLookup, copy: Copy<Replica>): SentCopy | undefined {
   const { space, key } = entry
   const record = found.record!
@@ -105,8 +108,8 @@ function repairSame(replicas: ReplicaSet, entry: Entry, found: RedisLookup, copy
 }
 
 /**
- * Whether the record is safe to copy: it's complete, validated by its markers, and not invalidated on any server. The
- * destination may lack the markers that would show it to be invalid.
+ * Whether the record is safe to copy: it was read in full, is valid, and wasn't invalidated on any server. An
+ * invalidated record could become readable again on a server that missed the invalidation.
  */
 function canCopy({ entry, by }: RedisLookup): boolean {
   return entry?.hasPayload === true && by === undefined
@@ -125,7 +128,10 @@ function sendCopy(
   return to.store(() => write)
 }
 
-/** Builds a write that copies a record unchanged. The destination server fills in its own marker stamps. */
+/**
+ * Builds a write that copies a record with its version unchanged. The destination server fills in its own namespace and
+ * tag generation IDs.
+ */
 export function copyOf(replicas: ReplicaSet, { space, key }: Entry, record: StoredRecord, fence?: WriteFence): Write {
   const markers = replicas.formats.current.markersForCopy(space, key, record)
   const envelope = record.bytes.slice()

@@ -56,11 +56,14 @@ export interface ReadRequest {
   readonly name: string
   /** The full Redis key, including the namespace prefix. */
   readonly key: string
-  /** Tags whose markers are fetched along with the record. Any other tags on the record cost a second round trip. */
+  /**
+   * The tags that the record is expected to have. Their metadata is fetched along with it, while any other tags cost a
+   * second round trip.
+   */
   readonly tags?: readonly string[] | undefined
   /** Fetches only the record's header, if the format supports it. */
   readonly isHeadOnly?: boolean | undefined
-  /** Rejects instead of reporting a miss if a marker is unreachable. */
+  /** Rejects instead of reporting a miss if the metadata needed to validate the record is unreachable. */
   readonly mustKnow?: boolean | undefined
   /** Reads only from this server. */
   readonly from?: Replica | undefined
@@ -147,12 +150,12 @@ class QuorumRead implements Fetch {
   #errors: Map<string, CacheError> | undefined
   #rounds = 0
   #headBytes = HEAD_BYTES
-  /** Whether every replica must be queried, because one has lost a marker or may have missed changes. */
+  /** Whether every replica must be queried, because one has lost invalidation metadata or may have missed writes. */
   #needsAll = false
   /** Whether this read has already waited for a record format check. */
   #hasPaused = false
   #hasAwaitedNotes = false
-  /** `'completing'` means that the read is waiting for notes, a format check, or additional markers. */
+  /** `'completing'` means that the read has responses, but is waiting for the metadata needed to validate them. */
   #state: 'open' | 'completing' | 'over' = 'open'
 
   constructor(
@@ -206,8 +209,8 @@ class QuorumRead implements Fetch {
     const copy = new Copy(server as Replica, fetched, bytes !== null && hasVersion(bytes) ? bytes : undefined)
     this.#copies.push(copy)
     if (this.#hasEnough()) return this.#judge(false)
-    // Keep querying after a response from a fallback or former server, whose record may be older than that of a replica
-    // not yet queried.
+    // Keep querying if the response came from a server that isn't currently one of the key's replicas, because a
+    // replica may have a newer record.
     if (this.#needsAll || !showsRecord(copy) || !this.#owners.includes(copy.server)) this.#askNext()
     this.#checkExhausted()
   }
@@ -253,8 +256,8 @@ class QuorumRead implements Fetch {
   }
 
   /**
-   * Whether to stop waiting for a replica because it failed. One that's only catching up is retried if another replica
-   * returned a gap, which marks a missed write.
+   * Whether to stop waiting for a replica because it failed. A temporary `CATCHING_UP` error doesn't count if another
+   * replica reported that it missed a write to this key, because this replica may have the value.
    */
   #isGivenUp(replica: Replica): boolean {
     const error = this.#errors?.get(replica.id)
@@ -366,8 +369,8 @@ class QuorumRead implements Fetch {
   }
 
   /**
-   * Waits for the notes about missed changes, or queries more replicas if the notes require it. Returns `false` if the
-   * responses can be evaluated now.
+   * Guards against replicas that missed other clients' writes: waits to learn which ones did, and queries more replicas
+   * if necessary. Returns `false` if the responses can be evaluated now.
    */
   #needsMoreForNotes(isFinal: boolean): boolean {
     const { notes } = this.replicas
@@ -381,18 +384,19 @@ class QuorumRead implements Fetch {
     const isMajority = isStrictMajority(quorums)
     if (isMajority && this.#dropWithoutNotes()) return true
     if (isFinal) return false
-    // Unread notes could reveal that the responding server missed changes. A strict quorum has already read the
-    // relevant notes.
+    // A replica that hasn't been polled recently may know that the responding server missed writes, so query all
+    // replicas. Strict quorums were handled above.
     if (!isMajority && this.#owners.some(notes.areMissingFrom)) return this.#askAll()
     if (notes.standing.length === 0) return false
-    // Even a strict quorum needs one server that has missed nothing, because an increment may be on that server alone.
+    // Even a strict quorum needs a response from a server that hasn't missed writes, because an increment can succeed
+    // after reaching only one server.
     const reliable = this.#copies.filter(({ server }) => !notes.names(server))
     return reliable.length < (isMajority ? 1 : quorums.read) && this.#askAll()
   }
 
   /**
-   * Discards responses from servers whose notes haven't been read, because they can't count toward a strict quorum.
-   * Returns `true` if that leaves too few responses.
+   * Discards responses from servers that haven't recently been polled about missed writes, because they can't count
+   * toward a strict quorum. Returns `true` if that leaves too few responses.
    */
   #dropWithoutNotes(): boolean {
     const unread = this.#copies.filter(({ server }) => !this.replicas.notes.hasRead(server))
@@ -459,8 +463,8 @@ class QuorumRead implements Fetch {
   }
 
   /**
-   * Fetches the markers that the first round trip didn't cover, such as those of tags that were only discovered in the
-   * record.
+   * Fetches the invalidation metadata that the first round trip didn't cover, such as for tags that were only
+   * discovered in the record.
    */
   async #complete(record: StoredRecord, markers: RecordMarkers): Promise<void> {
     this.#state = 'completing'
@@ -507,12 +511,18 @@ class QuorumRead implements Fetch {
   }
 }
 
-/** True if the server holds a value or a real tombstone. A gap marks a missed write. */
+/**
+ * Whether the server returned a value or a deletion. A tombstone that only says that the server missed a write (a gap)
+ * doesn't count.
+ */
 function showsRecord({ record }: Copy): boolean {
   return record !== undefined && !(isTombstone(record) && isGap(record))
 }
 
-/** Whether a marker of the record was not read from this server, or may have been read before it was created. */
+/**
+ * Whether validating the record takes another read from this server. Either a metadata key wasn't fetched, or it was
+ * fetched separately from the record, possibly just before a concurrent write created it.
+ */
 function isIncomplete(copy: Copy, record: StoredRecord, { ruling, stamping }: RecordMarkers): boolean {
   if (copy.fetched.failure !== undefined) return false
   if (!hasRead(copy, ruling)) return true
@@ -520,7 +530,10 @@ function isIncomplete(copy: Copy, record: StoredRecord, { ruling, stamping }: Re
   return firstUnvouched(copy.record!, stamping, copy) !== undefined
 }
 
-/** Fetches additional markers from a copy's server. Stops waiting if the server hangs and is marked as down. */
+/**
+ * Fetches additional namespace and tag metadata from the server that returned `copy`. Stops waiting if the server hangs
+ * and is marked as down.
+ */
 function fetchMarkers(copy: Copy<Replica>, keys: readonly string[], deadline: number): Promise<Fetched | CacheError> {
   const { server, fetched } = copy
   const moreKeys = server.layout.markersToComplete(copy, keys)

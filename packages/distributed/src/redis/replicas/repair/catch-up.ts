@@ -1,19 +1,18 @@
 /**
- * The *catch-up* (anti-entropy) brings servers up to date when no running client will deliver what they have missed. It
- * settles abandoned notes; `../../format/note.ts` explains notes and their terms. One client at a time, the *walker*,
- * does the work:
+ * The *catch-up* (anti-entropy repair) brings servers up to date when no running client will deliver the writes that
+ * they missed. Those servers are listed in *notes* (`../../format/note.ts`). One client at a time does the work:
  *
- * 1. It scans the servers that the notes name, and removes the values that the other servers do not confirm.
- * 2. It stores the receipts, which end the readers' distrust of those servers.
- * 3. It scans the other servers, and copies the entries that the named servers lack.
+ * 1. It scans the listed servers, and removes values that the other servers don't confirm.
+ * 2. It marks the notes as resolved, so that reads trust the listed servers again.
+ * 3. It scans the other servers, and copies over the entries that the listed servers lack.
  *
- * For a restart note, copying is all there is to do. So the scan of the other servers is then part of step 1, and comes
- * before the receipt.
+ * A server that has only restarted needs nothing but the copying, which then happens before its note is resolved.
  *
- * Deleting the cache's marker on the named servers would be quicker. But another server would then hold the only copies
- * until the scan has ended, and a short-lived process never ends a scan: two brief outages in a row would empty the
- * cache. Short-lived processes are also why the progress is stored on the first server, where it serves as the walker's
- * *claim* to the work. A client that closes finishes its page of keys, and the next client continues there.
+ * Invalidating everything on the listed servers would be quicker. But another server would then hold the only copies
+ * until the scan ends, which a short-lived process never sees, so two brief outages in a row would empty the cache.
+ *
+ * The progress is stored on the first server, where it also acts as a lock on the scan (the *claim*). A client that
+ * closes finishes its page of keys, and the next client resumes from there.
  */
 import { LONG_AGO } from '@mtaio/core/engine'
 import { CacheConnectionError, type CacheError } from '@mtaio/exceptions'
@@ -45,21 +44,18 @@ import { slicesForHeads, slicesOf } from './slices.js'
 import { pauseAfter, scanPage, scanServer } from './walk.js'
 
 interface Progress {
-  /** The writer ID of the client that's running the scan. */
+  /** The ID of the client that's running the scan. */
   readonly walker: number
-  /**
-   * When the scanning client last renewed its claim on the scan, in ms since the epoch, or 0 if it has closed the
-   * cache.
-   */
+  /** When that client last renewed its lock on the scan, in ms since the epoch, or 0 if it has closed the cache. */
   readonly at: number
-  /** The notes that will be resolved when the scan completes. */
+  /** The reports of missed writes and restarts that will be resolved when the scan completes. */
   readonly notes: readonly Note[]
   /** The IDs of the servers left to scan. `cursor` is the `SCAN` position on the first one. */
   readonly servers: readonly string[]
   readonly cursor: string
   /**
-   * How many times the claim was renewed during this page of keys. This lets `repair()` see that a slow page is making
-   * progress.
+   * How many times the scan's lock was renewed during this page of keys. This lets `repair()` see that a slow page is
+   * making progress.
    */
   readonly renewals?: number
 }
@@ -77,8 +73,8 @@ const CLOSING_TIME = 500
 /** The minimum delay between catch-up attempts, in ms. */
 const RETRY_AFTER = 2000
 /**
- * If a restart note is revised within this many ms, it's treated as the same restart, and the scan starts over. A later
- * revision waits for the current scan to finish.
+ * Reports of a server's restart within this many ms of each other are treated as one restart, and make the resync start
+ * over. A later report waits for the current scan to finish.
  */
 const SAME_RESTART = 5000
 /** How long an unfinished scan's progress is kept if no client resumes it, in ms. */
@@ -93,17 +89,18 @@ export class CatchUp {
   constructor(private readonly replicas: ReplicaSet) {}
 
   /**
-   * Starts a background catch-up if a server has restarted, or has missed changes that their writer will no longer
-   * deliver.
+   * Starts a background repair scan if a server has restarted, or has missed writes from a client that has since
+   * exited.
    */
   runIfNeeded(): void {
     const { notes, deps, all } = this.replicas
     const abandoned = [...notes.standing, ...notes.restarts].filter(({ isAbandoned }) => isAbandoned)
     if (abandoned.length === 0 || this.#running !== undefined || this.#isClosing) return
     if (deps.clock.now() < this.#endedAt + RETRY_AFTER) return
-    // Wait until all servers have been polled, because one may show that the note was renewed or resolved.
+    // Wait until all servers have been polled. One may show that the client with the missed writes is still running, or
+    // has delivered them.
     if (notes.isPolling || !all.every((server) => !server.isUp || notes.hasRead(server))) return
-    // Failures are safe to ignore: the notes stay unresolved, so reads remain correct, and a later poll retries.
+    // Failures are safe to ignore: reads keep distrusting the affected servers, and a later poll retries the repair.
     this.#running = this.#run(abandoned)
       .catch(() => undefined)
       .then(() => {
@@ -112,7 +109,10 @@ export class CatchUp {
       })
   }
 
-  /** Prevents further catch-ups. If one is running, returns a promise that gives it `CLOSING_TIME` to end its page. */
+  /**
+   * Prevents further repair scans. If one is running, waits up to `CLOSING_TIME` for it to finish its current page of
+   * keys.
+   */
   close(): Promise<void> | undefined {
     const { timers, deps } = this.replicas
     this.#isClosing = true
@@ -121,10 +121,10 @@ export class CatchUp {
 
   async #run(abandoned: readonly Note[]): Promise<void> {
     const { replicas } = this
-    // Also copy the notes to the servers that missed changes, so that readers still find them if the other servers
-    // fail.
+    // Copy the notes about missed writes to every reachable server, so that clients still find them if the servers that
+    // hold them now fail.
     await this.#storeEverywhere(abandoned)
-    // A removed server may never come back, so it only blocks the notes that are about it.
+    // A server that was removed from the list may never come back, so don't let it hold up unrelated repairs.
     const ready = abandoned.filter((note) => this.#namedBy([note]).every(({ isUp }) => isUp))
     if (ready.length === 0 || !replicas.all.every(({ isUp }) => isUp)) return
     let progress = await this.#claim((stored) => stored ?? this.#initialProgress(ready))
@@ -145,8 +145,8 @@ export class CatchUp {
     // The main scan above has already copied entries to the restarted servers.
     const unfilled = named.filter((server) => !restarted.includes(server))
     for (const server of replicas.all.filter((each) => !named.includes(each))) {
-      // Always rescan a fallback server, because its entries can only move to their replicas after the notes are
-      // resolved.
+      // Always rescan a fallback server. It can only hand its entries back to their replicas now that those are marked
+      // as repaired.
       const owners = replicas.notes.hasStoodIn(server) ? named : unfilled
       if (owners.length > 0) await this.#refillFrom(server, owners)
     }
@@ -160,17 +160,16 @@ export class CatchUp {
   }
 
   /**
-   * Returns the progress of a new scan if a restart note has just been revised, and otherwise `progress`. Each client
-   * that notices a restart revises the note, and may invalidate what was copied so far. A scan settles only the
-   * revision that it began with, so finishing this scan would mean a second full one.
+   * Starts the scan over if another client has just reported the same server restart, and otherwise returns `progress`.
+   * That client may have invalidated everything copied so far, so a second full scan would be needed anyway.
    */
   #beginAgainIfRevised(progress: Progress): Omit<Progress, 'walker' | 'at'> {
     const revisionOf = (note: Note): Note | undefined =>
       this.replicas.notes.restarts.find(
         ({ writer, at }) => writer === note.writer && at > note.at && at < note.at + SAME_RESTART,
       )
-    // Finish the scan if any server missed writes: until then, reads distrust that server. A server that keeps
-    // restarting must not delay that.
+    // Don't start over if the scan also repairs missed writes. Reads distrust the affected server until the scan ends,
+    // and a server that keeps restarting must not delay that.
     if (!progress.notes.every(isRestartNote) || !progress.notes.some(revisionOf) || this.#isClosing) return progress
     return this.#initialProgress(progress.notes.map((note) => revisionOf(note) ?? note))
   }
@@ -180,11 +179,11 @@ export class CatchUp {
   }
 
   /**
-   * Acquires or renews the claim on the scan by storing the progress under this client's ID. Returns `undefined` if
-   * another client holds the claim.
+   * Acquires or renews the lock on the repair scan by storing the progress under this client's ID. Returns `undefined`
+   * if another client holds the lock.
    *
    * @param next - Returns the progress to store. It receives the stored progress if that scan can be resumed.
-   * @param isLeaving - Releases the claim so that another client can resume immediately.
+   * @param isLeaving - Releases the lock so that another client can resume immediately.
    */
   async #claim(
     next: (stored: Progress | undefined) => Omit<Progress, 'walker' | 'at'>,
@@ -200,8 +199,8 @@ export class CatchUp {
         stored.walker !== time.writer &&
         !this.#isOver(stored) &&
         at - stored.at < ABANDONED_AFTER
-      // A SCAN cursor is meaningless after its server has restarted. Continuing is safe only if entries have copies,
-      // because only then does the restart check invalidate all entries of that server.
+      // If the server has restarted, resuming from the stored `SCAN` cursor could skip stale keys. That's only harmless
+      // with replication, where a restart invalidates all of the server's entries anyway.
       const canContinue = stored !== undefined && stored.servers.length > 0 && all[0]!.hasCopies
       claimed = isTaken
         ? undefined
@@ -213,8 +212,8 @@ export class CatchUp {
   }
 
   /**
-   * Whether a scan has finished and its notes are known to be resolved, so that the next scan needn't wait for the
-   * claim to expire.
+   * Whether a scan has finished and marked its servers as repaired, so that the next scan needn't wait for its lock to
+   * expire.
    */
   #isOver({ servers, notes }: Progress): boolean {
     const { unsettled } = this.replicas.notes
@@ -248,8 +247,9 @@ export class CatchUp {
   }
 
   /**
-   * Returns a function that renews the claim within a page, and throws if another client has taken it. A page of large
-   * values can outlast the claim, so without renewals clients would take that page from each other forever.
+   * Returns a function that renews the scan's lock partway through a page of keys, and throws if another client has
+   * taken it. A page of large values can outlast the lock, so without renewals, clients would keep taking over the same
+   * page.
    */
   #renewalOf(progress: Progress): () => Promise<void> {
     const { time, all } = this.replicas
@@ -266,13 +266,14 @@ export class CatchUp {
 
   /**
    * Scans `server` and copies to the `named` servers the entries that were written while they were unavailable. This is
-   * a best-effort step that runs after the notes are resolved. Restarted servers are resynced earlier, by `#walkPage`.
+   * best effort, because their stale values have already been removed. Restarted servers are resynced earlier, by
+   * `#walkPage`.
    */
   async #refillFrom(server: Replica, named: readonly Replica[]): Promise<void> {
     const { replicas } = this
     if (replicas.notes.hasStoodIn(server)) {
-      // Give other clients time to see that the notes are resolved. Until then, they would distrust and remove entries
-      // that are moved to their replicas.
+      // Give other clients time to learn that the replicas are repaired. Until then, they would distrust and remove any
+      // entries moved there.
       await new Promise<void>((resolve) => void replicas.deps.clock.setTimer(resolve, MAX_AGE))
     } else if (!server.hasCopies) return
     for await (const keys of scanServer(replicas, server, this.#pattern, this.#call)) {
@@ -282,8 +283,8 @@ export class CatchUp {
   }
 
   /**
-   * Examines and repairs the keys of one page. The heads of the records (all but the value) are compared first, so that
-   * only the values that must be copied or moved are read, in slices of a bounded size.
+   * Examines and repairs one page of keys. Record headers are compared first, so that values are only read if they must
+   * be copied or moved, in batches of bounded size.
    */
   async #examineAll(
     server: Replica,
@@ -303,11 +304,11 @@ export class CatchUp {
   }
 
   /**
-   * Compares the copies of a key that was found on `server`, and removes the outdated ones. Returns the work that is
-   * left if the value has to be read.
+   * Compares the copies of a key that was found on `server`, and removes the outdated ones. If the value must be copied
+   * or moved, returns a task for the caller to run.
    *
-   * @param among - the key is skipped unless one of these servers owns it
-   * @throws CacheError if an owner does not answer or a removal fails, so that an outdated value may remain
+   * @param among - The key is skipped unless one of these servers is among its replicas.
+   * @throws CacheError if a replica doesn't respond or a removal fails, because an outdated value may then remain.
    */
   async #examine(server: Replica, key: string, among: readonly Replica[]): Promise<Transfer | undefined> {
     const { replicas } = this
@@ -320,8 +321,8 @@ export class CatchUp {
     if (!owners.some((owner) => among.includes(owner))) return undefined
     if (!owners.includes(server)) {
       if (replicas.notes.hasStoodIn(server)) return { key, run: () => leaveStandIn(replicas, server, space, name) }
-      // `server` is a former owner. Its copy must go now, because reads and `repair` would trust that copy once the
-      // notes are settled.
+      // `server` is no longer a replica for this key. If it has missed writes, remove its copy now, because reads and
+      // `repair()` will trust the server again after this scan.
       if (replicas.notes.names(server)) return { key, run: () => leaveFormerOwner(replicas, server, space, name) }
       return undefined
     }
@@ -338,7 +339,8 @@ export class CatchUp {
     }
     const { entry } = found
     if (entry === undefined) return undefined
-    // A server that has restarted from a snapshot holds records that its markers no longer show to be valid.
+    // Matching versions aren't enough. Records restored from a snapshot have outdated generation IDs (stamps), and stay
+    // unreadable until they're rewritten.
     const stamping = replicas.formats.current.stampingKeys(space, key, entry)
     if (found.copies.every((copy) => holds(copy, entry) && !firstUnvouched(copy.record!, stamping, copy)))
       return undefined
@@ -360,7 +362,8 @@ export class CatchUp {
     if (found.isDoubted) return replicas.notes.names(copy.server)
     if (compareVersions(copy.record, found.version, VERSION_AT) < 0) return true
     if (found.state !== 'stale' || found.by === undefined) return found.state === 'invalidated'
-    // A stale value may stay on a server only if that server has the invalidation that made it stale.
+    // The value was expired by tag. Remove it from any server that missed that invalidation, where it would still look
+    // fresh.
     const ruling = replicas.formats.current.rulingKeys(space, key, found.record!)
     return invalidationOf(found.version, ruling, [copy]) === undefined
   }

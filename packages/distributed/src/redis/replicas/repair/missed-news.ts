@@ -20,8 +20,8 @@ import { leaveStandIn } from './repair.js'
 type News = 'deletion' | 'gap' | 'removal'
 
 /**
- * Chooses what to queue for a replica that didn't store a value. A full server gets a plain removal, because a gap
- * tombstone for every rejected value would use even more memory.
+ * Chooses how to discard the old record on a replica that didn't store a new value. It's normally replaced with a
+ * tombstone (`'gap'`), but on a full server it's simply deleted, because tombstones would use even more memory.
  */
 export function newsAfter(error: CacheError | undefined): News {
   return error !== undefined && lacksRoom(error) ? 'removal' : 'gap'

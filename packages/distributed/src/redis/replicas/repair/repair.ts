@@ -101,8 +101,8 @@ function unfinished(cause: CacheError): CacheError {
 }
 
 /**
- * Waits until the server has applied the removals that comparisons have sent in the background. The server answers the
- * ping only after those writes.
+ * Waits until the server has applied the removals that read repair sent in the background. Commands run in order, so
+ * the `PING` reply arrives after them.
  */
 function afterWrites(replicas: ReplicaSet, replica: Replica): Promise<unknown> {
   replica.flushWrites()
@@ -110,8 +110,8 @@ function afterWrites(replicas: ReplicaSet, replica: Replica): Promise<unknown> {
 }
 
 /**
- * Returns the key-to-server mappings that this client or others used recently. A mapping counts as recent while the
- * tombstones of all deletions since its last use still exist.
+ * Returns the key-to-server mappings that this client or others used recently. Older mappings aren't safe to recover
+ * entries from, because an entry may have been deleted since, and its tombstone may have expired.
  */
 async function formerPlacements({ all, routing, deps }: ReplicaSet): Promise<readonly FormerPlacement[]> {
   if (all.length === 1) return routing.former
@@ -131,9 +131,9 @@ type Departure = boolean | CacheError
  * Removes a copy from a server that no longer owns its key, first moving it to the current replicas if it can be
  * trusted.
  *
- * A former owner doesn't receive updates to the key, so the copy is only moved if it's younger than `EVIDENCE_LASTS`,
- * or if all of the key's replicas were just replaced. It's never moved if a note shows that the server may have missed
- * a later change.
+ * That server no longer receives updates to the key, so the copy is only moved if it's younger than `EVIDENCE_LASTS`,
+ * or if all of the key's replicas were just replaced. It's never moved if another client has reported that the server
+ * may have missed a later write.
  */
 export async function leaveFormerOwner(
   replicas: ReplicaSet,
@@ -192,7 +192,7 @@ async function moveHome(
     const errors = await Promise.all(
       replicas.routing.routeOf(name).owners.map((owner) => (owner.isUp ? owner.store(make) : owner.failure)),
     )
-    // If an owner has not received the record, this may be the only copy.
+    // Keep the source record unless every replica has received it, because it may be the only copy.
     const error = errors.find(Boolean)
     if (error !== undefined) return error
   }

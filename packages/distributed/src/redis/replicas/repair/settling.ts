@@ -10,20 +10,19 @@ import { MAX_AGE } from '../notes/known-notes.js'
 import type { ReplicaSet } from '../replica-set.js'
 import { ask } from './walk.js'
 
-/** How often to check whether the notes are resolved, in ms. */
+/** How often to check whether all servers have caught up, in ms. */
 const CHECK_EVERY = 200
 /**
- * How long to keep waiting while no catch-up scan makes progress, in ms. That's long enough for a crashed writer's note
- * to count as abandoned, and for another client to take over a crashed client's scan.
+ * How long to keep waiting while no repair scan makes progress, in ms. That's long enough to detect that a client has
+ * crashed, and for another client to take over its work.
  */
 const MAX_STANDSTILL = 10_000
 
 /**
- * Waits until the notes about missed changes and restarts are resolved. Polling them starts a catch-up in this client,
- * unless another client is running one.
+ * Waits until all servers have recovered from missed writes and restarts. Polling their state starts any repair scan
+ * that's needed, unless another client is running one.
  *
- * @returns An error if a server is unreachable, or if a note is still unresolved after `MAX_STANDSTILL` without
- *   progress.
+ * @returns An error if a server is unreachable, or is still behind after `MAX_STANDSTILL` without progress.
  * @throws The signal's abort reason.
  */
 export async function settleNotes(
@@ -51,11 +50,11 @@ export async function settleNotes(
 }
 
 /**
- * Waits until the other clients can be expected to have read the latest receipt. Until then they distrust the repaired
- * server, and would miss its entries if the next server stopped.
+ * Gives other clients time to learn that a server has been repaired. Until then, they distrust its entries, so stopping
+ * another server would cause misses.
  *
- * After `MAX_AGE` their calls wait for a poll. But they wait only briefly while the note that they know is younger than
- * `NOTE_LEASE`, so both times have to pass.
+ * Their operations wait for a new poll once the last one is `MAX_AGE` old. But they cut that wait short for a server
+ * that was reported as failing within `NOTE_LEASE`, so both periods must pass.
  */
 export async function awaitOtherClients({ notes, time, timers }: ReplicaSet): Promise<void> {
   const wait = Math.max(MAX_AGE, NOTE_LEASE)
@@ -64,8 +63,8 @@ export async function awaitOtherClients({ notes, time, timers }: ReplicaSet): Pr
 }
 
 /**
- * Pings a server and runs its restart check; returns the error if either fails. A server that has just started may
- * still count as down, and has to be checked before it gets copies.
+ * Pings a server and checks whether it has restarted. Returns the error if either step fails. A server that has just
+ * started may still be marked as down, and must be checked before entries are copied to it.
  */
 async function reach(replicas: ReplicaSet, server: Replica): Promise<CacheError | undefined> {
   const call = { ...replicas.call(), maxWaitWhileDown: Number.POSITIVE_INFINITY }
@@ -75,7 +74,7 @@ async function reach(replicas: ReplicaSet, server: Replica): Promise<CacheError 
   )
 }
 
-/** Returns an error that says why the notes do not count as settled yet, or `undefined` if they do. */
+/** Returns an error that explains why a server may still be behind, or `undefined` if all have caught up. */
 function whyUnsettled({ notes, ownNote, sources }: ReplicaSet, began: number): CacheError | undefined {
   // A high-latency server always lags behind an active writer, so only wait for changes that were missed before this
   // wait began.
@@ -94,8 +93,8 @@ function whyUnsettled({ notes, ownNote, sources }: ReplicaSet, began: number): C
 }
 
 /**
- * Returns a string that changes as a catch-up scan progresses. It omits the claim's timestamp, which changes even when
- * the same page keeps failing.
+ * Returns a string that changes as the repair scan progresses. It omits the stored timestamp, which changes even when
+ * the same page of keys keeps failing.
  */
 async function progressOf({ all, deps }: ReplicaSet): Promise<string | undefined> {
   const { reply } = await all[0]!.bookkeeping.get(catchUpKeyOf(deps.root))

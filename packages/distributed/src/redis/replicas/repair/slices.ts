@@ -43,8 +43,8 @@ export async function slicesOf<Item>(
 }
 
 /**
- * Splits keys for a scan that reads only the heads of records (all but the values). That takes a single slice, unless
- * the key space has an older record format, whose heads cannot be read without their values.
+ * Splits keys into batches for reading record headers. Headers are small, so one batch is enough, unless the cache uses
+ * a legacy record format that can only be read together with the value.
  */
 export async function slicesForHeads(
   replicas: ReplicaSet,

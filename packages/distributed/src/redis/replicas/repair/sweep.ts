@@ -2,10 +2,10 @@
  * Reclaims the memory of invalidated records in the background. Correctness doesn't depend on it: reads already ignore
  * these records, and most of them expire automatically.
  *
- * A *sweep* scans a namespace on each server and removes invalid records. It also sets a TTL on non-expiring markers
- * that no non-expiring record needs anymore. It flags those markers before the scan, and any write clears the flag, so
- * markers that new records need are left alone. After a `clear`, it does the same for markers with a long TTL, which
- * would otherwise outlive their records by up to that TTL.
+ * A *sweep* scans a namespace on each server and removes invalid records. It also cleans up the metadata keys
+ * (*markers*) of namespaces and tags, which must live as long as their records. A marker without a TTL gets one if all
+ * of its remaining records expire. After a `clear`, long marker TTLs are shortened too. The markers are flagged before
+ * the scan, and any write clears the flag, so those that new records need are left alone.
  *
  * Detecting that a namespace has lost its last non-expiring entry would take a scan. That isn't worthwhile for the
  * namespace's marker alone, so the marker may remain until the next `clear`.
@@ -30,14 +30,15 @@ import { pauseAfter, readAll, scanPage, scanServer } from './walk.js'
 /** The maximum number of namespaces queued for a sweep. Beyond that, the whole cache is swept instead. */
 const MAX_WAITING = 1000
 /**
- * The maximum number of markers that one sweep tracks, to bound memory use. The rest are left for a follow-up sweep.
+ * The maximum number of namespace and tag metadata keys that one sweep tracks, to bound memory use. The rest are left
+ * for a follow-up sweep.
  */
 const MAX_MARKERS = 200_000
 /** The pause between sweeps: `times` multiplied by the previous sweep's duration, with a minimum of `least` ms. */
 const REST = { times: 4, least: 1000 }
 /**
- * Replaces `REST.times` for sweeps that can only free tag markers, which are small. After scanning 10,000 entries, the
- * next such sweep waits about 20 minutes.
+ * The pause after a sweep for unused tag metadata, as a multiple of the sweep's duration. It's long because such sweeps
+ * free little memory: about 20 minutes after scanning 10,000 entries.
  */
 const RELEASE_REST_TIMES = 500
 
@@ -49,8 +50,8 @@ const RELEASE_REST_TIMES = 500
 const SAMPLE = { count: 2500, minShare: 0.01 }
 
 /**
- * After a `clear`, markers with less than this many ms to live are left to expire, because sweeping them would gain
- * little.
+ * After a `clear`, metadata keys with less than this many ms to live are left to expire, because shortening their TTL
+ * would gain little.
  */
 const SHORT_TTL = 3 * INVALIDATION_TTL
 
@@ -59,7 +60,8 @@ export class Sweeper {
   lastCount = 0
   readonly #waiting = new Map<string, KeySpace>()
   /**
-   * Namespaces where a tagged, non-expiring entry was deleted or replaced, which may have left its tag markers unused.
+   * Namespaces where a tagged, non-expiring entry was deleted or replaced, which may have left its tags' metadata keys
+   * unused.
    */
   readonly #released = new Map<string, KeySpace>()
   /** The earliest time to sweep the namespaces in `#released`, in ms on the monotonic clock. */
@@ -94,8 +96,8 @@ export class Sweeper {
   }
 
   /**
-   * Schedules a sweep if a tagged entry without a TTL is about to be deleted, or replaced by one that expires. Its tag
-   * markers might otherwise never expire.
+   * Schedules a sweep if a tagged entry without a TTL is about to be deleted, or replaced by one that expires. Its
+   * tags' metadata keys have no TTL either, and might otherwise stay forever.
    */
   noteReplaced(space: KeySpace, old: StoredEntry | undefined, next?: Lifetime): void {
     if (old?.expiresAt !== Number.POSITIVE_INFINITY || next?.expiresAt === Number.POSITIVE_INFINITY) return
@@ -186,7 +188,10 @@ export class Sweeper {
     else if (unneeded.length > 0) this.request(space)
   }
 
-  /** Flags the markers that expire at or after `time` with the sweep's ID, and returns them. */
+  /**
+   * Flags and returns the metadata keys that expire at or after `time`. Any write clears the flag, which tells the
+   * sweep that the key is still in use.
+   */
   async #markLasting(replica: Replica, space: KeySpace, id: number, time: number): Promise<Map<string, number>> {
     const { replicas } = this
     const marked = new Map<string, number>()
@@ -206,7 +211,10 @@ export class Sweeper {
     return marked
   }
 
-  /** Removes a record if it's invalid. Otherwise, updates `neededUntil` with how long the record needs its markers. */
+  /**
+   * Removes a record if it's invalid. Otherwise, updates `neededUntil` so that its namespace and tag metadata is kept
+   * as long as the record.
+   */
   async #sweepRecord(replica: Replica, key: string, neededUntil: Map<string, number>): Promise<void> {
     const { replicas } = this
     const read = await this.#read(replica, key)

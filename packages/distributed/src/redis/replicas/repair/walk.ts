@@ -64,11 +64,11 @@ export async function* scan(
 }
 
 /**
- * Yields the matching keys of one server, page by page. The heads of a page's records (all but the values) may be read
- * together. To read the values, split the page with `slicesOf`.
+ * Yields one server's matching keys, page by page. A page is small enough to read all its record headers at once. To
+ * read the values, split it with `slicesOf`.
  *
- * @param count - how many keys the server looks at for each page. By default that number grows while few keys match, so
- *   the keys of other applications cost few commands
+ * @param count - The `COUNT` for each `SCAN`. By default, it grows while few keys match, so that skipping other
+ *   applications' keys takes few commands.
  */
 export async function* scanServer(
   replicas: ReplicaSet,

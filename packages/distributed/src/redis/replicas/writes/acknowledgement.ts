@@ -1,7 +1,6 @@
 /**
- * Finishes a change that enough servers have stored, before its caller gets the result. The process may exit right
- * after that, and lose its queue of missed writes (hinted handoff). So other clients must be able to tell which servers
- * still hold an old value, or that value must be gone.
+ * The final work between a write reaching its quorum and its caller getting the result. The process may exit right
+ * afterward and lose its retry queue, so any stale copies must first be removed or reported to the other clients.
  */
 import { timeOf, type Version } from '../../format/version.js'
 import type { Call } from '../../server/call.js'
@@ -30,10 +29,10 @@ export interface StoredChange {
 }
 
 /**
- * Publishes a note if a replica missed the change, and removes the key from fallback servers that were used in an
+ * Tells other clients if a replica missed the write, and removes the key from fallback servers that were used in an
  * earlier outage (sloppy quorum). Returns a promise if the caller must wait for either.
  *
- * @throws CacheQuorumError if the note couldn't be stored.
+ * @throws CacheQuorumError if the missed write couldn't be recorded on the servers.
  */
 export function acknowledgement(replicas: ReplicaSet, change: StoredChange, call: Call): Promise<unknown> | undefined {
   const noting = change.lacking.length === 0 ? undefined : leaveNoteIfNeeded(replicas, change, call)

@@ -60,8 +60,8 @@ export async function decide(replicas: ReplicaSet, request: DecisionRequest, cal
       const outcome = await ask(replica, own, call, () => {
         appliedOn = replica
       })
-      // After a stall, a late response may confirm that an earlier attempt succeeded. Any conflict that this attempt
-      // found then came after the write.
+      // A late response may have confirmed that an earlier attempt succeeded. In that case, ignore any conflict that
+      // this retry found, because it arose after the write.
       if (appliedOn === replica) return undefined
       isUncertain ||= outcome.mayHaveRun === true
       return outcome.error ?? outcome.conflicts
@@ -136,8 +136,8 @@ export async function runExclusively<R>(
         conflicts = found
         if (conflicts !== undefined) break
         locked.push(replica)
-        // If a majority means all replicas, clients that see them all up skip the lock and use the first replica, so
-        // this client must use it too.
+        // With two replicas, clients that see both as up skip the lock and commit on the first. This client must commit
+        // there too, so that conflicts are detected.
         if (locked.length === majority) return await run(majority === copies ? owners.slice(0, 1) : locked)
       }
     } finally {
@@ -161,8 +161,8 @@ export async function runExclusively<R>(
 }
 
 /**
- * Waits for a server that's marked as down to respond, up to the usual limit for an operation. Sending the commit now
- * could end in an unknown outcome, which causes its keys to be deleted.
+ * Waits for a server that's marked as down to respond, up to the usual limit for an operation. A commit sent now could
+ * go unanswered, and the client would then have to delete the transaction's keys to be safe.
  */
 async function awaitAnswer(replicas: ReplicaSet, owners: readonly Replica[], call: Call): Promise<void> {
   const ping = async (replica: Replica): Promise<CacheError | undefined> =>
@@ -198,7 +198,8 @@ async function ask(
   const { clock, formats } = replica.deps
   // `once` below disables transport-level retries, which would report only the last attempt's outcome.
   const now = clock.now()
-  // With `Flag.ONCE`, a retry couldn't detect that this attempt succeeded, so this attempt gets all the remaining time.
+  // With `Flag.ONCE`, a retry would treat this attempt's own record as a conflict, so this attempt gets all the
+  // remaining time.
   const isOnce = writes.some(({ flags = 0 }) => (flags & Flag.ONCE) !== 0)
   const time = Math.max(MIN_ATTEMPT_TIME, (deadline - now) / 4)
   const options = { deadline: isOnce ? deadline : Math.min(deadline, now + time), once: true }

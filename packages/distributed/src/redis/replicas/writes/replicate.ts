@@ -83,12 +83,13 @@ export interface WriteRequest {
   make(version: Version): Write
 
   /**
-   * For a `'fill'`, whether the preceding read found no value. If so, other records derived from the same version are
-   * loaded values too.
+   * When storing a loaded value, whether the read before the load found no value. If so, a conflicting record derived
+   * from the same version comes from a concurrent load.
    */
   readonly isNew?: boolean | undefined
   /**
-   * For a `'fill'`, how a retry derives its version from that of the earlier invalidation that blocked it.
+   * If a loaded value is rejected as older than an invalidation, it's retried with a version just above the
+   * invalidation's. This determines how far above (see `successorOf`).
    *
    * @defaultValue `'fill'`
    */
@@ -125,7 +126,10 @@ export interface WriteResult {
  * immediately replaced it.
  */
 const MAX_VERSIONS = 5
-/** A call with at most 600 ms left may reach its deadline before a silent server counts as slow. See `#limitWait`. */
+/**
+ * A call with at most this many ms left could time out before an unresponsive server is detected as slow, so
+ * `#limitWait` stops waiting for replicas early.
+ */
 const SHORT_CALL = 600
 const NO_SERVERS: readonly Replica[] = []
 const NO_VERSIONS: readonly Version[] = []
@@ -155,7 +159,9 @@ class QuorumWrite implements WriteHandler {
   #pending: Replica[] = []
   readonly #stored: Replica[] = []
   #errors = NO_ERRORS
-  /** How often this attempt was repeated after transient failures. `#attempt` counts the versions instead. */
+  /**
+   * The number of retries with this version after transient failures. `#attempt` counts the different versions tried.
+   */
   #rounds = 0
   #attempt = 1
   /**
@@ -168,7 +174,10 @@ class QuorumWrite implements WriteHandler {
   #isImmortal = false
   /** Whether a replica that has failed may have stored the record, or may still get it. */
   #mayHaveRun = false
-  /** See the file header. `'replaced'` means that a replica rejected this attempt. */
+  /**
+   * `'settled'` means that this attempt has enough replicas or has given up. `'replaced'` means that a replica rejected
+   * it.
+   */
   #state: 'open' | 'settled' | 'replaced' = 'open'
   /** Whether another attempt will retry this loaded value with a higher version. */
   #hasSuccessor = false
@@ -195,8 +204,8 @@ class QuorumWrite implements WriteHandler {
     // The server that already accepted the record only counts if it's one of the key's replicas. A fallback server is
     // left out so that it can receive the record again with a shorter TTL.
     if (request.decider !== undefined && this.#owners.includes(request.decider)) this.#stored.push(request.decider)
-    // An invalidation must share a server with every read quorum, so that reads see it, and with every write quorum, so
-    // that it learns the versions that it has to exceed.
+    // The servers that store an invalidation must overlap every read quorum, so that reads see it. They must also
+    // overlap every write quorum, so that one of them reports any record that's newer than the invalidation.
     this.#needed = route === undefined ? all.length - Math.min(read, write) + 1 : write
   }
 
@@ -236,8 +245,8 @@ class QuorumWrite implements WriteHandler {
   }
 
   /**
-   * Marks a replica as no longer pending. Code that awaits a straggler's answer resumes in a later microtask, and so
-   * after a failed write has been queued for the straggler.
+   * Marks a replica as no longer pending, and wakes any code that's waiting for its response. That code resumes in a
+   * later microtask, so the caller still has time to queue a failed write for retry.
    */
   #answered(replica: Replica): void {
     this.#pending.splice(this.#pending.indexOf(replica), 1)
@@ -262,8 +271,8 @@ class QuorumWrite implements WriteHandler {
   }
 
   /**
-   * Handles a replica that had no record to patch. If the caller already has its result, compares the replicas in the
-   * background.
+   * Handles a header-only write, such as a TTL change, that found no record on a replica. If the caller already has its
+   * result, starts a read repair in the background.
    */
   #onMissingRecord(): void {
     this.#isPartial = true
@@ -275,17 +284,18 @@ class QuorumWrite implements WriteHandler {
     if (outcome.kind === 'format-changed') return false
     if (kind === 'copy') return true
     if (outcome.kind === 'newer') {
-      // The first replica accepted this record and then a change derived from it. That change overtook this write on
-      // the way to this replica, so it isn't a conflict.
+      // The newer record was based on this write after the first replica accepted it, and just reached this replica
+      // sooner. That isn't a conflict.
       if (isOrdered && this.#stored.length > 0 && isDerivedFrom(outcome.version, this.version)) return true
       // If another client loaded the same key concurrently, its newer value wins, and this write counts as stored.
       if (kind === 'fill') return isNew === true && areSiblings(outcome.version, this.version)
-      // This attempt exceeds the version that the server first reported, so the newer record was written during this
-      // call.
+      // The invalidation was already retried with a version above the one that this server first reported. A record
+      // that's newer still was written during this call, so it needn't be invalidated.
       return kind === 'invalidation' && this.#passed?.includes(replica) === true
     }
-    // `'older'` means that this record is older than an invalidation. If that invalidation is a concurrent call of this
-    // client, no retry is needed: the server has still replaced the key's previous record (`REPLACES_ANYWAY`).
+    // `'older'` means that this record is older than an invalidation. If this client issued that invalidation, it did
+    // so after the `set`, so no retry is needed. The server has still replaced the key's previous record
+    // (`REPLACES_ANYWAY`).
     return kind === 'set' && outcome.kind === 'older' && outcome.writer === this.replicas.time.writer
   }
 
@@ -301,10 +311,10 @@ class QuorumWrite implements WriteHandler {
       return isLast ? this.#end('stored') : this.#again(replicas.time.nextVersion(), passed)
     }
     if (outcome.kind === 'format-changed' && request.kind === 'copy') return this.#end('stored')
-    // If a fill is only `'older'` than an invalidation, that invalidation happened before the fill's read. The loaded
-    // value is then valid, and is sent again with a higher version.
+    // For a loaded value, `'older'` means that the invalidation happened before the load began, because a later one
+    // gives a different outcome. The value is therefore valid, and is resent with a higher version.
     this.#hasSuccessor = request.kind === 'fill' && outcome.kind === 'older' && !isLast
-    // Any target may have stored the value in an earlier round.
+    // After a retry, any target may have stored the value, so all of them need the rollback.
     const asked = request.isOrdered && this.#rounds === 0 ? this.#targets.slice(0, this.#next) : this.#targets
     for (const each of asked) if (each !== replica && !this.#pending.includes(each)) this.#takeBack(each)
     if (outcome.kind !== 'older' || !this.#hasSuccessor)
@@ -357,10 +367,11 @@ class QuorumWrite implements WriteHandler {
     const { key } = this.write
     // Expecting `NO_VERSION` removes only this attempt's record and leaves any other in place.
     void replica.storeOrQueue(() => removalOf(replicas, key, version, NO_VERSION))
-    // Skip the tombstone if another attempt follows, because its higher version would block that attempt too.
+    // Skip the tombstone below if the value will be retried, because the retry would see the tombstone as a conflict.
     if (this.#hasSuccessor) return
-    // Writes a tombstone, because the loaded value may have replaced one, and older values may still be on their way.
-    // The tombstone gets a higher version, so that running read repairs do not bring the loaded value back.
+    // The rolled-back value may have replaced a tombstone, so write a new one to block older writes that are still in
+    // flight. Its version is above the one that was read, so that in-flight read repairs can't restore the rolled-back
+    // value.
     const expected = request.isNew ? this.write.expected! : NO_VERSION
     void replica.store(() => deletionOf(replicas, key, successorOf(expected, 0), expected))
   }
@@ -416,8 +427,8 @@ class QuorumWrite implements WriteHandler {
     const isEnough = this.#stored.length > 0 && !call.quorums.isStrict
     if (isEnough && !this.#hasWaitLimit) this.#limitWait()
     if (this.#pending.length > 0) {
-      // A sloppy quorum does not wait for servers that are down. If there are more servers than copies, it does not
-      // wait for slow ones either, because a hanging server is likelier then.
+      // A sloppy quorum doesn't wait for servers that are down. If the cache has more servers than replicas per key, it
+      // doesn't wait for slow ones either, because with more servers it's more likely that one hangs.
       const isAwaited = (each: Replica): boolean => each.isUp && !(this.#route && this.#slow.includes(each))
       if (isEnough && !this.#pending.some(isAwaited)) this.#settle()
       return
@@ -443,8 +454,8 @@ class QuorumWrite implements WriteHandler {
   }
 
   /**
-   * Queues a failed write for the owners that lack it, and leaves a note if it needs one. Some replicas have the
-   * record, and all clients should read the same value, even after this client has exited.
+   * Handles a write that reached some replicas but not its quorum. Queues it for the rest and, if necessary, tells
+   * other clients that those are behind, so that all clients read the same value even after this one exits.
    */
   #giveUp(): void {
     const lacking = this.#owners.filter((owner) => !this.#stored.includes(owner))
@@ -455,8 +466,8 @@ class QuorumWrite implements WriteHandler {
   }
 
   /**
-   * Whether an owner that misses this write needs a note. It needs none for a value that was loaded for an absent key,
-   * because the owner then holds no outdated value. Ordered writes always need one.
+   * Whether other clients must be told if a replica misses this write. That's unnecessary for a value that was loaded
+   * for an absent key, because the replica has no stale value to serve. Writes with `isOrdered` are always reported.
    */
   get #needsNote(): boolean {
     const { kind, isNew, isOrdered } = this.request
@@ -465,7 +476,7 @@ class QuorumWrite implements WriteHandler {
 
   /**
    * Stops waiting for replicas after half of the remaining time if one seems likely to miss the deadline. The other
-   * half is reserved for storing the note about the missed write.
+   * half is reserved for recording on the other servers that it missed the write.
    */
   #limitWait(): void {
     const { clock, isVisitor } = this.replicas.deps
@@ -478,8 +489,8 @@ class QuorumWrite implements WriteHandler {
   #settle(): void {
     this.#state = 'settled'
     if (this.replicas.all.length === 1 && this.#owners.length === 1) return this.#end('stored')
-    // With a quorum, an owner that is up and has not answered yet is a *straggler*: the write is queued for it only if
-    // it fails. Without a quorum, a read may ask that owner before then, so the write is queued now.
+    // With a quorum, the write is only queued for a slow replica (a *straggler*) if that replica later fails. Without a
+    // quorum, a read could rely on that replica in the meantime, so the write is queued now.
     const hasQuorum = this.#stored.length >= this.#needed && this.#standIns.length === 0
     const lacking = this.#owners.filter((owner) => !this.#stored.includes(owner))
     const stragglers = hasQuorum ? lacking.filter((owner) => owner.isUp && this.#pending.includes(owner)) : NO_SERVERS
