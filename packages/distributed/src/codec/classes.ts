@@ -120,8 +120,8 @@ export class RegisteredClass {
   }
 
   #propertiesOf(instance: object): object {
-    // Hidden properties are allowed with a custom `decode`, which can recreate them, for example by calling the
-    // constructor.
+    // Non-enumerable and symbol-keyed properties aren't stored. That's only acceptable with a custom `decode`, which
+    // can recreate them, for example by calling the constructor.
     const hidden = this.#codec.decode === undefined ? hiddenPropertyOf(instance) : undefined
     if (hidden !== undefined) {
       throw new Refusal(
@@ -148,7 +148,10 @@ export class RegisteredClass {
 
 export class ClassRegistry {
   readonly #byName = new Map<string, RegisteredClass>()
-  /** Several classes may share a prototype, as the clones of decimal.js do. */
+  /**
+   * The registered classes by prototype. Each value is a list because classes can share a prototype, as those created
+   * by `Decimal.clone()` in decimal.js do.
+   */
   readonly #byPrototype = new Map<object, RegisteredClass[]>()
 
   /** @throws CacheConfigError for an invalid option */
@@ -218,7 +221,8 @@ function mayBeCopies(one: ClassOf & { name?: string }, other: ClassOf & { name?:
 function hasHiddenState({ prototype }: ClassOf): boolean {
   for (let at = prototype; at !== null && Object.getPrototypeOf(at) !== null; at = Object.getPrototypeOf(at)) {
     if (!Object.hasOwn(at, 'constructor') || typeof at.constructor !== 'function') continue
-    // Many classes pass `this` to a function without having private state, so only reject a class when we're certain.
+    // `privateStateOf` is a heuristic based on the class's source code. Ignore its uncertain results, which would
+    // reject many classes that have no private state.
     if (privateStateOf(at.constructor) === 'certain') return true
   }
   return false

@@ -27,7 +27,10 @@ export type EncryptionKey = Uint8Array | string
 
 /** The cryptographic keys derived for a single value. */
 export interface ValueKeys {
-  /** The secret's ID followed by the salt. Together, they determine the other fields. */
+  /**
+   * The ID of the user's encryption key, followed by a random salt. These bytes are stored with the entry so that
+   * readers can derive the fields below.
+   */
   readonly source: Uint8Array
   readonly key: Uint8Array
   readonly nonce: Uint8Array
@@ -67,7 +70,10 @@ export class Encryption {
     return this.#secrets.size > 0
   }
 
-  /** The raw secrets, for decrypting format 0 records, which identify their secret differently. */
+  /**
+   * The user's raw encryption keys. They're needed to decrypt entries in the legacy storage format 0, which uses
+   * different key IDs.
+   */
   get secrets(): Iterable<Uint8Array> {
     return this.#secrets.values()
   }
@@ -105,8 +111,10 @@ export class Encryption {
   }
 
   /**
-   * Returns the seal for `changed`, a copy of `entry` with a new lifetime. @throws CacheSerializationError if `verify`
-   * fails
+   * Recomputes the seal (the HMAC that authenticates an entry's metadata) after a TTL change. `changed` is a copy of
+   * `entry` with the new TTL.
+   *
+   * @throws CacheSerializationError if `entry` fails `verify`
    */
   reseal(key: string, entry: StoredEntry, changed: StoredEntry): Uint8Array | undefined {
     const keys = entry.seal && this.verify(key, entry)
@@ -118,7 +126,12 @@ export class Encryption {
     return this.keysFrom(Buffer.concat([Buffer.from(id!, 'hex'), randomBytes(SOURCE_BYTES - ID_BYTES)]), '')
   }
 
-  /** Derives a value's keys. @throws CacheSerializationError for `key` if this client doesn't have the secret */
+  /**
+   * Derives a value's cryptographic keys from `source`, which holds an encryption key ID and a salt.
+   *
+   * @param key - The cache key, for the error message.
+   * @throws CacheSerializationError if this client doesn't have that encryption key
+   */
   keysFrom(source: Uint8Array, key: string): ValueKeys {
     const secret = this.#secrets.get(idIn(source))
     if (secret === undefined) {
@@ -136,7 +149,7 @@ export class Encryption {
 function secretsIn(key: EncryptionKey): Uint8Array[] {
   if (typeof key !== 'string') return [key]
   const parts = key.split(/[,;\s]+|(?<==)(?!=)/).filter((part) => part !== '')
-  // One key may have been wrapped over several lines.
+  // If every part is too short to be a key, treat the input as a single key that was wrapped over several lines.
   const isList = parts.some((part) => part.length >= BASE64_LENGTH)
   return (isList ? parts : [key]).map((part) => Buffer.from(part, 'base64'))
 }
@@ -182,7 +195,7 @@ function sealOf({ source, sealKey }: ValueKeys, key: string, entry: StoredEntry)
   return Buffer.concat([source, mac.digest().subarray(0, MAC_BYTES)])
 }
 
-/** The id of a secret, in hexadecimal. */
+/** Returns the encryption key ID at the start of `bytes`, in hexadecimal. */
 function idIn(bytes: Uint8Array): string {
   return Buffer.from(bytes.subarray(0, ID_BYTES)).toString('hex')
 }

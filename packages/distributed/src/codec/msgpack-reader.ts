@@ -28,7 +28,10 @@ export abstract class MsgpackReader {
   /** The total number of elements declared by the container headers read so far. */
   private announced = 0
   private containers = 0
-  /** The property names of each record id. */
+  /**
+   * The lists of property names read so far, by record ID. Later objects with the same properties refer to the ID
+   * instead of repeating the names.
+   */
   private readonly records: (readonly string[])[] = []
   /** A chunk of the input that begins at `windowStart`, decoded as Latin-1. Short strings are sliced from it. */
   private window = ''
@@ -147,7 +150,7 @@ export abstract class MsgpackReader {
     return undefined
   }
 
-  /** Reads the property names of a record. */
+  /** Reads the list of property names that precedes an object's values. */
   protected names(): readonly string[] {
     const first = this.uint8()
     let count: number
@@ -199,8 +202,8 @@ export abstract class MsgpackReader {
   /** Reads a timestamp, in ms since the epoch. A one-byte timestamp represents an invalid date. */
   private time(length: number): number {
     if (length === 4) return this.uint32() * 1000
-    // The two bits after the nanoseconds are the high bits of the seconds. They're always 0, because we write dates
-    // that would need them in the 12-byte format.
+    // The 8-byte format has 30 bits of nanoseconds and 34 bits of seconds. We can skip the top two bits of the seconds,
+    // because our writer uses the 12-byte format for dates that would need them.
     if (length === 8) return (this.uint32() >>> 2) / 1e6 + this.uint32() * 1000
     if (length === 12) return this.uint32() / 1e6 + Number(this.bytes.readBigInt64BE(this.skip(8))) * 1000
     if (length !== 1) throw new Error(`it has a date of ${length} bytes`)

@@ -38,7 +38,10 @@ export class MsgpackWriter {
     this.extension(token.UNDEFINED_EXTENSION, 0)
   }
 
-  /** Starts a record definition. The caller must then write an array of property names, followed by the values. */
+  /**
+   * Starts an object with a new list of property names, which later objects can reuse by `id`. The caller must then
+   * write an array of the names, followed by the values.
+   */
   recordDefinition(id: number): void {
     this.extension(token.RECORD_EXTENSION, id)
   }
@@ -50,7 +53,9 @@ export class MsgpackWriter {
     else this.uint32(token.ARRAY32, length)
   }
 
-  /** Writes −0 as 0. */
+  /**
+   * Writes an integer of up to 32 bits in a compact form, and any other number as a 64-bit float. −0 is written as 0.
+   */
   number(value: number): void {
     if (value >>> 0 === value) {
       if (value < token.FIRST_RECORD_ID) this.byte(value)
@@ -182,7 +187,8 @@ export class MsgpackWriter {
   }
 
   private grow(needed: number): void {
-    // Tokens reserve a few bytes more than they use. The exact size is checked on the result.
+    // Allow a little more than `MAX_BYTES`, because some methods reserve more space than they use. `ValueCodec`
+    // enforces the exact limit on the finished output.
     const limit = MAX_BYTES + 2 * SHORT_STRING
     if (needed > limit) throw new TooLarge('over the size limit for a value')
     const before = this.bytes

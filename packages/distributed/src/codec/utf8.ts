@@ -9,7 +9,7 @@ export function isWellFormed(text: string): boolean {
   return (text as string & { isWellFormed(): boolean }).isWellFormed()
 }
 
-/** Keeps a byte order mark at the start, which a `TextDecoder` would drop. */
+/** Decodes UTF-8. Unlike a default `TextDecoder`, it preserves a leading byte order mark. */
 export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length): string {
   const isLongAscii = end - start >= WORTH_CHECKING && isAscii(bytes.subarray(start, end))
   return asBuffer(bytes).toString(isLongAscii ? 'latin1' : 'utf8', start, end)

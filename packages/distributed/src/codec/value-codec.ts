@@ -30,9 +30,9 @@ const CONVERTING = [format.JSON_TEXT, format.CUSTOM_TEXT, format.CUSTOM_BYTES, f
 
 export class ValueCodec {
   /**
-   * Whether a value can change in a serialization round trip. If so, loaded values go through `encode` and `asRead`
-   * even when they aren't cached, such as during an outage. Otherwise, the caller could see a field that `toJSON`
-   * normally hides.
+   * Whether a value can change when it's encoded and decoded, for example because `toJSON` hides a field. If so, a
+   * loader's result must be encoded and decoded even when it isn't cached (such as during an outage), so that callers
+   * get the same value as on a cache hit.
    */
   readonly convertsValues: boolean
   private readonly options: CheckedCodecOptions

@@ -20,7 +20,10 @@ const CYCLE_CHECK_DEPTH = 8
 
 export class ValueWriter {
   private readonly out = new MsgpackWriter()
-  /** The property names for each record ID in the current value. When the IDs run out, the oldest one is reused. */
+  /**
+   * The lists of property names already written for the current value, so that later objects can refer to one by its
+   * record ID. When the IDs run out, the oldest one is reused.
+   */
   private records: string[][] = []
   private definitions = 0
   private containers = 0
@@ -138,14 +141,17 @@ export class ValueWriter {
     }
   }
 
-  /** Writes any object other than a plain object or array from this realm. */
+  /**
+   * Writes class instances and built-in types, as well as plain objects and arrays from another realm (such as a `vm`
+   * context).
+   */
   private instance(value: object, prototype: object, depth: number): void {
     const registered = this.classes.classOf(value, prototype)
     if (registered !== undefined) return this.registered(value, registered, depth)
     if (Array.isArray(value)) return this.array(value, depth)
     if (isPlainObject(value)) return this.record(value, depth)
-    // A subclass would be restored as its base class, which is only acceptable for the `Date` subclasses of fake
-    // timers.
+    // Exclude subclasses of `Date`, `Map`, and `Set`, because they would be decoded as the base class. The exception is
+    // the `Date` subclass that fake timer libraries install.
     if (isOfBaseClass(prototype) || (types.isDate(value) && isDatePrototype(prototype))) {
       if (types.isDate(value)) return this.out.timestamp(Date.prototype.getTime.call(value))
       if (types.isMap(value)) return this.map(value, depth)

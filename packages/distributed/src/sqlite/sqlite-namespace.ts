@@ -94,8 +94,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
       logChange(database, 'load', key, at)
       return { ...run(database), isForced: true }
     }
-    // If the forced load's start can't be logged, fall back to a plain read. Earlier loads can then still cache their
-    // results, but this load will overwrite them.
+    // A load with `force: true` records its start so that earlier loads don't cache their results. If that write fails,
+    // fall back to a plain read. Earlier loads can then still cache their results, but this load will overwrite them.
     return this.#change(call, beginLoad).catch(() => queue.read(job))
   }
 
@@ -115,8 +115,9 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     if (database === earlier.database && later.position <= earlier.position) return false
     const tags = [earlier.entry?.tags, earlier.callerTags, later.callerTags].flatMap((each) => this.#storedTags(each))
     try {
-      // Use the row version from the later read instead of rereading it. A value cached since then comes from the load
-      // that the caller wants to join, so it isn't a conflict.
+      // This check decides whether a caller (`later`) can share an in-flight load (`earlier`). Use the version that the
+      // caller read rather than the current one, because the load may have cached its result since, which would look
+      // like a conflicting write.
       const key = this.names.stored(name)
       return database.read(() => changeSince(database, key, tags, earlier, later.valueVersion)) !== undefined
     } catch {
@@ -128,8 +129,9 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     const { queue, backlog, housekeeping, now } = this.context
     const key = this.names.stored(name)
     const isCleanUp = options?.ifPresent === true
-    // Only skip the cleanup of a missing key when the disk is full. If the file is just locked, the deletion must still
-    // be logged, because the lock holder may be storing a stale value.
+    // `isCleanUp` means that we're deleting the old value after a failed write. On a full disk, skip that if the key
+    // has no row. If the file is only locked, delete anyway, because the process that holds the lock may be storing a
+    // stale value.
     if (isCleanUp && housekeeping.isOutOfRoom && !(await this.#mayHaveRow(key, deadline))) return false
     housekeeping.hasDeleted = true
     const run = (database: Database): boolean => {
@@ -137,8 +139,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
       deleteKey(database, key, now())
       return liveEntryIn(found) !== undefined || found.error !== undefined
     }
-    // On a full disk, a `'removal'` soon discards the whole file. Cleaning up after a failed write must not be more
-    // destructive than the write itself.
+    // If the disk stays full, a `'removal'` job soon replaces the whole cache file with an empty one. That's too
+    // drastic for the deletion that follows a failed write, so run that as an ordinary `'write'`.
     const purpose = isCleanUp ? 'write' : 'removal'
     return queue.write({ purpose, deadline, timeout, run, onFailure: () => backlog.add('key', [key]) })
   }
@@ -253,8 +255,8 @@ export class SqliteNamespace implements StoreNamespace<FileLookup> {
     progress?.tookEffect()
     housekeeping.hasDeleted = true
     housekeeping.hasInvalidated ||= invalidation.kind === 'clear' || step.unfinished.length > 0
-    // The invalidation has taken effect, and the remaining steps only free space. Unless the caller needs the deleted
-    // keys, stop at half the timeout and leave the rest to housekeeping.
+    // Reads already respect the invalidation, so the remaining batches of rows aren't urgent. Unless the caller needs
+    // the deleted keys, stop at half the timeout and leave the rest to background housekeeping.
     const end = listsKeys ? Number.POSITIVE_INFINITY : call.deadline - call.timeout / 2
     for (;;) {
       for (const key of step.deleted) onDeleted?.(this.names.given(key))

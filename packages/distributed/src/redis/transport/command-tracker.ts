@@ -23,7 +23,7 @@ export class CommandTracker {
   private readonly pending: PendingReply[] = []
   private pendingBytes = 0
   private sequence = 0
-  /** When deadlines, slow commands and silent connections are checked next. */
+  /** When the timer next checks for timed-out commands, slow commands, and unresponsive connections. */
   private checkAt = Number.POSITIVE_INFINITY
   private cancelCheck: CancelTimer | undefined
   private beforeNextFlush: (() => void)[] = []
@@ -129,7 +129,10 @@ export class CommandTracker {
     realSetImmediate(this.flush)
   }
 
-  /** Writes the new commands. This runs after all ready sockets were read, so that one write carries many commands. */
+  /**
+   * Writes the queued commands to their sockets. It runs in `setImmediate`, after the event loop has processed incoming
+   * data, so that the commands triggered by that data share one write per connection.
+   */
   private readonly flush = (): void => {
     const runs = this.beforeNextFlush
     this.beforeNextFlush = []

@@ -8,7 +8,8 @@ import type { NetworkTransport } from './transport.js'
 /**
  * Creates the transport. Connections open lazily, on the first command to each node.
  *
- * @param namespace - The key prefix for topology probes, because ACLs may restrict the Redis user to that prefix.
+ * @param namespace - The prefix for the test keys that detect the kind of server. ACLs may restrict the Redis user to
+ *   keys with this prefix.
  */
 export function connect(
   nodes: readonly NodeAddress[],

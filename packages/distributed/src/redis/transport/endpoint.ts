@@ -56,15 +56,19 @@ const SLOW_LINE = 2000
  * can't force a reconnect for all the others.
  */
 const MIN_SILENCE = 50
-/** A background command only triggers a reconnect after the connection has been unresponsive for at least 500 ms. */
+/**
+ * The minimum time without a response, in ms, before a background command (such as a health check) triggers a
+ * reconnect.
+ */
 const MIN_BACKGROUND_SILENCE = 500
 /** A replaced connection is closed no later than 100 ms after the last deadline of its commands. */
 const CLOSE_AFTER = 100
 /** A reply counts as still arriving if bytes were received within the last 250 ms. */
 const ARRIVING = 250
 /**
- * Commands aren't moved off a congested connection if they total more than 256 KiB. That means either about a thousand
- * reads, which extra commands would only slow down, or large writes, which must stay in order.
+ * When large replies congest a connection, its pending commands are only moved to a new one if they total at most 256
+ * KiB. A bigger backlog consists either of over a thousand reads, where resending would only add load, or of large
+ * writes, which must stay in order.
  */
 const MAX_RESCUED_BYTES = 256 * 1024
 
@@ -137,8 +141,8 @@ export class Endpoint implements Server {
   }
 
   /**
-   * Closes all connections. If the reason is transient, commands that may run again are resent, to another server if
-   * their topology chooses one.
+   * Closes all connections. If `reason` is a transient error, pending commands that are safe to repeat are resent,
+   * possibly to a different server.
    */
   disconnect(reason: CacheError): void {
     this.connection = undefined
@@ -171,7 +175,8 @@ export class Endpoint implements Server {
     const silentUntil = isOpen
       ? Math.max(receivedAt, waitingSince) + maxSilence + bytesToSend / SLOW_LINE
       : openedAt + this.timeToOpen(connection)
-    // Checks again before `silentUntil`, because a large reply may begin to congest the connection meanwhile.
+    // It's too early to consider the connection unresponsive. Schedule the next check soon enough to notice if a large
+    // reply starts to congest it.
     if (now < silentUntil) return Math.min(silentUntil, now + Math.max(quarter, ARRIVING))
     if (!isOpen) this.attempts++
     this.renew(changedError(this.name, 'has stopped responding'))
@@ -225,8 +230,8 @@ export class Endpoint implements Server {
       () =>
         new RespConnection(this.address, this.tracker.clock.now, {
           onOpen: () => {
-            // Only the current connection resets the count. If an abandoned attempt eventually opens, connecting is
-            // just slow, and the newer attempt needs its longer timeout.
+            // `attempts` determines the connect timeout. Don't reset it if an attempt that we gave up on finally
+            // succeeds: that shows that connecting is slow, so the current attempt needs the longer timeout.
             if (this.connection === connection) this.attempts = 0
             this.connectionCount++
             this.events.onConnected?.()
@@ -269,8 +274,9 @@ export class Endpoint implements Server {
     this.connections.delete(connection)
     const waiting = unanswered.filter((pending) => !pending.isSettled && pending.connection === connection)
     const large = error.code === 'HANG_UP' ? waiting.filter((each) => each.isSent && mayBeTooLarge(each)) : []
-    // The server may have disconnected because a command was too large. Check the first large command, and any large
-    // ones that can't be resent. The rest are checked if resending them causes another disconnect.
+    // Redis disconnects when a command exceeds its size limit, so pick the commands to test against that limit: the
+    // first large one, and any large ones that can't be resent. The others are resent, and tested only if the server
+    // disconnects again.
     const suspects = large.filter((each, i) => i === 0 || each.options.once)
     // Only the current connection affects the backoff, because closing a replaced one says nothing about the server's
     // health.
@@ -290,8 +296,8 @@ export class Endpoint implements Server {
   }
 
   /**
-   * Fails a command if it exceeds the server's size limit, and otherwise treats it like any command of a lost
-   * connection.
+   * Handles a large command that was in flight when the server disconnected. It fails with `TOO_LARGE` if it exceeds
+   * the server's size limit, and is otherwise resent if that's safe.
    */
   private async examine(suspect: PendingReply, error: CacheError): Promise<void> {
     if (await this.sizeLimit.isExceededBy(suspect)) this.sizeLimit.refuse(suspect)

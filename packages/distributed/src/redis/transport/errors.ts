@@ -125,7 +125,11 @@ export function isForbidden({ code }: CacheError): boolean {
   return code === 'NOPERM' || code === 'UNKNOWN_COMMAND'
 }
 
-/** @param what - The request that timed out, such as `'the first checks'`. */
+/**
+ * Returns the timeout error for a server that didn't respond within `ms`.
+ *
+ * @param what - A description of the request, to insert into the message.
+ */
 export function notAnsweredError(node: string, what: string, ms: number): CacheTimeoutError {
   return new CacheTimeoutError(`${node} did not answer ${what} in ${aboutMs(ms)}; ${LIMIT_ADVICE}`, { node })
 }

@@ -14,7 +14,10 @@ type PasswordFunction = () => unknown
  * within 30 seconds of the call.
  */
 const UNUSED_PASSWORD_TTL = 30_000
-/** The last call of each `password` function whose connection was closed before the function returned. */
+/**
+ * For each `password` function, the latest call whose result went unused because its connection closed first. The next
+ * connection can reuse it.
+ */
 const unusedPasswords = new WeakMap<PasswordFunction, PasswordCall>()
 
 /**
@@ -58,8 +61,8 @@ export class PasswordCall {
 }
 
 /**
- * Returns the AUTH step. Commands need not wait for its reply, because a server that refuses the password also refuses
- * the commands.
+ * Returns the handshake's AUTH command and the check for its reply. Other commands can be pipelined behind it, because
+ * a server that rejects the password rejects them too.
  */
 export function loginStep(address: NodeAddress, password: string): HandshakeStep {
   const { username } = address

@@ -180,7 +180,7 @@ export function parseNode(input: unknown, shared: Credentials = {}): NodeAddress
     checkKnownOptions(input as SentinelOptions, known, 'a node with `sentinels`')
     return sentinelAddress(input as SentinelOptions, shared)
   }
-  // An invalid node may still contain a password.
+  // Redact the input before quoting it in the error, because it may contain a password.
   const what = isRecord(input) ? `an object with ${Object.keys(input)}` : quoted(withoutCredentials(input))
   throw new CacheConfigError(`${what} is not a valid node: ${FORMS}`)
 }
@@ -270,11 +270,11 @@ function sentinelAddress(options: SentinelOptions, shared: Credentials): NodeAdd
     throw new CacheConfigError(`the sentinels of ${name} must be a non-empty array of { host, port }`)
   }
   const hosts: HostAndPort[] = options.sentinels.map(({ host, port }) => ({ host, port }))
-  // Use the ID that an ioredis client for this master would get, so that switching between the two forms doesn't
-  // reshard keys.
+  // The ID determines which keys this node stores. Default to the ID that a user's ioredis Sentinel client would get,
+  // so that switching between such a client and these options doesn't move keys.
   const master = addressOf({ ...settings, ...hosts[0]!, id: settings.id || `sentinel:${name}` }, shared)
-  // Reusing the master's password is only safe for the `default` user: a Sentinel without authentication tolerates any
-  // password, but rejects an unknown user.
+  // Without Sentinel credentials, try the master's password on the Sentinels, but only for the `default` user. A
+  // Sentinel that doesn't require authentication still works if it's sent a password, but rejects an unknown user name.
   const sharesPassword = sentinelUsername === undefined && (master.username ?? 'default') === 'default'
   const access = {
     tls: master.tls,

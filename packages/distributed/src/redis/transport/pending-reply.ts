@@ -30,7 +30,7 @@ export interface Route {
   resend(pending: PendingReply): void
   /** Follows MOVED, ASK or TRYAGAIN. */
   redirect?(pending: PendingReply, reply: ReplyError): void
-  /** Called before the handler gets the outcome. */
+  /** Called when a command succeeds or fails, just before its reply handler is notified. */
   onSettled?(pending: PendingReply): void
 }
 
@@ -70,7 +70,10 @@ export class PendingReply {
   /** How many times the command may have run: the number of sends that the server didn't reject. */
   possibleRuns = 0
   route: Route | undefined
-  /** The server that the command was last sent to, or `undefined` while its route holds the command back. */
+  /**
+   * The server that the command was last sent to, or `undefined` while it's queued, for example during a failover or
+   * slot migration.
+   */
   server: Server | undefined
   /** The connection that carries the command, or the queue in which the command waits. */
   connection: WaitingPlace | undefined
@@ -79,7 +82,7 @@ export class PendingReply {
   /** The hash slot of the command's keys. Like `redirects`, it's only used for Redis Cluster. */
   slot = -1
   redirects = 0
-  /** The index of the command in the tracker's list. */
+  /** The command's index in `CommandTracker.pending`, so that it can be removed in O(1). */
   place = 0
   /** The position of the command in the order of sending. A later command has a higher number. */
   sequence = 0

@@ -24,7 +24,10 @@ interface Aggregate {
   readonly wanted: number
 }
 
-/** The decoder releases a buffer of more than 1 MiB as soon as the buffer has been read. */
+/**
+ * After decoding, the decoder drops its reference to an input buffer larger than this, so that an idle connection
+ * doesn't retain it.
+ */
 const MAX_KEPT_BYTES = 2 ** 20
 const NOTHING = new Uint8Array(0)
 

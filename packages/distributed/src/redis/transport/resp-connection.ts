@@ -64,7 +64,10 @@ export class RespConnection {
   private bytesOfReply = 0
   /** The commands that were sent, in the order in which their replies arrive. */
   private readonly queue: (PendingReply | undefined)[] = []
-  /** How many commands at the head of `queue` are answered. Their slots hold `undefined`, and are removed in blocks. */
+  /**
+   * The number of answered commands at the start of `queue`. They're set to `undefined` and removed in batches, to
+   * avoid shifting the array on every reply.
+   */
   private answered = 0
   /** The commands that the next `flush` will send. */
   private readonly unsent: PendingReply[] = []
@@ -106,8 +109,8 @@ export class RespConnection {
   }
 
   /**
-   * When the oldest command that's been sent but not answered was issued, even if it has since timed out. Returns the
-   * current time if there isn't one.
+   * When the connection started waiting for its next reply: the `sentAt` of the oldest unanswered command, even if that
+   * command has timed out. Returns the current time if no reply is outstanding.
    */
   get waitingSince(): number {
     return this.queue[this.answered]?.sentAt ?? this.now()
@@ -124,8 +127,8 @@ export class RespConnection {
     if (!this.isOpen) return
     for (const pending of this.unsent) {
       if (pending.isSettled) {
-        // The command must not be sent: it was answered on another connection, or its caller was told that nothing was
-        // sent.
+        // Skip a command that settled while it was queued. Either another connection got its reply, or it failed and
+        // its caller may have been told that it never ran.
         this.unansweredBytes -= pending.bytes
         continue
       }
@@ -170,7 +173,7 @@ export class RespConnection {
   private connect(): Socket {
     const { host, port, path, family = 0, tls } = this.address
     const to = path ? { path } : { host, port, family, autoSelectFamilyAttemptTimeout: ATTEMPT_TIMEOUT }
-    // workerd's `onread` fails with ENOBUFS.
+    // In workerd (the Cloudflare Workers runtime), the `onread` option fails with ENOBUFS, so use `data` events there.
     if (tls === undefined && IS_WORKERD) return connectTcp(to).on('data', (chunk: Buffer) => this.received(chunk))
     if (tls === undefined) {
       const callback = (length: number) => {
@@ -202,8 +205,8 @@ export class RespConnection {
     const checked = checkedSteps(address)
     this.handshake = password === undefined ? checked : [loginStep(address, password), ...checked]
     for (const { command } of this.handshake) this.outgoing.command(command)
-    // Send AUTH in the same write as the first commands, because a server that rejects this client would disconnect
-    // before a second write.
+    // With no handshake replies to wait for, open the connection now so that AUTH and the first commands go out in one
+    // write. A server that rejects this client may disconnect before a second write.
     if (checked.length === 0) return this.opened()
     this.obstacle = `it has not answered ${checked[0]!.command[0]}`
     this.write()

@@ -29,7 +29,10 @@ export class RespTransport implements NetworkTransport {
   private readonly pushes = new Set<NodePushes>()
   private onConnected: (node: string) => void = () => undefined
 
-  /** @param namespace - The key prefix for topology probes, because ACLs may restrict the Redis user to that prefix. */
+  /**
+   * @param namespace - The prefix for the test keys that detect the kind of server. ACLs may restrict the Redis user to
+   *   keys with this prefix.
+   */
   constructor(nodes: readonly NodeAddress[], clock: Required<Clock>, namespace = 'mtaio') {
     this.tracker = new CommandTracker(clock)
     this.topologies = new NodeTopologies(this.tracker, namespace, {

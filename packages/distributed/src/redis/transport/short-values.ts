@@ -16,8 +16,8 @@ export function readsValues(command: Command): boolean {
 }
 
 /**
- * Answers a GET or MGET if all of its values are short. Otherwise passes the short values to the handler's
- * `onShortValues`. The promise never rejects.
+ * Fetches the values of up to 16 KiB for a GET or MGET that's stuck behind large replies. If that covers all of its
+ * keys, the command completes. Otherwise, the handler's `onShortValues` gets the partial result. Never rejects.
  */
 export async function readShortValues(pending: PendingReply, server: Server, tracker: CommandTracker): Promise<void> {
   const { command, options, handler } = pending

@@ -50,9 +50,10 @@ export class SizeLimit {
   }
 
   /**
-   * Finds out whether a connection was lost because of the size of a command. A PING over a separate connection first
-   * shows that the server answers. The command's arguments are then sent to TIME, which accepts no arguments and so
-   * runs nothing.
+   * Tests whether a command exceeds the server's size limit, without running it. On a separate connection, we send PING
+   * to confirm that the server is up, and then TIME with the command's arguments. That request is about as large as the
+   * original but harmless, because TIME rejects all arguments. A disconnect or size error means that the command is too
+   * large.
    */
   async isExceededBy({ command, options }: PendingReply): Promise<boolean> {
     const connection = new SideConnection(this.address, this.tracker)

@@ -55,9 +55,8 @@ export interface ReplyHandler {
    */
   readonly onSlow?: ((isCongested?: boolean) => void) | undefined
   /**
-   * If large values hold up the reply to an MGET, this function receives the short values early, with `undefined` for
-   * each value above 16 KiB. The short values were read together. The function is called at most once, and the outcome
-   * follows as usual.
+   * Receives a partial result if large values delay the reply to an MGET. Values over 16 KiB are `undefined`, and the
+   * rest come from a single, separate MGET. It's called at most once, and `onReply` or `onError` still follows.
    */
   readonly onShortValues?: ((values: readonly (Uint8Array | null | undefined)[]) => void) | undefined
 }
@@ -77,12 +76,13 @@ export interface PushListener {
 }
 
 /**
- * A separate connection for pushes. The connection speaks RESP2 until it is sent HELLO 3, does not keep the process
- * alive, and never reopens. It ends as soon as the node's commands may go to a server that is not being listened to.
+ * A separate connection for push messages (invalidations and pub/sub). It uses RESP2 until you send HELLO 3, doesn't
+ * keep the process alive, and never reconnects. It closes if the node's commands may be routed to a different server,
+ * such as after a failover, because it would miss that server's messages.
  *
- * In a Redis Cluster each command goes to all reachable masters, and is answered when all of them have answered. A
- * message therefore arrives once from each master. In both protocols, SUBSCRIBE is answered with the confirmation of
- * its last channel, and PING with `'PONG'`.
+ * In a Redis Cluster, each command goes to all reachable masters and completes when they've all replied, so a published
+ * message arrives once per master. In both RESP2 and RESP3, the reply to SUBSCRIBE is the confirmation for its last
+ * channel, and the reply to PING is `'PONG'`.
  */
 export interface PushConnection {
   send(command: Command, options: SendOptions, handler: ReplyHandler): void
@@ -91,14 +91,15 @@ export interface PushConnection {
 
 export interface Transport {
   /**
-   * Whether the keys of one command must share a hash slot, as in Redis Cluster. The value is final once a command has
-   * had a reply. An error that keeps all commands from running, such as NOAUTH or LOADING, does not count as a reply.
+   * Whether all keys in a command must share a hash slot, as in Redis Cluster. This is detected on first use, so it's
+   * only reliable after a command has received a reply. Errors such as NOAUTH or LOADING don't count, because they also
+   * prevent the detection.
    */
   readonly isSlotted: boolean
   /**
-   * The ids of the nodes, with one id per distinct node. The list is final when `isSlotted` is final. If several
-   * addresses turn out to be seeds of one Redis Cluster or Sentinels of one master, only the first is listed. The other
-   * addresses remain valid names for that node.
+   * The node IDs, without duplicates: if several configured addresses belong to one Redis Cluster or to the Sentinels
+   * of one master, only the first is listed. The others still work as aliases. Like `isSlotted`, this is only reliable
+   * after a command has received a reply.
    */
   readonly distinctNodes?: readonly string[]
   /** Returns the hash slot in which a key is stored, given the server's hashing policy and the `keyPrefix` of a user's client. */

@@ -64,8 +64,8 @@ export class Backlog {
   }
 
   /**
-   * Returns the namespace prefix of a stored name (`ownPrefix` in names.ts). A prefix queued by `clear` has no colon
-   * and is returned unchanged.
+   * Returns the namespace prefix of a stored key or tag, such as `mtaio/users/:` for `mtaio/users/:7`. A prefix queued
+   * by `clear` has no colon and is returned unchanged.
    */
   #namespaceOf(name: string): string {
     const colon = name.indexOf(':', this.cachePrefix.length)
@@ -90,8 +90,8 @@ export class Backlog {
    * Flushes the queue in separate transactions. If one fails or `beforeCommit` throws, the unwritten items stay queued.
    */
   write(database: Database, now: number, beforeCommit: () => void): void {
-    // Tags go last because they invalidate parent entries, which another process could otherwise rebuild from child
-    // entries that haven't been deleted yet.
+    // Invalidate tags last. A tagged entry may be built from other entries, so if it went first, another process could
+    // rebuild it from stale entries whose deletions are still queued.
     const kinds = ['prefix', 'key', 'delete-tag', 'expire-tag'] as const
     const queued = kinds.map((kind) => [kind, this.#names[kind]] as const)
     for (const [kind, own] of [['prefix', this.#lost] as const, ...queued]) {

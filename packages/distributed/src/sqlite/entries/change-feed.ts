@@ -29,8 +29,8 @@ interface Look {
 /** The polling interval, in ms. A poll that finds no changes costs a single statement. */
 const POLL = 25
 /**
- * Polling stops this many polls after the last `verify` call. A near cache calls `verify` twice per second while it's
- * being read.
+ * Polling stops after about a second without a `verify` call, so an idle near cache doesn't query the file. An active
+ * one calls `verify` twice per second.
  */
 const MAX_POLLS = 1000 / POLL
 /** If a poll finds more changes than this, the near cache is reset instead. */

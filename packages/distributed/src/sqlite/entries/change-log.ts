@@ -8,8 +8,8 @@
 import type { Database } from '../file/database.js'
 
 /**
- * `'load'` marks the start of a forced load. It doesn't change any entry, but stops earlier loads from caching their
- * results.
+ * What a row in the change log refers to. `'load'` records that a load with `force: true` has started. It doesn't
+ * change any entry, but stops earlier loads of that key from caching their results.
  */
 export type ChangeKind = 'key' | 'load' | 'tag' | 'prefix'
 
@@ -27,8 +27,8 @@ export function logChange(database: Database, kind: ChangeKind, name: string, no
 }
 
 /**
- * Logs the last write of an entry that's being removed by expiration, eviction, or a tag. Even with the row gone, a
- * load that began before that write must not be cached.
+ * Copies an entry's last write to the change log when its row is removed by expiration, eviction, or a tag. Otherwise,
+ * a load that started before that write would find no trace of it, and would cache a stale value.
  */
 export function rememberWrite(
   database: Database,
@@ -57,8 +57,8 @@ export function isPrefixDeletedSince(database: Database, key: string, position: 
   const before = database.sql(
     "SELECT name, id FROM changes WHERE kind = 'prefix' AND name <= ? ORDER BY name DESC LIMIT 1",
   )
-  // Find the closest logged prefix that sorts at or before the candidate. Only the part they have in common can still
-  // match, so a few lookups are enough even with many logged prefixes.
+  // Search the index instead of testing every logged prefix. Find the last one that sorts at or before `longest`. Any
+  // other match must be a prefix of both strings, so shorten `longest` accordingly and repeat.
   for (let longest = key; longest !== ''; ) {
     const [name, id] = before.get<[string, number]>(longest) ?? ['', 0]
     let common = 0

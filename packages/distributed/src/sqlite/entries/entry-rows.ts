@@ -12,15 +12,18 @@ import { decodeRecord, encodeRecord } from './record.js'
 import { logRewrite } from './rewrites.js'
 
 export interface FileLookup extends Lookup {
-  /** The database that was read. Sequence numbers from different files can't be compared. */
+  /**
+   * The connection that performed the read. If the file has been reopened since, it may be a different file, so the
+   * sequence numbers below no longer apply.
+   */
   readonly database: Database
   /** The ID of the key's row, even if the entry is expired or invalidated. It's 0 if there's no row. */
   readonly id: number
   /** The sequence number of the row's latest update, or 0 if there's no row. */
   readonly version: number
   /**
-   * The sequence number at which the value was stored, or at which its forced load began. Unlike `version`, `touch`
-   * doesn't change it.
+   * The sequence number at which the value was stored. For a value loaded with `force: true`, it's the number at which
+   * the load started. `touch` changes `version`, but not this.
    */
   readonly valueVersion: number
   /** The read reflects every change up to this sequence number. */
@@ -29,7 +32,10 @@ export interface FileLookup extends Lookup {
   readonly readAt: number
   /** The tags that the caller passed to the read, without the namespace prefix. */
   callerTags?: readonly string[] | undefined
-  /** Whether this read started a forced load. If so, `position` is the sequence number logged for that start. */
+  /**
+   * Whether this read started a load with `force: true`. If so, the start was recorded in the change log, and
+   * `position` is its sequence number.
+   */
   isForced?: boolean | undefined
 }
 
@@ -37,7 +43,10 @@ export interface FileLookup extends Lookup {
 export interface NewRow {
   readonly key: string
   readonly record: Uint8Array
-  /** The record without its payload, if the payload is large. */
+  /**
+   * A metadata-only copy of `record`, so that operations such as `has` don't have to read the value. Only set for large
+   * values.
+   */
   readonly head: Uint8Array | undefined
   readonly keptUntil: number
   readonly tags: readonly string[]
@@ -46,13 +55,14 @@ export interface NewRow {
 }
 
 /**
- * Metadata for a row stored by a load or `touch`. Neither counts as a write, so concurrent loads use this to decide
- * whether they can still cache their results.
+ * Extra columns for a row stored by a load or `touch`. An explicit write such as `set` stops in-flight loads from
+ * caching their results, but an ordinary load or `touch` shouldn't. These columns let in-flight loads tell the
+ * difference.
  */
 export interface Origin {
   /**
-   * When the load began, or `null` for `touch`. For a forced load, it's -1, and `lastWrite` holds the sequence number
-   * of its start.
+   * When the load started, in ms since the epoch, or `null` for `touch`. It's -1 for a load with `force: true`, whose
+   * start is recorded as a sequence number in `lastWrite` instead.
    */
   readonly beganAt: number | null
   readonly lastWrite: number
@@ -75,7 +85,10 @@ type Columns = [
 const VALUE_VERSION = 'iif(load_began_at >= 0, version, coalesce(last_write, version))'
 const SELECT_WHOLE = selectsOf('record')
 const SELECT_HEAD = selectsOf('coalesce((SELECT head FROM heads WHERE entry = id AND of_version = version), record)')
-/** Also checks whether the row has tags, which is cheaper than running a DELETE that matches nothing. */
+/**
+ * Finds the row that a write will overwrite, and whether it has tags. That check is cheaper than always running a
+ * DELETE on the `tags` table.
+ */
 const SELECT_OVERWRITTEN = 'SELECT id, EXISTS (SELECT 1 FROM tags WHERE entry = id) FROM entries WHERE key = ?'
 const NO_ROW: Columns = [0, 0, 0, new Uint8Array(), null, 0, 0]
 /** Entries with a larger payload also get a row in `heads`, so that their metadata can be read without the payload. */
@@ -85,11 +98,14 @@ const ROW_BYTES = 32
 
 export interface FindOptions {
   /**
-   * Whether to return the current sequence number as `position`, which a later conditional write needs. Otherwise,
-   * `position` is the row's version.
+   * Whether the result's `position` should be the file's latest sequence number, which a later conditional write needs
+   * to detect changes since this read. Otherwise, it's the row's version.
    */
   readonly withPosition?: boolean
-  /** The ID of an unfinished prefix deletion to ignore. */
+  /**
+   * The ID of an in-progress prefix deletion to ignore, so that the deletion itself can check whether an entry was live
+   * before it.
+   */
   readonly ignoring?: number
   /** Whether a large payload may be left out. */
   readonly isHeadEnough?: boolean
@@ -129,8 +145,9 @@ export function findEntry(database: Database, key: string, now: number, options:
   if (id === 0) return absent
   let expiredAt = expiredByTag ?? undefined
   if (hasUnfinished) {
-    // Retry in a transaction. Otherwise, another process could delete the row and finish the invalidation between our
-    // two statements.
+    // A bulk invalidation is in progress, and checking whether it covers this row takes a second query. Redo both
+    // queries in one transaction. Otherwise, another process could finish the invalidation between them, and we'd
+    // return a deleted entry.
     if (!database.isInTransaction) return database.read(() => findEntry(database, key, now, options))
     for (const [kind, madeAt] of unfinishedFor(database, absent, key, options.ignoring ?? 0)) {
       if (kind !== 'expire-tag') return absent

@@ -37,7 +37,8 @@ const NO_VALUE: StoredEntry = {
  * another load doesn't count as a change: when two loads overlap, the one that started later wins, because it saw newer
  * data.
  *
- * A forced load's value counts as a write made when that load started, so it only blocks loads that started earlier.
+ * A value loaded with `force: true` is treated as if it had been written when its load started, so it only blocks loads
+ * that started earlier.
  *
  * @param tags - The tags of both the new entry and the entry in `found`.
  */
@@ -50,8 +51,9 @@ export function fillRow(
 ): FillResult {
   const { lastWrite, isOvertaken } = rowSince(database, row.key, found)
   const change = changeSince(database, row.key, tags, found, lastWrite, found.isForced)
-  // A pruned change log also produces `'changed'`. Unless a write is confirmed, return `'invalidated'` so that the
-  // forced load removes the stale value.
+  // `'changed'` may only mean that the change log no longer goes back far enough to tell. A load with `force: true`
+  // must not leave the old value in place, so unless there really was a newer write, return `'invalidated'`, which
+  // makes the caller remove it.
   if (change === 'changed' && found.isForced && !isWrittenSince(database, row.key, found, lastWrite))
     return 'invalidated'
   if (change !== undefined) return change
@@ -61,8 +63,8 @@ export function fillRow(
 }
 
 /**
- * Removes the previous value when a forced load has nothing to store, including a value cached by a load that started
- * earlier. Returns `false` if the key holds newer data.
+ * Removes a key's value when a load with `force: true` ends without a result to cache. This includes a value cached in
+ * the meantime by a load that started earlier. Returns `false`, without removing anything, if the key holds newer data.
  */
 export function removeForForcedLoad(
   database: Database,
@@ -73,7 +75,8 @@ export function removeForForcedLoad(
 ): boolean {
   const { lastWrite, isOvertaken } = rowSince(database, key, found)
   if ((isOvertaken && found.database === database) || isWrittenSince(database, key, found, lastWrite)) return false
-  // Store an expired placeholder, because a deletion would stop newer forced loads from caching their results.
+  // If another load with `force: true` has started since this one, deleting the key would stop it from caching its
+  // result. In that case, overwrite the value with an expired placeholder instead.
   if (found.database === database && isChangedSince(database, 'load', key, found.position)) {
     storeRow(database, newRow(names, key, NO_VALUE), now, originOfForced(found))
   } else deleteKey(database, key, now)
@@ -81,11 +84,12 @@ export function removeForForcedLoad(
 }
 
 /**
- * Returns whether the key was `'changed'` or `'invalidated'` since `found` was read, or `undefined` if neither
- * happened.
+ * Checks what has happened to a key since `found` was read. Returns `'changed'` if it may have been written or deleted,
+ * `'invalidated'` if a tag or prefix invalidation matched it, and otherwise `undefined`.
  *
  * @param lastWrite - The sequence number of the key's latest write according to its row, or 0 if there's none.
- * @param ignoresStarts - Whether to ignore forced loads that have started since the read.
+ * @param ignoresStarts - Whether to ignore loads with `force: true` that started after the read. By default, they count
+ *   as `'changed'`.
  */
 export function changeSince(
   database: Database,

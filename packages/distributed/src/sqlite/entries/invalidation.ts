@@ -28,8 +28,8 @@ export interface Step {
 /** The maximum number of tags per write job. Longer lists are split and may take effect across several commits. */
 export const MAX_NAMES = 256
 /**
- * How long other processes leave an invalidation alone after each batch, in ms, so that the process that started it can
- * report all deleted keys.
+ * How long a process reserves an unfinished invalidation after each batch, in ms, if its caller needs the list of
+ * deleted keys. If other processes helped with the work, the keys that they deleted would be missing from that list.
  */
 const CLAIM = 2000
 /** Without the CAST, SQLite recompiles the statement for each value of the LIMIT parameter. */
@@ -78,10 +78,14 @@ export function resume(database: Database, ids: readonly number[], now: number, 
   return { unfinished: ids.slice(finished), deleted }
 }
 
-/** Returns the IDs of up to 100 unfinished invalidations that no process has claimed. */
+/**
+ * Returns the IDs of up to 100 invalidations that still have entries to process and aren't reserved by the process that
+ * started them.
+ */
 export function unclaimedInvalidations(database: Database, now: number): number[] {
   const query = database.sql('SELECT id FROM unfinished WHERE claimed_until NOT BETWEEN ? AND ? ORDER BY id LIMIT 100')
-  // Ignore claims that end too far in the future, because they were made before the clock was set back.
+  // A `claimed_until` too far in the future means that the system clock was set back, so treat that reservation as
+  // expired.
   return query.all<[number]>(now, now + 2 * CLAIM).map(([id]) => id)
 }
 
@@ -118,7 +122,7 @@ function advancePrefix(
     if (version > taskId) continue
     if (deleted && liveEntryIn(findEntry(database, key, now, { ignoring: taskId, isHeadEnough: true })))
       deleted.push(key)
-    // There's no need to log this deletion: the logged prefix deletion is newer than the row and covers its key.
+    // In-flight loads detect this deletion through the prefix's row in the change log, so the key doesn't need its own.
     database.sql('DELETE FROM entries WHERE id = ?').run(id)
   }
   return undefined

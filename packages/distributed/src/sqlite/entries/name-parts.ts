@@ -9,8 +9,8 @@ export interface NameParts {
 }
 
 /**
- * Splits a stored name into its parts. A cache name can't contain a slash, so it ends at the first one. It's unescaped
- * like any other text.
+ * Splits a stored name such as `mtaio/users/:7` into its cache and namespace names (`mtaio`, `users`) and its key
+ * (`7`), and unescapes them. A cache name can't contain a slash, so it ends at the first one.
  */
 export function partsOf(stored: string): NameParts {
   const nameless = new Names([''])

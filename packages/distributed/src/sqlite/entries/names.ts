@@ -37,8 +37,9 @@ export class Names {
 }
 
 /**
- * Splits a stored name into its namespace path (in the form that `ChangeListener` expects) and its key, tag, or prefix.
- * For a `treePrefix`, `name` is `undefined`. Returns `undefined` if the name belongs to another cache.
+ * Splits a stored name such as `mtaio/users/:7` into its namespace path (`users`) and its key, tag, or prefix (`7`).
+ * For a whole namespace (`mtaio/users/`), `name` is `undefined`. Returns `undefined` if the name belongs to another
+ * cache.
  */
 export function parseName(cache: Names, stored: string): { path: string; name: string | undefined } | undefined {
   if (!stored.startsWith(cache.treePrefix)) return undefined

@@ -1,7 +1,7 @@
 /**
- * The `rewrites` table lists the entries overwritten in the last few seconds, so that near caches can find them.
- * Overwritten rows keep their IDs, so the alternative is an index on `version`, which would cost more to maintain than
- * the write itself.
+ * The `rewrites` table lists the entries overwritten in the last few seconds, for near caches to poll. New entries can
+ * be found by their increasing row IDs, but an overwritten row keeps its ID. An index on `version` would also find
+ * overwrites, but would cost more to maintain than the write itself.
  */
 import type { Database } from '../file/database.js'
 

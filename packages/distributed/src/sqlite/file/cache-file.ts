@@ -40,8 +40,8 @@ interface OpenFile {
 /** Error codes that retrying won't fix. After one of these, the file isn't reopened until it changes on disk. */
 const LASTING_PROBLEMS: readonly string[] = ['FILE_DAMAGED', 'FOREIGN_FILE', 'NEWER_SCHEMA']
 /**
- * How long to wait, in ms, for processes that still have a deleted WAL open to checkpoint it. An idle process checks
- * its files once per second.
+ * If the write-ahead log is deleted while other processes have it open, only they can still save its commits to the
+ * database. This is how long we wait for them, in ms. Even an idle process notices the deletion within a second.
  */
 const LOST_LOG_WAIT = 1250
 
@@ -52,15 +52,15 @@ export class CacheFile {
   #open: OpenFile | undefined
   #refusal: { readonly error: CacheError; readonly stamp: string } | undefined
   /**
-   * Errors that `failure` has already handled. Handling one twice could block a healthy file that has since replaced
-   * the bad one.
+   * Errors that `failure` has already handled. If a corrupt file has since been replaced, handling its error again
+   * could mark the new, healthy file as unusable.
    */
   readonly #judged = new WeakSet<CacheError>()
   /** The inode found by the most recent attempt to open the file. */
   #triedInode: number | undefined
   /** Identifies a file to replace with an empty one the next time it's opened. */
   #discarded: { readonly identity: string | undefined; readonly cause: CacheError } | undefined
-  /** When this process first found that the file's log was deleted while other processes still have it open. */
+  /** When we first noticed that the write-ahead log had been deleted while other processes still had it open. */
   #logLostAt: number | undefined
 
   /**
@@ -98,11 +98,12 @@ export class CacheFile {
     if (!LASTING_PROBLEMS.includes(error.code) || this.#judged.has(error)) return error
     this.#judged.add(error)
     const inode = this.#open?.inode ?? this.#triedInode
-    // A truncated file also appears corrupt, but `close` replaces it, so it doesn't need to be blocked.
+    // A file that was truncated to zero bytes also appears corrupt. `close` replaces it with a new cache file, so don't
+    // mark it as unusable below.
     const isTruncated = sizeOf(this.path) === 0
     this.close()
-    // Another process can replace the file at any time, so take the inode and the change stamp from the same `stat`
-    // call.
+    // Remember the error until the file changes, but only if the path still points to the file that failed. Use a
+    // single `stat` result for both, because another process can replace the file at any time.
     const stats = lookAt(this.path)
     if (!isTruncated && Number(stats?.ino) === inode) this.#refusal = { error, stamp: stampOf(stats) }
     return error
@@ -127,8 +128,9 @@ export class CacheFile {
     if (lostLogs.length === 0) this.#restoreGuard(inode)
     if (!isFileGone && !isTruncated && lostLogs.length === 0) return
     if (!isFileGone && (isTruncated || lostLogs.some((log) => fs().existsSync(log.path)))) {
-      // The data can't be trusted: either the WAL refers to truncated pages, or another program started a second WAL
-      // and each is missing the other's deletions.
+      // Start over with an empty cache, because the data can't be trusted. Either the database was truncated, or
+      // another program created a new write-ahead log while we were using the old one, so each log lacks the other's
+      // deletions.
       this.discard(lostLogError(this.path))
       this.database()
       return
@@ -169,8 +171,9 @@ export class CacheFile {
   }
 
   /**
-   * Recreates a missing `-guard` file, which cleanup tools may delete because it's never modified. Without it, a
-   * database moved to this path would be paired with our WAL.
+   * Recreates the `-guard` file, which records which database owns the write-ahead log, if it's missing. Temp file
+   * cleaners may delete it because it's rarely modified. Without it, a different database moved to this path would be
+   * opened with our log.
    */
   #restoreGuard(inode: number | undefined): void {
     if (fs().existsSync(this.realPath + GUARD_SUFFIX)) return

@@ -6,8 +6,8 @@ import { checkVersion } from './schema.js'
 /** The single row of the `state` table. */
 export interface State {
   /**
-   * The sequence number of the latest change. Entry writes skip updating the stored column, so it can lag (see
-   * `SEQUENCE`).
+   * A counter that increases with every write, deletion, and invalidation. To make writes cheaper, they don't update
+   * the stored column, so query it with the `SEQUENCE` expression.
    */
   sequence: number
   /** Changes up to this sequence number may have been pruned from the `changes` table. */
@@ -33,7 +33,10 @@ export class Database {
   /** The working copy of the state. It's only set during a write transaction. */
   #state: State | undefined
   #mustSaveState = false
-  /** The state after this connection's latest commit, and the `data_version` for which it holds. */
+  /**
+   * The `state` row as of this connection's latest commit. It can be reused until SQLite's `data_version` changes,
+   * which means that another connection has committed.
+   */
   #committed: { readonly state: State; readonly dataVersion: number } | undefined
   /** The sequence number at the start of this connection's latest write transaction. */
   sequenceAtBegin = 0
@@ -117,8 +120,8 @@ export class Database {
   }
 
   /**
-   * Returns the mutable state and marks it to be saved on commit. Code that removes an entry must call this, because
-   * that row may be the only record of the latest sequence number.
+   * Returns the mutable state and marks it to be saved on commit. Code that removes an entry must call this: the latest
+   * sequence number is partly derived from the highest entry ID, so it could otherwise go backward.
    */
   changeState(): State {
     this.#mustSaveState = true

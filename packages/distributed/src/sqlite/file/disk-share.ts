@@ -18,11 +18,14 @@ import { PAGE_BYTES } from './schema.js'
 
 /** The cache leaves a quarter of its available disk space free, up to this many bytes. */
 const MAX_MARGIN = 32 * 1024 * 1024
-/** Whenever the WAL restarts, SQLite truncates it to this multiple of its size limit. */
+/**
+ * When SQLite starts reusing the write-ahead log, it truncates the log to this multiple of the checkpoint threshold
+ * (`limits.wal`).
+ */
 const LOG_SLACK = 1.25
 /**
- * After the file hits a quota, its size at that point is used as the limit for this many ms. The quota may be raised in
- * the meantime.
+ * After the file hits a disk quota, its size at that point is used as the limit for this many ms. The limit then
+ * expires, in case the quota has been raised.
  */
 const CEILING_TTL = 600_000
 
@@ -78,7 +81,10 @@ export class DiskShare {
     this.#ceiling = { bytes: Math.max(this.fileBytes, logBytes), until: this.now() + CEILING_TTL }
   }
 
-  /** Creates the `-reserve` file if the disk has space and the cache is large enough to be worth protecting. */
+  /**
+   * Creates the `-reserve` file, a filler that can be deleted to free space when the disk is full. It's skipped if the
+   * cache file is small or the disk is already short of space.
+   */
   keepReserve(): void {
     const { wal } = this.limits
     const bytes = Math.floor(Math.min(wal * LOG_SLACK, this.configured.maxBytes / 16))

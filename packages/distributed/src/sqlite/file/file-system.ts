@@ -4,7 +4,10 @@ import type { BigIntStats } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { fs } from '../../builtins.js'
 
-/** The write-ahead log and its index. SQLite finds them by their names alone. */
+/**
+ * The file name suffixes of SQLite's write-ahead log and its index. SQLite uses any files with these names, without
+ * checking that they belong to the database.
+ */
 export const LOG_SUFFIXES = ['-wal', '-shm'] as const
 /** The maximum length of a symlink chain, which matches the Linux limit. */
 const MAX_LINKS = 40
@@ -34,8 +37,8 @@ export function identityOf(path: string): string | undefined {
 }
 
 /**
- * Whether this file proves that the file system supports birth times. Without that support, Node.js reports the ctime
- * instead.
+ * Whether the file has a real creation time. On file systems that don't record one, Node.js reports the ctime instead,
+ * so we can only be sure if the two differ.
  */
 export function hasBirthTime(path: string): boolean {
   const stats = statOf(path)

@@ -36,7 +36,10 @@ export interface Job<R> {
   /** The kind of write, for disk-full recovery. Reads leave it unset. @defaultValue `'write'` */
   readonly purpose?: Purpose
   readonly deadline: number
-  /** How long the job can wait for the lock after this process's latest commit, in ms, even past `deadline`. */
+  /**
+   * Extends `deadline` to this many ms after this process's latest commit, so that a job doesn't time out just because
+   * it was queued behind our own writes.
+   */
   readonly timeout?: number | undefined
   /** Runs the job. It can be rolled back and retried, so it must have no side effects outside the database. */
   run(database: Database): R
@@ -90,9 +93,11 @@ const MAX_READS_IN_A_ROW = 256
  */
 const MAX_PAUSE = 4
 /**
- * The interval, in ms, between checks that the file and its WAL haven't been replaced. They're throttled because they
- * cost more than a read, but transactions always check the main file. A commit to a just-deleted WAL isn't lost,
- * because the WAL is checkpointed when the deletion is detected.
+ * The minimum time, in ms, between checks that the database and its write-ahead log (WAL) haven't been deleted or
+ * replaced. The check is throttled because it costs more than a read.
+ *
+ * Throttling doesn't lose writes: every transaction still checks the database file, and commits to a deleted WAL are
+ * copied to the database once the deletion is detected.
  */
 const PATH_CHECK_PAUSE = 1
 
@@ -215,7 +220,8 @@ export class JobQueue {
     } catch (cause) {
       return obstacleOf(this.file.failure(cause))
     }
-    // Only retry for a full disk. Other write errors could mean a failing disk, so the caller needs to see them.
+    // Only retry if the disk was definitely full. A generic write error could be a quota, but it could also be a
+    // failing disk, so report it to the caller.
     if (error.code !== 'DISK_FULL') return obstacleOf(error)
     this.#hasRecovered = true
     return undefined

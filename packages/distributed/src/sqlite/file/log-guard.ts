@@ -20,7 +20,10 @@ import { type Connection, loadDriver } from './driver.js'
 import { asCacheError, fileError } from './errors.js'
 import { createFileLike, hasBirthTime, identityOf, inodeOf, LOG_SUFFIXES, statOf } from './file-system.js'
 
-/** The inode of the database, and the identities of its logs. */
+/**
+ * The row stored in the `-guard` file: the database's inode, followed by the inode and creation time of its `-wal` and
+ * `-shm` files.
+ */
 type Owner = [file: string, ...logs: string[]]
 
 type Inode = number | undefined
@@ -68,12 +71,12 @@ export function guarded<R>(realPath: string, body: (inode: Inode, claimLogs: (op
 }
 
 /**
- * Closes a connection while holding the guard lock, so that no other process opens the file meanwhile. The last
- * connection deletes the WAL files by name after its checkpoint, so it could otherwise delete those of a database that
- * was just moved in and opened.
+ * Closes a connection while holding the lock on the `-guard` file, which keeps other processes from opening the
+ * database. When the last connection closes, SQLite deletes the WAL files by name. Without the lock, those could
+ * already belong to a new database that was just moved to this path and opened.
  *
- * Locking the guard also cleans up the WAL files of a replaced database, and removes the guard after the last
- * connection closes.
+ * This also removes WAL files left by a replaced database, and deletes the `-guard` file after the last connection
+ * closes.
  */
 export function closeGuarded(realPath: string, connection: Pick<Connection, 'close'>): void {
   let isClosed = false
@@ -128,8 +131,8 @@ function birthIn(guard: Connection, owner: Owner): string | undefined {
 }
 
 /**
- * Whether a different file has reused the recorded inode. Returns `false` when unsure, because the WAL files may still
- * be in use.
+ * Whether the database was replaced by a new file with the same inode, judging by its creation time. Returns `false`
+ * when unsure, because `true` makes the caller delete WAL files that might still be in use.
  */
 function isReborn(realPath: string, recorded: string | undefined): boolean {
   if (recorded === undefined || recorded === identityOf(realPath)) return false
@@ -137,8 +140,8 @@ function isReborn(realPath: string, recorded: string | undefined): boolean {
 }
 
 /**
- * Returns the recorded WAL files that still exist. Unrecorded ones arrived with the database, for example in a copy of
- * the whole directory.
+ * Returns the `-wal` and `-shm` files that are still the ones recorded in the `-guard` file. Any others must be kept,
+ * because they came with the current database, for example when a whole directory was copied.
  */
 function ownedLogs(realPath: string, [, ...identities]: Owner): string[] {
   return LOG_SUFFIXES.map((suffix) => realPath + suffix).filter((log, index) => identityOf(log) === identities[index])

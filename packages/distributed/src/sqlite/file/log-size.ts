@@ -19,8 +19,8 @@ import { MIN_COMMIT_BYTES, PAGE_BYTES } from './schema.js'
 /** The WAL size is checked after this many commits, even if they stored no entries. */
 const COMMITS_PER_CHECK = 32
 /**
- * `LOG_PINNED` is reported once the WAL has grown by half of `maxBytes`, clamped to this range, while a reader blocks
- * checkpoints.
+ * A long-running read transaction blocks checkpoints, so the WAL keeps growing. We report this as a `LOG_PINNED` error
+ * once it has grown by half of `maxBytes`, clamped to this range.
  */
 const PINNED_BYTES = { min: 1024 * 1024, max: 64 * 1024 * 1024 }
 
@@ -51,8 +51,8 @@ export class LogSize {
   }
 
   /**
-   * Checks that there's disk space for a commit while the WAL can't restart. Deletions need less space, so they keep
-   * working after other writes are rejected.
+   * While another connection blocks checkpoints, every commit grows the WAL, so this checks that the disk has space for
+   * it. Deletions need less space, so they keep working after other writes are rejected.
    *
    * @param stored - The bytes that the transaction has stored so far.
    * @throws CacheConnectionError `'DISK_FULL'` if the commit would use space needed to checkpoint the WAL

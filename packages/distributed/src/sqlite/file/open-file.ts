@@ -31,8 +31,8 @@ export interface Target {
 
 export function connect(target: Target, mustHoldCache: boolean): Connection {
   const { path, realPath } = target
-  // Check ownership read-only first. A writable connection checkpoints the WAL when it closes, which would modify
-  // another application's database.
+  // First use a read-only connection to check that this is our cache file. A writable one checkpoints the WAL when it
+  // closes, which would modify the file even if it belongs to another application.
   if (fs().existsSync(`${realPath}-wal`)) checkOwner(target)
   const connection = openExactly(target, false)
   try {
@@ -125,8 +125,9 @@ export function replaceWithEmpty(realPath: string): void {
 }
 
 /**
- * Opens the file, and fails if another one has been moved to its path meanwhile. SQLite opens the log only with the
- * first statement, so this check comes before the new file could be paired with the log of the old one.
+ * Opens the file, and throws `BUSY` if it no longer has the expected inode because another file was moved to its path.
+ * SQLite doesn't open the write-ahead log until the first statement, so this check runs before the old file's log could
+ * be applied to the new file.
  */
 function openExactly({ path, realPath, inode }: Target, isReadOnly: boolean): Connection {
   const connection = loadDriver()(realPath, isReadOnly)

@@ -18,7 +18,10 @@ const SAVE_STEP = 1000
 /** The number of eviction candidates fetched at a time from each of the `entries` and `uses` tables. */
 const WINDOW = 128
 
-/** `usedAt` is `null` for an entry that was not read. */
+/**
+ * A row that may be evicted. `usedAt` is the sequence number of its last use according to the `uses` table, or `null`
+ * if it isn't listed there.
+ */
 type Candidate = [...OldRow, usedAt: number | null]
 
 export class Eviction {
@@ -37,8 +40,9 @@ export class Eviction {
   }
 
   /**
-   * Saves one batch of buffered reads. The sequence number only advances on writes, so in a read-only workload,
-   * repeated reads don't modify any pages.
+   * Saves one batch of recently read entry IDs to the `uses` table, for LRU ordering. Recency is measured by the file's
+   * sequence number, which only advances on writes, so saving the same entries again in a read-only workload doesn't
+   * modify any pages.
    */
   saveUses(database: Database): void {
     const ids: number[] = []
@@ -91,8 +95,9 @@ function saveUses(database: Database, ids: readonly number[]): void {
 }
 
 /**
- * Returns the next eviction candidates, oldest first, by merging insertion order with read order. It stops where either
- * query's window ends, because the order beyond that is unknown.
+ * Returns the next eviction candidates, least recently used first, by merging the earliest inserted entries with the
+ * least recently read ones. Each query returns at most `WINDOW` rows. The result ends where either was cut off, because
+ * unfetched rows could come next.
  */
 function oldestOf(database: Database): { row: Candidate; rank: number; movesHand: boolean }[] {
   const byWrite = database

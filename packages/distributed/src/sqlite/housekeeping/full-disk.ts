@@ -72,7 +72,8 @@ export class FullDisk {
     const { file, backlog, now } = this.parts
     const database = file.database()
     let outcome = this.#restartLog(database)
-    // Housekeeping can only evict when it's retrying callers' queued deletions.
+    // Reads and background cleanup don't justify evicting live entries, unless failed deletions are waiting to be
+    // retried.
     const mayEvict = purpose !== 'upkeep' || !backlog.isEmpty
     if (mayEvict && outcome !== 'log in use') outcome = this.#makeRoom(database, attempted)
     if (outcome === 'done') return undefined
@@ -81,7 +82,8 @@ export class FullDisk {
     if (purpose === 'upkeep') return { error: cause, mayPass: outcome === 'log in use' }
     this.#stuckSince ??= now()
     const stuckFor = now() - this.#stuckSince
-    // An error other than `DISK_FULL` indicates a quota or file size limit, which waiting won't fix.
+    // Give up and replace the file sooner for a deletion, because other processes can still read the stale entry. Do
+    // the same for an error other than `DISK_FULL`, which indicates a quota or file size limit that waiting won't fix.
     const isUrgent = purpose === 'removal' || error.code !== 'DISK_FULL'
     const isHopeless = outcome === 'no room' && stuckFor >= (isUrgent ? MAX_WAIT : MAX_STUCK)
     if (isHopeless && file.discard(error)) return undefined
@@ -91,8 +93,8 @@ export class FullDisk {
   #makeRoom(database: Database, attempted: number): Outcome {
     const { disk } = this.parts
     disk.releaseReserve()
-    // A value briefly needs twice its size, in the WAL and in the database. Don't evict for one that would take up most
-    // of the disk.
+    // Free twice the size of the failed write, because its data is briefly in both the WAL and the database. If it
+    // exceeds a third of the available space, it isn't worth the evictions, so only make room for a small commit.
     const wanted = MIN_COMMIT_BYTES + (3 * attempted <= disk.roomBytes ? 2 * attempted : 0)
     let outcome = this.#restartLog(database)
     if (outcome === 'no room') disk.noteRefusedGrowth()

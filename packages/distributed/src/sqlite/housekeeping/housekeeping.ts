@@ -52,8 +52,8 @@ export class Housekeeping implements WriteHooks {
   /** Whether this process has removed entries in bulk. If so, `close` allows extra time to reclaim their disk space. */
   hasInvalidated = false
   /**
-   * Whether this process has deleted anything. Even a few deletions count as a bulk removal if they leave excess free
-   * pages.
+   * Whether this process has deleted anything. If so, and housekeeping finds excess free pages, it sets
+   * `hasInvalidated` so that `close` takes the time to shrink the file.
    */
   hasDeleted = false
   readonly #eviction = new Eviction()
@@ -63,8 +63,8 @@ export class Housekeeping implements WriteHooks {
   #storedAtCheck = 0
   #evictedAtBegin = 0
   /**
-   * Whether eviction may be needed. Only storing entries sets this, so a tool that just inspects the file doesn't need
-   * the right `maxBytes`.
+   * Whether eviction may be needed. It's only set after this process stores entries, so a tool that just inspects the
+   * file with a smaller `maxBytes` doesn't evict anything.
    */
   #mayBeTooLarge = false
   /** The connection whose WAL size limits have been configured. */
@@ -114,7 +114,8 @@ export class Housekeeping implements WriteHooks {
     const isFirstWrite = this.#storedAtBegin === 0 && database.storedBytes > 0
     if (isFirstWrite) this.#storedAtCheck = 0
     const unchecked = database.storedBytes - this.#storedAtCheck
-    // While the disk counts as full, each commit measures it again, so that the limits rise as soon as it has room.
+    // Check sizes on the first write, and then each time enough new data has been stored. While the disk is full, check
+    // on every commit, so that the cache can grow again as soon as space is freed.
     if (isFirstWrite || unchecked >= this.#disk.limits.unchecked || this.isOutOfRoom) {
       // Fail early if the data can't fit in both the WAL and the database, because attempting the commit would fill the
       // disk.
@@ -134,8 +135,8 @@ export class Housekeeping implements WriteHooks {
   }
 
   afterCommit(database: Database, purpose: Purpose): void {
-    // While the WAL can't restart, deletions succeed even though other writes are rejected, so they don't show that the
-    // disk has recovered.
+    // Decide whether this commit shows that the disk is no longer full. A deletion doesn't show that while checkpoints
+    // are blocked, because deletions are then allowed with less free space than other writes.
     const hasStored = database.storedBytes > this.#storedAtBegin
     if (hasStored || (purpose !== 'upkeep' && !this.#log.isBlocked)) this.#fullDisk.noteProgress()
     this.parts.onEvicted?.(this.#eviction.evicted - this.#evictedAtBegin)
@@ -149,7 +150,8 @@ export class Housekeeping implements WriteHooks {
   recover(error: CacheError, purpose: Purpose): Obstacle | undefined {
     const { file } = this.parts
     if (!file.isOpen) {
-      // Even opening the file needs disk space, so delete the `-reserve` file and retry.
+      // Even opening the database needs disk space. Delete the `-reserve` file, which sets space aside for this
+      // situation, and retry.
       this.#disk.releaseReserve()
       return undefined
     }
@@ -224,8 +226,8 @@ export class Housekeeping implements WriteHooks {
     const { used } = this.#disk.limits
     const maxBytes = FREE_STEP_BYTES + 2 * stored
     const usedBytes = (): number => (pageCount(database) - freePages(database)) * PAGE_BYTES
-    // Low disk space may be temporary, so shrink toward the lowered limit gradually, in proportion to the bytes being
-    // stored.
+    // When disk space is low, `used` is below the configured limit. The shortage may be temporary, so approach that
+    // lower limit gradually, by evicting at most twice as much as was just stored.
     const target = Math.min(this.parts.limits.used, Math.max(used, usedBytes() - 2 * stored))
     const excess = (): number => usedBytes() - target
     const wanted = excess()

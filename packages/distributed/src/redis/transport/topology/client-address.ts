@@ -44,9 +44,12 @@ export interface NodeRedisOptions extends Login {
 
 interface NodeRedisClient {
   readonly options?: NodeRedisOptions
-  /** Only a pool has this method. */
+  /** Only present on node-redis pools. Calls `use` with one of the pooled clients. */
   execute?<R>(use: (client: NodeRedisClient) => R): Promise<R>
-  /** Only a Sentinel client has this method. The options of such a client are private. */
+  /**
+   * Only present on node-redis Sentinel clients. Their options are private, so we use this method to reach the
+   * underlying client for the master and read its options.
+   */
   _execute?<R>(isReadonly: boolean, use: (client: NodeRedisClient) => R): Promise<R>
 }
 

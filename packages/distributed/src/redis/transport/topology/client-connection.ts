@@ -100,8 +100,9 @@ export function sendTo(client: RedisClient): Send {
 }
 
 /**
- * Keeps commands in order. node-redis 6 takes longer to route MGET and DEL, which it may split by slot, so any other
- * command that follows them waits for one turn of the event loop.
+ * Wraps `send` to keep commands in order. The node-redis 6 Cluster client takes longer to route MGET and DEL, which it
+ * may split by slot, so a later command could overtake them. To prevent that, other commands wait one event loop
+ * iteration after an MGET or DEL.
  */
 function inOrder(send: Send): Send {
   let turn: Promise<unknown> = Promise.resolve()

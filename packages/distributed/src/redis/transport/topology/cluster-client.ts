@@ -26,7 +26,10 @@ export interface ClusterClient {
   masters(): string[]
   /** Returns the master that the client routes a slot to. */
   ownerOf(slot: number): string | undefined
-  /** Returns the client's name for the address that a server announces. */
+  /**
+   * Converts the address that a server announces to the `host:port` under which the client knows it. They differ if
+   * ioredis has a `natMap`.
+   */
   nameOf(announced: string): string
   /** Returns a function that sends commands to one server, or `undefined` if the client does not know the server. */
   sendTo(name: string): Send | undefined

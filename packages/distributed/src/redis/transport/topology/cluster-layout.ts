@@ -47,13 +47,14 @@ const FORGET_AFTER = 60_000
 
 export class ClusterLayout {
   /**
-   * The last server that answered a command without keys. This server is preferred, so that TIME comes from one clock.
+   * The server that answered the last keyless command. Later keyless commands try it first, so that successive TIME
+   * commands read the same server's clock.
    */
   preferred: ClusterServer | undefined
   private map = new SlotMap([])
   /** The known servers, by address. The connection to a server opens with its first command. */
   private readonly servers = new Map<string, ClusterServer>()
-  /** The master of each slot. MOVED updates this array before `map` is read again. */
+  /** The master for each slot. It can be more current than `map`, because MOVED redirects update it immediately. */
   private readonly owners = new Array<ClusterServer | undefined>(SLOT_COUNT).fill(undefined)
   private readonly seeds: readonly ClusterServer[]
   /**
@@ -151,8 +152,9 @@ export class ClusterLayout {
   moveSlot(slot: number, owner: ClusterServer): void {
     this.refreshSoon()
     if (this.owners[slot] === owner) return
-    // Report the failover here. We may already be connected to the promoted replica, in which case it serves commands
-    // before the slot map shows the change.
+    // A new owner with no other slots suggests a failover, which listeners learn about through `onConnected`. Call it
+    // explicitly, because we may already be connected to the promoted replica, in which case no new connection would
+    // trigger it.
     if (!this.owners.includes(owner)) this.context.onConnected()
     this.owners[slot] = owner
     this.context.onChanged(changedError(this.context.node, `has moved slot ${slot} to ${owner.name}`))
@@ -214,8 +216,8 @@ export class ClusterLayout {
   }
 
   /**
-   * Switches the original master to its announced address once the cluster has several shards, because the configured
-   * host name may now resolve to any of them.
+   * A single-shard cluster's master is reached through the user's configured address. Once there are several shards,
+   * that host name may resolve to any of them, so this reconnects to the address that the master announces.
    */
   private leaveGivenAddress(): void {
     const { onlyMaster } = this

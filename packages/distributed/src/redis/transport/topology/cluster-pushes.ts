@@ -13,17 +13,17 @@ import type { PushConnection, PushListener, ReplyHandler, SendOptions } from '..
 import type { TopologyContext } from './topology.js'
 
 /**
- * While push connections are in use, the slot map is checked at most once per second. The check is needed because a
- * process that only hits its near cache gets no redirects.
+ * The minimum time between slot map refreshes triggered by push connections, in ms. Without them, a process that serves
+ * all reads from its near cache would never get a MOVED redirect, so it wouldn't notice a new master.
  */
 const MAP_CHECK_INTERVAL = 1000
 
 export class ClusterPushes {
-  /** One map per open push connection, which holds the connections to the masters by address. */
+  /** The open push connections. Each consists of one socket per master, keyed by the master's address. */
   private readonly groups = new Set<ReadonlyMap<string, SideConnection>>()
   private mapCheckedAt = LONG_AGO
 
-  /** @param checkMap - reads the slot map, and reports a change to the context */
+  /** @param checkMap - Refreshes the slot map, and calls `context.onChanged` if it has changed. */
   constructor(
     private readonly context: TopologyContext,
     private readonly checkMap: () => void,
@@ -74,8 +74,8 @@ export class ClusterPushes {
   }
 
   /**
-   * Ends the push connections if one of them does not listen to the server at `address`. Call this before a command
-   * with keys gets its reply from that server.
+   * Call this before delivering a reply for a key from the server at `address`. If any push connection isn't listening
+   * to that server, it would miss the key's invalidations, so all push connections are closed.
    */
   onServed(address: string | undefined): void {
     if (!this.isInUse) return

@@ -60,8 +60,8 @@ interface Walk {
    */
   futilePasses: number
   /**
-   * If a server doesn't report migrations, all slots are scanned twice. This is `'due'` once we find that out, and
-   * `'begun'` during the second round.
+   * Set if we can't see slot migrations because CLUSTER NODES is unavailable. The cluster is then scanned twice, to
+   * catch keys that moved during the first scan. It's `'due'` during the first scan and `'begun'` during the second.
    */
   secondRound?: 'due' | 'begun'
 }
@@ -72,7 +72,10 @@ interface Pass {
   readonly connectionCount: number
   /** The server's own SCAN cursor. */
   cursor: string
-  /** The slots that this pass can complete, because the server has held them at every page so far. */
+  /**
+   * The slots that have stayed on this server for every SCAN page so far. Its scan may have missed keys in any other
+   * slot.
+   */
   held: Slots
   /** The slots that were migrating away from the server as of the previous page. */
   leaving: Slots
@@ -110,8 +113,8 @@ export class ClusterScan {
       const server = this.cluster.serverAt(address)
       const holdings = await this.readHoldings(server, options).catch((error: CacheError) => {
         if (walk.halfDone[slot] === undefined || !isTransient(error)) throw error
-        // Only fail if the migration target is still a master. If it's been replaced, every retry with this cursor
-        // would fail too.
+        // The server that this slot was migrating to is unavailable. If it's still a master, throw so that the caller
+        // can retry. Otherwise, retrying would never succeed, so continue and rescan the slot on its current owner.
         if (map.masters.includes(address)) throw error
         return undefined
       })
@@ -131,7 +134,10 @@ export class ClusterScan {
     }
   }
 
-  /** Returns the keys of the next page, and records the progress in `walk`. */
+  /**
+   * Fetches the next SCAN page from the current server and returns its keys. Also updates `walk`, the progress of the
+   * cluster-wide scan.
+   */
   private async readPage(walk: Walk, pass: Pass, filters: Command, options: SendOptions): Promise<Reply[]> {
     const { tracker } = this.context
     const server = this.cluster.serverAt(pass.address)
@@ -191,7 +197,12 @@ function completableBy({ owned, importing }: Holdings, address: string, { halfDo
   return owned | (importing & expected)
 }
 
-/** @param held - the slots that the server has held during a whole pass */
+/**
+ * Ends the scan of one server and marks its slots as done. Slots that are migrating away still have to be scanned on
+ * their target.
+ *
+ * @param held - The slots that stayed on the server throughout its scan.
+ */
 function endPass(walk: Walk, held: Slots, migrating?: Holdings['migrating']): void {
   let done = held
   for (const [slot, target] of migrating ?? []) {

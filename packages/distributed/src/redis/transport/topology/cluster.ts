@@ -22,8 +22,9 @@ import { SlotQueues } from './slot-queues.js'
 import type { Topology, TopologyContext } from './topology.js'
 
 /**
- * A command follows 3 redirects without a pause: MOVED to the source of a migration, ASK to its target, and MOVED after
- * the migration has ended. More redirects suggest a loop, so the command pauses before each.
+ * The number of redirects that a command follows without a delay. A slot migration can cause three: MOVED to the
+ * source, ASK to the target, and MOVED once it completes. More than that suggests a redirect loop, so further redirects
+ * use backoff.
  */
 const PROMPT_REDIRECTS = 3
 const PAUSES = { base: 5, cap: 100 }

@@ -18,25 +18,31 @@ import { SingleServer } from './single-server.js'
 import type { Dispatcher, Topology, TopologyContext } from './topology.js'
 import { UserClient } from './user-client.js'
 
-/** A probe gets the remaining time of the command that caused it, but at least 2 and at most 10 seconds. */
+/**
+ * The bounds for the topology detection timeout, in ms. Within them, it equals the time left for the command that
+ * triggered the detection.
+ */
 const TIMEOUT = { min: 2000, max: 10_000 }
 
 export class Detection implements Dispatcher {
   /** The topology to use if the node turns out to be a single server. */
   readonly single: SingleServer | UserClient
   /**
-   * A separate endpoint for probing an address that specifies a database, because Sentinels and proxies don't support
-   * SELECT.
+   * A separate connection that skips SELECT, used for detection if the address has a database number. The server might
+   * be a Sentinel or a proxy, where SELECT would fail.
    */
   private readonly withoutDatabase: Endpoint | undefined
   private readonly held = new HeldCommands(() => this.obstacle)
-  /** Replies to queued commands that were pipelined with the probe to save a round trip. */
+  /**
+   * The replies to queued PING and TIME commands. To save a round trip, those are sent without waiting for the topology
+   * to be detected.
+   */
   private readonly early = new Map<PendingReply, Promise<Reply | undefined>>()
   private finding: Promise<Finding> | undefined
   private isRunning = false
   private readonly retry = new Retry()
 
-  /** @param decide - must either call `handOver` on this detection or reject */
+  /** @param decide - Receives the detection result. It must pass the chosen topology to `handOver`, or reject. */
   constructor(
     readonly address: NodeAddress,
     private readonly namespace: string,
@@ -79,7 +85,8 @@ export class Detection implements Dispatcher {
   /** Hands the queued commands to the detected topology, and closes any connections that it doesn't need. */
   handOver(topology: Topology): void {
     for (const pending of this.held.take()) {
-      // A Sentinel's PONG says nothing about its master.
+      // Reuse the reply to a PING or TIME that was sent during detection, unless it came from a Sentinel. In that case,
+      // the command still has to go to the master.
       const early = topology instanceof SentinelMaster ? undefined : this.early.get(pending)
       if (early === undefined) topology.dispatch(pending)
       else void early.then((reply) => answerOrDispatch(pending, reply, topology))
@@ -133,9 +140,10 @@ export class Detection implements Dispatcher {
   }
 
   /**
-   * Probes over separate connections after the server has hung up. twemproxy closes the connection on each command that
-   * it does not know, and discards the earlier replies. A server that restarts behind a load balancer also closes the
-   * connection, but does so on any command.
+   * Retries the detection after the server disconnected during it. The cause may be twemproxy, which disconnects on
+   * unsupported commands and drops earlier pipelined replies, or a server that's restarting behind a load balancer. To
+   * tell them apart, each suspect command is sent on its own connection after a PING, which a restarting server would
+   * also fail.
    */
   private async probeCarefully(options: SendOptions): Promise<Finding> {
     const { tracker, node } = this.context

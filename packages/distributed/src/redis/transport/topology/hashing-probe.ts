@@ -5,7 +5,8 @@
 import type { HashingPolicy } from '../../format/slot.js'
 
 /**
- * For each policy, a function that generates numbered key suffixes that all hash to the same slot under that policy.
+ * The known hashing policies, which differ in which `{…}` part of a key determines its slot. Each has a function that
+ * generates distinct test key suffixes that share a slot under that policy.
  */
 const SHARING_A_SLOT: readonly (readonly [HashingPolicy, (number: number) => string])[] = [
   ['redis', (number) => `{a}{${number}}`],

@@ -26,7 +26,8 @@ export interface NodeEvents {
 }
 
 /**
- * If one address turns out to be a Redis Cluster or a Sentinel, the probes of the other addresses get 250 ms to answer.
+ * Once one address turns out to be a Redis Cluster or a Sentinel, we wait up to this many ms to verify that the other
+ * configured addresses belong to the same deployment.
  */
 const OTHERS_TIMEOUT = 250
 
@@ -35,7 +36,9 @@ export class NodeTopologies {
   hashing: HashingPolicy = 'redis'
   /** The prefix that the user's client puts before keys, which affects their hash slots. */
   keyPrefix = ''
-  /** The topology of each node, by id. Ids that name the same node share a topology. */
+  /**
+   * The topology for each configured node ID. Addresses in the same Redis Cluster or Sentinel group share one object.
+   */
   private readonly nodes = new Map<string, Topology | Detection>()
 
   constructor(

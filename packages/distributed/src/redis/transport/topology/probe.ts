@@ -42,8 +42,9 @@ type ReplyOrError = Reply | CacheError
  */
 const KEY_COUNT = 12
 /**
- * The first EVAL has 7 keys, for a total of 10 elements. If an unauthenticated client sends more than that, a server
- * that requires a password disconnects instead of returning NOAUTH.
+ * The number of keys in a multi-key test script. With 7 keys, the EVAL command has 10 elements, the most that Redis
+ * accepts from an unauthenticated client. With more, a missing password would cause a disconnect instead of a clear
+ * NOAUTH error.
  */
 const KEYS_TOGETHER = 7
 /** The keys that are written to test a proxy expire after 10 seconds. */
@@ -75,15 +76,16 @@ export class Probe {
   async run(host?: string): Promise<Finding> {
     const keys = this.keys()
     const together = keys.slice(0, KEYS_TOGETHER)
-    // The script is unique to the namespace, so a proxy only ever loads it on the server for the first probe key. Other
-    // servers then return NOSCRIPT.
+    // This no-op script detects sharding proxies: EVAL loads it only on the server for the first key, so EVALSHA
+    // returns NOSCRIPT for keys on other servers. The namespace hash keeps caches with other test keys from loading the
+    // same script on those servers.
     const script = `return 1 -- ${sha1Of(this.namespace)}`
     const [evaluated, slots] = await Promise.all([
       this.ask(['EVAL', script, String(together.length), ...together]),
       host === undefined ? null : this.ask(['CLUSTER', 'SLOTS']),
     ])
-    // Only check the EVAL result here, because proxies reject CLUSTER with nonstandard errors. A lost connection also
-    // fails the commands queued behind it.
+    // Give up if EVAL failed for a reason unrelated to the topology, such as a lost connection. Don't apply this check
+    // to CLUSTER SLOTS, because proxies reject it with nonstandard errors that would look like such failures.
     if (isInconclusive(evaluated)) throw evaluated
     if (isSingleServer(evaluated, slots)) return { kind: 'server' }
     if (isPassingRefusal(evaluated) && !(slots instanceof CacheError && NO_CLUSTER.test(slots.message))) throw evaluated
@@ -114,8 +116,9 @@ export class Probe {
   }
 
   /**
-   * Tells a Cluster from a proxy in front of one. An endpoint that accepts the keys of several masters routes commands
-   * itself, and its masters may be out of reach.
+   * Distinguishes a Redis Cluster server from a proxy in front of a cluster. If the endpoint accepted keys that belong
+   * to different masters, it's a proxy. We then send all commands through it, because the masters may not be directly
+   * reachable.
    */
   private clusterOrProxy(
     map: SlotMap,
@@ -128,14 +131,17 @@ export class Probe {
     return { kind: 'cluster', hashing, map, isOnlyMaster: map.masters.length === 1 && !isRedirected }
   }
 
-  /** Sends the script by its digest, once with each list of keys. */
+  /**
+   * Runs EVALSHA once for each list of keys. Errors such as MOVED or NOSCRIPT reveal how the server routes those keys.
+   */
   private route(script: string, lists: readonly (readonly string[])[]): Promise<ReplyOrError[]> {
     return Promise.all(lists.map((keys) => this.ask(['EVALSHA', sha1Of(script), String(keys.length), ...keys])))
   }
 
   /**
-   * Tests routing and the hashing policy together, which saves a round trip on Redis Cluster. Each key is replaced with
-   * a group of keys that share its slot only under the Redis hashing policy.
+   * Tests whether the server redirects each key, and also detects which `{…}` part of a key it hashes. To do both in
+   * one round trip, each key is sent as a group of keys ending in `{key}{0}`, `{key}{1}`, and so on. Redis hashes only
+   * the first braces, so CROSSSLOT indicates a different rule, and the two tests are then rerun separately.
    */
   private async routeInCluster(script: string, keys: readonly string[]): Promise<[ReplyOrError[], HashingPolicy]> {
     const routed = await this.route(
@@ -209,8 +215,8 @@ export class Probe {
   }
 
   /**
-   * Returns the keys of the probe. Each ends in 16 characters of a hash, because twemproxy puts keys on one server if
-   * only their last few characters differ.
+   * Returns test keys that are likely to be spread across servers. They end in a hash instead of a counter, because
+   * twemproxy sends keys to the same server if only their last few characters differ.
    */
   private keys(): string[] {
     return Array.from({ length: KEY_COUNT }, (_, i) => `${this.namespace}//probe/${sha1Of(String(i)).slice(0, 16)}`)
@@ -236,8 +242,8 @@ function hiddenClusterError(node: string, slots: ReplyOrError): CacheConfigError
 }
 
 /**
- * Whether the script ran and CLUSTER SLOTS was rejected by a real server rather than a proxy. If so, probing individual
- * keys wouldn't reveal anything more.
+ * Whether the replies identify a standalone server: the multi-key EVAL succeeded, and CLUSTER SLOTS failed with a
+ * "cluster disabled" or permission error rather than a proxy's error.
  */
 function isSingleServer(evaluated: ReplyOrError, slots: ReplyOrError): boolean {
   if (evaluated instanceof CacheError || !(slots instanceof CacheError)) return false
@@ -264,8 +270,8 @@ function isInconclusive(outcome: ReplyOrError): boolean {
 }
 
 /**
- * Whether this is a generic `ERR` that a hosted service may return temporarily. The probe's result is final, so it must
- * not be based on such a reply.
+ * Whether this is a generic `ERR` that a hosted service may return temporarily. The topology is only detected once, so
+ * a wrong conclusion from such a reply would never be corrected.
  */
 function isPassingRefusal(outcome: ReplyOrError): boolean {
   if (!(outcome instanceof CacheError) || outcome.code !== 'ERR') return false

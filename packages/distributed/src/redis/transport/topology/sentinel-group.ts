@@ -53,8 +53,8 @@ interface SentinelReport extends Omit<MasterLocation, 'isUnanimous'> {
 }
 
 /**
- * The failover events to subscribe to. The first event comes about 150 ms (two ticks of the leader's timer) before the
- * leader promotes the replica.
+ * The Sentinel failover events to subscribe to. `+failover-state-select-slave` arrives about 150 ms before the replica
+ * is promoted, which gives us time to stop writing to the old master.
  */
 const EVENTS = [
   '+failover-state-select-slave',
@@ -63,10 +63,13 @@ const EVENTS = [
   '-failover-abort-no-good-slave',
   '-failover-abort-slave-timeout',
 ]
-/** The states of a failover from the leader's election until it names the new master. */
+/** The values of Sentinel's `failover-state` field while a replica is being selected and promoted. */
 const REPLACING = new Set(['select_slave', 'send_slaveof_noone', 'wait_promotion'])
 const TIMEOUT = 1000
-/** Once one Sentinel has responded with an up-to-date epoch, the others have 100 ms to respond. */
+/**
+ * How long to wait for the remaining Sentinels, in ms, after one has responded with a configuration at least as recent
+ * as ours.
+ */
 const GRACE = 100
 /** Caps the number of discovered Sentinels, because Sentinels keep listing peers that have left the group. */
 const MAX_DISCOVERED = 16
@@ -76,7 +79,10 @@ export class SentinelGroup {
   private readonly sentinels = new Map<string, Sentinel>()
   /** The Sentinel that most recently reported a failover. Master lookups always wait for its response. */
   private leader: Sentinel | undefined
-  /** The last known master and the ids of the known Sentinels. A discovered Sentinel is checked against them. */
+  /**
+   * The last known master address and Sentinel IDs. `isStranger` uses them to reject Sentinels from an unrelated
+   * deployment.
+   */
   private known: { readonly master: string; readonly ids: ReadonlySet<string> } | undefined
   /** The number of Sentinels, according to the last report with an up-to-date epoch. */
   private groupSize = 0
@@ -96,10 +102,12 @@ export class SentinelGroup {
   }
 
   /**
-   * Returns the newest location of the master that any Sentinel knows, and renews the subscriptions.
+   * Asks all Sentinels for the master's address and returns the most up-to-date answer. Also resubscribes to their
+   * failover events.
    *
-   * @param knownEpoch - an answer with an older epoch does not shorten the wait for the other Sentinels
-   * @throws CacheError if no Sentinel answers, or none knows the master's name
+   * @param knownEpoch - The caller's configuration epoch, which increases with each failover. If a Sentinel reports an
+   *   older one, we keep waiting for the others.
+   * @throws CacheError if no Sentinel responds, or none knows the master's name
    */
   async locate(knownEpoch: number): Promise<MasterLocation> {
     const newest = await this.askAll(knownEpoch)
@@ -147,7 +155,8 @@ export class SentinelGroup {
     const options = this.tracker.within(TIMEOUT)
     const ask = (question: string): Promise<Reply> =>
       this.tracker.request(from.endpoint, ['SENTINEL', question, name], options)
-    // Request the epoch (MASTER) before the address, so that the address is at least as recent as the epoch.
+    // Send SENTINEL MASTER, which returns the configuration epoch, before asking for the address. In the opposite
+    // order, a failover in between would pair the old master's address with the new epoch.
     const [state, master, others] = await Promise.all([
       ask('MASTER').catch(() => null),
       ask('GET-MASTER-ADDR-BY-NAME'),

@@ -31,7 +31,8 @@ import { describeServer, type Topology, type TopologyContext } from './topology.
 const POLL_INTERVAL = 2000
 const POLL_INTERVAL_IN_FAILOVER = 100
 /**
- * Commands are held back for at most 5 seconds per failover. A promotion either takes one second or hangs for minutes.
+ * The maximum time to queue commands during a failover, in ms. Promoting a replica normally takes about a second, but a
+ * stuck promotion can take minutes, which is too long to wait.
  */
 const MAX_HOLD = 5000
 const ROLE_TIMEOUT = 2000
@@ -178,10 +179,14 @@ export class SentinelMaster implements Topology, Route {
     return address !== this.master.name && (runId === undefined || runId !== this.runId)
   }
 
-  /** Decides whether to switch masters when the Sentinels report a different one without a higher epoch. */
+  /**
+   * Decides whether to trust Sentinels that report a different master although the configuration epoch shows no new
+   * failover. At a minimum, that server must pass the ROLE check.
+   */
   private async isBelievable(found: MasterLocation, isOutdated: () => boolean): Promise<boolean> {
-    // Only resume commands if the reported epoch is older. An equal epoch may still mean a failover, because the epoch
-    // is always 0 when ACLs hide it.
+    // An older configuration epoch suggests an outdated Sentinel, so resume sending to the current master. If it's
+    // confirmed as a master, keep it unless all Sentinels agree on the other server. An equal epoch could still be a
+    // real failover, because the epoch always reads as 0 if ACLs forbid SENTINEL MASTER.
     if (found.epoch < this.epoch) {
       if (!isOutdated()) await this.open(isOutdated).catch(() => undefined)
       if (this.isConfirmed && !found.isUnanimous) return false
@@ -219,8 +224,9 @@ export class SentinelMaster implements Topology, Route {
 
   private follow(found: MasterLocation): void {
     const { address, runId, epoch, isUnanimous } = found
-    // While the current master's role is confirmed, ignore an older epoch, which comes from a Sentinel that missed a
-    // failover. The exception is when all Sentinels agree, which means that they were recreated.
+    // An older configuration epoch normally comes from a Sentinel that missed a failover, so keep the current master if
+    // it has confirmed its role. But if all Sentinels agree, they were recreated and their epoch was reset, so accept
+    // their answer.
     if (epoch < this.epoch && this.isConfirmed && !isUnanimous) return
     // Compare run IDs, because Sentinels may report different addresses for the same server.
     const isSameServer = this.isConfirmed && runId !== undefined && runId === this.runId

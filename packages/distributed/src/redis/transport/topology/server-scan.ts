@@ -31,8 +31,8 @@ export function scanServer(pending: PendingReply, server: Server, tracker: Comma
   const [, cursor, ...filters] = pending.command
   const [position = '0', count = server.connectionCount, restarts = 0] = textOf(cursor).split('/')
   const { slowAt, onSlow } = pending.handler
-  // Leave slowness reporting to the inner SCAN below. Only that command has a connection, so only it can detect
-  // congestion.
+  // `pending` itself is never sent, so it can't tell whether the connection is congested. Disable its `onSlow`
+  // callback, and attach that to the actual SCAN command below.
   pending.slowAt = Number.POSITIVE_INFINITY
   const onReply = (reply: Reply): void => {
     const { next, keys } = pageOf(reply, server.name)

@@ -49,8 +49,8 @@ export class SingleServer implements Topology {
   }
 
   openPushes({ onPush, onClosed }: PushListener): PushConnection {
-    // The next push connection goes to the server that the host name resolves to by then. The command connection is renewed
-    // with it, so that commands do not stay with the former server.
+    // When the push connection is lost, replace the command connection too. The host name may now resolve to a
+    // different server, and both connections must reach the same one, or invalidations would be missed.
     const leaveTogether = (): void => {
       if (connection.hasAnswered)
         this.server.renew(changedError(this.address.id, 'has lost its connection for push messages'))

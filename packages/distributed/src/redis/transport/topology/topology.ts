@@ -7,7 +7,10 @@ import type { CommandTracker } from '../command-tracker.js'
 import type { PendingReply, Server } from '../pending-reply.js'
 import type { NodeDescription, NodeServer, PushConnection, PushListener, SendOptions } from '../transport.js'
 
-/** A dispatcher accepts the commands of a node, even while the node's topology is not known. */
+/**
+ * Accepts commands for a node. It's either a `Topology`, or a `Detection` that queues commands until the kind of
+ * deployment is known.
+ */
 export interface Dispatcher {
   /** Sends a command to its server. The command never settles before this method returns. */
   dispatch(pending: PendingReply): void
@@ -16,13 +19,19 @@ export interface Dispatcher {
   close(): void
 }
 
-/** `openPushes` and `describe` are called only after the node has answered a command. */
+/**
+ * Routes commands for one kind of deployment, such as Sentinel or Redis Cluster. Implementations can assume that the
+ * node has answered a command before `openPushes` or `describe` is called.
+ */
 export interface Topology extends Dispatcher {
-  /** See `Transport.isConnected`. This is `undefined` for a Redis Cluster, which has many connections. */
+  /**
+   * `false` if the next command needs a new connection. It's `undefined` for a Redis Cluster, which has many
+   * connections.
+   */
   readonly isConnected?: boolean
   openPushes(listener: PushListener, options: SendOptions): PushConnection | Promise<PushConnection>
   describe(options: SendOptions): Promise<NodeDescription>
-  /** Only a Redis Cluster has this method. See `Transport.masterOf`. */
+  /** Returns the name of the master that serves a key, if known. Only implemented for Redis Cluster. */
   masterOf?(key: string | Uint8Array): string | undefined
 }
 

@@ -22,7 +22,10 @@ import { readSlotMap, type SlotMap } from './slot-map.js'
 import type { Topology, TopologyContext } from './topology.js'
 
 const MAP_TIMEOUT = 2000
-/** A command over a connection of our own times out after 5 seconds. The caller's deadline applies as well. */
+/**
+ * The timeout, in ms, for commands that we send directly to a server that the user's client doesn't know. The caller's
+ * deadline also applies.
+ */
 const OWN_TIMEOUT = 5000
 
 export class UserCluster implements Topology {
@@ -40,7 +43,7 @@ export class UserCluster implements Topology {
   /** The client's masters and the owners of the slots as they were last seen, for detecting changes. */
   private knownMasters = ''
   private knownOwnership: string | undefined
-  /** The last master that answered a command without keys. */
+  /** The master that answered the last keyless command. The next keyless command tries it first. */
   private preferred: string | undefined
 
   constructor(
@@ -165,8 +168,8 @@ export class UserCluster implements Topology {
 
   private checkMasters(): void {
     const before = this.knownMasters
-    // Include the slot owners to keep the set stable. ioredis removes and re-adds a dead master on every connection
-    // attempt, but keeps it in its slot table.
+    // ioredis removes and re-adds a dead master on every connection attempt, which would look like a topology change
+    // each time. Its slot table keeps that master, so include the slot owners too.
     const masters = new Set<string | undefined>(this.cluster.masters())
     for (let slot = 0; slot < SLOT_COUNT; slot++) masters.add(this.cluster.ownerOf(slot))
     masters.delete(undefined)
